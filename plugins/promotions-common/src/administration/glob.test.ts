@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { matchesGlob } from './glob';
 
-describe('a pattern for names', () => {
+describe('matchesGlob', () => {
   it.each<[string, string, boolean]>([
     ['prod', 'prod', true],
     ['prod', 'prod-eu', false],
@@ -28,7 +28,7 @@ describe('a pattern for names', () => {
     expect(matchesGlob(pattern, text)).toBe(matches);
   });
 
-  it('matches what a regular expression of the same meaning matches', () => {
+  it('agrees with the equivalent regular expression', () => {
     const letters = fc
       .array(fc.constantFrom('a', 'b', '*', '?', '.'), { maxLength: 8 })
       .map(chars => chars.join(''));
@@ -46,7 +46,7 @@ describe('a pattern for names', () => {
     );
   });
 
-  it('does not take for ever, whatever is asked', () => {
+  it('handles a pathological pattern quickly', () => {
     expect(matchesGlob(`${'*a'.repeat(100)}b`, 'a'.repeat(5000))).toBe(false);
   });
 });

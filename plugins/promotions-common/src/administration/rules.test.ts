@@ -56,8 +56,8 @@ function rules(
   });
 }
 
-describe('rules of administrators', () => {
-  it('say nothing where there are none: nothing happens on its own, nothing is added', () => {
+describe('rulesFor', () => {
+  it('disables automation and adds nothing without rules', () => {
     expect(rules([])).toEqual({
       autoPromotion: { enabled: false },
       autoRollback: { enabled: false },
@@ -66,7 +66,7 @@ describe('rules of administrators', () => {
     });
   });
 
-  it('are decided by the first that matches and says something', () => {
+  it('uses the first matching policy that sets the option', () => {
     expect(
       rules([
         policy('elsewhere', { stages: ['dev'], autoPromotion: true }),
@@ -80,7 +80,7 @@ describe('rules of administrators', () => {
     });
   });
 
-  it('make the gates of all that match mandatory, in their order', () => {
+  it('collects the gates of all matching policies in order', () => {
     expect(
       rules([
         policy('second', { gates: [shut, slow] }),
@@ -95,38 +95,42 @@ describe('rules of administrators', () => {
   });
 
   it.each<[string, Partial<Policy>, boolean]>([
-    ['the name of the stage', { stages: ['prod'] }, true],
-    ['a pattern of it', { stages: ['dev', 'pr?d*'] }, true],
+    ['the stage name', { stages: ['prod'] }, true],
+    ['a stage pattern', { stages: ['dev', 'pr?d*'] }, true],
     ['another stage', { stages: ['dev'] }, false],
-    ['a part of its name', { stages: ['pro'] }, false],
-    ['a label with its value', { labels: { risk: 'high' } }, true],
+    ['a prefix of the stage name', { stages: ['pro'] }, false],
+    ['a matching label', { labels: { risk: 'high' } }, true],
     ['a label with another value', { labels: { risk: 'low' } }, false],
-    ['a label that it lacks', { labels: { tier: 'high' } }, false],
-    ['what every object has', { labels: { constructor: 'x' } }, false],
+    ['a missing label', { labels: { tier: 'high' } }, false],
     [
-      'two labels, one of which it lacks',
+      'an inherited property as a label',
+      { labels: { constructor: 'x' } },
+      false,
+    ],
+    [
+      'two labels, one of them missing',
       { labels: { risk: 'high', tier: '1' } },
       false,
     ],
-    ['the kind of the entity', { entities: { kind: 'component' } }, true],
+    ['the entity kind', { entities: { kind: 'component' } }, true],
     ['another kind', { entities: { kind: 'System' } }, false],
     [
-      'an entity in a list',
+      'a list of entity names',
       { entities: { 'metadata.name': { $in: ['a', 'podinfo'] } } },
       true,
     ],
     [
-      'what it is not',
+      'a negated predicate',
       { entities: { $not: { 'spec.owner': 'group:default/payments' } } },
       false,
     ],
     ['a tag', { entities: { 'metadata.tags': { $contains: 'java' } } }, true],
     [
-      'entity and stage, one of which is another',
+      'a matching entity but another stage',
       { entities: { kind: 'Component' }, stages: ['dev'] },
       false,
     ],
-  ])('are meant for %s', (_, scope, matches) => {
+  ])('evaluates a scope with %s', (_, scope, matches) => {
     const { autoPromotion, freezes } = rules(
       [policy('a', { ...scope, autoPromotion: true })],
       {
@@ -146,7 +150,7 @@ describe('rules of administrators', () => {
     ).toEqual(matches ? [prod] : []);
   });
 
-  it('do not mind a stage that is called like what every object has', () => {
+  it('supports a stage named `constructor`', () => {
     expect(
       rules([policy('a', { autoPromotion: true, stages: ['constructor'] })], {
         stage: 'constructor',

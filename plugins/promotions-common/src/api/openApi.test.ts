@@ -6,7 +6,7 @@ import { Operation } from './operations/operation';
 
 const document = openApiDocument({ url: 'http://localhost/api/promotions' });
 
-/** Ajv resolves the one dynamic reference of that schema to the wrong place. */
+/** Ajv resolves the schema's only dynamic reference incorrectly. */
 const openApiSchema = JSON.parse(
   JSON.stringify(openapiV31).replaceAll(
     '"$dynamicRef":"#meta"',
@@ -19,7 +19,7 @@ function ajv() {
 }
 
 describe('the OpenAPI document', () => {
-  it('is one by the schema of OpenAPI 3.1', () => {
+  it('is valid OpenAPI 3.1', () => {
     const validate = ajv().compile(openApiSchema);
 
     validate(document);
@@ -27,13 +27,13 @@ describe('the OpenAPI document', () => {
     expect(validate.errors).toBeNull();
   });
 
-  it('says where the API is served', () => {
+  it('contains the server URL', () => {
     expect(document.servers).toEqual([
       { url: 'http://localhost/api/promotions' },
     ]);
   });
 
-  it('has schemas whose references all lead somewhere', () => {
+  it('has no dangling schema references', () => {
     const { schemas } = document.components as {
       schemas: Record<string, object>;
     };
@@ -64,7 +64,7 @@ describe('the OpenAPI document', () => {
     },
   );
 
-  it('tells which calls need no credentials', () => {
+  it('marks the operations that need no credentials', () => {
     const open = Object.values<Operation>(operations)
       .filter(operation => operation.access === 'public')
       .map(operation => operation.id);
@@ -72,7 +72,7 @@ describe('the OpenAPI document', () => {
     expect(open).toEqual(['getPipelineSchema', 'getHealth']);
   });
 
-  it('names headers in lower case, as they are received', () => {
+  it('uses lowercase header names', () => {
     for (const operation of Object.values<Operation>(operations)) {
       const names = Object.keys(operation.headers.shape);
       expect(names).toEqual(names.map(name => name.toLowerCase()));

@@ -32,7 +32,7 @@ function answering(status: number, body?: unknown) {
 }
 
 describe('PromotionsClient', () => {
-  it('asks for a list with what is given of the query', async () => {
+  it('sends only the defined query parameters', async () => {
     const { requests, fetchApi } = answering(200, { items: [] });
     const client = new PromotionsClient({ discoveryApi, fetchApi });
 
@@ -49,7 +49,7 @@ describe('PromotionsClient', () => {
     expect(requests[0].init).toMatchObject({ method: 'GET', body: undefined });
   });
 
-  it('keeps names within their part of the path', async () => {
+  it('encodes path parameters', async () => {
     const { requests, fetchApi } = answering(204);
     const client = new PromotionsClient({ discoveryApi, fetchApi });
 
@@ -82,7 +82,7 @@ describe('PromotionsClient', () => {
     });
   });
 
-  it('throws the decision that refuses a promotion', async () => {
+  it('throws PromotionRefusedError with the decision', async () => {
     const { fetchApi } = answering(409, {
       error: { name: 'PromotionRefusedError', message: 'Not now.' },
       response: { statusCode: 409 },
@@ -101,7 +101,7 @@ describe('PromotionsClient', () => {
     await expect(refused).rejects.toMatchObject({ decision });
   });
 
-  it('throws any other conflict as it was answered', async () => {
+  it('throws ResponseError for other conflicts', async () => {
     const body = {
       error: { name: 'ConflictError', message: 'The key was used.' },
       response: { statusCode: 409 },
@@ -119,7 +119,7 @@ describe('PromotionsClient', () => {
   });
 
   it.each(['token-1', async () => 'token-1'])(
-    'sends a token where it is given one',
+    'sends the configured token',
     async token => {
       const { requests, fetchApi } = answering(200, {});
       const client = new PromotionsClient({ discoveryApi, fetchApi, token });

@@ -14,7 +14,7 @@ function passes(name: string, ...stages: string[]): Stage {
   };
 }
 
-it('the last stage of each branch that deploys is final', () => {
+it('returns the last deploying stage of each branch', () => {
   const stages = [
     deploys('dev'),
     passes('tested', 'dev'),

@@ -27,7 +27,7 @@ function version(built: number, committed: number, origin = 'app'): Freight {
   };
 }
 
-/** One an hour from hour 10 on. */
+/** Deploys one freight per hour, starting at hour 10. */
 function deploy(all: Freight[], progress = all.map(() => GOOD)) {
   return all.reduce<DeploymentRecord[]>((records, { id }, n) => {
     const entered = {
@@ -46,7 +46,7 @@ function deploy(all: Freight[], progress = all.map(() => GOOD)) {
   }, []);
 }
 
-it('a rebuild of a delivered commit, and a commit from the future, have no lead time', () => {
+it('records no lead time for a rebuilt or future commit', () => {
   const records = deploy([version(2, 1), version(3, 1), version(4, 20)]);
   expect(records.map(one => one.leadTimeMs)).toEqual([
     9 * HOUR,
@@ -55,7 +55,7 @@ it('a rebuild of a delivered commit, and a commit from the future, have no lead 
   ]);
 });
 
-it('what a rollback brought live is not delivered again', () => {
+it('does not count commits that a rollback already delivered', () => {
   const records = deploy(
     [version(2, 1), version(6, 5), version(4, 3), version(8, 7)],
     [GOOD, { live: false, verified: false }, GOOD, GOOD],
@@ -63,7 +63,7 @@ it('what a rollback brought live is not delivered again', () => {
   expect(records[3].committedAt).toBe(at(5));
 });
 
-it('of several repositories, the oldest new commit counts', () => {
+it('uses the oldest new commit across repositories', () => {
   const withChart = (app: Freight, committed: number): Freight => {
     const chart = {
       ...app.artifacts[1],
@@ -80,7 +80,7 @@ it('of several repositories, the oldest new commit counts', () => {
   expect(records.map(one => one.committedAt)).toEqual([3, 2, 7].map(at));
 });
 
-it('freight of another origin neither rolls back nor restores', () => {
+it('ignores other origins for rollbacks and restores', () => {
   const bad = { live: true, verified: false, failure: 'verification' };
   expect(
     deploy([version(3, 1), version(2, 1, 'config')], [bad, GOOD]),
@@ -95,6 +95,6 @@ it.each<[Partial<StageRun>, string | undefined]>([
   [{ verification: 'Failed' }, 'verification'],
   [{ verification: 'Failed', abortedBy: 'user:default/ada' }, undefined],
   [{ promotionTasks: 'Failed' }, undefined],
-])('the failure of a run with %j is %s', (run, failure) => {
+])('maps a run with %j to the failure %s', (run, failure) => {
   expect(progressOf(run as StageRun).failure).toBe(failure);
 });

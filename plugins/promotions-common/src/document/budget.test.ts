@@ -9,7 +9,7 @@ function times(length: number, item: (index: number) => string): string[] {
   return Array.from({ length }, (_, index) => item(index));
 }
 
-/** Stages of 50 gates each. */
+/** Builds stages with up to 50 gates each. */
 function gates(count: number, gate: (index: number) => string): string {
   return stages(
     times(
@@ -79,16 +79,16 @@ function workOf(text: string): number {
   return budget.used;
 }
 
-describe('the budget of a file', () => {
+describe('the work budget', () => {
   it('counts the same work with cold and warm caches', () => {
     expect(workOf(realistic(3))).toBe(workOf(realistic(3)));
   });
 
-  it('is far above what a large pipeline of 50 stages needs', () => {
+  it('leaves ample room for a pipeline of 50 stages', () => {
     expect(workOf(realistic(50))).toBeLessThan(MAX_WORK / 8);
   });
 
-  it('admits the most stages and the most steps of a pipeline', () => {
+  it('allows the maximum number of stages and steps', () => {
     expect(workOf(realistic(250))).toBeLessThan(MAX_WORK / 2);
     expect(workOf(expandedSteps('a'))).toBeLessThan(MAX_WORK / 5);
   });
@@ -139,7 +139,7 @@ describe('the budget of a file', () => {
       /^$/,
       /^This part of the file .* its size/,
     ],
-  ])('refuses %s', (_, text, path, message) => {
+  ])('rejects %s', (_, text, path, message) => {
     expect(parsePipelineDocument(text, registry).errors).toEqual([
       expect.objectContaining({
         path: expect.stringMatching(path),
@@ -148,7 +148,7 @@ describe('the budget of a file', () => {
     ]);
   });
 
-  it('is not spent on a bundle that uses itself', () => {
+  it('reports a recursive bundle before running out', () => {
     const uses = times(100, () => "{ uses: 'task:a' }");
     const text = document(`
       tasks: { a: { steps: [${uses}] } }
@@ -158,7 +158,7 @@ describe('the budget of a file', () => {
     ]);
   });
 
-  it('also covers a template that is filled in', () => {
+  it('also limits template rendering', () => {
     const pattern = (index: number) =>
       patternGate(`\${{ entity.metadata.name }}${index}`);
     const text = gates(200, pattern)
@@ -175,10 +175,10 @@ describe('the budget of a file', () => {
   });
 });
 
-describe('a large text, which is composed in pieces', () => {
+describe('composing a large file in pieces', () => {
   const read = (text: string) => runToEnd(readYaml(text, Infinity));
 
-  it('has the same value as if it were composed at once', () => {
+  it('gives the same value as composing it at once', () => {
     const list = times(2000, index => `  - k${index}: [a, b]`).join('\n');
     const flow = times(2000, index => `k${index}: { a: ${index} }`).join(', ');
     const text = `a: &a\n${list}\n# end\nb: { ${flow} }\nc: *a\n`.replace(
@@ -193,14 +193,14 @@ describe('a large text, which is composed in pieces', () => {
     ]);
   });
 
-  it('has its errors at the right positions', () => {
+  it('reports errors at the right positions', () => {
     const text = realistic(30);
     const line = text.split('\n').indexOf('    - name: s20') + 1;
     const errorsWith = (name: string) =>
       parsePipelineDocument(text.replace('name: s20', name), registry).errors;
     expect(errorsWith('name: S20')).toMatchObject([{ line, column: 13 }]);
     expect(errorsWith('name: "\\q"')).toMatchObject([
-      { line, message: expect.stringMatching(/not valid YAML/) },
+      { line, message: expect.stringMatching(/Invalid YAML/) },
     ]);
   });
 });

@@ -20,7 +20,7 @@ const bundles = {
 };
 
 describe('expandSteps', () => {
-  it('writes out the steps of a bundle, with ids below that of its use', () => {
+  it('expands a bundle, prefixing the step ids', () => {
     const steps = expandSteps(
       [
         { uses: 'http' },
@@ -66,7 +66,7 @@ describe('expandSteps', () => {
     });
   });
 
-  it('writes out bundles within bundles, each with the one around it', () => {
+  it('expands nested bundles and links each to its parent', () => {
     const steps = expandSteps([{ uses: 'task:outer', id: 'x' }], bundles);
     expect(
       steps.map(({ id, bundle }) => [id, bundle?.id, bundle?.parent?.id]),
@@ -81,18 +81,18 @@ describe('expandSteps', () => {
     });
   });
 
-  it('refuses what would never end', () => {
+  it('throws for a recursive or unknown bundle', () => {
     const endless = { a: { steps: [{ uses: 'task:a' }] } };
     expect(() => expandSteps([{ uses: 'task:a' }], endless)).toThrow(
-      "The bundle of steps 'a' uses itself, or bundles are nested more than 10 deep.",
+      "Step bundle 'a' uses itself, or bundles are nested more than 10 levels deep.",
     );
     expect(() => expandSteps([{ uses: 'task:toString' }], bundles)).toThrow(
-      "There is no bundle of steps 'toString'.",
+      "Unknown step bundle 'toString'.",
     );
   });
 });
 
-it('a document has bundles, and steps that are run for each target', () => {
+it('parses a document with bundles and per-target steps', () => {
   const text = document(`
     stages:
       - name: prod

@@ -1,7 +1,7 @@
 import { document } from './__testUtils__/documents';
 import { errorsOf } from './__testUtils__/errorsOf';
 
-/** The use of a bundle stands in line 8, the bundle from line 9 on. */
+/** The bundle is used on line 8 and defined from line 9. */
 const using = (use: string, bundle: string, promotion = '') =>
   document(`
     stages:
@@ -12,32 +12,32 @@ const using = (use: string, bundle: string, promotion = '') =>
       ${bundle}
   `);
 
-describe('a document with bundles is refused, with place and advice, when', () => {
+describe('reports a bundle error when', () => {
   it.each<[string, string, string[]]>([
     [
-      'a bundle is not there',
+      'a bundle does not exist',
       using(
         "{ uses: 'task:chek' }, { uses: 'task:' }",
         'check: { steps: [{ uses: git-push }] }',
       ),
       [
-        'spec.stages[0].promotion.steps[0].uses 8:36 There is no bundle of steps `chek`, only `check`. Did you mean `check`?',
-        'spec.stages[0].promotion.steps[1].uses 8:59 There is no bundle of steps ``, only `check`. Add it to `spec.tasks`.',
+        'spec.stages[0].promotion.steps[0].uses 8:36 Unknown step bundle `chek`. Did you mean `check`?',
+        'spec.stages[0].promotion.steps[1].uses 8:59 Unknown step bundle ``. Available: `check`. Add it to `spec.tasks`.',
       ],
     ],
     [
-      'a parameter is missing or not known',
+      'a parameter is missing or unknown',
       using(
         "{ uses: 'task:check', with: { pat: x } }",
         'check: { parameters: { path: {}, count: { default: 3 }, note: { required: false } }, steps: [{ uses: git-push }] }',
       ),
       [
-        'spec.stages[0].promotion.steps[0].with.path 8:56 The bundle `check` needs the parameter `path`. Add it to `with`.',
-        'spec.stages[0].promotion.steps[0].with.pat 8:58 There is no parameter `pat`, only `path`, `count` and `note`. Did you mean `path`?',
+        'spec.stages[0].promotion.steps[0].with.path 8:56 Bundle `check` requires the parameter `path`. Add it to `with`.',
+        'spec.stages[0].promotion.steps[0].with.pat 8:58 Unknown parameter `pat`. Did you mean `path`?',
       ],
     ],
     [
-      'a parameter has a default, and has to be given',
+      'a required parameter has a default',
       using(
         "{ uses: 'task:check' }",
         'check: { parameters: { path: { default: a, required: true } }, steps: [{ uses: git-push }] }',
@@ -47,17 +47,17 @@ describe('a document with bundles is refused, with place and advice, when', () =
       ],
     ],
     [
-      'all of a bundle is to be tried again',
+      'a bundle use sets retry',
       using(
         "{ uses: 'task:check', retry: { errorThreshold: 2 } }",
         'check: { steps: [{ uses: git-push }] }',
       ),
       [
-        'spec.stages[0].promotion.steps[0].retry 8:50 `retry` applies only to single steps. Add it to the steps of the bundle `check`.',
+        'spec.stages[0].promotion.steps[0].retry 8:50 `retry` applies only to single steps. Add it to the steps of bundle `check`.',
       ],
     ],
     [
-      'a bundle has no steps, or two of one id',
+      'a bundle has no steps or duplicate step ids',
       using(
         "{ uses: 'task:empty' }, { uses: 'task:twice' }",
         [
@@ -66,12 +66,12 @@ describe('a document with bundles is refused, with place and advice, when', () =
         ].join('\n'),
       ),
       [
-        'spec.tasks.empty.steps 10:21 The bundle has no steps. Add one.',
-        'spec.tasks.twice.steps[1].id 11:71 There is already a step called `a`. Give this one another id.',
+        'spec.tasks.empty.steps 10:21 A bundle needs at least one step.',
+        'spec.tasks.twice.steps[1].id 11:71 Duplicate step `a`. Use another id.',
       ],
     ],
     [
-      'names are not names',
+      'names are invalid',
       using(
         '{ uses: git-push }',
         [
@@ -80,39 +80,39 @@ describe('a document with bundles is refused, with place and advice, when', () =
         ].join('\n'),
       ),
       [
-        'spec.tasks.Set_Image 10:5 `Set_Image` is not a name. Use lower-case letters, digits and dashes, beginning and ending with a letter or a digit, at most 63 characters.',
-        'spec.tasks.set-image.parameters.image-tag 11:32 `image-tag` is not the name of a parameter. Use letters, digits and underscores, beginning with a letter, at most 63 characters.',
+        'spec.tasks.Set_Image 10:5 `Set_Image` is not a valid name. Use at most 63 lowercase letters, digits and dashes, starting and ending with a letter or digit.',
+        'spec.tasks.set-image.parameters.image-tag 11:32 `image-tag` is not a valid parameter name. Use at most 63 letters, digits and underscores, starting with a letter.',
       ],
     ],
     [
-      'a step of a bundle does not accept its configuration, or names what is not there',
+      'a step of a bundle has an invalid configuration or unknown names',
       using(
         '{ uses: git-push }',
         "check: { parameters: { url: {} }, steps: [{ uses: http, with: { ulr: '${{ parameters.ulr }}' } }, { uses: htp }, { uses: http, if: parameters.no, with: { url: '${{ nothing }}' } }] }",
       ),
       [
-        'spec.tasks.check.steps[0].with.url 10:67 The key `url` is missing. Add it.',
-        'spec.tasks.check.steps[0].with.ulr 10:69 There is no key `ulr` here. Did you mean `url`? The keys here are `url` and `expect`.',
-        "spec.tasks.check.steps[0].with.ulr 10:74 There is no 'parameters.ulr' here. There are: url.",
-        'spec.tasks.check.steps[1].uses 10:111 There is no step kind `htp`, only `git-clone`, `git-push` and `http`. Did you mean `http`?',
-        "spec.tasks.check.steps[2].if 10:136 There is no 'parameters.no' here. There are: url.",
+        'spec.tasks.check.steps[0].with.url 10:67 Missing required key `url`.',
+        'spec.tasks.check.steps[0].with.ulr 10:69 Unknown key `ulr`. Did you mean `url`? Valid keys: `url` and `expect`.',
+        "spec.tasks.check.steps[0].with.ulr 10:74 Unknown field 'parameters.ulr'. Available: url.",
+        'spec.tasks.check.steps[1].uses 10:111 Unknown step `htp`. Did you mean `http`?',
+        "spec.tasks.check.steps[2].if 10:136 Unknown field 'parameters.no'. Available: url.",
         expect.stringMatching(
-          /^spec\.tasks\.check\.steps\[2\]\.with\.url 10:164 There is no variable 'nothing' here\. There are: vars, outputs, freight, stage, pipeline, entity, promotion, target, parameters, secrets\.$/,
+          /^spec\.tasks\.check\.steps\[2\]\.with\.url 10:164 Unknown variable 'nothing'\. Available: vars, outputs, freight, stage, pipeline, entity, promotion, target, parameters, secrets\.$/,
         ),
       ],
     ],
     [
-      'parameters are named outside of a bundle',
+      'parameters are used outside a bundle',
       using(
         "{ uses: http, with: { url: '${{ parameters.url }}' } }",
         'check: { steps: [{ uses: git-push }] }',
       ),
       [
-        "spec.stages[0].promotion.steps[0].with.url 8:55 There is no variable 'parameters' here. There are: vars, outputs, freight, stage, pipeline, entity, promotion, secrets.",
+        "spec.stages[0].promotion.steps[0].with.url 8:55 Unknown variable 'parameters'. Available: vars, outputs, freight, stage, pipeline, entity, promotion, secrets.",
       ],
     ],
     [
-      'bundles use each other in a circle',
+      'bundles form a cycle',
       using(
         "{ uses: 'task:a' }",
         [
@@ -122,15 +122,15 @@ describe('a document with bundles is refused, with place and advice, when', () =
         ].join('\n'),
       ),
       [
-        'spec.tasks.a.steps[0].uses 10:26 The bundles use each other in a cycle: a → b → a. Remove one of these steps.',
-        'spec.tasks.c.steps[0].uses 12:26 The bundle `c` uses itself. Use another one.',
+        'spec.tasks.a.steps[0].uses 10:26 The bundles form a cycle: a → b → a. Remove one of these steps.',
+        'spec.tasks.c.steps[0].uses 12:26 Bundle `c` uses itself. Use another bundle.',
       ],
     ],
   ])('%s', (_, text, expected) => {
     expect(errorsOf(text)).toEqual(expected);
   });
 
-  it('bundles go too deep', () => {
+  it('bundles are nested too deeply', () => {
     const chain = Array.from({ length: 11 }, (_, i) =>
       i === 10
         ? `b${i}: { steps: [{ uses: git-push }] }`
@@ -138,7 +138,7 @@ describe('a document with bundles is refused, with place and advice, when', () =
     );
     const text = using("{ uses: 'task:b0' }", chain.join('\n      '));
     expect(errorsOf(text)).toEqual([
-      'spec.tasks.b0 10:5 With this bundle, bundles are nested more than 10 deep. Write some of their steps out.',
+      'spec.tasks.b0 10:5 This bundle nests bundles more than 10 levels deep. Inline some of their steps.',
     ]);
     expect(errorsOf(text.replace('task:b0', 'task:b1'))).toHaveLength(1);
     expect(
@@ -147,7 +147,7 @@ describe('a document with bundles is refused, with place and advice, when', () =
   });
 });
 
-describe('what is wrong only where a bundle is used', () => {
+describe('errors that depend on the use of a bundle', () => {
   const reach = {
     repository: () => undefined,
     url: (url: string) =>
@@ -155,27 +155,27 @@ describe('what is wrong only where a bundle is used', () => {
     secret: () => undefined,
   };
 
-  it('is told where the parameter is given, with its type', () => {
+  it('reports a wrong type where the parameter is passed', () => {
     const text = using(
       "{ uses: 'task:check', with: { depth: text } }, { uses: 'task:check', with: { depth: 1 } }",
       "check: { parameters: { depth: {} }, steps: [{ uses: git-clone, with: { url: 'https://a', depth: '${{ parameters.depth }}' } }] }",
     );
     expect(errorsOf(text)).toEqual([
-      'spec.stages[0].promotion.steps[0].with.depth 8:65 This must be a number, but is text.',
+      'spec.stages[0].promotion.steps[0].with.depth 8:65 Expected a number, but got text.',
     ]);
   });
 
-  it('is told at the default, where none is given', () => {
+  it('reports a wrong type at the default if no value is passed', () => {
     const text = using(
       "{ uses: 'task:check' }",
       "check: { parameters: { depth: { default: 'no' } }, steps: [{ uses: git-clone, with: { url: 'https://a', depth: '${{ parameters.depth }}' } }] }",
     );
     expect(errorsOf(text)).toEqual([
-      'spec.tasks.check.parameters.depth.default 10:46 This must be a number, but is text. That is so where `spec.stages[0].promotion.steps[0]` uses the bundle.',
+      'spec.tasks.check.parameters.depth.default 10:46 Expected a number, but got text. This occurs where `spec.stages[0].promotion.steps[0]` uses the bundle.',
     ]);
   });
 
-  it('is told through bundles within bundles', () => {
+  it('follows a parameter through nested bundles', () => {
     const text = using(
       "{ uses: 'task:outer', with: { where: 'https://b' } }",
       [
@@ -188,21 +188,21 @@ describe('what is wrong only where a bundle is used', () => {
     ]);
   });
 
-  it('is told at the step of the bundle, where that makes something of it', () => {
+  it("reports at the bundle's step if it transforms the parameter", () => {
     const text = using(
       "{ uses: 'task:check', with: { host: b } }",
       "check: { parameters: { host: {} }, steps: [{ uses: http, with: { url: 'https://${{ parameters.host }}' } }] }",
     );
     expect(errorsOf(text, { reach })).toEqual([
-      'spec.tasks.check.steps[0].with.url 10:75 No grant for https://b. That is so where `spec.stages[0].promotion.steps[0]` uses the bundle.',
+      'spec.tasks.check.steps[0].with.url 10:75 No grant for https://b. This occurs where `spec.stages[0].promotion.steps[0]` uses the bundle.',
     ]);
   });
 
-  it('is a target that there is not', () => {
+  it('rejects `target` where there is none', () => {
     const bundle =
       "check: { steps: [{ uses: http, with: { url: 'https://secret/${{ target.name }}' } }] }";
     expect(errorsOf(using("{ uses: 'task:check' }", bundle))).toEqual([
-      'spec.stages[0].promotion.steps[0].uses 8:36 The bundle `check` names `target`, but the steps are not run for each target. Add `forEachTarget: true`, or use another bundle.',
+      'spec.stages[0].promotion.steps[0].uses 8:36 Bundle `check` uses `target`, but the steps do not run per target. Add `forEachTarget: true`, or use another bundle.',
     ]);
     expect(
       errorsOf(
@@ -221,11 +221,11 @@ describe('what is wrong only where a bundle is used', () => {
         `),
       ),
     ).toEqual([
-      'spec.stages[0].verification.tasks[0].uses 8:39 The bundle `check` names `target`, which tasks do not have. Use another one.',
+      'spec.stages[0].verification.tasks[0].uses 8:39 Bundle `check` uses `target`, which is not available in tasks. Use another bundle.',
     ]);
   });
 
-  it('is a secret that is not only handed on', () => {
+  it('rejects a secret parameter that is not only forwarded', () => {
     const use =
       "{ uses: 'task:check', with: { token: 'Bearer ${{ secrets.token }}' } }";
     const steps = (step: string) =>
@@ -246,8 +246,8 @@ describe('what is wrong only where a bundle is used', () => {
         { reach },
       ),
     ).toEqual([
-      "spec.tasks.check.steps[0].if 10:67 The parameter 'token' holds a secret, which a condition cannot see. That is so where `spec.stages[0].promotion.steps[0]` uses the bundle.",
-      "spec.tasks.check.steps[0].with.url 10:106 The parameter 'token' holds a secret, which is only handed on as it is: alone, joined to text with `+`, or chosen with `? :`. That is so where `spec.stages[0].promotion.steps[0]` uses the bundle.",
+      'spec.tasks.check.steps[0].if 10:67 Parameter `token` contains a secret and cannot be used in a condition. This occurs where `spec.stages[0].promotion.steps[0]` uses the bundle.',
+      "spec.tasks.check.steps[0].with.url 10:106 Parameter 'token' contains a secret. Use it only on its own, joined to text with `+`, or selected with `? :`. This occurs where `spec.stages[0].promotion.steps[0]` uses the bundle.",
     ]);
     expect(
       errorsOf(
@@ -258,12 +258,12 @@ describe('what is wrong only where a bundle is used', () => {
       ),
     ).toEqual([
       expect.stringMatching(
-        /with\.url .*A parameter holds a secret here, so that each is named for itself\./,
+        /with\.url .*A parameter contains a secret, so parameters must be accessed by name\./,
       ),
     ]);
   });
 
-  it('is a secret that is not granted', () => {
+  it('rejects a secret that is not granted', () => {
     const text = using(
       "{ uses: 'task:check', with: { token: '${{ secrets.token }}' } }",
       'check: { parameters: { token: {} }, steps: [{ uses: git-push }] }',
@@ -278,7 +278,7 @@ describe('what is wrong only where a bundle is used', () => {
   });
 });
 
-describe('a document is too long when', () => {
+describe('rejects a document as too large when', () => {
   const steps = (count: number) =>
     Array.from({ length: count }, () => '{ uses: git-push }').join(', ');
 
@@ -286,19 +286,19 @@ describe('a document is too long when', () => {
     const uses = Array.from({ length: 11 }, () => "{ uses: 'task:many' }");
     const many = `many: { steps: [${steps(100)}] }`;
     const wrong =
-      'A promotion would have more than 1000 steps, with bundles written out';
+      'A promotion would have more than 1000 steps after expanding bundles';
     expect(errorsOf(using(uses.slice(1).join(', '), many))).toEqual([]);
     expect(errorsOf(using(uses.join(', '), many))).toEqual([
-      `spec.stages[0].promotion.steps 8:20 ${wrong}. Use fewer.`,
+      `spec.stages[0].promotion.steps 8:20 ${wrong}. Use fewer steps.`,
     ]);
     expect(
       errorsOf(using(uses.slice(5).join(', '), many, ' forEachTarget: true,')),
     ).toEqual([
-      `spec.stages[0].promotion.steps 8:41 ${wrong} and all of them once for each of 2 targets. Use fewer.`,
+      `spec.stages[0].promotion.steps 8:41 ${wrong} and repeating them for 2 targets. Use fewer steps.`,
     ]);
   });
 
-  it('all of its stages have more than ten thousand', () => {
+  it('all stages together have more than ten thousand steps', () => {
     const uses = Array.from({ length: 10 }, () => "{ uses: 'task:many' }");
     const stages = Array.from(
       { length: 11 },
@@ -315,19 +315,19 @@ describe('a document is too long when', () => {
       ].join('\n'),
     );
     expect(errorsOf(text)).toEqual([
-      'spec.stages[10] 16:7 With this stage, the pipeline has more than 10000 steps, with bundles written out. Use fewer, or split the pipeline.',
+      'spec.stages[10] 16:7 With this stage, the pipeline has more than 10000 steps after expanding bundles. Remove steps, or split the pipeline.',
     ]);
   });
 
-  it('what is given to a bundle is very long once it is written out', () => {
+  it("a bundle's parameters are too long after expansion", () => {
     const long = 'x'.repeat(60_000);
     const text = using(
       `{ uses: 'task:many', with: { text: ${long} } }`,
       `many: { parameters: { text: {} }, steps: [${steps(100)}] }`,
     );
     expect(errorsOf(text)).toEqual([
-      'spec.stages[0].promotion 8:7 The steps of a promotion would be longer than 4194304 characters, with bundles and targets written out. Make their configuration and parameters shorter.',
-      'spec.tasks 9:3 The steps of the pipeline are longer than 4194304 characters, with bundles written out. Make their configuration and parameters shorter.',
+      'spec.stages[0].promotion 8:7 The steps of a promotion would exceed 4194304 characters after expanding bundles and targets. Shorten their configuration and parameters.',
+      'spec.tasks 9:3 The steps of the pipeline exceed 4194304 characters after expanding bundles. Shorten their configuration and parameters.',
     ]);
   });
 });

@@ -32,42 +32,38 @@ describe('expressions in the configuration of a condition', () => {
     '${{ pipeline.name }}/${{ entity.metadata.name }}',
     '${{ stage.name }}/${{ target.name }}',
     '${{ secrets.granted }}',
-  ])('can be %s', path => {
+  ])('accepts %s', path => {
     expect(errorsIn(`url: 'https://eu.dev/${path}'`)).toEqual([]);
   });
 
   it.each([
-    ["url: '${{ freight.alais }}'", 'url', "There is no 'freight.alais' here."],
-    ["url: '${{ vars.host }}'", 'url', "There is no variable 'vars' here."],
+    ["url: '${{ freight.alais }}'", 'url', "Unknown field 'freight.alais'."],
+    ["url: '${{ vars.host }}'", 'url', "Unknown variable 'vars'."],
     ["url: '${{ secrets.other }}'", 'url', 'No grant for other.'],
     [
       "url: '${{ size(secrets.granted) }}'",
       'url',
-      'Secrets are only handed on',
+      'Secrets cannot be inspected or transformed',
     ],
     [
       "url: 'https://${{ stage.name }}.${{ target.name }}/'",
       'url',
       'No grant for https://dev.eu/.',
     ],
-    [
-      "url: '${{ freight.version }}', expct: 1",
-      'expct',
-      'There is no key `expct`',
-    ],
-  ])('are refused in { %s }, with path and line', (config, key, message) => {
+    ["url: '${{ freight.version }}', expct: 1", 'expct', 'Unknown key `expct`'],
+  ])('rejects { %s } with path and line', (config, key, message) => {
     const errors = errorsIn(config);
     expect(errors).toEqual([expect.stringContaining(message)]);
     expect(errors[0]).toContain(`spec.stages[0].conditions[0].with.${key} 11:`);
   });
 
-  it('have no `target` in a condition of the whole stage', () => {
+  it('rejects `target` in a stage-level condition', () => {
     expect(errorsIn("url: '${{ target.name }}'", '')).toEqual([
-      expect.stringContaining("There is no variable 'target' here."),
+      expect.stringContaining("Unknown variable 'target'."),
     ]);
   });
 
-  it('know every field of `freight`', () => {
+  it('lists every field of `freight`', () => {
     expect(FREIGHT_FIELDS).toEqual([
       ...Object.keys(freightContext([someFreight('f1')])),
       'origins',

@@ -17,10 +17,10 @@ function gatesOf(...lines: string[]) {
   return pipelines![0].stages[1].gates;
 }
 
-describe('of a gate, what is left out is filled in:', () => {
+describe('normalizes gates:', () => {
   it.each<[string, string, object]>([
     [
-      'one person whom the permission allows, but not who asks',
+      'one approver, excluding the requester, by default',
       '{ approval: {} }',
       {
         kind: 'approval',
@@ -31,7 +31,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'full references in lower case',
+      'full, lowercase approver references',
       "{ name: release, approval: { count: 2, from: [owner, 'group:Release', 'User:Ops/Ada'], preventSelfApproval: false, expiresAfter: 7d } }",
       {
         kind: 'approval',
@@ -43,7 +43,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'the time zone of the gate, or UTC',
+      "the gate's time zone as the default of its windows",
       "{ window: { allow: [{ schedule: '0 9 * * 1-5', duration: 8h }, { schedule: '0 9 * * 6', duration: 1h, timeZone: Asia/Tokyo }], timeZone: Europe/Berlin } }",
       {
         kind: 'window',
@@ -64,7 +64,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'UTC for a schedule that names no time zone',
+      'UTC for a schedule without a time zone',
       "{ window: { deny: [{ schedule: '0 16 * * 5', duration: 64h }] } }",
       {
         kind: 'window',
@@ -76,7 +76,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'instants in UTC, read by the clock of the time zone where they bring no offset',
+      'timestamps converted to UTC, using the time zone if there is no offset',
       '{ window: { deny: [{ from: 2026-12-24, to: 2026-12-27T08:00, timeZone: Asia/Tokyo }, { from: 2026-07-01 }, { to: 2026-01-01T00:00:00+02:00 }], timeZone: Europe/Berlin } }',
       {
         kind: 'window',
@@ -90,17 +90,17 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'milliseconds of a wait',
+      'a wait in milliseconds',
       '{ wait: 15m }',
       { kind: 'wait', name: 'wait-1', duration: 900_000 },
     ],
     [
-      'nothing of a lock',
+      'a lock',
       '{ lock: shared-database }',
       { kind: 'lock', name: 'lock-1', lock: 'shared-database' },
     ],
     [
-      'nothing of a dependency',
+      'a dependency',
       '{ dependency: { relation: dependsOn, stage: prod, constraint: ^2.1.0 } }',
       {
         kind: 'dependency',
@@ -111,7 +111,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'the patience of a check, whose configuration stays as it is written',
+      'default timeouts of a check, keeping its configuration',
       "{ check: { uses: http, with: { url: 'https://c.example.com/${{ freight.alias }}' } } }",
       {
         kind: 'check',
@@ -124,7 +124,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'nothing of a check that says everything',
+      'a check with all options',
       "{ check: { uses: http, with: { url: 'https://c.example.com' }, expect: 'response.body.open == false', ttl: 1m, timeout: 5s, giveUpAfter: 10m } }",
       {
         kind: 'check',
@@ -138,7 +138,7 @@ describe('of a gate, what is left out is filled in:', () => {
       },
     ],
     [
-      'nothing of an upstream failure',
+      'an upstream failure gate',
       '{ noUpstreamFailure: true }',
       { kind: 'noUpstreamFailure', name: 'noUpstreamFailure-1' },
     ],
@@ -149,7 +149,7 @@ describe('of a gate, what is left out is filled in:', () => {
   });
 });
 
-it('gates without a name are called by their kind and their place', () => {
+it('names unnamed gates by kind and position', () => {
   const gates = gatesOf(
     '{ approval: {} }',
     "{ window: { deny: [{ to: '2026-01-01T00:00:00Z' }] } }",
@@ -168,7 +168,7 @@ it('gates without a name are called by their kind and their place', () => {
   ]);
 });
 
-it('what is watched counts for ten looks, and for ten minutes at the least', () => {
+it("defaults a condition's ttl to ten intervals, and at least ten minutes", () => {
   const { pipelines } = parsePipelineDocument(
     stages(`
       - name: dev

@@ -13,7 +13,7 @@ interface Expected {
   message: RegExp | string;
 }
 
-describe('YAML that is not a pipeline document', () => {
+describe('rejects YAML that', () => {
   it.each<[string, string, Expected]>([
     [
       'does not parse',
@@ -33,33 +33,33 @@ describe('YAML that is not a pipeline document', () => {
     [
       'is a list',
       '- a\n',
-      { line: 1, column: 1, message: /must be a map.*is a list/ },
+      { line: 1, column: 1, message: /Expected a map.*got a list/ },
     ],
     ['has a tag', 'a: !!binary aGk=', { line: 1, column: 4, message: /tag/ }],
     [
-      'has a key twice',
+      'has a duplicate key',
       'kind: a\nkind: b\n',
       {
         path: 'kind',
         line: 2,
         column: 1,
-        message: /appears twice.*Remove one/,
+        message: /Duplicate key.*Remove one/,
       },
     ],
     [
-      'has a key that is no text',
+      'has a key that is not a string',
       '? { a: b }\n: c\n',
       { line: 1, column: 3, message: /A key must be text/ },
     ],
     [
-      'has a number that JSON has not',
+      'has an infinite number',
       'a: .inf',
-      { path: 'a', line: 1, column: 4, message: /not a number/ },
+      { path: 'a', line: 1, column: 4, message: /not a valid number/ },
     ],
     [
-      'names an anchor that is not there',
+      'uses an unknown anchor',
       'a: *b',
-      { path: 'a', line: 1, column: 4, message: /no anchor `&b`/ },
+      { path: 'a', line: 1, column: 4, message: /Unknown anchor `&b`/ },
     ],
     [
       'contains itself',
@@ -67,19 +67,19 @@ describe('YAML that is not a pipeline document', () => {
       { path: 'a.b', line: 1, column: 12, message: /contains it/ },
     ],
     [
-      'merges what is no map',
+      'merges a scalar',
       'a: { <<: 3 }',
       {
         path: 'a',
         line: 1,
         column: 6,
-        message: /merges the keys of a map/,
+        message: /can only merge a map/,
       },
     ],
     [
-      'reaches for the prototype',
+      'sets `__proto__`',
       '__proto__: { polluted: true }',
-      { path: '__proto__', line: 1, column: 1, message: /cannot be used/ },
+      { path: '__proto__', line: 1, column: 1, message: /key is reserved/ },
     ],
   ])('%s', (_, text, expected) => {
     const { message, ...place } = expected;
@@ -88,14 +88,14 @@ describe('YAML that is not a pipeline document', () => {
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 
-  it('is larger than is read', () => {
+  it('exceeds the size limit', () => {
     expect(errorsOf('x'.repeat(10 * 1024 * 1024))).toEqual([
       {
         path: '',
         line: 0,
         column: 0,
         message:
-          'The document is larger than 1048576 bytes, which is the limit. Make it smaller, or ask an administrator to raise `promotions.documents.maxBytes`.',
+          'The document exceeds the limit of 1048576 bytes. Make it smaller, or ask an administrator to raise `promotions.documents.maxBytes`.',
       },
     ]);
     // 3 bytes each
@@ -103,10 +103,10 @@ describe('YAML that is not a pipeline document', () => {
     const { errors } = parsePipelineDocument(text, registry, {
       maxBytes: 1000,
     });
-    expect(errors?.[0].message).toMatch(/larger than 1000 bytes/);
+    expect(errors?.[0].message).toMatch(/exceeds the limit of 1000 bytes/);
   });
 
-  it('is an alias bomb, told at the alias', () => {
+  it('is an alias bomb', () => {
     const levels = Array.from({ length: 9 }, (_, i) => {
       const before = i === 0 ? 'boom' : `*l${i - 1}`;
       return `l${i}: &l${i} [${Array(10).fill(before).join(', ')}]`;
@@ -116,7 +116,7 @@ describe('YAML that is not a pipeline document', () => {
       line: 4,
       column: 45,
       message:
-        'The aliases of this document stand for more than 10000 values. Use fewer of them.',
+        'The aliases in this document expand to more than 10000 values. Use fewer aliases.',
     });
     const merged = Array.from({ length: 30 }, (_, i) =>
       i === 0
@@ -127,13 +127,13 @@ describe('YAML that is not a pipeline document', () => {
     );
     expect(errorsOf(merged.join('\n'))).toContainEqual(
       expect.objectContaining({
-        message: expect.stringMatching(/^The aliases of this document/),
+        message: expect.stringMatching(/^The aliases in this document/),
       }),
     );
   });
 });
 
-describe('a document that is made to be expensive is refused soon', () => {
+describe('quickly rejects an expensive document with', () => {
   const megabyte = 1024 * 1024 - 10;
   it.each<[string, string]>([
     ['brackets', '['.repeat(megabyte)],
@@ -218,7 +218,7 @@ describe('a document that is made to be expensive is refused soon', () => {
       ),
     ],
     [
-      'windows that take long to look at',
+      'windows that are slow to evaluate',
       stages(
         `- { name: a, gates: [${Array.from(
           { length: 200 },
@@ -249,7 +249,7 @@ describe('a document that is made to be expensive is refused soon', () => {
       ),
     ],
     [
-      'a long range of versions',
+      'a long version range',
       stages(
         `- { name: a, gates: [{ dependency: { relation: dependsOn, stage: a, constraint: '${'>=1.0.0 '.repeat(
           100_000,
@@ -273,7 +273,7 @@ describe('a document that is made to be expensive is refused soon', () => {
 });
 
 describe('anchors and merge keys', () => {
-  it('are fine within reason, and errors within them have their place', () => {
+  it('reports errors at the position of the anchored value', () => {
     const text = [
       'apiVersion: promotions/v1alpha1',
       'kind: Pipeline',
@@ -297,7 +297,7 @@ describe('anchors and merge keys', () => {
     ]);
   });
 
-  it('take nothing away from what is written out', () => {
+  it('prefers explicit keys over merged ones', () => {
     const { pipelines } = parsePipelineDocument(
       document(`
         stages:

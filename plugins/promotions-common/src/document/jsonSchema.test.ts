@@ -62,7 +62,7 @@ describe('the JSON Schema for editors', () => {
         },
       },
     ),
-    // As people type them
+    // Shorthand forms
     pipeline({ labels: { a: 1, b: true }, gates: { wait: 0 } }),
     pipeline({ name: ' dev ', targets: { name: 2048 }, requiredTargets: '1' }),
     pipeline({ promotion: { manual: 'yes', steps: { uses: 'http' } } }),
@@ -132,7 +132,7 @@ describe('the JSON Schema for editors', () => {
     ],
     [pipeline({}, [], { a: { steps: [] } }), '/spec/tasks/a/steps'],
     [pipeline({}, [], { A: { steps: [{ uses: 'x' }] } }), '/spec/tasks'],
-  ])('refuses %j', (document, place) => {
+  ])('rejects %j', (document, place) => {
     expect(validate(JSON.parse(JSON.stringify(document)))).toBe(false);
     expect(validate.errors?.map(error => error.instancePath)).toContain(place);
   });
@@ -149,7 +149,7 @@ describe('the JSON Schema for editors', () => {
           undescribed.push(`${path}.${key}`);
         }
       }
-      // Conditions say which keys go together, not what they are.
+      // Conditions only define which keys go together.
       const { allOf: _conditions, ...parts } = schema as { allOf?: unknown };
       Object.entries(parts).forEach(([key, value]) =>
         walk(value, `${path}.${key}`),

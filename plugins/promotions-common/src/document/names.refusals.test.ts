@@ -1,13 +1,13 @@
 import { document, stages } from './__testUtils__/documents';
 import { errorsOf } from './__testUtils__/errorsOf';
 
-/** Problems without their places, in the order of the file. */
+/** Returns the errors without positions, in file order. */
 const problems = (text: string) =>
   errorsOf(text).map(error => error.replace(/ \d+:\d+ /, ' '));
 
 const clone = (name: string) => `\${{ ${name} }}`;
 
-/** The steps of a stage that has one variable, `repo`. */
+/** Builds a stage with the given steps and one variable, `repo`. */
 const steps = (...list: string[]) =>
   stages(`
     - name: dev
@@ -20,8 +20,8 @@ const steps = (...list: string[]) =>
 const at = (index: number, key: string) =>
   `spec.stages[0].promotion.steps[${index}].${key}`;
 
-describe('what the expressions of a step name', () => {
-  it('is there: variables, and what steps before it have put out', () => {
+describe('names in step expressions', () => {
+  it('accepts variables and the outputs of earlier steps', () => {
     const text = steps(
       `{ uses: git-clone, id: a, with: { url: '${clone('vars.repo')}' } }`,
       `{ uses: git-clone, with: { url: '${clone('outputs.a.url')}' } }`,
@@ -32,7 +32,7 @@ describe('what the expressions of a step name', () => {
     expect(errorsOf(text)).toEqual([]);
   });
 
-  it('is no variable that the stage does not have', () => {
+  it('rejects an undefined variable', () => {
     const text = steps(
       `{ uses: git-clone, if: vars.rpo == 'x', with: { url: '${clone(
         'vars.rpo',
@@ -42,15 +42,15 @@ describe('what the expressions of a step name', () => {
       `- { name: dev, promotion: { steps: [{ uses: git-push, if: vars.a == 1 }] } }`,
     );
     expect(problems(text)).toEqual([
-      `${at(0, 'if')} There is no 'vars.rpo' here. There are: repo.`,
-      `${at(0, 'with.url')} There is no 'vars.rpo' here. There are: repo.`,
+      `${at(0, 'if')} Unknown field 'vars.rpo'. Available: repo.`,
+      `${at(0, 'with.url')} Unknown field 'vars.rpo'. Available: repo.`,
     ]);
     expect(problems(none)).toEqual([
-      `${at(0, 'if')} There is no 'vars.a' here. There are none.`,
+      `${at(0, 'if')} Unknown field 'vars.a'. None are available here.`,
     ]);
   });
 
-  it('is no step that does not exist, comes later, or is itself', () => {
+  it('rejects an unknown step, a later step and the step itself', () => {
     const text = steps(
       `{ uses: git-clone, id: a, with: { url: '${clone('outputs.a.url')}' } }`,
       `{ uses: git-clone, with: { url: '${clone('outputs.c.url')}' } }`,
@@ -58,17 +58,17 @@ describe('what the expressions of a step name', () => {
       `{ uses: git-push, if: outputs.step-2.changed }`,
     );
     expect(problems(text)).toEqual([
-      `${at(0, 'with.url')} There is no 'outputs.a' here. There are none.`,
-      `${at(1, 'with.url')} There is no 'outputs.c' here. There are: a.`,
-      `${at(2, 'if')} There is no earlier step 'd' here. There are: a, step-2.`,
       `${at(
-        3,
-        'if',
-      )} There is no 'outputs.step' here. There are: a, step-2, c.`,
+        0,
+        'with.url',
+      )} Unknown field 'outputs.a'. None are available here.`,
+      `${at(1, 'with.url')} Unknown field 'outputs.c'. Available: a.`,
+      `${at(2, 'if')} No earlier step has the id 'd'. Available: a, step-2.`,
+      `${at(3, 'if')} Unknown field 'outputs.step'. Available: a, step-2, c.`,
     ]);
   });
 
-  it('is told of many steps as far as they can be looked over', () => {
+  it('truncates a long list of available steps', () => {
     const many = Array.from({ length: 25 }, () => '{ uses: git-push }');
     const [problem] = problems(
       steps(...many, `{ uses: git-push, if: outputs.x.y }`),
@@ -76,15 +76,13 @@ describe('what the expressions of a step name', () => {
     expect(problem).toMatch(/: step-1, .*, step-20 and 5 more\.$/);
   });
 
-  it('is asked of `status` one by one', () => {
+  it('requires one argument for `status`', () => {
     expect(
       problems(steps(`{ uses: git-push, if: status() == 'Failed' }`)),
-    ).toEqual([
-      `${at(0, 'if')} The function 'status' takes one argument, not 0.`,
-    ]);
+    ).toEqual([`${at(0, 'if')} Function 'status' takes one argument, not 0.`]);
   });
 
-  it('is no other task, since they run side by side', () => {
+  it('rejects the outputs of other tasks, which run in parallel', () => {
     const text = stages(`
       - name: dev
         targets: [{ name: eu }]
@@ -96,13 +94,13 @@ describe('what the expressions of a step name', () => {
           - { uses: http, with: { url: 'https://h/${clone('outputs.a.x')}' } }
     `);
     expect(problems(text)).toEqual([
-      "spec.stages[0].promotionTasks[0].with.url There is no 'outputs.push' here. There are none.",
-      "spec.stages[0].promotionTasks[1].with.url There is no 'outputs.a' here. There are none.",
+      "spec.stages[0].promotionTasks[0].with.url Unknown field 'outputs.push'. None are available here.",
+      "spec.stages[0].promotionTasks[1].with.url Unknown field 'outputs.a'. None are available here.",
     ]);
   });
 });
 
-describe('an origin that an expression names', () => {
+describe('origins in expressions', () => {
   const text = (name: string) => `'\${{ freight.origins.${name}.version }}'`;
   const url = (name: string) =>
     `{ uses: git-clone, with: { url: ${text(name)} } }`;
@@ -125,9 +123,9 @@ describe('an origin that an expression names', () => {
           verification: { tasks: [${url(name)}] }
     `);
   const inStage = (name: string) =>
-    `There is no 'freight.origins.${name}' here. There are: app, config.`;
+    `Unknown field 'freight.origins.${name}'. Available: app, config.`;
 
-  it('is one that the stage takes freight of', () => {
+  it('accepts only origins that the stage requests', () => {
     expect(errorsOf(pipeline('config'))).toEqual([]);
     expect(problems(pipeline('infra'))).toEqual([
       expect.stringMatching(
@@ -139,19 +137,19 @@ describe('an origin that an expression names', () => {
     ]);
   });
 
-  it('is one of the pipeline, whoever uses a bundle', () => {
+  it('checks a bundle against the origins of the pipeline', () => {
     expect(problems(pipeline('confg'))[0]).toBe(
-      "spec.tasks.clone.steps[0].with.url There is no 'freight.origins.confg' here. There are: app, config, infra.",
+      "spec.tasks.clone.steps[0].with.url Unknown field 'freight.origins.confg'. Available: app, config, infra.",
     );
   });
 
-  it('is any where the stage leaves out what it takes', () => {
+  it('accepts any origin if the stage omits `freight`', () => {
     const stage = `{ name: dev, promotion: { steps: [${url('default')}] } }`;
     expect(errorsOf(stages(`- ${stage}`))).toEqual([]);
   });
 });
 
-describe('what the steps of a bundle name', () => {
+describe('names in the steps of a bundle', () => {
   const using = (...uses: string[]) =>
     document(`
     stages:
@@ -168,7 +166,7 @@ describe('what the steps of a bundle name', () => {
       outer: { steps: [{ uses: git-push, id: before }, { uses: 'task:inner' }] }
   `);
 
-  it('is there where the bundle is used: its own steps, then those around it', () => {
+  it("resolves the bundle's own steps, then those before its use", () => {
     expect(
       errorsOf(
         using(
@@ -181,13 +179,13 @@ describe('what the steps of a bundle name', () => {
     expect(errorsOf(using(`{ uses: 'task:outer' }`))).toEqual([]);
   });
 
-  it('is not there where nothing before the bundle is called so', () => {
+  it('rejects a step that does not precede the use', () => {
     expect(problems(using(`{ uses: 'task:inner', id: x }`))).toEqual([
-      "spec.tasks.inner.steps[0].if There is no 'outputs.before' here. There are none. That is so where `spec.stages[0].promotion.steps[0]` uses the bundle.",
+      "spec.tasks.inner.steps[0].if Unknown field 'outputs.before'. None are available here. This occurs where `spec.stages[0].promotion.steps[0]` uses the bundle.",
     ]);
   });
 
-  it('is its own step even where one around it, and before it, is called so', () => {
+  it('lets its own steps shadow earlier outer steps', () => {
     const text = document(`
       stages:
         - name: dev
@@ -196,7 +194,7 @@ describe('what the steps of a bundle name', () => {
         b: { steps: [{ uses: git-push, if: outputs.a.ok }, { uses: git-push, id: a }] }
     `);
     expect(problems(text)).toEqual([
-      "spec.tasks.b.steps[0].if There is no 'outputs.a' here. There are none. That is so where `spec.stages[0].promotion.steps[1]` uses the bundle.",
+      "spec.tasks.b.steps[0].if Unknown field 'outputs.a'. None are available here. This occurs where `spec.stages[0].promotion.steps[1]` uses the bundle.",
     ]);
   });
 });

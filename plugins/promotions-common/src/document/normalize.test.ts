@@ -8,8 +8,8 @@ function parse(spec: string) {
   return pipelines![0];
 }
 
-describe('what a document leaves out', () => {
-  it('is a pipeline with one origin whose stages follow each other', () => {
+describe('document defaults', () => {
+  it('uses one origin and chains the stages', () => {
     const pipeline = parse('stages: [{ name: dev }, { name: prod }]');
     expect(pipeline.origins).toEqual([
       { name: 'default', subscriptions: [], creation: 'Automatic' },
@@ -50,7 +50,7 @@ describe('what a document leaves out', () => {
     );
   });
 
-  it('is every origin where `freight` is left out, and none where it is empty', () => {
+  it('requests every origin if `freight` is omitted, and none if it is empty', () => {
     const pipeline = parse(`
       origins: [{ name: app }, { name: config }]
       stages:
@@ -77,7 +77,7 @@ describe('what a document leaves out', () => {
     ]);
   });
 
-  it('counts out the targets that must report', () => {
+  it('resolves the number of required targets', () => {
     const pipeline = parse(`
       stages:
         - { name: none }
@@ -90,7 +90,7 @@ describe('what a document leaves out', () => {
     ]);
   });
 
-  it('names gates and steps by their place', () => {
+  it('names gates and steps by position', () => {
     const pipeline = parse(`
       stages:
         - name: dev
@@ -136,7 +136,7 @@ describe('what a document leaves out', () => {
     ]);
   });
 
-  it('is what the schemas of sources fill in', () => {
+  it('applies the defaults of source schemas', () => {
     const pipeline = parse(`
       origins: [{ name: app, creation: Manual, subscriptions: [{ git: { url: 'https://g.example.com/a' } }] }]
       stages:
@@ -176,7 +176,7 @@ describe('what a document leaves out', () => {
   });
 });
 
-it('`OneOf` is `Any`, and durations are milliseconds', () => {
+it('normalizes `OneOf` to `Any` and durations to milliseconds', () => {
   const pipeline = normalizePipeline({
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',
@@ -206,7 +206,7 @@ it('`OneOf` is `Any`, and durations are milliseconds', () => {
   });
 });
 
-it('a pipeline is plain JSON', () => {
+it('returns plain JSON', () => {
   const pipeline = parse('stages: [{ name: dev, labels: { a: b } }]');
   expect(JSON.parse(JSON.stringify(pipeline))).toEqual(pipeline);
 });

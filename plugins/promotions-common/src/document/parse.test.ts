@@ -3,7 +3,7 @@ import { document, registry, stages } from './__testUtils__/documents';
 import { errorsOf } from './__testUtils__/errorsOf';
 import { parsePipelineDocument } from './parse';
 
-describe('a strategy is refused when its stages can never meet it:', () => {
+describe('rejects an availability strategy that cannot be met:', () => {
   it.each([
     [
       '{ stages: [a, b], availabilityStrategy: { quorum: 3 } }',
@@ -11,19 +11,19 @@ describe('a strategy is refused when its stages can never meet it:', () => {
     ],
     [
       '{ stages: [a, b], availabilityStrategy: { quorum: 0 } }',
-      'A quorum of 0 requires nothing. Use at least 1.',
+      'A quorum of 0 has no effect. Use at least 1.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: { quorum: 1.5 } }',
-      'This must be a whole number, but is the number 1.5.',
+      'Expected a whole number, but got the number 1.5.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: { quorum: two } }',
-      'This must be a number, but is text.',
+      'Expected a number, but got text.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: { percentage: 0 } }',
-      '0 percent requires nothing. Use more than 0 and at most 100.',
+      '0 percent has no effect. Use more than 0 and at most 100.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: { percentage: 101 } }',
@@ -31,23 +31,23 @@ describe('a strategy is refused when its stages can never meet it:', () => {
     ],
     [
       '{ stages: [], availabilityStrategy: All }',
-      '`All` of no stages can never be met. Name the stages that the freight comes from in `stages`, or write `direct: true`.',
+      '`All` can never be met without upstream stages. List them in `stages`, or set `direct: true`.',
     ],
     [
       '{}',
-      '`Any` of no stages can never be met. Name the stages that the freight comes from in `stages`, or write `direct: true`.',
+      '`Any` can never be met without upstream stages. List them in `stages`, or set `direct: true`.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: Most }',
-      'This must be one of `Any`, `OneOf`, `All` and `Majority`, but is `Most`.',
+      'Expected one of `Any`, `OneOf`, `All` and `Majority`, but got `Most`.',
     ],
     [
       '{ stages: [a, b], availabilityStrategy: 2 }',
-      'This must be one of `Any`, `OneOf`, `All` and `Majority`, but is `2`.',
+      'Expected one of `Any`, `OneOf`, `All` and `Majority`, but got `2`.',
     ],
     [
       '{ stages: [a, b], selection: MatchUpstream }',
-      '`MatchUpstream` takes what the one upstream stage runs, but there are 2. Name exactly one stage in `stages`, or use `NewestFreight`.',
+      '`MatchUpstream` requires exactly one upstream stage, but there are 2. List one stage in `stages`, or use `NewestFreight`.',
     ],
   ])('%s', (sources, message) => {
     const text = stages(`
@@ -73,7 +73,7 @@ describe('a strategy is refused when its stages can never meet it:', () => {
     '{ stages: [a, b], availabilityStrategy: { quorum: 2 } }',
     '{ stages: [a, b], availabilityStrategy: { percentage: 100 } }',
     '{ stages: [a], direct: true, selection: MatchUpstream }',
-  ])('but %s is fine', sources => {
+  ])('but accepts %s', sources => {
     const text = stages(`
       - { name: a }
       - { name: b }
@@ -92,30 +92,30 @@ describe('the configuration of a step', () => {
           steps: [{ uses: git-clone, with: ${config} }]
     `);
 
-  it('is checked as far as it is known', () => {
+  it('is validated as far as it is known', () => {
     expect(
       errorsOf(step('{}', "{ ulr: '${{ freight.alias }}', depth: one }")),
     ).toEqual([
-      'spec.stages[0].promotion.steps[0].with.url 9:42 The key `url` is missing. Add it.',
-      'spec.stages[0].promotion.steps[0].with.ulr 9:44 There is no key `ulr` here. Did you mean `url`? The keys here are `url`, `branch` and `depth`.',
-      'spec.stages[0].promotion.steps[0].with.depth 9:80 This must be a number, but is text.',
+      'spec.stages[0].promotion.steps[0].with.url 9:42 Missing required key `url`.',
+      'spec.stages[0].promotion.steps[0].with.ulr 9:44 Unknown key `ulr`. Did you mean `url`? Valid keys: `url`, `branch` and `depth`.',
+      'spec.stages[0].promotion.steps[0].with.depth 9:80 Expected a number, but got text.',
     ]);
   });
 
-  it('may leave to the promotion what only the promotion knows', () => {
+  it('can use values that are only known at promotion time', () => {
     const config = "{ url: '${{ vars.url }}', depth: '${{ freight.n }}' }";
     expect(errorsOf(step('{ url: x }', config))).toEqual([]);
   });
 
-  it('is checked with the values of vars, which are known', () => {
+  it('is validated with the values of vars', () => {
     const config = "{ url: '${{ vars.url }}', depth: '${{ vars.n }}' }";
     expect(errorsOf(step('{ url: x, n: 3 }', config))).toEqual([]);
     expect(errorsOf(step('{ url: x, n: three }', config))).toEqual([
-      'spec.stages[0].promotion.steps[0].with.depth 9:75 This must be a number, but is text.',
+      'spec.stages[0].promotion.steps[0].with.depth 9:75 Expected a number, but got text.',
     ]);
   });
 
-  it('is left to the promotion where its schema has to wait for something', () => {
+  it('is not validated if its schema is async', () => {
     const waiting = z
       .strictObject({ url: z.string() })
       .refine(async () => true);
@@ -128,7 +128,7 @@ describe('the configuration of a step', () => {
     ).toHaveLength(1);
   });
 
-  it('reaches only what is granted', () => {
+  it('can access only granted resources', () => {
     const asked: string[] = [];
     const reach = {
       repository: (url: string) => {
@@ -165,7 +165,7 @@ describe('the configuration of a step', () => {
 });
 
 describe('a file', () => {
-  it('may hold several pipelines', () => {
+  it('can contain several pipelines', () => {
     const text = [
       '---',
       document('stages: [{ name: dev }]', '{ name: a }'),
@@ -177,18 +177,18 @@ describe('a file', () => {
     expect(pipelines?.map(({ name }) => name)).toEqual(['a', 'b']);
   });
 
-  it('holds no two of one name', () => {
+  it('cannot contain duplicate pipeline names', () => {
     const one = document('stages: [{ name: dev }]', '{ name: a }');
     expect(errorsOf(`${one}---\n${one}`)).toEqual([
-      'metadata.name 9:19 There is already a pipeline called `a` in this file. Give this one another name.',
+      'metadata.name 9:19 A pipeline named `a` already exists in this file. Use another name.',
     ]);
     const takenNames = new Map([['a', 'in url:https://example.com/p.yaml']]);
     expect(errorsOf(one, { takenNames })).toEqual([
-      'metadata.name 3:19 There is already a pipeline called `a` in url:https://example.com/p.yaml. Give this one another name.',
+      'metadata.name 3:19 A pipeline named `a` already exists in url:https://example.com/p.yaml. Use another name.',
     ]);
   });
 
-  it('is good as a whole, or not at all', () => {
+  it('is rejected if any of its pipelines is invalid', () => {
     const good = document('stages: [{ name: dev }]', '{ name: a }');
     const bad = document('stages: [{ name: dev, x: 1 }]', '{ name: b }');
     const parsed = parsePipelineDocument(`${good}---\n${bad}`, registry);
@@ -196,16 +196,16 @@ describe('a file', () => {
     expect(parsed.errors).toMatchObject([{ line: 11, column: 25 }]);
   });
 
-  it('tells a hundred errors and that there are more', () => {
+  it('reports at most 100 errors', () => {
     const lines = Array.from(
       { length: 200 },
       (_, i) => `- { name: s${i}, x: 1 }`,
     );
     const errors = errorsOf(stages(lines.join('\n')));
     expect(errors).toHaveLength(101);
-    expect(errors[0]).toMatch(/^spec\.stages\[0\]\.x 6:19 There is no key `x`/);
+    expect(errors[0]).toMatch(/^spec\.stages\[0\]\.x 6:19 Unknown key `x`/);
     expect(errors[100]).toBe(
-      ' 0:0 There are more than 100 errors in the document. Fix these first.',
+      ' 0:0 The document has more than 100 errors. Fix these first.',
     );
   });
 });

@@ -3,8 +3,8 @@ import { parseGates, parseTimeWindows } from './parseGates';
 
 const healthyInStaging = { stage: 'staging', type: 'Healthy', equals: 'True' };
 
-describe('the gates of a policy', () => {
-  it('are those of a document, as JSON', () => {
+describe('parseGates', () => {
+  it('parses gates in the document format', () => {
     expect(
       parseGates(
         [
@@ -46,12 +46,12 @@ describe('the gates of a policy', () => {
     });
   });
 
-  it('may be none', () => {
+  it('accepts no gates', () => {
     expect(parseGates(undefined, { registry })).toEqual({ gates: [] });
     expect(parseGates([], { registry })).toEqual({ gates: [] });
   });
 
-  it('are refused together, with the place of each error', () => {
+  it('reports all errors with their paths', () => {
     expect(
       refused(
         [
@@ -66,27 +66,27 @@ describe('the gates of a policy', () => {
         'promotions.policies[0].gates',
       ),
     ).toEqual([
-      'promotions.policies[0].gates[1].aproval There is no key `aproval` here. Did you mean `approval`? The keys here are `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
-      "promotions.policies[0].gates[2].wait '15' is not a duration. Write it with its unit, like 15s, 15m or 15h.",
-      'promotions.policies[0].gates[3].name `freeze/x` is not a name. Use lower-case letters, digits and dashes, beginning and ending with a letter or a digit, at most 63 characters.',
-      'promotions.policies[0].gates[6] This must be a map of keys and values, but is text.',
-      'promotions.policies[0].gates[0] The gate of a policy needs a name, by which people see, approve and override it. Add `name`.',
-      'promotions.policies[0].gates[2].name There is already a gate called `release`. Give this one another name.',
-      'promotions.policies[0].gates[5].lock Another gate already takes the lock `database`. Remove one of them.',
-      'promotions.policies[0].gates[4].check.uses There is no condition source `htp`, only `http`. Did you mean `http`?',
-      'promotions.policies[0].gates[5] The gate is of 2 kinds: `wait` and `lock`. Make a gate of each.',
+      'promotions.policies[0].gates[1].aproval Unknown key `aproval`. Did you mean `approval`? Valid keys: `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
+      "promotions.policies[0].gates[2].wait '15' is not a duration. Add a unit, such as 15s, 15m or 15h.",
+      'promotions.policies[0].gates[3].name `freeze/x` is not a valid name. Use at most 63 lowercase letters, digits and dashes, starting and ending with a letter or digit.',
+      'promotions.policies[0].gates[6] Expected a map, but got text.',
+      'promotions.policies[0].gates[0] A policy gate requires a `name`, which identifies it for approvals and overrides.',
+      'promotions.policies[0].gates[2].name Duplicate gate `release`. Use another name.',
+      'promotions.policies[0].gates[5].lock Another gate already takes lock `database`. Remove one of them.',
+      'promotions.policies[0].gates[4].check.uses Unknown condition source `htp`. Did you mean `http`?',
+      'promotions.policies[0].gates[5] The gate has 2 kinds: `wait` and `lock`. Use a separate gate for each.',
     ]);
   });
 
   it.each([
-    [{}, 'gates[0] The gate of a policy needs a name'],
-    ['soak', 'gates This must be a list, but is text.'],
+    [{}, 'gates[0] A policy gate requires a `name`'],
+    ['soak', 'gates Expected a list, but got text.'],
     [null, undefined],
-  ])('are a list, not %j', (value, error) => {
+  ])('validates the top-level value %j', (value, error) => {
     expect(refused(value)[0]?.slice(0, error?.length)).toBe(error);
   });
 
-  it('are read as people type them', () => {
+  it('coerces shorthand forms', () => {
     const typed = {
       name: ' release ',
       condition: { stage: 'dev', type: 'Version', in: 2, for: '1 h' },
@@ -97,11 +97,11 @@ describe('the gates of a policy', () => {
     ]);
     expect(typed.condition.in).toBe(2);
     expect(refused({ name: 'x', lock: 1.1 })).toEqual([
-      'gates[0].lock This must be text, but is the number 1.1. Put it in quotes.',
+      'gates[0].lock Expected text, but got the number 1.1. Put it in quotes.',
     ]);
   });
 
-  it('are not read further than anybody needs', () => {
+  it('limits errors and rejects `__proto__`', () => {
     const many = Array.from({ length: 20_000 }, (_, i) => ({ [`k${i}`]: 1 }));
     expect(refused(many).length).toBeLessThanOrEqual(101);
     const polluted = JSON.parse(
@@ -111,8 +111,8 @@ describe('the gates of a policy', () => {
   });
 });
 
-describe('the windows of a freeze', () => {
-  it('are those of a window gate', () => {
+describe('parseTimeWindows', () => {
+  it('parses windows in the format of a window gate', () => {
     expect(
       parseTimeWindows([
         { schedule: '0 16 * * 5', duration: '64h', timeZone: 'Europe/Berlin' },
@@ -133,13 +133,13 @@ describe('the windows of a freeze', () => {
   });
 
   it.each<[unknown, string[]]>([
-    [undefined, ['windows Something is missing here. Fill it in.']],
-    [[], ['windows There is no window. Add at least one.']],
+    [undefined, ['windows A required value is missing.']],
+    [[], ['windows At least one window is required.']],
     [
       [{}, { schedule: '0 16 * * 5' }],
       [
-        'windows[0] The window does not say when it is open. Give it a `schedule` and a `duration`, or `from` and `to`.',
-        'windows[1] The window does not say how long it stays open. Add a `duration`, such as `8h`.',
+        'windows[0] The window is empty. Set `schedule` and `duration`, or `from` and `to`.',
+        'windows[1] Missing `duration`. Add one, such as `8h`.',
       ],
     ],
     [
@@ -151,16 +151,16 @@ describe('the windows of a freeze', () => {
     [
       [{ schedule: '0 0 30 2 *', duration: '1h' }],
       [
-        'windows[0].schedule There is no day in any year on which `0 0 30 2 *` would open the window. Change its day or its month.',
+        'windows[0].schedule Schedule `0 0 30 2 *` never matches a date. Change its day or month.',
       ],
     ],
     [
       [{ from: '2026-12-24' }],
       [
-        'windows[0].from The time has no time zone. Add its offset, as in `2026-12-24T18:00:00+01:00` or `2026-12-24T18:00:00Z`, or add a `timeZone`.',
+        'windows[0].from Missing time zone. Add an offset, as in `2026-12-24T18:00:00+01:00` or `2026-12-24T18:00:00Z`, or set `timeZone`.',
       ],
     ],
-  ])('are refused when they are %j', (value, expected) => {
+  ])('rejects %j', (value, expected) => {
     const { errors = [] } = parseTimeWindows(value);
     expect(errors.map(({ path, message }) => `${path} ${message}`)).toEqual(
       expected,
@@ -168,7 +168,7 @@ describe('the windows of a freeze', () => {
   });
 });
 
-/** `path message` of every error. */
+/** Returns each error as `path message`. */
 function refused(value: unknown, path?: string): string[] {
   const { errors = [] } = parseGates(value, { registry, path });
   return errors.map(error => `${error.path} ${error.message}`);

@@ -55,8 +55,8 @@ function errorsOf(stages: string, tasks = '{}') {
   return errors.map(({ path, line, message }) => `${path} ${line} ${message}`);
 }
 
-describe('a step', () => {
-  it('knows the stages and targets of the document, and whether it is a task', () => {
+describe('context-dependent step validation', () => {
+  it('passes the stages, targets and task flag to the step kind', () => {
     expect(
       errorsOf(
         [
@@ -75,7 +75,7 @@ describe('a step', () => {
     ]);
   });
 
-  it('says what cannot come true where it stands, at its line', () => {
+  it("reports the step kind's errors at their line", () => {
     expect(
       errorsOf(
         '{ name: dev, promotion: { steps: [{ uses: look, with: { stage: prod } }] } }',
@@ -85,7 +85,7 @@ describe('a step', () => {
     ]);
   });
 
-  it('does not judge what is known only later', () => {
+  it('skips values that are only known at run time', () => {
     expect(
       errorsOf(
         "{ name: dev, promotion: { steps: [{ uses: look, with: { stage: '${{ freight.alias }}' } }] } }",
@@ -93,7 +93,7 @@ describe('a step', () => {
     ).toEqual([]);
   });
 
-  it('of a bundle is judged where it is used', () => {
+  it("validates a bundle's step where the bundle is used", () => {
     expect(
       errorsOf(
         "{ name: dev, promotion: { steps: [{ uses: 'task:see', with: { where: prod } }] } }",
@@ -104,7 +104,7 @@ describe('a step', () => {
     ]);
   });
 
-  it('publishes to no topic that is not granted', () => {
+  it('rejects a topic that is not granted', () => {
     expect(
       errorsOf(
         [
@@ -117,7 +117,7 @@ describe('a step', () => {
     ]);
   });
 
-  it('knows how long it is given, also in a bundle, and as a task', () => {
+  it('passes the effective timeout, including in bundles and tasks', () => {
     const times = () => asked.map(({ timeout }) => timeout);
     expect(
       errorsOf(

@@ -9,9 +9,9 @@ const reach = {
 };
 
 const HANDED_ON =
-  'Secrets are only handed on as they are. Write `secrets.<name>` with the name of one: alone, joined to text with `+`, or chosen with `? :`.';
+  'Secrets cannot be inspected or transformed. Use `secrets.<name>` on its own, joined to text with `+`, or selected with `? :`.';
 
-/** A stage whose one step of a kind stands in line 9. */
+/** Builds a stage with one step on line 9. */
 const step = (url: string, uses = 'http') =>
   stages(`
     - name: dev
@@ -21,11 +21,11 @@ const step = (url: string, uses = 'http') =>
   `);
 
 describe('secrets in a document', () => {
-  it('are there for the steps whose entity is granted them', () => {
+  it('are available to steps if granted', () => {
     expect(
       errorsOf(step('https://h/${{ secrets.granted }}'), { reach }),
     ).toEqual([]);
-    // Whether they are granted is not always known.
+    // Grants are not always known.
     expect(errorsOf(step('https://h/${{ secrets.other }}'))).toEqual([]);
   });
 
@@ -36,13 +36,13 @@ describe('secrets in a document', () => {
     ['https://h/${{ secrets }}', HANDED_ON],
     ['https://h/${{ size(secrets) }}', HANDED_ON],
     ['https://h/${{ secrets.granted.substring(1) }}', HANDED_ON],
-  ])('are refused in %s with place and reason', (url, message) => {
+  ])('are rejected in %s', (url, message) => {
     expect(errorsOf(step(url), { reach })).toEqual([
       `spec.stages[0].promotion.steps[0].with.url 9:40 ${message}`,
     ]);
   });
 
-  it('are checked in steps of an unknown kind as well', () => {
+  it('are also checked in steps of an unknown kind', () => {
     expect(
       errorsOf(step('${{ secrets.other }}', 'htp'), { reach }).join(),
     ).toMatch(/with\.url 9:\d+ No grant for other\./);
@@ -55,10 +55,10 @@ describe('secrets in a document', () => {
       'promotion: { steps: [{ uses: git-push, if: \'secrets.granted == ""\' }] }',
     ],
     ['a gate', 'gates: [{ name: a, expression: \'secrets.granted == ""\' }]'],
-  ])('are unknown in %s', (_where, line) => {
+  ])('are not available in %s', (_where, line) => {
     const errors = errorsOf(stages(`- name: dev\n  ${line}`), { reach });
     expect(errors).toHaveLength(1);
-    expect(errors[0]).toMatch(/^\S+ 7:\d+ .*no variable 'secrets' here/i);
+    expect(errors[0]).toMatch(/^\S+ 7:\d+ .*Unknown variable 'secrets'/);
   });
 
   it('are available to a check gate, if granted', () => {
@@ -72,7 +72,7 @@ describe('secrets in a document', () => {
     );
   });
 
-  it('are refused in a subscription', () => {
+  it('are rejected in a subscription', () => {
     const text = document(`
       origins: [{ name: app, subscriptions: [{ git: { url: '\${{ secrets.granted }}' } }] }]
       stages: [{ name: dev }]

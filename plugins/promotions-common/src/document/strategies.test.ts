@@ -27,7 +27,7 @@ const stepsOf = (promotion: string) =>
     with: config,
   }));
 
-describe('a strategy stands for steps', () => {
+describe('strategy expansion', () => {
   it('commit', () => {
     expect(stepsOf(`strategy: commit, ${UPDATE}`)).toEqual([
       {
@@ -52,7 +52,7 @@ describe('a strategy stands for steps', () => {
     ]);
   });
 
-  it('pull-request, on a branch of its own', () => {
+  it('pull-request, with a branch per promotion', () => {
     const steps = stepsOf(
       `strategy: pull-request, branch: release, message: 'To ${'$'}{{ stage.name }}', ${UPDATE}`,
     );
@@ -90,7 +90,7 @@ describe('a strategy stands for steps', () => {
     ]);
   });
 
-  it('opens no pull request where nothing has changed', () => {
+  it('opens no pull request if nothing changed', () => {
     const { steps } = stageWith(`strategy: pull-request, ${UPDATE}`).promotion;
     expect(steps.map(step => step.if)).toEqual([
       undefined,
@@ -117,7 +117,7 @@ describe('a strategy stands for steps', () => {
   });
 
   it.each(['commit', 'pull-request'])(
-    '%s for each target, which is in branch and message',
+    '%s per target, with the target in the branch and message',
     strategy => {
       const stage = stageWith(
         `strategy: ${strategy}, forEachTarget: true, ${UPDATE}`,
@@ -145,7 +145,7 @@ describe('a strategy stands for steps', () => {
     `strategy: commit, ${UPDATE}`,
     `strategy: pull-request, ${UPDATE}`,
     'strategy: notification',
-  ])('and may be kept for people: %s', promotion => {
+  ])('supports `manual` with %s', promotion => {
     expect(stageWith(`${promotion}, manual: true`).promotion).toMatchObject({
       manual: true,
     });
@@ -153,7 +153,7 @@ describe('a strategy stands for steps', () => {
   });
 });
 
-describe('a strategy is refused, with place and advice, when', () => {
+describe('reports a strategy error when', () => {
   const errorsIn = (promotion: string, rest = '') =>
     errorsOf(
       stages(`
@@ -166,72 +166,72 @@ describe('a strategy is refused, with place and advice, when', () => {
 
   it.each<[string, string, string[]]>([
     [
-      'there is none of that name',
+      'the strategy is unknown',
       `strategy: comit, ${UPDATE}`,
       [
-        'spec.stages[0].promotion.strategy 8:30 This must be one of `pull-request`, `commit` and `notification`, but is `comit`. Did you mean `commit`?',
+        'spec.stages[0].promotion.strategy 8:30 Expected one of `pull-request`, `commit` and `notification`, but got `comit`. Did you mean `commit`?',
       ],
     ],
     [
-      'something is missing',
+      'a required field is missing',
       "strategy: commit, update: { path: a, set: { a: '1' } }",
       [
-        'spec.stages[0].promotion.repository 8:18 The strategy `commit` needs the key `repository`. Add it.',
+        'spec.stages[0].promotion.repository 8:18 Strategy `commit` requires the key `repository`.',
       ],
     ],
     [
-      'something belongs to another one',
+      'a field belongs to another strategy',
       `strategy: commit, merge: true, to: 'user:a', ${UPDATE}`,
       [
-        'spec.stages[0].promotion.merge 8:38 `merge` belongs to the strategy `pull-request`, not to `commit`. Remove it, or choose another one.',
-        'spec.stages[0].promotion.to 8:51 `to` belongs to the strategy `notification`, not to `commit`. Remove it, or choose another one.',
+        'spec.stages[0].promotion.merge 8:38 `merge` applies only to strategy `pull-request`, not to `commit`. Remove it, or choose another strategy.',
+        'spec.stages[0].promotion.to 8:51 `to` applies only to strategy `notification`, not to `commit`. Remove it, or choose another strategy.',
       ],
     ],
     [
-      'there are fields of one, and none is chosen',
+      'strategy fields are set without a strategy',
       'branch: main, steps: []',
       [
-        'spec.stages[0].promotion.branch 8:20 `branch` belongs to the strategies `pull-request` and `commit`. Add `strategy`, or remove it.',
+        'spec.stages[0].promotion.branch 8:20 `branch` applies only to strategies `pull-request` and `commit`. Add `strategy`, or remove it.',
       ],
     ],
     [
-      'there are steps as well',
+      'steps are also set',
       `strategy: commit, ${UPDATE}, steps: [{ uses: git-push }]`,
       [
         'spec.stages[0].promotion.steps 8:164 `strategy` and `steps` cannot be used together. Remove one of the two.',
       ],
     ],
     [
-      'a field is not what its step takes, which is told of the field',
+      'a field is invalid for its step',
       "strategy: commit, repository: 'https://g.example.com/a', message: '${{ nothing }}', update: { path: a, sets: {}, set: { a: '${{ parameters.x }}' } }",
       [
         expect.stringMatching(
-          /^spec\.stages\[0\]\.promotion\.message 8:86 There is no variable 'nothing' here\./,
+          /^spec\.stages\[0\]\.promotion\.message 8:86 Unknown variable 'nothing'\./,
         ),
-        'spec.stages[0].promotion.update.sets 8:123 There is no key `sets` here. Did you mean `set`? The keys here are `path`, `set` and `create`.',
+        'spec.stages[0].promotion.update.sets 8:123 Unknown key `sets`. Did you mean `set`? Valid keys: `path`, `set` and `create`.',
         expect.stringMatching(
-          /^spec\.stages\[0\]\.promotion\.update\.set\.a 8:143 There is no variable 'parameters' here\./,
+          /^spec\.stages\[0\]\.promotion\.update\.set\.a 8:143 Unknown variable 'parameters'\./,
         ),
       ],
     ],
     [
-      'somebody is told who is nobody',
+      'a recipient is invalid',
       'strategy: notification, to: [ops]',
       [expect.stringMatching(/^spec\.stages\[0\]\.promotion\.to\[0\] 8:49 /)],
     ],
     [
-      'steps are run for each target, and there is none',
+      'forEachTarget is set without targets',
       `strategy: notification, forEachTarget: true`,
       [
         'spec.stages[0].promotion.forEachTarget 8:44 The stage has no targets, so its steps would never run. Add `targets`, or remove `forEachTarget`.',
       ],
     ],
     [
-      'it names a target, and the steps are not run for each',
+      'it uses `target` without forEachTarget',
       "strategy: notification, message: 'To ${{ target.name }}'",
       [
         expect.stringMatching(
-          /^spec\.stages\[0\]\.promotion\.message 8:53 There is no variable 'target' here\./,
+          /^spec\.stages\[0\]\.promotion\.message 8:53 Unknown variable 'target'\./,
         ),
       ],
     ],
@@ -239,13 +239,13 @@ describe('a strategy is refused, with place and advice, when', () => {
     expect(errorsIn(promotion)).toEqual(expected);
   });
 
-  it('nobody provides its steps', () => {
+  it('its steps are not installed', () => {
     const text = stages(`
       - name: prod
         promotion: { strategy: notification }
     `);
     expect(errorsOf(text)).toEqual([
-      'spec.stages[0].promotion.strategy 7:30 The strategy `notification` needs the step kind `notify`, which nobody provides. Ask for the module that provides it, or write `steps` instead.',
+      'spec.stages[0].promotion.strategy 7:30 Strategy `notification` requires the step `notify`, which is not installed. Ask an administrator to install its module, or use `steps` instead.',
     ]);
   });
 

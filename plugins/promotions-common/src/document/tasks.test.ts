@@ -11,7 +11,7 @@ const good = (text: string) => {
 };
 
 describe('the tasks of a stage', () => {
-  it('are steps that run side by side and block, unless they say otherwise', () => {
+  it('are parsed as single steps that block by default', () => {
     const stage = good(
       stages(`
         - name: dev
@@ -67,7 +67,7 @@ describe('the tasks of a stage', () => {
     ]);
   });
 
-  it('may end each other, as the stage says or the verification itself', () => {
+  it('support failFast on the stage and the verification', () => {
     const stage = good(
       stages(`
         - name: dev
@@ -82,14 +82,14 @@ describe('the tasks of a stage', () => {
     });
   });
 
-  it('are absent where none are declared', () => {
+  it('are absent if none are declared', () => {
     const stage = good(stages(`- { name: dev, targets: [{ name: eu }] }`));
     expect(stage).not.toHaveProperty('verification');
     expect(stage).not.toHaveProperty('promotionTasks');
     expect(stage).not.toHaveProperty('failFast');
   });
 
-  it('may be none', () => {
+  it('can be empty', () => {
     expect(
       good(
         stages(`
@@ -102,7 +102,7 @@ describe('the tasks of a stage', () => {
     ).toMatchObject({ verification: { tasks: [] }, promotionTasks: [] });
   });
 
-  it('may be the steps of a bundle, which may say more about their retries', () => {
+  it('can use a bundle, whose steps override the retry settings', () => {
     const stage = good(
       document(`
         tasks:
@@ -148,10 +148,10 @@ describe('the tasks of a stage', () => {
   });
 });
 
-describe('tasks are refused, with place and advice, when', () => {
+describe('reports a task error when', () => {
   it.each<[string, string, string[]]>([
     [
-      'two of a phase are called the same, even by default',
+      'tasks of a phase have duplicate ids, including default ones',
       stages(`
         - name: dev
           targets: [{ name: eu }]
@@ -165,35 +165,35 @@ describe('tasks are refused, with place and advice, when', () => {
             - { uses: git-push, id: push }
       `),
       [
-        'spec.stages[0].verification.tasks[1] 11:13 There is already a task called `task-2`. Give this one another id.',
-        'spec.stages[0].promotionTasks[2].id 15:33 There is already a task called `push`. Give this one another id.',
+        'spec.stages[0].verification.tasks[1] 11:13 Duplicate task `task-2`. Use another id.',
+        'spec.stages[0].promotionTasks[2].id 15:33 Duplicate task `push`. Use another id.',
       ],
     ],
     [
-      'freight only passes through the stage',
+      'the stage is a control-flow stage',
       stages(`
         - name: dev
           verification: { tasks: [{ uses: git-push }] }
           promotionTasks: []
       `),
       [
-        'spec.stages[0].verification 7:7 The stage has neither steps nor targets, so freight only passes through it and no task ever runs. Add steps or targets, or remove `verification`.',
-        'spec.stages[0].promotionTasks 8:7 The stage has neither steps nor targets, so freight only passes through it and no task ever runs. Add steps or targets, or remove `promotionTasks`.',
+        'spec.stages[0].verification 7:7 The stage has no steps or targets, so its tasks would never run. Add steps or targets, or remove `verification`.',
+        'spec.stages[0].promotionTasks 8:7 The stage has no steps or targets, so its tasks would never run. Add steps or targets, or remove `promotionTasks`.',
       ],
     ],
     [
-      'nobody provides their kind',
+      'the step kind is unknown',
       stages(`
         - name: dev
           targets: [{ name: eu }]
           promotionTasks: [{ uses: gti-push }]
       `),
       [
-        'spec.stages[0].promotionTasks[0].uses 8:32 There is no step kind `gti-push`, only `git-clone`, `git-push` and `http`. Did you mean `git-push`?',
+        'spec.stages[0].promotionTasks[0].uses 8:32 Unknown step `gti-push`. Did you mean `git-push`?',
       ],
     ],
     [
-      'their kind does not take their configuration',
+      'the configuration is invalid',
       stages(`
         - name: dev
           targets: [{ name: eu }]
@@ -202,12 +202,12 @@ describe('tasks are refused, with place and advice, when', () => {
               - { uses: http, with: { url: [], expect: '\${{ nobody }}' } }
       `),
       [
-        'spec.stages[0].verification.tasks[0].with.url 10:40 This must be text, but is a list.',
-        "spec.stages[0].verification.tasks[0].with.expect 10:52 There is no variable 'nobody' here.",
+        'spec.stages[0].verification.tasks[0].with.url 10:40 Expected text, but got a list.',
+        "spec.stages[0].verification.tasks[0].with.expect 10:52 Unknown variable 'nobody'.",
       ],
     ],
     [
-      'they cannot be tried that often or that long',
+      'retry limits or timeouts are invalid',
       stages(`
         - name: dev
           targets: [{ name: eu }]
@@ -218,20 +218,20 @@ describe('tasks are refused, with place and advice, when', () => {
       `),
       [
         'spec.stages[0].verification.timeout 9:18 ',
-        'spec.stages[0].verification.tasks[0].retry.limit 11:47 The number must be at most 10.',
-        'spec.stages[0].verification.tasks[0].retry.timeout 11:60 `5ms` is too short; this must be at least 1s.',
-        'spec.stages[0].verification.tasks[0].retry.errorThreshold 11:65 There is no key `errorThreshold` here.',
+        'spec.stages[0].verification.tasks[0].retry.limit 11:47 The value must be at most 10.',
+        'spec.stages[0].verification.tasks[0].retry.timeout 11:60 `5ms` is too short. The minimum is 1s.',
+        'spec.stages[0].verification.tasks[0].retry.errorThreshold 11:65 Unknown key `errorThreshold`.',
       ],
     ],
     [
-      'the bundle that they use does not exist',
+      'the bundle does not exist',
       stages(`
         - name: dev
           targets: [{ name: eu }]
           promotionTasks: [{ uses: 'task:check' }]
       `),
       [
-        'spec.stages[0].promotionTasks[0].uses 8:32 There is no bundle of steps `check`,',
+        'spec.stages[0].promotionTasks[0].uses 8:32 Unknown step bundle `check`.',
       ],
     ],
   ])('%s', (_, text, expected) => {
@@ -241,7 +241,7 @@ describe('tasks are refused, with place and advice, when', () => {
     );
   });
 
-  it('they reach what is not granted', () => {
+  it('they access resources that are not granted', () => {
     const text = stages(`
       - name: dev
         targets: [{ name: eu }]
@@ -255,12 +255,12 @@ describe('tasks are refused, with place and advice, when', () => {
         reach: {
           repository: () => undefined,
           url: url => `Nobody may reach ${url}.`,
-          secret: name => `There is no secret ${name}.`,
+          secret: name => `Unknown secret ${name}.`,
         },
       }),
     ).toEqual([
       expect.stringContaining(
-        'spec.stages[0].verification.tasks[0].with.url 10:40 There is no secret token.',
+        'spec.stages[0].verification.tasks[0].with.url 10:40 Unknown secret token.',
       ),
       'spec.stages[0].verification.tasks[1].with.url 11:40 Nobody may reach https://b.example.com.',
     ]);

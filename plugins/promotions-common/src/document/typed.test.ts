@@ -35,7 +35,7 @@ const validate = new Ajv2020({
   strict: false,
 }).compile(pipelineJsonSchema());
 
-/** A document whose second stage has these lines, from line 7 on. */
+/** Builds a document whose stage has these lines, starting on line 7. */
 const documentWith = (lines: string) =>
   [
     'apiVersion: promotions/v1alpha1',
@@ -65,11 +65,11 @@ function errorsOf(text: string) {
   );
 }
 
-describe('what can only mean one thing is accepted', () => {
+describe('coerces unambiguous values:', () => {
   it.each<[string, string, object]>([
     ['a number as text', 'description: 1.10', { description: '1.10' }],
     [
-      'values of labels, as they are written',
+      'label values, keeping their spelling',
       'labels: { a: 0644, b: 1e3, c: True, d: on, e: 12e45678, f: 1234567, g: 2026-12-24 }',
       {
         labels: {
@@ -89,7 +89,7 @@ describe('what can only mean one thing is accepted', () => {
       { targets: [{ name: '2048', labels: {} }] },
     ],
     [
-      'blanks around a name',
+      'whitespace around a name',
       "targets: [{ name: ' eu ' }]",
       { targets: [{ name: 'eu', labels: {} }] },
     ],
@@ -106,17 +106,17 @@ describe('what can only mean one thing is accepted', () => {
     ['yes', 'promotion: { manual: yes }', { promotion: { manual: true } }],
     ['off', 'promotion: { manual: off }', { promotion: { manual: false } }],
     [
-      'durations with blanks',
+      'durations with spaces',
       'gates: [{ wait: 1h 30m }, { name: other, wait: 90min }]',
       { gates: [{ duration: 5_400_000 }, { duration: 5_400_000 }] },
     ],
     [
-      'no time',
+      'a zero duration',
       'freight: [{ origin: default, sources: { direct: true } }]\ngates: [{ condition: { stage: dev, type: Healthy, equals: True, for: 0 } }]',
       { gates: [{ equals: 'True', for: 0 }] },
     ],
     [
-      'the same in the configuration of a step',
+      'values in the configuration of a step',
       "promotion: { steps: { uses: update, with: { path: 404, expect: '200', ratio: 0.50, force: yes, files: a.yaml } } }",
       {
         promotion: {
@@ -148,7 +148,7 @@ describe('what can only mean one thing is accepted', () => {
     });
   });
 
-  it('what is merged and what is written out have each their own text', () => {
+  it('keeps the spelling of merged and explicit values', () => {
     expect(
       stageOf(
         documentWith(
@@ -158,7 +158,7 @@ describe('what can only mean one thing is accepted', () => {
     ).toEqual({ a: '1.10', b: '1.20' });
   });
 
-  it('an expression is no item of its own where a list may come of it', () => {
+  it('does not wrap an expression in a list', () => {
     const { promotion } = stageOf(
       documentWith(
         "promotion: { vars: { all: [a] }, steps: [{ uses: update, with: { files: '${{ vars.all }}' } }] }",
@@ -168,7 +168,7 @@ describe('what can only mean one thing is accepted', () => {
   });
 });
 
-describe('what would become something else is refused with the words that mend it', () => {
+describe('rejects ambiguous YAML and suggests a fix:', () => {
   it.each([
     ['1.10', '1.1'],
     ['1.0', '1'],
@@ -180,7 +180,7 @@ describe('what would become something else is refused with the words that mend i
     ['12345678901234567890', '12345678901234567000'],
   ])('%s as the value of a key', (value, number) => {
     expect(errorsOf(withSet(value))).toEqual([
-      `7:70 \`${value}\` without quotes is the number ${number}. Put it in quotes, \`'${value}'\`, if it is text, or write \`${number}\` if it is a number.`,
+      `7:70 \`${value}\` without quotes is the number ${number}. Quote it as \`'${value}'\` if it is text, or write \`${number}\` if it is a number.`,
     ]);
     expect(stageOf(withSet(`'${value}'`)).promotion.steps[0].with).toEqual({
       set: { 'image.tag': value },
@@ -196,7 +196,7 @@ describe('what would become something else is refused with the words that mend i
     ['2026-12-24', '2026-12-24'],
     ['true', true],
     ['~', null],
-  ])('but %s is what it says', (value, meant) => {
+  ])('but accepts %s', (value, meant) => {
     expect(stageOf(withSet(value)).promotion.steps[0].with).toEqual({
       set: { 'image.tag': meant },
     });
@@ -204,104 +204,104 @@ describe('what would become something else is refused with the words that mend i
 
   it.each<[string, string, string[]]>([
     [
-      'a commit that is a number too large',
+      'a commit hash that parses as an infinite number',
       'promotion: { vars: { commit: 12e45678 }, steps: [] }',
       [
-        "7:36 `12e45678` is not a number that can be used here. Put it in quotes, `'12e45678'`, if it is text.",
+        "7:36 `12e45678` is not a valid number here. Quote it as `'12e45678'` if it is text.",
       ],
     ],
     [
-      'true, where conditions say True',
+      '`true` for a condition status',
       'gates: [{ condition: { stage: dev, type: Healthy, equals: true } }]',
-      ['7:65 This must be text, but is `true`. Put it in quotes.'],
+      ['7:65 Expected text, but got `true`. Put it in quotes.'],
     ],
     [
-      'text with a comma inside of braces',
+      'text with a comma inside braces',
       'labels: { text: Deployed, all good, at last, b: c }',
       [
         "7:23 Inside `{ }`, a comma ends the text. Put it in quotes: `'Deployed, all good, at last'`.",
       ],
     ],
     [
-      'quotes pasted from a chat',
+      'typographic quotes',
       'description: ‘True’',
       [
-        "7:20 These are typographic quotes, which YAML treats as part of the text. Use straight ones: `'True'`. If they belong to the text, write `'‘True’'`.",
+        "7:20 YAML treats typographic quotes as part of the text. Use straight quotes: `'True'`. To keep them, use `'‘True’'`.",
       ],
     ],
     [
       'an expression without quotes',
       'promotion: { steps: [{ uses: update, with: { path: ${{ freight.version }} } }] }',
       [
-        "7:58 Inside `{ }` and `[ ]`, text with `${{ }}` must be in quotes. Write `'${{ freight.version }}'`.",
+        "7:58 Inside `{ }` and `[ ]`, text with `${{ }}` must be in quotes. Use `'${{ freight.version }}'`.",
       ],
     ],
     [
       'a range without quotes',
       'description: >=2.1',
-      ["7:20 Text that begins with `>` must be in quotes. Write `'>=2.1'`."],
+      ["7:20 Text that starts with `>` must be in quotes. Use `'>=2.1'`."],
     ],
     [
-      'a range that YAML takes for the beginning of a text of several lines',
+      'a range that parses as a block scalar',
       'description: >2',
-      ["7:20 Text that begins with `>` must be in quotes. Write `'>2'`."],
+      ["7:20 Text that starts with `>` must be in quotes. Use `'>2'`."],
     ],
     [
-      'an item whose only key has no blank after its colon',
+      'a list item without a space after its colon',
       'targets:\n  - name:eu',
-      ['8:11 A space is missing after the colon. Write `name: eu`.'],
+      ['8:11 A space is missing after the colon. Use `name: eu`.'],
     ],
     [
       'an invisible character in a name',
       'targets: [{ name: e\u200bu }]',
       [
-        '7:25 `e<U+200B>u` is not a name. Use lower-case letters, digits and dashes, beginning and ending with a letter or a digit, at most 63 characters.',
+        '7:25 `e<U+200B>u` is not a valid name. Use at most 63 lowercase letters, digits and dashes, starting and ending with a letter or digit.',
       ],
     ],
     [
       'a schedule without quotes',
       'gates: [{ window: { allow: [{ schedule: * 9 * * 1-5, duration: 1h }] } }]',
       [
-        "7:47 Text that begins with `*` must be in quotes. Write `'* 9 * * 1-5'`.",
+        "7:47 Text that starts with `*` must be in quotes. Use `'* 9 * * 1-5'`.",
       ],
     ],
     [
-      'an expression that begins with a text',
+      'an expression that starts with a string',
       "gates:\n  - expression: 'risk' in freight.metadata",
       [
-        '8:23 The quotes end before the text does. Write `"\'risk\' in freight.metadata"`.',
+        '8:23 The text continues after the closing quote. Use `"\'risk\' in freight.metadata"`.',
       ],
     ],
     [
       'a negation without quotes',
       'gates:\n  - expression: !has(freight.metadata.risk)',
       [
-        "8:23 Text that begins with `!` must be in quotes. Write `'!has(freight.metadata.risk)'`.",
+        "8:23 Text that starts with `!` must be in quotes. Use `'!has(freight.metadata.risk)'`.",
       ],
     ],
     [
       'a text with a colon',
       'description: dev: the first',
       [
-        "7:20 Text that contains a colon followed by a space must be in quotes. Write `'dev: the first'`.",
+        "7:20 Text that contains a colon followed by a space must be in quotes. Use `'dev: the first'`.",
       ],
     ],
     [
-      'an apostrophe in a text in quotes',
+      'an apostrophe in single quotes',
       "description: 'it's good'",
-      ['7:20 The quotes end before the text does. Write `"it\'s good"`.'],
+      ['7:20 The text continues after the closing quote. Use `"it\'s good"`.'],
     ],
     [
-      'a template of another tool',
+      'a template from another tool',
       'description: {{ name }}',
       [
-        "7:20 Text that begins with `{{` must be in quotes. Write `'{{ name }}'`.",
+        "7:20 Text that starts with `{{` must be in quotes. Use `'{{ name }}'`.",
       ],
     ],
     [
-      'a key without a blank after it',
+      'a key without a space after its colon',
       'description:x',
-      ['7:18 A space is missing after the colon. Write `description: x`.'],
+      ['7:18 A space is missing after the colon. Use `description: x`.'],
     ],
     [
       'a tab',
@@ -312,7 +312,7 @@ describe('what would become something else is refused with the words that mend i
       'a line that is indented too far',
       'description: x\n  labels: {}',
       [
-        '7:20 The lines below are indented as if they belonged to this value. Give them the indentation of the keys beside it.',
+        '7:20 The following lines are indented as part of this value. Align them with the neighboring keys.',
       ],
     ],
     ...[
@@ -323,14 +323,14 @@ describe('what would become something else is refused with the words that mend i
       `a no-break space ${where}`,
       lines,
       [
-        `${place} There is a no-break space (U+00A0) here, which YAML does not treat as a space. Replace it with an ordinary space, or remove it.`,
+        `${place} Found a no-break space (U+00A0), which YAML does not treat as a space. Replace it with a regular space, or remove it.`,
       ],
     ]),
   ])('%s', (_, lines, expected) => {
     expect(errorsOf(documentWith(lines))).toEqual(expected);
   });
 
-  it('many such numbers, of which nobody wants to read all', () => {
+  it('many ambiguous numbers, up to the error limit', () => {
     const vars = Array.from({ length: 200 }, (_, i) => `v${i}: ${i}.0`);
     const errors = errorsOf(
       documentWith(`promotion: { vars: { ${vars.join(', ')} }, steps: [] }`),
@@ -338,17 +338,16 @@ describe('what would become something else is refused with the words that mend i
     expect(errors).toHaveLength(101);
   });
 
-  it('a document that was pasted with the Markdown around it', () => {
+  it('a document inside a Markdown code fence', () => {
     const text = documentWith('description: x');
     expect(errorsOf(`\`\`\`yaml\n${text}\n\`\`\``)).toEqual(
       [1, 9].map(
-        line =>
-          `${line}:1 This line belongs to Markdown around the document. Remove it.`,
+        line => `${line}:1 This line is a Markdown code fence. Remove it.`,
       ),
     );
   });
 
-  it('but quotations and no-break spaces in a text are text', () => {
+  it('but accepts typographic quotes and no-break spaces within text', () => {
     const description = '“Dev” is the first: 100\u00a0%';
     expect(
       stageOf(documentWith(`description: "${description}"`)),
@@ -359,7 +358,7 @@ describe('what would become something else is refused with the words that mend i
   });
 });
 
-describe('the JSON Schema for editors accepts what the parser does, and no more', () => {
+describe('the JSON Schema accepts the same forms as the parser', () => {
   const base = parse(
     documentWith(
       [
@@ -399,9 +398,9 @@ describe('the JSON Schema for editors accepts what the parser does, and no more'
           registry,
         );
         const isOfWrongForm = errors.some(({ message }) =>
-          /^(This must be|This is|The key .* is missing)/.test(message),
+          /^(Expected|Invalid value|Missing required key)/.test(message),
         );
-        // Of what else is wrong, only the parser knows.
+        // Only the parser detects other errors.
         return errors.length === 0 || isOfWrongForm
           ? { form, parser: !isOfWrongForm, schema: validate(base) }
           : [];
@@ -417,7 +416,7 @@ describe('the JSON Schema for editors accepts what the parser does, and no more'
 
 type Place = Array<string | number>;
 
-/** Every value within a value, but for what steps are given. */
+/** Returns the paths of all nested values. */
 function placesIn(value: any, path: Place = []): Place[] {
   return typeof value === 'object'
     ? Object.keys(value).flatMap(key => {

@@ -95,7 +95,7 @@ function snapshotOf(overrides: Partial<PipelineSnapshot>): PipelineSnapshot {
 }
 
 describe('freightContext', () => {
-  it('names artifacts by kind and name', () => {
+  it('groups artifacts by kind and name', () => {
     const freight = freightContext([freightOf({})]);
     const context = { freight };
     expect(evaluateExpression('freight.images.podinfo.tag', context)).toBe(
@@ -114,7 +114,7 @@ describe('freightContext', () => {
     );
   });
 
-  it('adds what the stage keeps of other origins, behind what is promoted', () => {
+  it('adds artifacts of other origins, with lower precedence', () => {
     const kept: Freight = freightOf({
       id: 'f2',
       origin: 'charts',
@@ -140,7 +140,7 @@ describe('freightContext', () => {
   });
 });
 
-describe('what several origins call the same', () => {
+describe('an artifact name shared by several origins', () => {
   const tagged = (origin: string, tag: string, name = 'proxy'): Freight =>
     freightOf({
       id: origin,
@@ -153,13 +153,13 @@ describe('what several origins call the same', () => {
     });
   const differing = [tagged('charts', '1.0.0'), tagged('my-base', '2.0.0')];
 
-  it('is found where it is the same', () => {
+  it('resolves if the values are equal', () => {
     expect(tagOf([tagged('a', '1.0.0'), tagged('b', '1.0.0')])).toBe('1.0.0');
   });
 
-  it('has to be named with its origin where it is not', () => {
+  it('requires the origin if the values differ', () => {
     const message =
-      'Freight of the origins charts and my-base has `images.proxy`, and not the same. Say which one is meant, as in `freight.origins.charts.images.proxy`.';
+      '`images.proxy` differs between origins charts and my-base. Specify the origin, as in `freight.origins.charts.images.proxy`.';
     for (const expression of [
       'freight.images.proxy.tag',
       "freight.images['proxy'].tag",
@@ -177,7 +177,7 @@ describe('what several origins call the same', () => {
     ).toThrow("`freight.origins['my-base'].images['my-proxy']`");
   });
 
-  it('keeps nobody from looking at the rest', () => {
+  it('does not affect other artifacts', () => {
     expect(tagOf(differing, 'freight.images.podinfo.tag')).toBe('6.1.0');
     expect(tagOf(differing, "'podinfo' in freight.images")).toBe(true);
   });
@@ -212,9 +212,9 @@ describe('gateContext', () => {
     );
   };
 
-  it('gives a check no freight of other origins', () => {
+  it('does not expose freight of other origins', () => {
     expect(() => see('freight.origins.app.alias')).toThrow(
-      "There is no 'freight.origins.app' here. There are none.",
+      "Unknown field 'freight.origins.app'. None are available here.",
     );
   });
 
@@ -240,14 +240,14 @@ describe('gateContext', () => {
     expect(see(expression)).toEqual(expected);
   });
 
-  it('means the stage that is asked about by a type alone', () => {
+  it("resolves a bare condition type to the gate's own stage", () => {
     expect(see('conditions.Healthy.status', snapshot.pipeline.stages[0])).toBe(
       'True',
     );
     expect(see('conditions.Healthy.status')).toBe('False');
   });
 
-  it('has no clock', () => {
-    expect(() => see('now')).toThrow("There is no variable 'now'");
+  it('does not expose the current time', () => {
+    expect(() => see('now')).toThrow("Unknown variable 'now'");
   });
 });

@@ -3,7 +3,7 @@ import { ExpressionError } from './ExpressionError';
 
 describe('evaluateExpression', () => {
   it.each<[string, Record<string, unknown>, unknown]>([
-    // Whole numbers of JSON are integers
+    // Whole JSON numbers are integers
     ['freight.metadata.risk < 3', { freight: { metadata: { risk: 2 } } }, true],
     ['x + 1', { x: 2 }, 3],
     ['7 / x', { x: 2 }, 3],
@@ -11,7 +11,7 @@ describe('evaluateExpression', () => {
     ['x == 2.0', { x: 2 }, true],
     ['x in [1, 2]', { x: 2 }, true],
     ['x in [1.0, 2.0]', { x: 2 }, true],
-    // Decimals mix with them
+    // Mixed integer and double arithmetic
     ['x < 3', { x: 2.5 }, true],
     ['x * 2', { x: 2.5 }, 5],
     ['2 * x', { x: 2.5 }, 5],
@@ -37,7 +37,7 @@ describe('evaluateExpression', () => {
     ],
     ["'hotfix' in labels", { labels: {} }, false],
     ['has(a.b)', { a: {} }, false],
-    // A key that holds null is there, and null is no number
+    // A key with a null value exists, and null is not a number
     ["'risk' in metadata", { metadata: { risk: null } }, true],
     ['has(metadata.risk)', { metadata: { risk: null } }, true],
     ["'cost' in metadata", { metadata: { risk: null } }, false],
@@ -73,45 +73,49 @@ describe('evaluateExpression', () => {
     ['x', { x: '' }, ''],
     ['9007199254740991', {}, 9007199254740991],
     ['3u', {}, 3],
-  ])('%s over %j is %j', (expression, context, result) => {
+  ])('evaluates %s with %j to %j', (expression, context, result) => {
     expect(evaluateExpression(expression, context)).toEqual(result);
   });
 
   it.each<[string, Record<string, unknown>, string]>([
     ['', {}, 'The expression is empty.'],
-    ['nonsense(', {}, "read: there is an unexpected '(', at character 9."],
-    ['1 +', {}, "read: there is an unexpected '+', at character 3."],
-    ['[1', {}, 'read: it ends too early, at character 3.'],
-    ['[1,\n ?]', {}, "there is an unexpected '?', in line 2 at character 2."],
-    ['nope', {}, "There is no variable 'nope'."],
-    ['nope.x', {}, "There is no variable 'nope'."],
-    ['a.nope.x', { a: {} }, "There is no 'nope'."],
-    ["a['nope']", { a: {} }, "There is no 'nope'."],
-    ['a[3]', { a: [1] }, 'the list of 1 has no element 3'],
-    ["a['x']", { a: [1] }, 'the elements of a list have numbers'],
-    ['nope(1)', {}, "There is no function 'nope'."],
+    ['nonsense(', {}, "Invalid expression: unexpected '(' at character 9."],
+    ['1 +', {}, "Invalid expression: unexpected '+' at character 3."],
+    ['[1', {}, 'Invalid expression: unexpected end of input at character 3.'],
+    [
+      '[1,\n ?]',
+      {},
+      "Invalid expression: unexpected '?' at line 2, character 2.",
+    ],
+    ['nope', {}, "Unknown variable 'nope'."],
+    ['nope.x', {}, "Unknown variable 'nope'."],
+    ['a.nope.x', { a: {} }, "Field 'nope' not found."],
+    ["a['nope']", { a: {} }, "Field 'nope' not found."],
+    ['a[3]', { a: [1] }, 'index 3 is out of range for a list of size 1'],
+    ["a['x']", { a: [1] }, 'list indexes must be numbers'],
+    ['nope(1)', {}, "Unknown function 'nope'."],
     ["1 + 'a'", {}, 'no matching overload'],
     [
       "!('risk' in metadata) || metadata.risk < 3",
       { metadata: { risk: null } },
-      "A value is null, and '<' does not work with null. Ask first",
+      "Cannot apply '<' to null. Check the value first",
     ],
     ['1 / 0', {}, 'divide by zero'],
     ['9223372036854775807 + 1', {}, 'overflow'],
-    ['9007199254740993', {}, 'too large to be exact'],
+    ['9007199254740993', {}, 'too large to represent exactly'],
     ['1.0 / 0.0', {}, 'not a finite number'],
     ["timestamp('2026-01-01T10:00:00Z')", {}, 'Convert it'],
     ['int', {}, 'Convert it'],
     ["b'abc'", {}, 'Convert it'],
     ["'a'.matches('(')", {}, 'missing'],
     ['google.protobuf.Int32Value{value: 1}', {}, 'Use a map'],
-  ])('%s over %j is refused: %s', (expression, context, message) => {
+  ])('rejects %s with %j: %s', (expression, context, message) => {
     const run = () => evaluateExpression(expression, context);
     expect(run).toThrow(ExpressionError);
     expect(run).toThrow(message);
   });
 
-  it('calls the functions that an evaluation brings with it', () => {
+  it('calls custom functions', () => {
     const functions = {
       always: () => true,
       status: (id: unknown) => (id === 'build' ? 'Succeeded' : 'Failed'),
@@ -123,7 +127,7 @@ describe('evaluateExpression', () => {
         { functions },
       ),
     ).toBe(true);
-    // The plan is kept, its functions are not.
+    // The plan is cached, but its functions are not.
     expect(
       evaluateExpression(
         "always() && status('build') == 'Succeeded'",
@@ -134,11 +138,11 @@ describe('evaluateExpression', () => {
       ),
     ).toBe(false);
     expect(() => evaluateExpression('always()', {})).toThrow(
-      "There is no function 'always'.",
+      "Unknown function 'always'.",
     );
   });
 
-  it('may be used by a function that it calls', () => {
+  it('is reentrant', () => {
     const inner = (text: unknown) =>
       evaluateExpression(String(text), { x: 20 });
     expect(
@@ -150,15 +154,15 @@ describe('evaluateExpression', () => {
     ).toBe(23);
   });
 
-  it('reads nothing but the own members of the context', () => {
+  it('reads only own properties of the context', () => {
     expect(() => evaluateExpression('constructor', {})).toThrow(
-      "There is no variable 'constructor'.",
+      "Unknown variable 'constructor'.",
     );
     expect(() => evaluateExpression('x.constructor', { x: {} })).toThrow(
-      "There is no 'constructor'.",
+      "Field 'constructor' not found.",
     );
     expect(() => evaluateExpression('x.__proto__', { x: {} })).toThrow(
-      "There is no '__proto__'.",
+      "Field '__proto__' not found.",
     );
     expect(evaluateExpression('x.length', { x: { length: 3 } })).toBe(3);
   });
@@ -170,41 +174,41 @@ describe('evaluateExpression', () => {
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 
-  it('leaves out of the context what JSON cannot hold', () => {
+  it('omits non-JSON values from the context', () => {
     expect(
       evaluateExpression('has(x.f) || has(x.u)', {
         x: { f: () => 1, u: undefined },
       }),
     ).toBe(false);
     expect(() => evaluateExpression('x', { x: undefined })).toThrow(
-      "There is no variable 'x'.",
+      "Unknown variable 'x'.",
     );
   });
 });
 
 describe('checkExpression', () => {
-  it('accepts what can be evaluated, whatever the values will be', () => {
+  it('accepts a valid expression without values', () => {
     expect(() => checkExpression('a.b.c > 1 && d.all(x, x.y)')).not.toThrow();
   });
 
   it.each([
-    ['a &&', 'cannot be read'],
-    ['now() > 1', "There is no function 'now'."],
-    ["a.exec('x')", "There is no function 'exec'."],
+    ['a &&', 'Invalid expression'],
+    ['now() > 1', "Unknown function 'now'."],
+    ["a.exec('x')", "Unknown function 'exec'."],
     [
       "imageFrom('ghcr.io/x').Tag",
-      "There is no function 'imageFrom'. Write `freight.images.<name>`, or `freight.origins.<origin>.images.<name>` for that of one origin.",
+      "Unknown function 'imageFrom'. Use `freight.images.<name>`, or `freight.origins.<origin>.images.<name>` for a specific origin.",
     ],
-    ['b', "There is no variable 'b' here. There are: a."],
-    ['a.map(x, y)', "There is no variable 'y' here."],
-    ['a.map(x, x) == x', "There is no variable 'x' here."],
-  ])('refuses %s: %s', (expression, message) => {
+    ['b', "Unknown variable 'b'. Available: a."],
+    ['a.map(x, y)', "Unknown variable 'y'."],
+    ['a.map(x, x) == x', "Unknown variable 'x'."],
+  ])('rejects %s: %s', (expression, message) => {
     expect(() => checkExpression(expression, { variables: ['a'] })).toThrow(
       message,
     );
   });
 
-  it('knows the functions and variables of its place', () => {
+  it('accepts the functions and variables of its scope', () => {
     const scope = { variables: ['outputs'], functions: ['always'] };
     expect(() =>
       checkExpression(

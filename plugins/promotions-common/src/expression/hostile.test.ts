@@ -5,7 +5,7 @@ const thousand = Array.from({ length: 1_000 }, (_, index) => index);
 const text = (length: number, piece = 'a') =>
   piece.repeat(length / piece.length);
 
-/** Loops over `l` inside each other. */
+/** Builds nested loops over `l`. */
 const nested = (macro: string, depth: number, body: string) =>
   Array.from({ length: depth }, (_, i) => `l.${macro}(x${i}, `).join('') +
   body +
@@ -25,12 +25,12 @@ const deep = (levels: number) => {
 
 const cases: Array<[string, string, Record<string, unknown>]> = [
   ['loops 5 deep over 1000', nested('all', 5, 'true'), { l: thousand }],
-  ['loops that never find', nested('exists', 5, 'false'), { l: thousand }],
+  ['loops without a match', nested('exists', 5, 'false'), { l: thousand }],
   ['loops over errors', nested('exists', 5, '1/0 == 1'), { l: thousand }],
-  ['loops over what is missing', nested('all', 5, 'nope'), { l: thousand }],
+  ['loops over an unknown variable', nested('all', 5, 'nope'), { l: thousand }],
   ['loops over wrong indices', nested('all', 5, 'l[-1]'), { l: thousand }],
   [
-    'errors that a disjunction passes over',
+    'errors that a disjunction ignores',
     `${nested('all', 5, 'false || l.all(y, y >= 0)')} || true`,
     { l: thousand },
   ],
@@ -42,7 +42,7 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
   ['lists of lists', 'l.map(x, l.map(y, x * y))', { l: thousand }],
   ['counting', 'l.exists_one(x, l.exists_one(y, x == y))', { l: thousand }],
   ['membership', 'l.all(x, x in l)', { l: thousand }],
-  ['ten loops inside each other', nested('all', 10, 'true'), { l: [1] }],
+  ['ten nested loops', nested('all', 10, 'true'), { l: [1] }],
   ['text that doubles', `['aaaa']${'.map(x, x + x)'.repeat(40)}`, {}],
   ['lists that double', `[[1, 2]]${'.map(x, x + x)'.repeat(40)}`, {}],
   ['trees that double', `[1]${'.map(x, [x, x])'.repeat(60)}`, {}],
@@ -62,13 +62,13 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
   ['two thousand brackets', '['.repeat(2_000) + ']'.repeat(2_000), {}],
   ['two thousand members', `a${'.a'.repeat(2_000)}`, { a: 1 }],
   ['a thousand conditionals', `${'a?1:'.repeat(1_000)}1`, { a: false }],
-  ['many parts', `[${'1,'.repeat(2_000)}1]`, {}],
+  ['many nodes', `[${'1,'.repeat(2_000)}1]`, {}],
   [
     'long paths in a loop',
     `l.all(x, a${'.a'.repeat(150)} != 2)`,
     { l: thousand, a: deep(151) },
   ],
-  ['a context without end', 'a == a', { a: deep(20_000) }],
+  ['a deeply nested context', 'a == a', { a: deep(20_000) }],
   [
     'repetitions of repetitions',
     `s.matches('^(a{0,100}){0,10}$')`,
@@ -84,9 +84,9 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
     `l.exists(x, s.matches('[ab]*a[ab]{100}$'))`,
     { l: thousand, s: text(1_000, 'ab') },
   ],
-  ['classes of Unicode', `'a'.matches('(\\\\p{L}\\\\p{N}){500}')`, {}],
+  ['Unicode classes', `'a'.matches('(\\\\p{L}\\\\p{N}){500}')`, {}],
   ['a long pattern', `'a'.matches('${'a?'.repeat(500)}')`, {}],
-  ['a pattern that is made', `'a'.matches(s)`, { s: text(10_000) }],
+  ['a computed pattern', `'a'.matches(s)`, { s: text(10_000) }],
   [
     'searching',
     'l.exists(x, s.contains(t))',
@@ -118,7 +118,7 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
     'l.all(x, m.exists(y, true))',
     { l: thousand, m: manyKeys },
   ],
-  ['cutting text', `s.split('')`, { s: text(800_000) }],
+  ['splitting text', `s.split('')`, { s: text(800_000) }],
   ['joining text', 'l.map(x, s).join(s)', { l: thousand, s: text(10_000) }],
   [
     'joining with long text',
@@ -131,14 +131,14 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
     { m: manyKeys },
   ],
   ['replacing text', `s.replace('a', s)`, { s: text(100_000) }],
-  ['replacing nothing', `s.replace('', s)`, { s: text(100_000) }],
+  ['replacing the empty string', `s.replace('', s)`, { s: text(100_000) }],
   [
     'changing case',
     `l.all(x, s.lowerAscii() != '')`,
     { l: thousand, s: text(10_000) },
   ],
   [
-    'reading numbers',
+    'parsing numbers',
     'l.all(x, int(s) > 0 || true)',
     { l: thousand, s: text(10_000, '9') },
   ],
@@ -149,12 +149,12 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
   ],
 ];
 
-describe('expressions that never end', () => {
-  it.each(cases)('%s: refused', (_name, expression, context) => {
+describe('expensive expressions', () => {
+  it.each(cases)('rejects %s', (_name, expression, context) => {
     const start = cpuTime();
-    // What stops it is the budget, however fast the machine is.
+    // The work limit stops it, regardless of machine speed.
     expect(() => evaluateExpression(expression, context)).toThrow(
-      /too expensive|nested too deeply|at most 4096|more than 2000 parts/,
+      /too expensive|nested too deeply|maximum is 4096|more than 2000 nodes/,
     );
     expect(cpuTime() - start).toBeLessThan(5_000);
   });
@@ -168,14 +168,14 @@ describe('expressions that never end', () => {
       `s.matches('^(feat|fix)(\\\\([a-z-]+\\\\))?: .{1,72}$')`,
       { s: 'feat(rules): text' },
     ],
-  ])('%s is no such thing', (expression, context) => {
+  ])('allows %s', (expression, context) => {
     expect(() => evaluateExpression(expression, context)).not.toThrow();
   });
 
-  it('are not evaluated to be checked', () => {
+  it('does not evaluate an expression to check it', () => {
     expect(() => checkExpression(nested('all', 5, 'true'))).not.toThrow();
     expect(() => checkExpression(`${'1+'.repeat(50_000)}1`)).toThrow(
-      'The expression has 100001 characters; at most 4096 are allowed.',
+      'The expression has 100001 characters; the maximum is 4096.',
     );
   });
 });

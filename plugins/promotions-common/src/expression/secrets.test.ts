@@ -10,9 +10,9 @@ import { templateSecrets } from './template';
 
 const stepScope = stepScopeIn({});
 
-const refused = 'Secrets are only handed on as they are.';
+const refused = 'Secrets cannot be inspected or transformed.';
 
-describe('a secret in an expression', () => {
+describe('secrets in expressions', () => {
   it.each([
     ['secrets.token', ['token']],
     ['.secrets.token', ['token']],
@@ -21,7 +21,7 @@ describe('a secret in an expression', () => {
     ['stage.name == "prod" ? secrets.live : secrets.test', ['live', 'test']],
     ['vars.secrets + "secrets.x"', []],
     ['freight.alias', []],
-  ])('is handed on by %s', (expression, names) => {
+  ])('allows forwarding in %s', (expression, names) => {
     expect(() => checkExpression(expression, stepScope)).not.toThrow();
     expect([...templateSecrets([`a \${{ ${expression} }}`])]).toEqual(names);
   });
@@ -46,7 +46,7 @@ describe('a secret in an expression', () => {
     '[1].map(i, secrets.token)',
     '["x"].map(secrets, secrets)',
     '[1].map(secrets, .secrets.token)',
-  ])('is nothing that %s could work with', expression => {
+  ])('rejects %s', expression => {
     expect(() => checkExpression(expression, stepScope)).toThrow(refused);
     expect(() => templateSecrets(`\${{ ${expression} }}`)).toThrow(refused);
   });
@@ -55,13 +55,13 @@ describe('a secret in an expression', () => {
     ['vars', varsScopeIn({})],
     ['gates', gateScope],
     ['the condition of a step', stepConditionScopeIn({})],
-  ])('is not there in %s', (_where, scope) => {
+  ])('are not available in %s', (_where, scope) => {
     expect(() => checkExpression('secrets.token', scope)).toThrow(
-      "There is no variable 'secrets' here.",
+      "Unknown variable 'secrets'.",
     );
   });
 
-  it('has to be granted, where that is known', () => {
+  it('must be granted if the scope checks grants', () => {
     const scope = {
       ...stepScope,
       secret: (name: string) =>

@@ -17,7 +17,7 @@ describe('renderTemplate', () => {
     ['${{freight.alias}}', 'calm-otter'],
     ['dev: ${{ freight.alias }}!', 'dev: calm-otter!'],
     ['${{ freight.alias }}-${{ vars.replicas }}', 'calm-otter-3'],
-    // Only one expression keeps its type, more text does not
+    // Only a single expression without other text keeps its type
     ['${{ vars.replicas }}', 3],
     ['${{ vars.replicas }} ', '3 '],
     ['${{ vars.debug }}', false],
@@ -40,7 +40,7 @@ describe('renderTemplate', () => {
     ['a $${{ b }} ${{ freight.alias }}', 'a ${{ b }} calm-otter'],
     ['${ freight.alias }', '${ freight.alias }'],
     ['cost: $5', 'cost: $5'],
-    // Deep
+    // Nested values
     [
       {
         set: { 'image.tag': '${{ freight.images.app.tag }}' },
@@ -48,44 +48,44 @@ describe('renderTemplate', () => {
       },
       { set: { 'image.tag': '6.1.0' }, n: [1, 3] },
     ],
-    // Keys are left alone
+    // Keys are not rendered
     [{ '${{ vars.replicas }}': 'x' }, { '${{ vars.replicas }}': 'x' }],
   ])('%j becomes %j', (value, expected) => {
     expect(renderTemplate(value, context)).toEqual(expected);
   });
 
-  it('does not read what an expression results in as a template', () => {
+  it('does not render the result of an expression again', () => {
     expect(
       renderTemplate('${{ vars.text }}', { vars: { text: '${{ secret }}' } }),
     ).toBe('${{ secret }}');
   });
 
-  it('leaves the value as it was', () => {
+  it('does not modify the value', () => {
     const value = { a: ['${{ vars.replicas }}'] };
     renderTemplate(value, context);
     expect(value).toEqual({ a: ['${{ vars.replicas }}'] });
   });
 
-  it('names the place of what is wrong', () => {
+  it('includes the path in errors', () => {
     const run = () =>
       renderTemplate({ updates: [{ 'a.b': { c: 'x ${{ nope }}' } }] }, context);
     expect(run).toThrow(ExpressionError);
-    expect(run).toThrow("At updates[0]['a.b'].c: There is no variable 'nope'.");
+    expect(run).toThrow("At updates[0]['a.b'].c: Unknown variable 'nope'.");
     expect(() => renderTemplate('${{ nope }}', context)).toThrow(
-      /^There is no variable/,
+      /^Unknown variable/,
     );
   });
 
   it.each(['${{ freight.alias', 'a ${{', "${{ 'x }}", '${{ {1: 2 }}'])(
-    '%s is not closed',
+    'rejects the unclosed %s',
     value => {
       expect(() => renderTemplate({ a: value }, context)).toThrow(
-        "At a: An expression that begins with '${{' has no closing '}}'.",
+        "At a: '${{' has no closing '}}'.",
       );
     },
   );
 
-  it('shares the allowed work among all expressions of a value', () => {
+  it('shares the work limit between all expressions of a value', () => {
     const value = Array.from({ length: 100 }, () => '${{ l.all(x, x >= 0) }}');
     const l = Array.from({ length: 1_000 }, (_, i) => i);
     expect(() => renderTemplate(value, { l })).toThrow('too expensive');
@@ -94,7 +94,7 @@ describe('renderTemplate', () => {
     );
   });
 
-  it('refuses a value without end', () => {
+  it('rejects a deeply nested value', () => {
     let value: unknown = 'x';
     for (let i = 0; i < 50_000; i++) {
       value = [value];
@@ -118,7 +118,7 @@ describe('renderTemplate', () => {
 });
 
 describe('templateExpressions', () => {
-  it('finds every expression with its place', () => {
+  it('finds every expression with its path', () => {
     expect(
       templateExpressions({
         a: 'x ${{ one }} ${{ two }}',
@@ -131,13 +131,13 @@ describe('templateExpressions', () => {
     ]);
   });
 
-  it('refuses what is not closed', () => {
+  it('rejects an unclosed expression', () => {
     expect(() => templateExpressions({ a: ['${{ x'] })).toThrow('At a[0]:');
   });
 });
 
 describe('checkTemplate', () => {
-  it('tells everything that is wrong at once', () => {
+  it('returns all errors', () => {
     expect(
       checkTemplate(
         {
@@ -151,9 +151,9 @@ describe('checkTemplate', () => {
     ).toEqual([
       {
         path: ['a'],
-        message: expect.stringContaining("There is no variable 'nope'"),
+        message: expect.stringContaining("Unknown variable 'nope'"),
       },
-      { path: ['a'], message: expect.stringContaining('cannot be read') },
+      { path: ['a'], message: expect.stringContaining('Invalid expression') },
       { path: ['b'], message: expect.stringContaining("has no closing '}}'") },
       { path: ['d'], message: 'The expression is empty.' },
     ]);

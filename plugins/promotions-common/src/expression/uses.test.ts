@@ -4,7 +4,7 @@ import { conditionsNamed, variablesOf } from './uses';
 const reads = (expression: string, stage: string, type: string) =>
   conditionsNamed(expression).mayRead(aCondition(stage, type, 'True'), 'prod');
 
-describe('the conditions that an expression looks at', () => {
+describe('conditionsNamed', () => {
   it.each<[string, string, string, boolean]>([
     ["conditions.staging.Healthy.status == 'True'", 'staging', 'Healthy', true],
     ["conditions.staging.Healthy.status == 'True'", 'staging', 'Ready', false],
@@ -21,7 +21,7 @@ describe('the conditions that an expression looks at', () => {
     ['has(conditions.staging.Healthy)', 'staging', 'Healthy', true],
     ['has(conditions.staging)', 'staging', 'Healthy', true],
     ['has(conditions.staging)', 'qa', 'Healthy', false],
-    // What cannot be told by reading it may be any.
+    // Dynamic access can read any condition.
     ['conditions.exists(s, s == stage.name)', 'qa', 'Healthy', true],
     ["conditions[stage.name].Healthy.status == 'x'", 'qa', 'Ready', true],
     ["conditions.staging[freight.alias].status == 'x'", 'staging', 'Any', true],
@@ -34,8 +34,8 @@ describe('the conditions that an expression looks at', () => {
   });
 });
 
-describe('the variables of an expression', () => {
-  it('are those that it names, of one that can be read', () => {
+describe('variablesOf', () => {
+  it('returns the free variables, or none for an invalid expression', () => {
     expect([...variablesOf('stage.name == "a" && [1].all(x, x > 0)')]).toEqual([
       'stage',
     ]);

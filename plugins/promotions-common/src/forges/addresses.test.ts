@@ -6,7 +6,7 @@ describe('canonicalUrl', () => {
     ['http://git.example.com/A/b.git', 'http://git.example.com/A/b.git'],
     ['https://git.example.com/a%2fb%2a', 'https://git.example.com/a%2Fb%2A'],
     ['https://git.example.com/a%252Db', 'https://git.example.com/a%252Db'],
-  ])('writes %s as %s', (address, expected) => {
+  ])('normalizes %s to %s', (address, expected) => {
     expect(canonicalUrl(address).href).toBe(expected);
   });
 });

@@ -1,6 +1,6 @@
 import { changeRequestIn, changeRequestsOf } from './changeRequests';
 
-describe('the change request of a commit', () => {
+describe('change request detection', () => {
   it.each([
     ['github', 'Merge pull request #12 from ada/cart\n\nAdd a cart', '12'],
     ['github', 'Add a cart (#12)', '12'],
@@ -12,7 +12,7 @@ describe('the change request of a commit', () => {
       "Merge branch 'cart' into 'main'\n\nAdd a cart\n\nSee merge request team/shop!12",
       '12',
     ],
-    // It is an issue there.
+    // On GitLab, this is an issue.
     ['gitlab', 'Add a cart (#12)', undefined],
     [
       'bitbucketCloud',
@@ -41,18 +41,18 @@ describe('the change request of a commit', () => {
       '12',
     ],
     ['azure', 'Merge pull request 12 from cart into main', '12'],
-    // It is a work item there.
+    // On Azure DevOps, this is a work item.
     ['azure', 'Add a cart (#12)', undefined],
     ['azure', 'Merged PR 12: Add a cart', '12'],
     [undefined, 'Merged PR 12: Add a cart', '12'],
     [undefined, 'Add a cart (#12)', '12'],
     [undefined, 'Add a cart', undefined],
-  ])('of %s: %j', (forge, message, number) => {
+  ])('parses the %s message %j', (forge, message, number) => {
     expect(changeRequestIn(message, forge)).toBe(number);
   });
 
-  it('is that of the merge which has brought it', () => {
-    // main: base ← fix ← merge 1 ← merge 2, each of a branch from `fix`.
+  it('assigns commits to the merge that introduced them', () => {
+    // main: base ← fix ← merge 1 ← merge 2, both branched from `fix`.
     const commits = [
       ['merge2', 'Merge pull request #2 from b', 'merge1', 'b2'],
       ['b2', 'More', 'b1'],

@@ -1,6 +1,6 @@
 import { repositoryLinks } from './links';
 
-describe('links to a forge', () => {
+describe('repositoryLinks', () => {
   it.each([
     [
       'github',
@@ -59,7 +59,7 @@ describe('links to a forge', () => {
       '/pullrequest/12',
     ],
   ])(
-    'lead to pages of %s for %s',
+    'builds %s links for %s',
     (forge, repository, url, commit, compare, request) => {
       const links = repositoryLinks(forge, repository)!;
 
@@ -77,7 +77,7 @@ describe('links to a forge', () => {
     ['github', 'git@github.com:example/shop.git'],
     ['github', 'ssh://git@github.com/example/shop.git'],
     ['github', 'https://'],
-  ])('are not there for %s and %s', (forge, repository) => {
+  ])('returns undefined for %s and %s', (forge, repository) => {
     expect(repositoryLinks(forge, repository)).toBeUndefined();
   });
 });

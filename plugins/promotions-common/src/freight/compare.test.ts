@@ -6,7 +6,7 @@ import { compareFreight, freightOrder, placeFreight } from '.';
 const at = (minute: number) =>
   new Date(Date.UTC(2026, 8, 1, 12, minute)).toISOString();
 
-/** An image, and when it was built where it says so. */
+/** An image with an optional build time. */
 const image = (tag: string, built?: string, name = 'app'): Artifact => ({
   kind: 'image',
   name,
@@ -32,7 +32,7 @@ const made = (
   ...more,
 });
 
-/** One after the other, each placed among those before it; newest first. */
+/** Adds the freight in order, and returns the aliases newest first. */
 function order(freight: Freight[]): string[] {
   const all: Freight[] = [];
   for (const one of freight) {
@@ -41,14 +41,14 @@ function order(freight: Freight[]): string[] {
   return all.sort(compareFreight).map(({ alias }) => alias);
 }
 
-describe('newer freight', () => {
-  it('was made later, whenever it came', () => {
+describe('ordering freight', () => {
+  it('prefers the build time to the creation time', () => {
     const older = made(at(9), [image('1.0.0', at(1))]);
     const newer = made(at(8), [image('0.9.0', at(2))]);
     expect(order([newer, older])).toEqual(['0.9.0', '1.0.0']);
   });
 
-  it('has the higher version, of what was made at once', () => {
+  it('uses the version for equal build times', () => {
     const tags = ['v1.1.0-rc.10', 'v1.1.0', 'v1.1.0-rc.9', 'v1.1.0+p2'];
     expect(order(tags.map(tag => made(at(5), [image(tag, at(1))])))).toEqual([
       'v1.1.0+p2',
@@ -58,21 +58,21 @@ describe('newer freight', () => {
     ]);
   });
 
-  it('has the higher version where nothing says when it was made', () => {
+  it('uses the version if there is no build time', () => {
     const pushed = ['1.9.0', '1.10.0', '1.8.5', '1.9.1', 'main', '1.11.0'];
     expect(
       order(pushed.map((tag, minute) => made(at(minute), [image(tag)]))),
     ).toEqual(['1.11.0', 'main', '1.10.0', '1.9.1', '1.9.0', '1.8.5']);
   });
 
-  it('came later, where no version says more', () => {
+  it('uses the creation time if versions are not comparable', () => {
     const pushed = ['0cc9a84', 'latest', 'fffffff', 'api-2.0.0', '1.0.0'];
     expect(
       order(pushed.map((tag, minute) => made(at(minute), [image(tag)]))),
     ).toEqual([...pushed].reverse());
   });
 
-  it('came later, where only hashes tell them apart, of digits or not', () => {
+  it('uses the creation time for hashes, including numeric ones', () => {
     const pushed = ['9', '1'].map((digit, minute) =>
       made(at(minute), [
         {
@@ -88,26 +88,26 @@ describe('newer freight', () => {
     expect(compareFreight(second, first)).toBeLessThan(0);
   });
 
-  it('came later where it is of another kind of version, or another origin', () => {
+  it('uses the creation time across version lines and origins', () => {
     const old = made(at(1), [image('2026.09.30')]);
     expect(order([old, made(at(2), [image('1.0.0')])])[0]).toBe('1.0.0');
     const elsewhere = made(at(2), [image('2026.09.29')], { origin: 'x' });
     expect(order([old, elsewhere])[0]).toBe('2026.09.29');
   });
 
-  it('was deployed later, where it became known by that', () => {
+  it('uses the creation time for freight from deployment events', () => {
     const old = made(at(1), [image('1.1.0')]);
     const back = made(at(2), [image('1.0.1')], { createdBy: 'sender:eu' });
     expect(order([old, back])).toEqual(['1.0.1', '1.1.0']);
   });
 
-  it('was made when the newest of its artifacts was, of those that say so', () => {
+  it('uses the latest known build time of the artifacts', () => {
     const first = made(at(9), [image('1', at(5)), image('9', undefined, 'b')]);
     const second = made(at(8), [image('2', at(3)), image('3', at(6), 'b')]);
     expect(order([first, second])).toEqual(['2 3', '1 9']);
   });
 
-  it('was not made after it came, nor before there was any', () => {
+  it('ignores build times in the future or from reproducible builds', () => {
     const ahead = made(at(1), [image('1', '2099-01-01T00:00:00Z')]);
     const next = made(at(2), [image('2', at(2))]);
     expect(order([ahead, next])).toEqual(['2', '1']);
@@ -116,7 +116,7 @@ describe('newer freight', () => {
     expect(order([ahead, next, jib, pack])).toEqual(['4', '3', '2', '1']);
   });
 
-  it('is told whatever the notation of its instants', () => {
+  it('supports every timestamp notation', () => {
     const list = [
       made(at(9), [image('1', '2026-09-01T14:05:00+02:00')]),
       made(at(9), [image('2', '2026-09-01T12:05:00.000000001Z')]),
@@ -127,7 +127,7 @@ describe('newer freight', () => {
   });
 });
 
-it('places thousands without holding anybody up', () => {
+it('orders thousands of freight quickly', () => {
   const started = cpuTime();
   const all: Freight[] = [];
   for (let minor = 0; minor < 3_000; minor++) {
@@ -157,7 +157,7 @@ describe('the order of freight', () => {
       made(createdAt, artifacts, madeAt === undefined ? {} : { madeAt }),
     );
 
-  it('is total: of any three it says the same, however they are compared', () => {
+  it('is a total order', () => {
     fc.assert(
       fc.property(freight, freight, freight, (a, b, c) => {
         expect(Math.sign(compareFreight(a, b))).toBe(
@@ -174,7 +174,7 @@ describe('the order of freight', () => {
     );
   });
 
-  it('puts the higher version first wherever nothing says more', () => {
+  it('puts higher versions first if there are no build times', () => {
     const versions = fc.array(fc.nat({ max: 30 }), { maxLength: 12 });
     fc.assert(
       fc.property(versions, minors => {
@@ -188,7 +188,7 @@ describe('the order of freight', () => {
     );
   });
 
-  it('is a text that every database sorts alike', () => {
+  it('uses a printable ASCII key, which all databases sort alike', () => {
     fc.assert(
       fc.property(freight, one => {
         expect(freightOrder(one)).toMatch(/^[ -~]+$/);

@@ -60,8 +60,8 @@ const artifacts: fc.Arbitrary<Artifact> = fc.oneof(
   }),
 );
 
-describe('the id of freight', () => {
-  it('is a SHA-256 that stays the same in every release', () => {
+describe('freightId', () => {
+  it('is a SHA-256 that is stable across releases', () => {
     expect(freightId('app', [image, chart, source, generic])).toBe(
       '3beafbad11a4091ce965b8eba0c7a4d0347aa81f562363a6b130515617e7ac4e',
     );
@@ -86,25 +86,25 @@ describe('the id of freight', () => {
     );
   });
 
-  it('differs when the origin does', () => {
+  it('depends on the origin', () => {
     expect(freightId('other', [image])).not.toBe(freightId('app', [image]));
   });
 
   it.each<[string, Artifact, Artifact]>([
     ['tag', image, { ...image, tag: '6.1.1' }],
     ['digest', image, { ...image, digest: otherDigest }],
-    ['lack of a tag', image, { ...image, tag: undefined }],
+    ['presence of a tag', image, { ...image, tag: undefined }],
     ['repository', image, { ...image, repository: 'ghcr.io/other' }],
     ['name', image, { ...image, name: 'other' }],
     ['version of a chart', chart, { ...chart, version: '6.1.1' }],
     ['commit', source, { ...source, commit: otherCommit }],
     ['tag of a commit', source, { ...source, tag: 'v1' }],
     ['version', generic, { ...generic, version: '8' }],
-  ])('differs when the %s does', (_, one, other) => {
+  ])('depends on the %s', (_, one, other) => {
     expect(freightId('app', [one])).not.toBe(freightId('app', [other]));
   });
 
-  it('is the same whatever else is told about an artifact', () => {
+  it('ignores descriptive fields', () => {
     expect(
       freightId('app', [
         {
@@ -121,61 +121,61 @@ describe('the id of freight', () => {
     ).toBe(freightId('app', [generic]));
   });
 
-  it('keeps fields apart whatever they hold', () => {
+  it('does not confuse fields that contain separators', () => {
     const a: Artifact = { ...chart, repository: 'a","b', version: 'c' };
     const b: Artifact = { ...chart, repository: 'a', version: 'b","c' };
     expect(freightId('app', [a])).not.toBe(freightId('app', [b]));
   });
 
-  it('counts an artifact that is named twice once', () => {
+  it('ignores duplicate artifacts', () => {
     expect(freightId('app', [image, { ...image }])).toBe(
       freightId('app', [image]),
     );
   });
 });
 
-describe('the alias of freight', () => {
-  it('is two readable words, the same for the same id', () => {
+describe('generateAlias', () => {
+  it('returns the same two words for the same id', () => {
     const alias = generateAlias(freightId('app', [image]));
     expect(alias).toMatch(/^[a-z]+-[a-z]+$/);
     expect(generateAlias(freightId('app', [image]))).toBe(alias);
   });
 
-  it('takes a number when the words are taken', () => {
+  it('appends a suffix', () => {
     expect(generateAlias('f1', 2)).toBe(`${generateAlias('f1')}-2`);
   });
 
-  it('spreads over the words', () => {
+  it('distributes aliases evenly', () => {
     const seen = new Set<string>();
     for (let i = 0; i < 1000; i++) {
       seen.add(
         generateAlias(freightId('app', [{ ...generic, version: `${i}` }])),
       );
     }
-    // 1,000 out of 4,096 with no bias leave about 887 different ones.
+    // 1,000 uniform draws from 4,096 give about 887 distinct values.
     expect(seen.size).toBeGreaterThan(850);
   });
 });
 
-describe('what people call a version', () => {
+describe('artifactVersion', () => {
   it.each<[string, Artifact, string]>([
     ['the tag of an image', image, '6.1.0'],
     [
-      'its short digest without a tag',
+      'the short digest of an untagged image',
       { ...image, tag: undefined },
       'cccccccc',
     ],
     ['the version of a chart', chart, '6.1.0'],
     ['the tag of a commit', { ...source, tag: 'v1' }, 'v1'],
-    ['the short commit without a tag', source, 'aaaaaaaa'],
-    ['the version of anything else', generic, '7'],
-  ])('is %s', (_, artifact, version) => {
+    ['the short hash of an untagged commit', source, 'aaaaaaaa'],
+    ['the version of a generic artifact', generic, '7'],
+  ])('returns %s', (_, artifact, version) => {
     expect(artifactVersion(artifact)).toBe(version);
   });
 });
 
-describe('the revision of a deployment', () => {
-  it('may be any version, tag, digest or commit of an artifact', () => {
+describe('artifactRevisions', () => {
+  it('returns the version, tag, digest and commit', () => {
     expect(artifactRevisions(image)).toEqual(['6.1.0', digest]);
     expect(artifactRevisions(chart)).toEqual(['6.1.0']);
     expect(artifactRevisions({ ...source, tag: 'v1' })).toEqual([commit, 'v1']);
@@ -183,8 +183,8 @@ describe('the revision of a deployment', () => {
   });
 });
 
-describe('the order of freight', () => {
-  it('is the newest first, and of two made at once the greater id', () => {
+describe('compareFreight', () => {
+  it('sorts newest first, then by descending id', () => {
     const list = [
       { id: 'aaa', createdAt: '2026-01-10T11:00:00Z' },
       { id: 'zzz', createdAt: '2026-01-10T10:00:00.000Z' },
@@ -198,7 +198,7 @@ describe('the order of freight', () => {
   });
 });
 
-describe('the name of an artifact that was given none', () => {
+describe('defaultArtifactName', () => {
   it.each([
     ['ghcr.io/stefanprodan/podinfo', 'podinfo'],
     ['https://git.example.com/team/podinfo.git', 'podinfo'],
@@ -207,16 +207,16 @@ describe('the name of an artifact that was given none', () => {
     ['git@git.example.com:podinfo.git', 'podinfo'],
     ['oci://ghcr.io/charts/podinfo', 'podinfo'],
     ['podinfo', 'podinfo'],
-  ])('of %s is the last segment', (repository, name) => {
+  ])('uses the last segment of %s', (repository, name) => {
     expect(defaultArtifactName({ kind: 'image', repository })).toBe(name);
   });
 
-  it('must be given where there is no repository', () => {
+  it('throws without a repository path', () => {
     expect(() => defaultArtifactName({ kind: 'generic' })).toThrow(
-      /Give it a name/,
+      /Set its name/,
     );
     expect(() =>
       defaultArtifactName({ kind: 'image', repository: '///' }),
-    ).toThrow(/Give it a name/);
+    ).toThrow(/Set its name/);
   });
 });

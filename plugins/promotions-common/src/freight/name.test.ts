@@ -9,13 +9,13 @@ const tagged = (id: string, tag: string) =>
     ],
   });
 
-describe('what a message calls freight', () => {
-  it('is its version, and its alias where it has none', () => {
+describe('display names of freight', () => {
+  it('uses the version, or the alias without artifacts', () => {
     expect(freightVersion(tagged('f1', 'v1.4.2'))).toBe('v1.4.2');
     expect(freightVersion(someFreight('f1'))).toBe('alias-f1');
   });
 
-  it('has the alias as well where other freight in it has the same version', () => {
+  it('adds the alias if several freight share a version', () => {
     const [first, rebuilt] = [tagged('f1', 'v1'), tagged('f2', 'v1')];
     const other = tagged('f3', 'v2');
     expect(freightVersions([first, rebuilt, other])).toEqual([
@@ -26,7 +26,7 @@ describe('what a message calls freight', () => {
     expect(freightVersions([first, first])).toEqual(['v1', 'v1']);
   });
 
-  it('is the beginning of the id of what is too old to be known', () => {
+  it('uses a short id for freight that is not in the snapshot', () => {
     const freight = [tagged('f1', 'v1')];
     expect(versionsIn({ freight }, ['0123456789', 'f1'])).toEqual([
       '0123456',
@@ -35,7 +35,7 @@ describe('what a message calls freight', () => {
   });
 });
 
-it('says of what versions are, also where the pipeline names no origin', () => {
+it('names the default origin "this pipeline"', () => {
   expect(originName('app')).toBe('app');
   expect(originName('default')).toBe('this pipeline');
 });

@@ -22,12 +22,17 @@ const commit: Artifact = {
   commit: 'c'.repeat(40),
 };
 
-describe('freight ships all of a rejected one', () => {
+describe('shipsAllOf', () => {
   it.each<[string, Artifact[], Artifact[], boolean]>([
-    ['under another tag', [image()], [image({ tag: 'fixed' })], true],
-    ['in another registry', [image()], [image({ repository: 'r.io/x' })], true],
+    ['true under another tag', [image()], [image({ tag: 'fixed' })], true],
     [
-      'in another spelling',
+      'true in another registry',
+      [image()],
+      [image({ repository: 'r.io/x' })],
+      true,
+    ],
+    [
+      'true in another spelling',
       [image()],
       [
         image({
@@ -40,41 +45,56 @@ describe('freight ships all of a rejected one', () => {
       true,
     ],
     [
-      'with a made-up digest',
+      'true with a forged digest',
       [image()],
       [image({ digest: 'sha256:bb' })],
       true,
     ],
-    ['with more', [image()], [image(), generic('chart', '1')], true],
-    ['without its commit', [image(), commit], [image()], true],
-    ['with a tag on its commit', [commit], [{ ...commit, tag: 'v2' }], true],
-    ['with a prefix', [generic('app', '1.0')], [generic('app', 'v1.0')], true],
     [
-      'not with another build of a moving tag',
+      'true with additional artifacts',
+      [image()],
+      [image(), generic('chart', '1')],
+      true,
+    ],
+    ['true without the commit', [image(), commit], [image()], true],
+    [
+      'true with a tag on the commit',
+      [commit],
+      [{ ...commit, tag: 'v2' }],
+      true,
+    ],
+    [
+      'true with a version prefix',
+      [generic('app', '1.0')],
+      [generic('app', 'v1.0')],
+      true,
+    ],
+    [
+      'false for another build of a moving tag',
       [image({ tag: 'main' })],
       [image({ tag: 'main', digest: 'sha256:bb' })],
       false,
     ],
     [
-      'not with another build of a major version tag',
+      'false for another build of a major version tag',
       [image({ tag: 'v1' })],
       [image({ tag: 'v1', digest: 'sha256:bb' })],
       false,
     ],
     [
-      'not with a fixed commit',
+      'false with a different commit',
       [image(), commit],
       [image(), { ...commit, commit: 'd'.repeat(40) }],
       false,
     ],
     [
-      'not with a fix for one part',
+      'false if one artifact differs',
       [generic('app', '1'), generic('chart', '1')],
       [generic('app', '2'), generic('chart', '1')],
       false,
     ],
     [
-      'not with the same number',
+      'false for another artifact with the same version',
       [generic('app', '1')],
       [generic('db', '1')],
       false,

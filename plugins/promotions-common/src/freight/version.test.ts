@@ -4,7 +4,7 @@ import { isInVersionRange, readVersion, readVersionRange } from '.';
 
 const key = (text: string) => readVersion(text)!.key;
 
-describe('a version is read as its owners write it', () => {
+describe('readVersion', () => {
   it.each([
     ['1.2.3', '1.2.3'],
     ['v1.2.3', '1.2.3'],
@@ -54,12 +54,12 @@ describe('a version is read as its owners write it', () => {
     'a'.repeat(40),
     `sha256:${'1'.repeat(64)}`,
     'main@sha1:1234567890123456789012345678901234567890',
-  ])('%j is none', text => {
+  ])('returns undefined for %j', text => {
     expect(readVersion(text)).toBeUndefined();
   });
 });
 
-describe('versions sort', () => {
+describe('version sort keys', () => {
   it.each([
     ['1.9.0', '1.10.0'],
     ['v1.1.0-rc.9', 'v1.1.0-rc.10'],
@@ -82,24 +82,24 @@ describe('versions sort', () => {
     ['v1.2.3', 'v1.2.3-5-gdeadbee'],
     ['v1.2.3-5-gfffffff', 'v1.2.3-10-g0000000'],
     ['1.0.0.Final', '1.0.1.Final'],
-  ])('%s before %s', (low, high) => {
+  ])('sorts %s before %s', (low, high) => {
     expect(key(low) < key(high)).toBe(true);
     expect(readVersion(low)!.line).toBe(readVersion(high)!.line);
   });
 
-  it('not by hashes, nor by how they are written', () => {
+  it('ignores hashes and notation', () => {
     expect(key('1.2.3-0cc9a84')).toBe(key('1.2.3-fffffff'));
     expect(key('v1.2')).toBe(key('1.2.0'));
   });
 
-  it('not across names and kinds', () => {
+  it('separates prefixes and dates into lines', () => {
     const line = (text: string) => readVersion(text)!.line;
     expect(line('api-1.2.3')).not.toBe(line('web-1.2.3'));
     expect(line('2026.09.30')).not.toBe(line('1.0.0'));
     expect(line('20260930120000')).not.toBe(line('1.0.0'));
   });
 
-  it('as semantic versioning says, where that is what they are', () => {
+  it('agrees with semantic versioning', () => {
     const number = fc.nat({ max: 1200 });
     const word = fc.oneof(
       number.map(String),
@@ -122,7 +122,7 @@ describe('versions sort', () => {
   });
 });
 
-describe('a range of versions', () => {
+describe('version ranges', () => {
   const within = (text: string, range: string) =>
     isInVersionRange(readVersion(text)!, range);
 
@@ -142,11 +142,11 @@ describe('a range of versions', () => {
     ['1.10.0', '1.10.x', true],
     ['1.1.0+p2', '1.1.0', true],
     [`${'9'.repeat(20)}.0.0`, '*', false],
-  ])('has %s in %s: %s', (text, range, expected) => {
+  ])('checks %s against %s: %s', (text, range, expected) => {
     expect(within(text, range)).toBe(expected);
   });
 
-  it.each(['newest', '1.2.x.y', '>>1'])('is not %j', range => {
+  it.each(['newest', '1.2.x.y', '>>1'])('rejects %j', range => {
     expect(readVersionRange(range)).toBeNull();
   });
 });

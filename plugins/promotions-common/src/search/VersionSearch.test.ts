@@ -37,7 +37,7 @@ const artifacts: Artifact[] = [
   },
 ];
 
-describe('a search over the fleet', () => {
+describe('VersionSearch', () => {
   it.each([
     [' V1.4.2 ', 'pinned rebuilt tagged'],
     ['1.4', ''],
@@ -67,7 +67,7 @@ describe('a search over the fleet', () => {
     ['https://github.com/acme/api/pull/12/files', 'source'],
     ['https://dev.azure.com/org/acme/_git/api/pullrequest/12', 'source'],
     ['https://github.com/acme/web/pull/12', ''],
-  ])('for %s finds: %s', (text, names) => {
+  ])('searches for %s and finds: %s', (text, names) => {
     const found = new VersionSearch(text).foundIn({ artifacts });
     expect(found.map(({ name }) => name).join(' ')).toBe(names);
   });
@@ -75,8 +75,8 @@ describe('a search over the fleet', () => {
   it.each([
     [' ', /Enter a version/],
     ['sha256:cc', /at least 7/],
-    ['https://example.com/', /names no commit/],
-  ])('refuses "%s"', (text, message) => {
+    ['https://example.com/', /not for a commit/],
+  ])('rejects "%s"', (text, message) => {
     expect(() => new VersionSearch(text)).toThrow(message);
   });
 });

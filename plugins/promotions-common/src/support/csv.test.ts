@@ -1,7 +1,7 @@
 import { toCsv } from './csv';
 
 describe('CSV', () => {
-  it('has a line for each row, and leaves numbers as they are', () => {
+  it('writes one line per row and does not escape numbers', () => {
     expect(
       toCsv([
         ['a', 'b', 'c'],

@@ -57,8 +57,8 @@ function filled(stage: string, given: object | string = {}, title = 'Shop') {
   };
 }
 
-describe('a pipeline template', () => {
-  it('leaves freight and secrets in a condition to the probe, and lets no parameter name them', () => {
+describe('PipelineTemplate', () => {
+  it('defers freight and secrets in a condition, and prevents parameters from referencing them', () => {
     const stage =
       "conditions: [{ type: Healthy, uses: ask, with: { url: '${{ parameters.a }}/${{ freight.version }}?t=${{ secrets.token }}' } }]";
     expect(
@@ -69,7 +69,7 @@ describe('a pipeline template', () => {
     ).toBeUndefined();
   });
 
-  it('fills in entity, parameters and defaults, and leaves the rest to the promotion', () => {
+  it('renders the entity, parameters and defaults, and defers the rest', () => {
     const { pipeline, config } = filled(
       saying({
         image: '${{ entity.metadata.name }}:${{ freight.alias }} $${{ x }}',
@@ -87,7 +87,7 @@ describe('a pipeline template', () => {
     });
   });
 
-  it('leaves a bundle its own parameters', () => {
+  it("does not render a bundle's own parameters", () => {
     const { source } =
       filled(`promotion: { steps: [{ uses: 'task:t', with: { a: own } }] }
   tasks:
@@ -128,13 +128,13 @@ describe('a pipeline template', () => {
     ['${{ parameters.a }}${{ freight.alias }}', { a: '$' }],
     ['${{ [parameters.a] }}', { a: '${{ 1 }}' }],
     ['${{ entity.metadata.title }}', {}],
-  ])('makes no expression of %s with %j', (x, given) => {
+  ])('rejects expression injection through %s with %j', (x, given) => {
     expect(
       filled(saying({ x }), given, '${{ 1 }}').errors?.[0].message,
-    ).toMatch(/would begin or change an expression/);
+    ).toMatch(/would start or change an expression/);
   });
 
-  it('makes no structure of a value', () => {
+  it('rejects a value that is a map', () => {
     expect(
       filled('labels: ${{ entity.metadata.annotations }}').errors?.[0].message,
     ).toMatch(/must be text/);
@@ -142,14 +142,14 @@ describe('a pipeline template', () => {
 
   it.each([
     [{ count: 0 }, 8, /at least 1/],
-    [{ count: 'many' }, 8, /must be a number/],
+    [{ count: 'many' }, 8, /Expected a number/],
     [{ regions: ['mars'] }, 9, /`eu`/],
     [{ folder: '../prod' }, 10, /must match/],
     [{ cuont: 1 }, 6, /Did you mean `count`/],
-    ['count: 1', 5, /not JSON/],
+    ['count: 1', 5, /Invalid JSON/],
     [{ a: 'soon' }, 13, /soon/],
   ])(
-    'names its own place and that of the component for %j',
+    'reports the template line and the component for %j',
     (given, line, message) => {
       const { errors } = filled(
         "gates: [{ wait: '${{ parameters.a }}' }]",
@@ -166,19 +166,31 @@ describe('a pipeline template', () => {
   );
 
   it.each([
-    ["gates: [{ expression: '${{ parameters.a }}' }]", /is an expression/],
+    [
+      "gates: [{ expression: '${{ parameters.a }}' }]",
+      /cannot be inserted into an expression/,
+    ],
     [
       "promotion: { steps: [{ uses: say, if: '${{ parameters.a }}' }] }",
-      /is an expression/,
+      /cannot be inserted into an expression/,
     ],
-    [saying({ successExpression: '${{ vars.a }}' }), /is an expression/],
-    [saying({ outputs: { x: '${{ entity.kind }}' } }), /is an expression/],
+    [
+      saying({ successExpression: '${{ vars.a }}' }),
+      /cannot be inserted into an expression/,
+    ],
+    [
+      saying({ outputs: { x: '${{ entity.kind }}' } }),
+      /cannot be inserted into an expression/,
+    ],
     [saying({ x: '${{ parameters.a + freight.alias }}' }), /mixes/],
-    [saying({ x: '${{ parameters.none }}' }), /no 'parameters.none'/],
-    [saying({ '${{ parameters.a }}': 1 }), /Only values/],
+    [
+      saying({ x: '${{ parameters.none }}' }),
+      /Unknown field 'parameters.none'/,
+    ],
+    [saying({ '${{ parameters.a }}': 1 }), /Keys cannot contain expressions/],
     ['promotion: { steps: [{ uses: sya }] }', /sya/],
     ['gaets: []', /Did you mean `gates`/],
-  ])('is refused with %s', (stage, message) => {
+  ])('rejects %s', (stage, message) => {
     expect(errorsOf(text(stage))).toMatchObject([
       { line: 13, message: expect.stringMatching(message) },
     ]);
@@ -188,7 +200,7 @@ describe('a pipeline template', () => {
     ['default: 2', 'default: 0', 'count.default'],
     ['[a-z]+', '(', 'folder.pattern'],
     ['minimum: 1', 'pattern: x', 'count.pattern'],
-  ])('is refused if %s becomes %s', (good, bad, path) => {
+  ])('rejects a declaration with %s changed to %s', (good, bad, path) => {
     expect(errorsOf(text('').replace(good, bad))).toMatchObject([
       { path: `spec.parameters.${path}` },
     ]);

@@ -17,8 +17,8 @@ const choose = (
   ]);
 const asking = (template: string) => ({ 'promotions/pipeline': template });
 
-describe('a roll-out', () => {
-  it('reaches its share, and keeps them when it grows', () => {
+describe('template rollouts', () => {
+  it('selects the given share, and keeps those entities as it grows', () => {
     const names = Array.from({ length: 2000 }, (_, n) => `service-${n}`);
     const reached = (share: number) =>
       names.filter(
@@ -33,7 +33,7 @@ describe('a roll-out', () => {
     expect(reached(100)).toEqual(names);
   });
 
-  it('reaches its filter, but for who names a version', () => {
+  it('applies the filter, except to entities that pin a version', () => {
     const next = { version: 2, entities: { 'metadata.name': 'shop' } };
 
     expect(choose({ next }, asking('service'))?.version).toBe(2);
@@ -41,7 +41,7 @@ describe('a roll-out', () => {
     expect(choose({ next }, asking('service@1'))?.version).toBe(1);
   });
 
-  it('assigns only components that ask for nothing else', () => {
+  it('assigns only components without their own document or template', () => {
     const all = { assign: {} };
 
     expect(choose(all, {})).toEqual({ name: 'service', version: 1 });
@@ -52,11 +52,11 @@ describe('a roll-out', () => {
       /Did you mean `service`.*component:default\/shop/,
     );
     expect(choose(all, asking('service@7'))?.errors?.[0].message).toMatch(
-      /version `7`, only `1` and `2`/,
+      /Unknown `service` version `7`\. Did you mean `1`/,
     );
   });
 
-  it('tells a new stage, and another order, as one difference each', () => {
+  it('reports a new stage and a new order as one difference each', () => {
     const of = (...names: string[]) => ({
       stages: names.map(name => ({ name })),
     });

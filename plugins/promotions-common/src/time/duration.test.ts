@@ -21,7 +21,7 @@ describe('parseDuration', () => {
     ['0', 0],
     ['0s', 0],
     [' 1h ', hour],
-    // As people type them
+    // Informal notations
     ['1h 30m', 90 * minute],
     ['1 h', hour],
     ['1\u00a0h', hour],
@@ -43,7 +43,7 @@ describe('parseDuration', () => {
     ['P1DT12H', 36 * hour],
     ['P2W', 14 * day],
     ['PT36H', 36 * hour],
-  ])('reads %s', (text, ms) => {
+  ])('parses %s', (text, ms) => {
     expect(parseDuration(text)).toBe(ms);
   });
 
@@ -74,26 +74,30 @@ describe('parseDuration', () => {
     '1m2',
     'tomorrow',
     `${'9'.repeat(100)}s`,
-  ])('refuses %p and says how to write one', text => {
-    expect(() => parseDuration(text)).toThrow(/is not a duration\. Write it/);
+  ])('rejects %p with a hint', text => {
+    expect(() => parseDuration(text)).toThrow(
+      /is not a duration\. (Use|Add a unit)/,
+    );
   });
 
   it.each([
-    ['30', 'Write it with its unit, like 30s, 30m or 30h.'],
-    ['5M', 'Write it in days, hours or minutes, like 30d or 5m'],
-    ['P1Y', 'months and years have no fixed length'],
-    ['soon', 'Write it like 1h30m'],
-  ])('says of %s how it is meant to be written', (text, mend) => {
+    ['30', 'Add a unit, such as 30s, 30m or 30h.'],
+    ['5M', 'Use days, hours or minutes, such as 30d or 5m'],
+    ['P1Y', 'Months and years have no fixed length'],
+    ['soon', 'Use a value such as 1h30m'],
+  ])('gives a specific hint for %s', (text, mend) => {
     expect(() => parseDuration(text)).toThrow(mend);
   });
 
-  it('refuses what no instant could be moved by', () => {
+  it('rejects durations above the maximum', () => {
     expect(parseDuration('36500d')).toBe(MAX_DURATION_MS);
-    expect(() => parseDuration('36501d')).toThrow(/at most 36500d/);
-    expect(() => parseDuration('P99999999W')).toThrow(/at most 36500d/);
+    expect(() => parseDuration('36501d')).toThrow(/maximum duration is 36500d/);
+    expect(() => parseDuration('P99999999W')).toThrow(
+      /maximum duration is 36500d/,
+    );
   });
 
-  it('is quick with hostile input', () => {
+  it('rejects very long input quickly', () => {
     const start = cpuTime();
     expect(() => parseDuration(`${'1'.repeat(1_000_000)}!`)).toThrow();
     expect(cpuTime() - start).toBeLessThan(5_000);
@@ -110,11 +114,11 @@ describe('formatDuration', () => {
     [7 * day, '7d'],
     [36 * hour, '1d12h'],
     [0.4, '0s'],
-  ])('writes %d ms as %s', (ms, text) => {
+  ])('formats %d ms as %s', (ms, text) => {
     expect(formatDuration(ms)).toBe(text);
   });
 
-  it('writes what parseDuration reads back', () => {
+  it('round-trips through parseDuration', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: MAX_DURATION_MS }), ms => {
         expect(parseDuration(formatDuration(ms))).toBe(ms);

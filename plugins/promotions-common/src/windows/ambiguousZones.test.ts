@@ -4,7 +4,7 @@ import { timeZoneWarnings } from './ambiguousZones';
 import { readTimeZone } from './clock';
 
 it.each('ACT ART AST BST CST ECT EST IST MST NST PST SST'.split(' '))(
-  'names the zone that %s is really read as',
+  'names the zone that %s resolves to',
   timeZone => {
     const [warning] = timeZoneWarnings([{ timeZone }]);
     const offsets = (name: string) =>
@@ -13,7 +13,7 @@ it.each('ACT ART AST BST CST ECT EST IST MST NST PST SST'.split(' '))(
   },
 );
 
-it.each(['UTC', 'CET', 'Europe/London'])('does not warn of %s', timeZone => {
+it.each(['UTC', 'CET', 'Europe/London'])('does not warn about %s', timeZone => {
   expect(timeZoneWarnings({ timeZone })).toEqual([]);
 });
 

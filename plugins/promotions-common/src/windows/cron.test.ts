@@ -1,7 +1,7 @@
 import { parseCron } from './cron';
 
-describe('a schedule', () => {
-  it('has five fields of numbers, lists, ranges and steps', () => {
+describe('parseCron', () => {
+  it('parses numbers, lists, ranges and steps', () => {
     expect(parseCron('*/20 8-10 1,15 2-12/5 1-5/2')).toEqual({
       minutes: [0, 20, 40],
       hours: [8, 9, 10],
@@ -30,7 +30,7 @@ describe('a schedule', () => {
     ['*/1 9 */1 * */1', '* 9 * * *'],
     ['0,40,20 17,9 31,1 12,1 5,1', '0,20,40 9,17 1,31 1,12 1,5'],
     ['0 9 * * 7,1', '0 9 * * 0,1'],
-  ])('%p is %s', (text, same) => {
+  ])('treats %p like %s', (text, same) => {
     expect(parseCron(text)).toEqual(parseCron(same));
   });
 
@@ -40,17 +40,14 @@ describe('a schedule', () => {
     ['* * */2 * *', false, true],
     ['* * * * */2', true, false],
     ['* * 1-31 * 0-6', false, false],
-  ])(
-    '%s chooses days by the fields that pass over some',
-    (text, month, week) => {
-      expect(parseCron(text)).toMatchObject({
-        anyDayOfMonth: month,
-        anyDayOfWeek: week,
-      });
-    },
-  );
+  ])('detects wildcard day fields in %s', (text, month, week) => {
+    expect(parseCron(text)).toMatchObject({
+      anyDayOfMonth: month,
+      anyDayOfWeek: week,
+    });
+  });
 
-  it('says its numbers ascending', () => {
+  it('sorts the values', () => {
     expect(parseCron('0,40,20 17,9 31,1 12,1 6,7,2')).toMatchObject({
       minutes: [0, 20, 40],
       hours: [9, 17],
@@ -60,7 +57,7 @@ describe('a schedule', () => {
     });
   });
 
-  it('may be as long as 512 characters', () => {
+  it('accepts up to 512 characters', () => {
     const longest = `0 9${' '.repeat(504)}* * *`;
     expect(longest).toHaveLength(512);
     expect(parseCron(longest)).toEqual(parseCron('0 9 * * *'));
@@ -68,7 +65,7 @@ describe('a schedule', () => {
     expect(parseCron(`${longest}   `)).toEqual(parseCron('0 9 * * *'));
   });
 
-  it('is read without a look at the clock or a throw of dice', () => {
+  it('uses neither the clock nor randomness', () => {
     const [now, random] = [jest.spyOn(Date, 'now'), jest.spyOn(Math, 'random')];
     parseCron('0 9 * * 1-5');
     expect(now).not.toHaveBeenCalled();
@@ -76,7 +73,7 @@ describe('a schedule', () => {
     jest.restoreAllMocks();
   });
 
-  it('may name days that no month has', () => {
+  it('accepts dates that do not exist', () => {
     expect(parseCron('0 0 30 2 *')).toMatchObject({
       daysOfMonth: [30],
       months: [2],
@@ -95,29 +92,29 @@ describe('a schedule', () => {
     ['0 9 32 * *', /1-31/],
     ['0 9 * 13 *', /1-12/],
     ['0 9 * * 8', /0-7/],
-    ['100 9 * * *', /'100' is not valid as minute\./],
-    ['0 9 L * *', /'L' is not valid as day of the month\./],
-    ['0 9 15W * *', /'15W' is not valid as day of the month\./],
-    ['0 9 * * 1#2', /'1#2' is not valid as day of the week\./],
-    ['0 9 ? * *', /'\?' is not valid as day of the month\./],
-    ['H 9 * * *', /'H' is not valid as minute\./],
-    ['0 9 * MON *', /'MON' is not valid as month\./],
-    ['0 9 * * JAN', /'JAN' is not valid as day of the week\./],
-    ['JAN 9 * * *', /'JAN' is not valid as minute\./],
-    ['0 9 * * MONDAY', /'MONDAY' is not valid as day of the week\./],
-    ['0 9 * * -1', /'-1' is not valid as day of the week\./],
-    ['0 9 1,,2 * *', /'1,,2' is not valid as day of the month\./],
+    ['100 9 * * *', /'100' is not a valid minute\./],
+    ['0 9 L * *', /'L' is not a valid day of the month\./],
+    ['0 9 15W * *', /'15W' is not a valid day of the month\./],
+    ['0 9 * * 1#2', /'1#2' is not a valid day of the week\./],
+    ['0 9 ? * *', /'\?' is not a valid day of the month\./],
+    ['H 9 * * *', /'H' is not a valid minute\./],
+    ['0 9 * MON *', /'MON' is not a valid month\./],
+    ['0 9 * * JAN', /'JAN' is not a valid day of the week\./],
+    ['JAN 9 * * *', /'JAN' is not a valid minute\./],
+    ['0 9 * * MONDAY', /'MONDAY' is not a valid day of the week\./],
+    ['0 9 * * -1', /'-1' is not a valid day of the week\./],
+    ['0 9 1,,2 * *', /'1,,2' is not a valid day of the month\./],
     ['0 17-9 * * *', /17-9/],
     ['*/0 9 * * *', /./],
     [`${'0,'.repeat(300)}0 9 * * *`, /It is longer than 512 characters\./],
-  ])('%p is refused', (text, why) => {
+  ])('rejects %p', (text, why) => {
     expect(() => parseCron(text)).toThrow(why);
     expect(() => parseCron(text)).toThrow(
-      / is not a schedule\. .* Write cron with the five fields .* such as 0 9 \* \* 1-5\.$/,
+      / is not a schedule\. .* Use a cron expression with five fields .* such as 0 9 \* \* 1-5\.$/,
     );
   });
 
-  it('is shown as it was written, and not all of it where it is long', () => {
+  it('quotes the expression in errors, truncating long ones', () => {
     expect(() => parseCron(' 0 9 x * * ')).toThrow(/^'0 9 x \* \*' is not/);
     expect(() => parseCron('x'.repeat(512))).toThrow(/^'x{512}' is not/);
     expect(() => parseCron('x'.repeat(100_000))).toThrow(/^'x{60}…' is not/);

@@ -4,7 +4,7 @@ import { describeInstant, timeZoneOf } from './describeInstant';
 import { describeSchedule } from './describeSchedule';
 import { describeWindow } from './describeWindow';
 
-describe('in words', () => {
+describe('describing windows', () => {
   it.each([
     ['0 9 * * 1-5', 'Mondays to Fridays 09:00'],
     ['0 9 * * *', 'every day 09:00'],
@@ -27,7 +27,7 @@ describe('in words', () => {
     ['0 9 * 2 *', 'every day in February 09:00'],
     ['0 0 1,8,15,22 * *', 'on day 1, 8, 15 and 22 of every month 00:00'],
     ['*/15 9 * * *', 'every day 09:00, 09:15, 09:30 and 09:45'],
-  ])('%s is %s', (schedule, text) => {
+  ])('describes %s as %s', (schedule, text) => {
     expect(describeSchedule(schedule)).toBe(text);
   });
 
@@ -41,7 +41,7 @@ describe('in words', () => {
     '0 9 1,8,15,22,29 * *',
     '0 9 * 1,3,5,7,9 *',
     '0 9 1 1,3,5,7,9 *',
-  ])('%s stays as it is', schedule => {
+  ])('keeps %s in cron syntax', schedule => {
     expect(describeSchedule(` ${schedule}`)).toBe(`cron ${schedule}`);
   });
 
@@ -69,11 +69,11 @@ describe('in words', () => {
     [{ from: '2026-12-24T18:00:00Z' }, 'From Thu 24 Dec 2026 18:00 UTC on'],
     [{ to: '2026-12-24T18:00:30Z' }, 'Until Thu 24 Dec 2026 18:00:30 UTC'],
     [{}, 'Always'],
-  ])('a window %p is %s', (window, text) => {
+  ])('describes the window %p as %s', (window, text) => {
     expect(describeWindow(window)).toBe(text);
   });
 
-  it('an instant is that of the zone, and in UTC', () => {
+  it('shows an instant in the time zone and in UTC', () => {
     const instant = Date.parse('2026-01-12T08:00:00Z');
     expect(describeInstant(instant)).toBe('Mon 12 Jan 2026 08:00 UTC');
     expect(describeInstant(instant, 'Europe/London')).toBe(
@@ -93,7 +93,7 @@ describe('in words', () => {
     );
   });
 
-  it('an instant is English, wherever the machine stands', () => {
+  it('ignores the system locale and time zone', () => {
     const { defaultZone, defaultLocale } = Settings;
     Settings.defaultZone = 'Asia/Tokyo';
     Settings.defaultLocale = 'fr';
@@ -104,7 +104,7 @@ describe('in words', () => {
     Settings.defaultLocale = defaultLocale;
   });
 
-  it('a window with edges is told by the clock that is asked for', () => {
+  it('shows a one-off window in the requested time zone', () => {
     expect(
       describeWindow(
         { from: '2026-07-01T22:00:00Z' },
@@ -113,7 +113,7 @@ describe('in words', () => {
     ).toBe('From Thu 2 Jul 2026 00:00 Europe/Berlin (Wed 1 Jul 22:00 UTC) on');
   });
 
-  it('the zone of windows is that of the first schedule', () => {
+  it('uses the time zone of the first schedule', () => {
     const of = (timeZone: string) => ({
       schedule: '@daily',
       duration: 1,

@@ -26,7 +26,7 @@ function ask(
   ];
 }
 
-describe('windows together', () => {
+describe('evaluateWindows', () => {
   it.each([
     ['2026-01-12T08:59:59.999Z', false, '2026-01-12T09:00'],
     ['2026-01-12T09:00:00.000Z', true, '2026-01-12T17:00'],
@@ -34,7 +34,7 @@ describe('windows together', () => {
     ['2026-01-12T17:00:00.000Z', false, '2026-01-13T09:00'],
     ['2026-01-16T17:00:00.000Z', false, '2026-01-19T09:00'],
   ])(
-    'at %s an allow window of office hours is open: %p, until %s',
+    'evaluates office hours at %s as open: %p, until %s',
     (now, open, until) => {
       expect(ask(now, { allow: [office] })).toEqual([open, until]);
       expect(ask(now, { deny: [office] })).toEqual([!open, until]);
@@ -49,7 +49,7 @@ describe('windows together', () => {
       string | null,
     ]
   >([
-    ['none at all', {}, true, null],
+    ['no windows', {}, true, null],
     [
       'a window that never opens',
       { allow: [recurring('0 0 30 2 *', DAY)] },
@@ -63,20 +63,20 @@ describe('windows together', () => {
       null,
     ],
     [
-      'a window of no length',
+      'a window of zero length',
       { allow: [recurring('* * * * *', 0)] },
       false,
       null,
     ],
-    ['a window without edges', { allow: [{}] }, true, null],
+    ['an unbounded window', { allow: [{}] }, true, null],
     [
-      'one that ends before it begins',
+      'a window that ends before it starts',
       { allow: [{ from: '2026-02-01T00:00:00Z', to: '2026-01-01T00:00:00Z' }] },
       false,
       null,
     ],
     [
-      'one that ends as it begins',
+      'a window that ends when it starts',
       { deny: [{ from: '2026-02-01T00:00:00Z', to: '2026-02-01T00:00:00Z' }] },
       true,
       null,
@@ -157,7 +157,7 @@ describe('windows together', () => {
       '2026-01-12T17:00',
     ],
     [
-      'allow windows that relieve each other',
+      'consecutive allow windows',
       {
         allow: [
           office,
@@ -169,7 +169,7 @@ describe('windows together', () => {
       '2026-01-12T18:30',
     ],
     [
-      'a deny window that begins after a year of allow windows that touch',
+      'a deny window after a year of adjacent allow windows',
       {
         allow: [recurring('0 * * * *', HOUR)],
         deny: [{ from: '2028-01-01T00:00:00Z' }],
@@ -178,17 +178,17 @@ describe('windows together', () => {
       '2028-01-01T00:00',
     ],
     [
-      'a far window',
+      'a window in the far future',
       { allow: [{ from: '2190-01-01T00:00:00Z' }] },
       false,
       '2190-01-01T00:00',
     ],
-  ])('of %s', (_, windows, open, until) => {
+  ])('evaluates %s', (_, windows, open, until) => {
     expect(ask('2026-01-12T12:00:00Z', windows)).toEqual([open, until]);
   });
 
-  it('are followed for a year, and over what is shut for longer', () => {
-    // Christmas, but for weekends: not in 2021, nor in 2022.
+  it('looks ahead one year, and further across a single closed span', () => {
+    // Christmas except on weekends, which excludes 2021 and 2022.
     const windows = {
       allow: [recurring('0 9 25 12 *', HOUR)],
       deny: [recurring('0 0 * * 6,0', DAY)],
@@ -200,7 +200,7 @@ describe('windows together', () => {
     ]);
   });
 
-  it('give the same object as long as nothing changes', () => {
+  it('returns the cached result until the next change', () => {
     const [allow, deny] = [[office], [recurring('0 12 * * *', HOUR)]];
     const [nine, ten, twelve] = [9, 10, 12].map(hour =>
       evaluateWindows({
@@ -213,7 +213,7 @@ describe('windows together', () => {
     expect(twelve).not.toBe(nine);
   });
 
-  it('are found out again after a thousand others', () => {
+  it('evicts a cached result after a thousand others', () => {
     const at = (from: string) => ({
       allow: [{ from }],
       deny: [],
@@ -228,30 +228,30 @@ describe('windows together', () => {
     expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).toEqual(answer);
   });
 
-  it('refuse what cannot be read', () => {
+  it('throws for invalid windows', () => {
     const now = 0;
     expect(() =>
       evaluateWindows({ allow: [recurring('0 9', 1)], deny: [], now }),
     ).toThrow(/'0 9' is not a schedule\. It has 2 fields\./);
     expect(() =>
       evaluateWindows({ allow: [], deny: [{ from: 'May' }], now }),
-    ).toThrow("'May' is not a time. Write it like 2026-12-24T18:00:00Z.");
+    ).toThrow("'May' is not a time. Use a value such as 2026-12-24T18:00:00Z.");
     expect(() =>
       evaluateWindows({
         allow: [recurring('0 9 * * *', 1, 'X')],
         deny: [],
         now,
       }),
-    ).toThrow(/There is no time zone 'X'/);
+    ).toThrow(/Unknown time zone 'X'/);
   });
 });
 
-describe('windows that relieve each other every minute', () => {
+describe('windows that alternate every minute', () => {
   const even = recurring('*/2 * * * *', MINUTE);
   const odd = (months: string) => recurring(`1-59/2 * * ${months} *`, MINUTE);
 
   it.each([
-    ['for ever', '*', null],
+    ['forever', '*', null],
     ['until one of them pauses', '1,2,4-12', '2026-03-01T00:01'],
     ['until one of them pauses, months later', '1-11', '2026-12-01T00:01'],
   ])('%s', (_, months, until) => {
@@ -261,7 +261,7 @@ describe('windows that relieve each other every minute', () => {
     expect(ask(now, { allow: windows })).toEqual([true, until]);
   });
 
-  it('are followed only so far, where they are many', () => {
+  it('stops at the cost limit if there are many', () => {
     const deny = Array.from({ length: 60 }, (_, n) =>
       recurring(`${n} * */${1 + (n % 15)} * ${n % 7}`, MINUTE),
     ).concat(even, odd('1-11'));

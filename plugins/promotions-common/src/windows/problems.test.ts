@@ -17,8 +17,8 @@ const recurring = (schedule: string, duration: number): TimeWindow => ({
 
 const office = recurring('0 9 * * 1-5', 8 * HOUR);
 
-describe('what is wrong with windows', () => {
-  it('is told of a schedule', () => {
+describe('window validation', () => {
+  it('validates a schedule', () => {
     expect(isValidSchedule('0 9 * * 1-5')).toBe(true);
     expect(scheduleProblem('0 9 * * 1-5')).toBeUndefined();
     expect(isValidSchedule('0 9 * *')).toBe(false);
@@ -27,24 +27,24 @@ describe('what is wrong with windows', () => {
   });
 
   it.each<[string, TimeWindow, boolean]>([
-    ['a day that there is not', recurring('0 0 30 2 *', DAY), true],
-    ['no length', recurring('0 0 * * *', 0), true],
-    ['no time at all', recurring('0 0 * * *', NaN), true],
-    ['a day that comes', recurring('0 0 29 2 *', 1), false],
+    ['a date that does not exist', recurring('0 0 30 2 *', DAY), true],
+    ['zero duration', recurring('0 0 * * *', 0), true],
+    ['a NaN duration', recurring('0 0 * * *', NaN), true],
+    ['a leap day', recurring('0 0 29 2 *', 1), false],
     [
-      'an end at the beginning',
+      'an end equal to its start',
       { from: '2026-01-01T00:00:00Z', to: '2026-01-01T01:00:00+01:00' },
       true,
     ],
     [
-      'an end after the beginning',
+      'an end after its start',
       { from: '2026-01-01T00:00:00Z', to: '2026-01-01T00:00:00.001Z' },
       false,
     ],
-    ['no beginning', { to: '2026-01-01T00:00:00Z' }, false],
+    ['no start', { to: '2026-01-01T00:00:00Z' }, false],
     ['no end', { from: '2026-01-01T00:00:00Z' }, false],
     ['neither', {}, false],
-  ])('of one with %s: it never opens: %p', (_, window, never) => {
+  ])('neverOpens for a window with %s (%p)', (_, window, never) => {
     expect(neverOpens(window)).toBe(never);
   });
 
@@ -62,7 +62,7 @@ describe('what is wrong with windows', () => {
       false,
     ],
     [
-      'Christmas, but for weekends',
+      'Christmas except on weekends',
       {
         allow: [recurring('0 9 25 12 *', 8 * HOUR)],
         deny: [recurring('0 0 * * 6,0', DAY)],
@@ -70,7 +70,7 @@ describe('what is wrong with windows', () => {
       false,
     ],
     [
-      'leap days, but for weekends',
+      'leap days except on weekends',
       {
         allow: [recurring('0 9 29 2 *', 8 * HOUR)],
         deny: [recurring('0 0 * * 6,0', DAY)],
@@ -78,7 +78,7 @@ describe('what is wrong with windows', () => {
       false,
     ],
     [
-      'every minute denied by windows that relieve each other',
+      'every minute denied by alternating windows',
       {
         allow: [],
         deny: [
@@ -90,7 +90,7 @@ describe('what is wrong with windows', () => {
     ],
     ['all denied', { allow: [], deny: [{}] }, true],
     [
-      'all denied in turn',
+      'all denied by consecutive windows',
       {
         allow: [],
         deny: [
@@ -124,11 +124,11 @@ describe('what is wrong with windows', () => {
       false,
     ],
     [
-      'only ones that never open',
+      'only windows that never open',
       { allow: [recurring('0 0 30 2 *', DAY)], deny: [] },
       true,
     ],
-  ])('of %s: they never let anything in: %p', (_, windows, never) => {
+  ])('neverAllows for %s (%p)', (_, windows, never) => {
     expect(neverAllows(windows)).toBe(never);
   });
 });

@@ -6,7 +6,7 @@ import { evaluateWindows } from './evaluateWindows';
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
 
-/** Changes of clocks of every sort, each with the day on which it falls. */
+/** Clock changes of every kind, with their dates. */
 const CHANGES = [
   ['Europe/Berlin', '2026-03-29'],
   ['Europe/Berlin', '2026-10-25'],
@@ -18,11 +18,11 @@ const CHANGES = [
   // Two hours.
   ['Antarctica/Troll', '2026-03-29'],
   ['Antarctica/Troll', '2026-10-25'],
-  // There is no midnight.
+  // Midnight is skipped.
   ['America/Sao_Paulo', '2018-11-04'],
-  // Midnight comes twice, with all that is before.
+  // Midnight occurs twice.
   ['America/Havana', '2026-11-01'],
-  // There is no such day.
+  // A whole day is skipped.
   ['Pacific/Apia', '2011-12-30'],
   ['Asia/Kolkata', '2026-06-01'],
   ['UTC', '2024-02-28'],
@@ -31,10 +31,10 @@ const CHANGES = [
 const BEFORE = 3 * DAY;
 const AFTER = 4 * DAY;
 
-/** Clocks are changed only when the minutes are 0, 15, 30 or 45. */
+/** Clocks only change on the quarter hour. */
 const QUARTER = 15 * MINUTE;
 
-/** What the clock on the wall shows in each minute, as if it were UTC. */
+/** Returns the local time of each minute, expressed as UTC. */
 function readClock(timeZone: string, from: number, to: number): number[] {
   const zone = IANAZone.create(timeZone);
   const shown: number[] = [];
@@ -56,7 +56,7 @@ const clocks = CHANGES.map(([timeZone, date]) => {
   };
 });
 
-/** A field of a schedule as it is written, and what it chooses. */
+/** A cron field and its matcher. */
 interface Field {
   text: string;
   has(value: number): boolean;
@@ -118,7 +118,7 @@ function firesOn(schedule: ChosenSchedule, day: number): boolean {
   return either ? inMonth || inWeek : inMonth && inWeek;
 }
 
-/** Which times on the wall the schedule means. */
+/** Returns a predicate for the local times at which the schedule fires. */
 function firing(schedule: ChosenSchedule): (wall: number) => boolean {
   const days = new Map<number, boolean>();
   return wall => {
@@ -135,7 +135,7 @@ function firing(schedule: ChosenSchedule): (wall: number) => boolean {
   };
 }
 
-/** In which minutes a window is open, found by looking at each of them. */
+/** Brute force: whether the window is open in each minute. */
 function minutesOpen(
   clock: (typeof clocks)[number],
   schedule: ChosenSchedule,
@@ -165,7 +165,7 @@ const cases = fc
       }),
       { minLength: 1, maxLength: 4 },
     ),
-    /** Minutes after the look-back that an overlap may need. */
+    /** Minutes after the look-back period that overlapping windows need. */
     offsets: fc.array(fc.integer({ min: 0, max: 5 * 24 * 60 - 1 }), {
       minLength: 1,
       maxLength: 8,
@@ -189,7 +189,7 @@ const cases = fc
     };
   });
 
-/** In which minutes the windows together are open. */
+/** Whether the combined windows are open in each minute. */
 function minutesAllOpen(
   clock: (typeof clocks)[number],
   windows: ReadonlyArray<{
@@ -210,11 +210,11 @@ function minutesAllOpen(
   );
 }
 
-/** The same cases each time. */
+/** A fixed seed makes the cases reproducible. */
 const RUNS = { seed: 2026, numRuns: propertyRuns(100) };
 
 describe('windows', () => {
-  it('are open, and change next, as a look at every minute finds it', () => {
+  it('match a minute-by-minute simulation', () => {
     fc.assert(
       fc.property(cases, ({ clock, windows, minutes, allow, deny }) => {
         const { from } = clock;
@@ -227,7 +227,7 @@ describe('windows', () => {
           const answer = evaluateWindows({ allow, deny, now });
           expect(answer.open).toBe(open[minute]);
           const end = from + open.length * MINUTE;
-          // What lies beyond was not looked at.
+          // The simulation does not cover later changes.
           expect(Math.min(answer.nextChangeAt ?? Infinity, end)).toBe(
             change < 0 ? end : from + change * MINUTE,
           );
@@ -237,7 +237,7 @@ describe('windows', () => {
     );
   });
 
-  it('say the same in whatever order they are given', () => {
+  it('give the same result in any order', () => {
     fc.assert(
       fc.property(
         cases.chain(given =>
@@ -264,7 +264,7 @@ describe('windows', () => {
     );
   });
 
-  it('say the same whatever was asked before', () => {
+  it('give the same result regardless of earlier queries', () => {
     fc.assert(
       fc.property(cases, ({ clock: { from }, minutes, allow, deny }) => {
         const instants = [...minutes, ...[...minutes].reverse()].map(

@@ -7,7 +7,7 @@ const DAY = 24 * HOUR;
 const shown = (instant: number | null) =>
   instant && new Date(instant).toISOString().replace(':00.000Z', '');
 
-/** Whether a window by this schedule is open, and until when. */
+/** Returns whether a recurring window is open, and until when. */
 function ask(
   now: string,
   schedule: string,
@@ -19,7 +19,7 @@ function ask(
   return [answer.open, shown(answer.nextChangeAt)];
 }
 
-describe('a window that recurs', () => {
+describe('recurring windows', () => {
   it.each([
     ['0 9 * * *', '2026-01-12T08:59', '2026-01-12T09:00'],
     ['0 9 * * *', '2026-01-12T09:01', '2026-01-13T09:00'],
@@ -35,15 +35,15 @@ describe('a window that recurs', () => {
     // Sunday is 0 and 7.
     ['0 0 * * 7', '2026-01-12T00:00', '2026-01-18T00:00'],
     ['0 0 * * 6-7', '2026-01-17T00:01', '2026-01-18T00:00'],
-    // Where both fields choose days, one of them is enough.
+    // If both day fields are restricted, either can match.
     ['0 0 13 * 5', '2026-01-12T00:00', '2026-01-13T00:00'],
     ['0 0 13 * 5', '2026-01-13T00:01', '2026-01-16T00:00'],
     ['0 0 30 2 1', '2026-01-12T00:00', '2026-02-02T00:00'],
-    // A star that passes over nothing chooses none.
+    // A wildcard with step 1 is unrestricted.
     ['0 0 13 * */1', '2026-01-13T00:01', '2026-02-13T00:00'],
     ['0 0 */1 * 5', '2026-01-13T00:01', '2026-01-16T00:00'],
     ['30 0 * * *', '1969-12-30T12:00', '1969-12-31T00:30'],
-  ])('by %s opens after %s at %s', (schedule, after, at) => {
+  ])('opens %s after %s at %s', (schedule, after, at) => {
     expect(ask(`${after}Z`, schedule, MINUTE)).toEqual([false, at]);
   });
 
@@ -52,13 +52,13 @@ describe('a window that recurs', () => {
     ['0 22 * * *', 4 * HOUR, '2026-01-13T00:59Z', true, '2026-01-13T01:00'],
     ['0 22 * * *', 4 * HOUR, '2026-01-13T01:00Z', false, '2026-01-13T21:00'],
     ['0 22 * * 1', 4 * HOUR, '2026-01-13T00:59Z', true, '2026-01-13T01:00'],
-    // Over the night in which the clock is put forward, and back.
+    // Across daylight saving transitions.
     ['30 23 28 3 *', 4 * HOUR, '2026-03-29T02:29Z', true, '2026-03-29T02:30'],
     ['30 23 24 10 *', 4 * HOUR, '2026-10-25T01:29Z', true, '2026-10-25T01:30'],
     // For weeks.
     ['0 9 1 * *', 20 * DAY, '2026-01-21T07:59Z', true, '2026-01-21T08:00'],
     ['0 9 1 * *', 20 * DAY, '2026-01-21T08:00Z', false, '2026-02-01T08:00'],
-    // Openings that touch are one, of a day and of several.
+    // Adjacent openings merge, within a day and across days.
     ['0 9,10,11 * * *', HOUR, '2026-01-12T08:30Z', true, '2026-01-12T11:00'],
     ['0 9,10,12 * * *', HOUR, '2026-01-12T08:30Z', true, '2026-01-12T10:00'],
     ['0 */6 * * 1-5', 6 * HOUR, '2026-01-12T08:30Z', true, '2026-01-16T23:00'],
@@ -72,12 +72,12 @@ describe('a window that recurs', () => {
     ],
     ['59 23 * * 1-2', 2 * DAY, '2026-01-12T23:00Z', true, '2026-01-15T22:59'],
     ['0 0 * * *', DAY + HOUR, '2026-01-12T08:30Z', true, null],
-    // Each minute, also where an hour comes twice, in which it does not open.
+    // Every minute, except during a repeated hour.
     ['* * * * *', MINUTE, '2026-01-12T08:30Z', true, '2026-10-25T01:00'],
     ['* * * * *', MINUTE, '2026-10-25T01:30Z', false, '2026-10-25T02:00'],
     ['* * * * *', HOUR + MINUTE, '2026-01-12T08:30Z', true, null],
   ])(
-    'by %s in Berlin for %d ms is at %s open: %p, until %s',
+    'evaluates %s in Berlin for %d ms at %s as open: %p, until %s',
     (schedule, duration, at, open, until) => {
       expect(ask(at, schedule, duration, 'Europe/Berlin')).toEqual([
         open,
@@ -87,8 +87,8 @@ describe('a window that recurs', () => {
   );
 });
 
-describe('cron-parser, asked in the time zone itself,', () => {
-  /** What it says of one start that falls on a day on which the clock changes. */
+describe('unlike our implementation, cron-parser with a time zone', () => {
+  /** Returns the library's next or previous start. */
   const library = (
     schedule: string,
     tz: string,
@@ -100,7 +100,7 @@ describe('cron-parser, asked in the time zone itself,', () => {
     return shown(cron[direction]().getTime());
   };
 
-  it('opens half an hour after a gap what would open half an hour into it', () => {
+  it('moves a start within a gap past the end of the gap', () => {
     const eve = '2026-03-28T12:00:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, eve, 'next')).toBe('2026-03-29T01:30');
@@ -110,7 +110,7 @@ describe('cron-parser, asked in the time zone itself,', () => {
     ]);
   });
 
-  it('knows nothing of that start when it looks back', () => {
+  it('misses that start when searching backwards', () => {
     const after = '2026-03-29T01:31:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, after, 'prev')).toBe('2026-03-28T01:30');
@@ -120,7 +120,7 @@ describe('cron-parser, asked in the time zone itself,', () => {
     ]);
   });
 
-  it('leaves out a start that falls into a gap of half an hour', () => {
+  it('skips a start in a half-hour gap', () => {
     const eve = '2026-10-03T12:00:00Z';
     const [schedule, zone] = ['15 2 * * *', 'Australia/Lord_Howe'];
     expect(library(schedule, zone, eve, 'next')).toBe('2026-10-04T15:15');
@@ -130,7 +130,7 @@ describe('cron-parser, asked in the time zone itself,', () => {
     ]);
   });
 
-  it('fires twice in an hour that comes twice, when it looks back', () => {
+  it('fires again in a repeated hour when searching backwards', () => {
     const after = '2026-10-25T01:31:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, after, 'prev')).toBe('2026-10-25T01:30');

@@ -24,7 +24,7 @@ function counted<T>(run: () => T): { result: T; work: number } {
   return { result, work: budget.used };
 }
 
-describe('the search for the next change of windows', () => {
+describe('findNextChange', () => {
   it('skips periods that repeat', () => {
     const window = every('*/2 * * * *', 'UTC');
     const { result, work } = counted(() =>
@@ -34,7 +34,7 @@ describe('the search for the next change of windows', () => {
     expect(work).toBeLessThan(2_000);
   });
 
-  it('does not skip a change of the clock', () => {
+  it('does not skip a clock change', () => {
     const hour = (schedule: string, zone: string) => ({
       ...every(schedule, zone),
       duration: 60 * MINUTE,

@@ -14,7 +14,7 @@ describe.each([
   const days = daysOfMonth(date.slice(0, 7), timeZone);
   const range = { from: days[0].from, to: days[days.length - 1].to };
 
-  it('has days as the clock on the wall has them', () => {
+  it('splits the month into local days', () => {
     const day = days.find(one => one.date === date)!;
     expect((day.to - day.from) / HOUR).toBe(hours);
     const { format } = new Intl.DateTimeFormat('sv', { timeZone });
@@ -27,7 +27,7 @@ describe.each([
     }
   });
 
-  it('is open exactly when a gate would be', () => {
+  it('agrees with evaluateWindows', () => {
     const windows = {
       allow: [
         { schedule: '30 2 * * *', duration: 8 * HOUR, timeZone },
@@ -46,7 +46,7 @@ describe.each([
     );
   });
 
-  it('says from when on a restless window is left out', () => {
+  it('truncates a window that changes too often', () => {
     const allow = [{ schedule: '* * * * *', duration: 1000, timeZone }];
     const { spans, cutAt } = openSpans({ allow, deny: [] }, range);
     expect(spans).toHaveLength(750);

@@ -26,7 +26,7 @@ function nested(depth: number): object {
   return depth === 1 ? {} : { a: nested(depth - 1) };
 }
 
-describe('an approval', () => {
+describe('approveSchema', () => {
   const approval = {
     stage: 'prod',
     freight: 'brave-otter',
@@ -35,7 +35,7 @@ describe('an approval', () => {
     comment: 'Looks good.\nReally.',
   };
 
-  it('names a gate of the document, of a policy or a freeze', () => {
+  it('accepts document gates, policy gates and freezes', () => {
     for (const gate of ['release', 'careful/four-eyes', 'freeze/holidays']) {
       expect(problems(approveSchema, { ...approval, gate })).toEqual([]);
     }
@@ -49,14 +49,14 @@ describe('an approval', () => {
     [{ comment: 'a\u0000' }, 'comment'],
     [{ decision: 'Approve' }, 'decision'],
     [{ by: 'user:default/ada' }, ''],
-  ])('is none where %#', (change, place) => {
+  ])('rejects invalid request %#', (change, place) => {
     expect(problems(approveSchema, { ...approval, ...change })).toEqual([
       place,
     ]);
   });
 });
 
-describe('an override', () => {
+describe('overrideRequestSchema', () => {
   const override = {
     stage: 'prod',
     freight: 'f1',
@@ -76,15 +76,15 @@ describe('an override', () => {
     [{ expiresAt: '2026-12-01T12:00:00' }, ['expiresAt']],
     [{ expiresAt: '2026-02-30T12:00:00Z' }, ['expiresAt']],
     [{ expiresAt: `2026-12-01T12:00:00.${'0'.repeat(99)}Z` }, ['expiresAt']],
-  ])('with %j has problems in %j', (change, places) => {
+  ])('validates %j with errors at %j', (change, places) => {
     expect(problems(overrideRequestSchema, { ...override, ...change })).toEqual(
       places,
     );
   });
 });
 
-describe('a condition that is reported', () => {
-  it.each(['10m', '1h30m', 'PT5M'])('may live for %s', ttl => {
+describe('reportConditionSchema', () => {
+  it.each(['10m', '1h30m', 'PT5M'])('accepts the ttl %s', ttl => {
     expect(problems(reportConditionSchema, { status: 'True', ttl })).toEqual(
       [],
     );
@@ -92,7 +92,7 @@ describe('a condition that is reported', () => {
   });
 
   it.each(['', '0s', '-1h', '10', 'soon', `${'9'.repeat(60)}s`])(
-    'may not live for %j',
+    'rejects the ttl %j',
     ttl => {
       expect(problems(reportConditionSchema, { status: 'True', ttl })).toEqual([
         'ttl',
@@ -101,7 +101,7 @@ describe('a condition that is reported', () => {
   );
 });
 
-describe('rules of administrators', () => {
+describe('policy and freeze requests', () => {
   const policy = { name: 'careful', autoPromotion: true };
   const freeze = { name: 'xmas', reason: 'Why not.', windows: [{}] };
 
@@ -119,13 +119,13 @@ describe('rules of administrators', () => {
     [{ gates: Array(51).fill({}) }, ['gates']],
     [{ position: 1e9 }, ['position']],
     [{ source: 'configuration' }, ['']],
-  ])('are bounded: a policy with %# has problems in %j', (change, places) => {
+  ])('rejects invalid policy %#: %j', (change, places) => {
     expect(problems(policyRequestSchema, { ...policy, ...change })).toEqual(
       places,
     );
   });
 
-  it('are bounded: a freeze has some windows, and says why', () => {
+  it('requires a reason and a bounded list of windows for a freeze', () => {
     const wrong = (change: object) =>
       problems(freezeRequestSchema, { ...freeze, ...change });
 
@@ -137,7 +137,7 @@ describe('rules of administrators', () => {
   });
 });
 
-describe('a gate', () => {
+describe('gateSchema', () => {
   it.each([
     {
       kind: 'approval',
@@ -165,7 +165,7 @@ describe('a gate', () => {
       giveUpAfter: 1,
     },
     { kind: 'noUpstreamFailure', name: 'a' },
-  ])('is answered whole: $kind', gate => {
+  ])('keeps all fields of a $kind gate', gate => {
     expect(gateSchema.parse(gate)).toEqual(gate);
   });
 });

@@ -33,8 +33,8 @@ function problems(
       );
 }
 
-describe('freight that is created', () => {
-  it('may have every kind of artifact, with or without a name', () => {
+describe('createFreightSchema', () => {
+  it('accepts every kind of artifact, with or without a name', () => {
     const artifacts = [
       commit,
       { ...commit, name: 'app', branch: 'main', tag: 'v1', author: 'Ada' },
@@ -65,7 +65,7 @@ describe('freight that is created', () => {
       'artifacts.0',
     ],
     [
-      'a kind that nobody knows',
+      'an unknown artifact kind',
       { artifacts: [{ kind: 'wasm' }] },
       'artifacts.0.kind',
     ],
@@ -80,7 +80,7 @@ describe('freight that is created', () => {
       'artifacts.0',
     ],
     [
-      'a link that is a script',
+      'a data URL',
       freight({
         artifacts: [
           { kind: 'generic', version: '1', url: 'data:text/html,alert(1)' },
@@ -89,13 +89,13 @@ describe('freight that is created', () => {
       'artifacts.0.url',
     ],
     [
-      'an instant that is none',
+      'an invalid timestamp',
       freight({ artifacts: [{ ...commit, createdAt: 'yesterday' }] }),
       'artifacts.0.createdAt',
     ],
-    ['a key that nobody knows', freight({ id: 'x' }), ''],
+    ['an unknown key', freight({ id: 'x' }), ''],
     ['an alias with spaces', freight({ alias: 'my release' }), 'alias'],
-    ['an alias in upper case', freight({ alias: 'Release' }), 'alias'],
+    ['an uppercase alias', freight({ alias: 'Release' }), 'alias'],
     ['an alias of 64 characters', freight({ alias: 'a'.repeat(64) }), 'alias'],
     ['an alias that ends with a dash', freight({ alias: 'a-' }), 'alias'],
     [
@@ -107,23 +107,19 @@ describe('freight that is created', () => {
       }),
       'labels',
     ],
-    ['a label that is no text', freight({ labels: { a: 1 } }), 'labels.a'],
+    ['a label that is not a string', freight({ labels: { a: 1 } }), 'labels.a'],
     [
       'metadata above 16 KiB',
       freight({ metadata: { a: 'é'.repeat(8 * 1024) } }),
       'metadata',
     ],
-    [
-      'metadata of hostile depth',
-      freight({ metadata: nested(17) }),
-      'metadata',
-    ],
+    ['deeply nested metadata', freight({ metadata: nested(17) }), 'metadata'],
     ['metadata that is a list', freight({ metadata: [] }), 'metadata'],
-  ])('must not have %s', (_, request, place) => {
+  ])('rejects %s', (_, request, place) => {
     expect(problems(createFreightSchema, request)).toEqual([place]);
   });
 
-  it('may have metadata and labels up to the limits', () => {
+  it('accepts metadata and labels up to the limits', () => {
     const request = freight({
       alias: 'a'.repeat(63),
       labels: { 'team/name': 'a', empty: '' },
@@ -133,7 +129,7 @@ describe('freight that is created', () => {
     expect(problems(createFreightSchema, request)).toEqual([]);
   });
 
-  it('costs no stack, however deep metadata is nested', () => {
+  it('does not overflow the stack on deeply nested metadata', () => {
     const deep = JSON.parse(`${'{"a":'.repeat(50_000)}1${'}'.repeat(50_000)}`);
 
     expect(problems(createFreightSchema, freight({ metadata: deep }))).toEqual([
@@ -142,14 +138,14 @@ describe('freight that is created', () => {
   });
 });
 
-describe('other requests', () => {
-  it('change something about freight, or are refused', () => {
+describe('other request schemas', () => {
+  it('rejects an empty freight update', () => {
     expect(problems(updateFreightSchema, { alias: 'brave-otter' })).toEqual([]);
     expect(problems(updateFreightSchema, {})).toEqual(['']);
     expect(problems(updateFreightSchema, { artifacts: [] })).not.toEqual([]);
   });
 
-  it('name freight by id or alias', () => {
+  it('accepts freight by id or alias', () => {
     const of = (name: string) =>
       problems(createPromotionSchema, { stage: 'prod', freight: name });
 
@@ -159,7 +155,7 @@ describe('other requests', () => {
     expect(of("x'; DROP TABLE freight; --")).toEqual(['freight']);
   });
 
-  it('have reasons without control characters, of up to a thousand characters', () => {
+  it('limits reasons to 1000 characters without control characters', () => {
     const because = (reason: string) =>
       problems(clearFreightSchema, { stage: 'a', freight: 'b', reason });
 
@@ -169,7 +165,7 @@ describe('other requests', () => {
     expect(because('\ud800')).toEqual(['reason']);
   });
 
-  it('reject with a reason only', () => {
+  it('requires a reason for a rejection', () => {
     expect(
       problems(rejectFreightSchema, { freight: 'a', reason: ' ' }),
     ).toEqual(['reason']);
@@ -177,7 +173,7 @@ describe('other requests', () => {
   });
 });
 
-describe('a deployment event', () => {
+describe('deploymentEventSchema', () => {
   const event = {
     id: 'e1',
     at: '2026-09-01T12:00:00Z',
@@ -188,7 +184,7 @@ describe('a deployment event', () => {
     phase: 'Succeeded',
   };
 
-  it('is understood without a revision, which is for the engine to refuse', () => {
+  it('accepts a missing revision, which the engine rejects', () => {
     const { revision, ...without } = event;
 
     expect(problems(deploymentEventSchema, event)).toEqual([]);
@@ -198,7 +194,7 @@ describe('a deployment event', () => {
     );
   });
 
-  it('names its pipeline, by entity or by id', () => {
+  it('requires an entity or a pipeline id', () => {
     const { entityRef, ...without } = event;
 
     expect(problems(deploymentEventSchema, without)).toEqual(['']);
@@ -213,7 +209,7 @@ describe('a deployment event', () => {
     [{ url: 'file:///etc/passwd' }, 'url'],
     [{ id: '' }, 'id'],
     [{ extra: 1 }, ''],
-  ])('is not understood with %j', (change, place) => {
+  ])('rejects %j', (change, place) => {
     expect(problems(deploymentEventSchema, { ...event, ...change })).toEqual([
       place,
     ]);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { DocumentRegistry, SourceKind, StepKind } from '../registry';
 
-/** Kinds as modules would provide them, with schemas of every shape. */
+/** A registry of step and source kinds with a variety of schemas. */
 export const registry: DocumentRegistry = {
   steps: new Map<string, StepKind>([
     [
@@ -59,7 +59,7 @@ export const registry: DocumentRegistry = {
 
 const open = { schema: { config: z.record(z.string(), z.unknown()) } };
 
-/** The same, with all that strategies need. */
+/** The registry plus the steps that strategies use. */
 export const strategyRegistry: DocumentRegistry = {
   ...registry,
   steps: new Map<string, StepKind>([
@@ -98,7 +98,7 @@ export const strategyRegistry: DocumentRegistry = {
   ]),
 };
 
-/** A document with the given lines below `spec`. */
+/** Builds a document with the given lines under `spec`. */
 export function document(spec: string, metadata = '{ name: podinfo }'): string {
   return [
     'apiVersion: promotions/v1alpha1',
@@ -110,14 +110,14 @@ export function document(spec: string, metadata = '{ name: podinfo }'): string {
   ].join('\n');
 }
 
-/** A document of stages; the first of the lines is line 6. */
+/** Builds a document from stages. The first given line is line 6. */
 export function stages(lines: string): string {
   return document(
     ['stages:', ...unindented(lines).map(line => `  ${line}`)].join('\n'),
   );
 }
 
-/** Lines without the indentation that the test gave them. */
+/** Removes the common indentation. */
 function unindented(text: string): string[] {
   const lines = text.replace(/^\n/, '').trimEnd().split('\n');
   const indents = lines

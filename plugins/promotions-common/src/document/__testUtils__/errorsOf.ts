@@ -2,7 +2,7 @@ import { parsePipelineDocument } from '../parse';
 import { DocumentRegistry, ParsePipelineOptions } from '../registry';
 import { registry } from './documents';
 
-/** `path line:column message` of every error. */
+/** Returns each error as `path line:column message`. */
 export function errorsOf(
   text: string,
   options?: ParsePipelineOptions & { registry?: DocumentRegistry },
