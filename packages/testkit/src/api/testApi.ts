@@ -84,7 +84,7 @@ export async function createTestApi(
     },
   });
   const { id, store, engine, access, registry, knex } = testEngine;
-  const environments = access.environments!;
+  const environments = testEngine.environments!;
 
   const authorizer = await createTestAuthorizer(state, {
     store,

@@ -129,6 +129,7 @@ export async function createTestEngine(
     ...engineActions({ ...parts, now, tick: () => advanceSeconds(1) }),
     ...engineQueries(parts),
     knex: testDatabase.knex,
+    environments,
     clock,
     advanceSeconds,
     /** The work that the store has enqueued, oldest first. */

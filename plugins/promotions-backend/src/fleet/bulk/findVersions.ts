@@ -32,7 +32,7 @@ const NEWEST = 10;
  * @throws InputError
  */
 export async function findVersions(
-  { store, fleet }: { store: Store; fleet: Fleet },
+  { store, fleet }: { store: Pick<Store, 'readDeclared'>; fleet: Fleet },
   caller: Caller,
   query: VersionQuery,
 ): Promise<Page<VersionHit>> {
@@ -116,7 +116,7 @@ function placesOf(
 }
 
 async function withSeenStages(
-  store: Store,
+  store: Pick<Store, 'readDeclared'>,
   caller: Caller,
   pipelines: PipelineName[],
 ) {
