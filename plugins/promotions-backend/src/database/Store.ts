@@ -6,7 +6,7 @@ import {
   noEnvironments,
 } from '../outbound/environments/Environments';
 import * as archive from './history/archive';
-import * as asked from './events/senderPolls';
+import * as senderPolls from './events/senderPolls';
 import * as changes from './snapshots/changes';
 import * as conditions from './conditions/conditions';
 import { Database } from './database';
@@ -187,9 +187,9 @@ export class Store {
   entitiesOfDocuments = this.single(declared.entitiesOfDocuments);
   knownEvents = this.single(events.knownEvents);
   takeEvents = this.writeWithRetry(events.takeEvents);
-  readReported = this.single(asked.readReported);
-  noteAsked = this.single(asked.noteAsked);
-  readAsked = this.single(asked.readAsked);
+  readReported = this.single(senderPolls.readReported);
+  noteAsked = this.single(senderPolls.noteAsked);
+  readAsked = this.single(senderPolls.readAsked);
 
   // Probes and conditions
   claimProbes = this.single(probes.claimProbes);
@@ -249,7 +249,7 @@ export class Store {
    * dependencies are read along with those of the document and the stored
    * policies.
    *
-   * `readOnly` allows a cached result, which the caller must not modify. Its
+   * `toShow` allows a cached result, which the caller must not modify. Its
    * events and external revisions may be stale.
    */
   async readSnapshot(

@@ -26,13 +26,13 @@ import { saveWaits } from '../gates/waits';
 import { changesVersions } from '../conditions/watchRevision';
 
 /**
- * Writes what was decided from the revision that was read. The pipeline's row
- * comes first: who is second waits for it, and then finds another revision.
- * Only what links it to others comes before that, see `lockLinks`.
+ * Writes the changes that were decided from the given revision. The pipeline
+ * row is updated first (after `lockLinks`), so a concurrent writer blocks on it
+ * and then sees a different revision.
  *
- * Unique indices guard what the revision does not see, such as a promotion of
- * another pipeline with the same id; to who is told so it is the same:
- * somebody was faster, decide again.
+ * Unique indexes catch conflicts that the revision cannot, such as a promotion
+ * with the same ID in another pipeline. Both cases throw the same error, and
+ * the caller re-evaluates.
  *
  * @internal
  */
@@ -56,7 +56,8 @@ export async function applyChanges(
         wake_at: toOptionalMillis(changes.wakeAt),
         ...restingColumns(changes),
       }),
-      // It waits for itself: what it sets free is for another of its stages.
+      // The pipeline wakes itself: another of its stages waits for what it
+      // released.
       ...(woken.includes(id) && { wake_at: now.getTime() }),
     });
   if (raised === 0) {
@@ -96,7 +97,7 @@ function isReached(instant: string | null | undefined, now: Date): boolean {
   return instant ? Date.parse(instant) <= now.getTime() : false;
 }
 
-/** Promotions and tasks that a worker is to begin, or to end. */
+/** Returns the promotions and tasks that a worker must start or abort. */
 function workToLookAt({
   promotions = [],
   tasks = [],
@@ -107,7 +108,7 @@ function workToLookAt({
       (before?.phase !== 'Running' ||
         before.abortRequestedBy !== after.abortRequestedBy),
   );
-  // Also those that are ended by it: whoever works on them is to stop.
+  // Includes tasks that the abort finishes, so that their worker stops.
   const open = tasks.filter(
     ({ before, after }) =>
       !before || before.abortRequestedBy !== after?.abortRequestedBy,
@@ -165,7 +166,7 @@ async function writeChanges(
 /** @internal */
 export function conflict(id: string, cause?: unknown): RevisionConflictError {
   return new RevisionConflictError(
-    `Pipeline ${id} was changed by somebody else in the meantime.`,
+    `Pipeline ${id} was modified concurrently.`,
     { cause },
   );
 }

@@ -22,12 +22,12 @@ import {
 import { Stay } from '../tables/stays';
 import { Table } from '../tables/Table';
 
-/** All of a pipeline that is stored. */
+/** The complete stored state of a pipeline. */
 export type StoredState = PipelineSnapshot & { waits: Wait[] };
 
 /**
- * What is to be written so that a pipeline that is like the one snapshot
- * becomes like the other; nothing where they do not differ.
+ * Computes the writes that turn one snapshot into the other. Empty if they are
+ * equal.
  */
 export function changesBetween(
   before: StoredState,
@@ -58,7 +58,7 @@ export function changesBetween(
   };
 }
 
-/** Whether a promotion ends by the change. */
+/** Whether the change finishes the promotion. */
 export function isEnding({ before, after }: Changed<Promotion>): boolean {
   return (
     after !== undefined &&
@@ -67,7 +67,10 @@ export function isEnding({ before, after }: Changed<Promotion>): boolean {
   );
 }
 
-/** Ids of what differs, or stands for a stage. Mostly few of thousands. */
+/**
+ * Returns the IDs of freight that changed or is current in a stage, usually a
+ * few out of thousands.
+ */
 function touchedFreight(before: StoredState, after: StoredState): Set<string> {
   if (before.freight === after.freight && before.current === after.current) {
     return new Set();
@@ -102,7 +105,7 @@ function itemsOf(
     runs: snapshot.runs,
     tasks: snapshot.tasks,
     promotions: snapshot.promotions,
-    // Of others there are only those that this pipeline wants.
+    // The snapshot also has other pipelines' locks that this one needs.
     locks: snapshot.locks.filter(
       ({ pipelineId }) => pipelineId === snapshot.pipelineId,
     ),
@@ -153,7 +156,7 @@ function staysOf(
   );
 }
 
-/** Where promotions began or ended. */
+/** Returns the stages in which a promotion started or finished. */
 function movedStages(changed: Changed<Promotion>[]): string[] {
   return [
     ...new Set(

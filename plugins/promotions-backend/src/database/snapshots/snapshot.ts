@@ -51,7 +51,10 @@ import { partOfTasks, TASK_IS_OPEN, toTasks } from '../stageRuns/tasks';
 import { Part, readTogether } from '../sql/batchedReads';
 import { WATCH_REVISION } from '../conditions/watchRevision';
 
-/** What decisions are made of: not the text of the document, which is large. */
+/**
+ * The columns that decisions need. Excludes the document source, which is
+ * large.
+ */
 const DECIDED_COLUMNS = [
   ...SUMMARY_COLUMNS,
   'document',
@@ -64,10 +67,14 @@ const DECIDED_COLUMNS = [
 
 type DecidedRow = Pick<PipelineRow, (typeof DECIDED_COLUMNS)[number]>;
 
-/** Of a pipeline that has a document in force. @internal */
+/**
+ * The row of a pipeline that has a valid document.
+ *
+ * @internal
+ */
 export type DeclaredRow = DecidedRow & { document: string };
 
-/** What of a snapshot is asked for. @internal */
+/** @internal */
 export interface SnapshotOptions {
   freightLimit: number;
   freight?: string[];
@@ -77,7 +84,11 @@ export interface SnapshotOptions {
   withLeft?: boolean;
 }
 
-/** Undefined where no document of it was ever good. @internal */
+/**
+ * Returns undefined if the pipeline never had a valid document.
+ *
+ * @internal
+ */
 export async function readDecidedRow(
   tx: Knex,
   id: string,
@@ -144,7 +155,7 @@ export async function readSnapshot(
     ],
     options.freight?.filter(name => name !== ''),
   );
-  // Of all that the pipeline has there is no need to name it.
+  // No filter is needed if the snapshot has all freight.
   const shown = whole ? undefined : freight.map(one => one.id);
   const policies = toPolicies(first.policies);
   const entity = fromJson<Record<string, unknown>>(row.entity);
@@ -209,7 +220,11 @@ type WatchedRow = Pick<PipelineRow, 'entity_ref' | 'document' | 'entity'> & {
   watch_revision: number;
 };
 
-/** What there is to know of a pipeline to look at its conditions. @internal */
+/**
+ * Reads the data needed to probe a pipeline's conditions.
+ *
+ * @internal
+ */
 export async function readWatched(
   tx: Knex,
   id: string,
@@ -249,7 +264,7 @@ export async function readWatched(
   };
 }
 
-/** What is little in most pipelines. */
+/** Selects data that is small in most pipelines. */
 function partsOf(tx: Knex, row: DecidedRow, shown: string[] | undefined) {
   const { id } = row;
   return {
@@ -261,7 +276,11 @@ function partsOf(tx: Knex, row: DecidedRow, shown: string[] | undefined) {
   };
 }
 
-/** Steps that wait for people. @internal */
+/**
+ * Selects the steps that are waiting for approval.
+ *
+ * @internal
+ */
 export function partsOfAsking(tx: Knex, id: string) {
   return {
     askingPromotions: partOfAsking(

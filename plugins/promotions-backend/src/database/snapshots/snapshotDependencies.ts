@@ -10,7 +10,7 @@ import { Part } from '../sql/batchedReads';
 import { StoredSnapshot } from '../types';
 import { Row } from '../tables/Table';
 
-/** Gates of the document, and those that administrators add. */
+/** The sources of gates: the document, policies and the configuration. */
 interface Asking extends Pick<StoredSnapshot, 'pipeline' | 'policies'> {
   administrationGates?: Gate[];
 }
@@ -23,12 +23,20 @@ function gatesOf({ pipeline, policies, administrationGates = [] }: Asking) {
   ];
 }
 
-/** Whether any gate asks about other pipelines. @internal */
+/**
+ * Whether any gate depends on other pipelines.
+ *
+ * @internal
+ */
 export function asksOthers(asking: Asking): boolean {
   return gatesOf(asking).some(gate => isLock(gate) || isDependency(gate));
 }
 
-/** Who holds the locks that the gates ask about. @internal */
+/**
+ * Selects the locks that the gates refer to.
+ *
+ * @internal
+ */
 export function partOfAskedLocks(
   tx: Knex,
   pipelineId: string,
@@ -40,7 +48,11 @@ export function partOfAskedLocks(
   return partOfLocks(tx, pipelineId, names);
 }
 
-/** What the gates ask about stages of other pipelines. @internal */
+/**
+ * Reads the stages of other pipelines that the gates depend on.
+ *
+ * @internal
+ */
 export function dependenciesOf(
   tx: Knex,
   asking: Asking & Pick<StoredSnapshot, 'entity'>,

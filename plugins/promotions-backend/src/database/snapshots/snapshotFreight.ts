@@ -26,11 +26,13 @@ export function partOfNewest(
 }
 
 /**
- * What was found by {@link partOfNewest}, newest first, and what else is asked
- * for; and whether it is all that the pipeline has.
+ * Returns the freight from {@link selectNewestFreight}, newest first, followed
+ * by any older freight that is required. `whole` is true if that is all freight
+ * of the pipeline.
  *
- * @param always - ids
- * @param names - ids or aliases
+ * @param always - returns the IDs of required freight
+ * @param names - IDs or aliases of requested freight
+ *
  * @internal
  */
 export async function toSnapshotFreight(
@@ -70,8 +72,8 @@ export async function toSnapshotFreight(
 }
 
 /**
- * What has passed a stage while that ran nothing, and leaves with the next
- * promotion since it does now.
+ * Selects freight that passed through a stage while it was a control-flow
+ * stage. The stage now has steps, so the next promotion ends those stays.
  *
  * @internal
  */

@@ -22,10 +22,11 @@ export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
 }
 
 /**
- * Ended promotions that decisions need. Of each stage: the newest, and the newest
- * automatic rollback, interrupted promotion and success. Of each stage and freight
- * (the freight given, or all): the newest. Sets are not found by their members, so
- * as many of the newest are read as there is freight.
+ * Selects the finished promotions that decisions need. Per stage: the latest
+ * overall, and the latest automatic rollback, interrupted promotion and
+ * success. Per stage and freight (the given freight, or all): the latest. Sets
+ * cannot be looked up by member, so the latest sets are read, as many as there
+ * is freight.
  *
  * @internal
  */
@@ -92,7 +93,11 @@ export function partOfEnded(
   };
 }
 
-/** Newest first. @internal */
+/**
+ * Converts rows and sorts them, newest first.
+ *
+ * @internal
+ */
 export function toEnded(rows: Row[]): Promotion[] {
   return promotions.fromRows(rows).reverse();
 }

@@ -1,16 +1,17 @@
 import { Knex } from 'knex';
 import { isPostgres } from './dialect';
 
-/** By transaction: what waits to be sent with the others. */
+/** Buffered inserts per transaction. */
 const waiting = new WeakMap<Knex, Knex.QueryBuilder[]>();
 
-/** PostgreSQL takes 65,535 values in one statement. */
+/** PostgreSQL allows 65,535 parameters per statement. */
 const MOST_VALUES = 30_000;
 
 /**
- * Everything that `work` adds is sent at the end of it, on PostgreSQL by one
- * statement: the way to the database and back costs more than a row. Until then
- * nobody sees it, `work` neither.
+ * Buffers the inserts that `work` makes through {@link queueInsert}, and sends
+ * them when it returns. On PostgreSQL they become one statement, because a
+ * round trip costs more than a row. Until then the rows are not visible, even
+ * to `work`.
  *
  * @internal
  */
@@ -31,7 +32,7 @@ export async function insertingTogether<T>(
 }
 
 /**
- * Adds rows, now or with the others of {@link insertingTogether}.
+ * Runs an insert, or buffers it inside {@link withBatchedInserts}.
  *
  * @internal
  */

@@ -6,16 +6,24 @@ import { preparedRows } from './preparedStatements';
 
 interface AnyPart {
   columns: readonly string[];
-  /** Without columns, and in no order. */
+  /** A query without columns or ordering. */
   rows: Knex.QueryBuilder;
 }
 
-/** Rows of one table: which of them, and which of their columns. @internal */
+/**
+ * A selection of rows and columns from one table, for `readBatch`.
+ *
+ * @internal
+ */
 export interface Part<Row> extends AnyPart {
   columns: ReadonlyArray<keyof Row & string>;
 }
 
-/** A row without what all that are read have in common. @internal */
+/**
+ * A row without its pipeline ID.
+ *
+ * @internal
+ */
 export type Within<Row> = Omit<Row, 'pipeline_id'>;
 
 type RowsOf<Parts> = {
@@ -23,9 +31,9 @@ type RowsOf<Parts> = {
 };
 
 /**
- * Reads several things by one query: of things that are small, the way to the
- * database and back costs more than they do. Each row comes as JSON, in which
- * numbers are numbers on either database, and in no order.
+ * Reads several selections in one query, because round trips dominate the cost
+ * of small reads. Rows are unordered and transferred as JSON, so numbers are
+ * numbers on both databases.
  *
  * @internal
  */
@@ -54,14 +62,14 @@ export async function readTogether<
   return found as RowsOf<Parts>;
 }
 
-/** At once: for each by itself, knex takes longer than for the rest. */
+/** One raw string, because Knex is slow at formatting columns one by one. */
 function namesOf(columns: readonly string[]): string {
   return columns.map(column => `"${column}"`).join(', ');
 }
 
 /**
- * Names are those of the code, and literal: knex would mix their bindings up
- * with those of what is selected from.
+ * Column names come from the code and are inlined, because Knex would mix up
+ * their bindings with those of the subquery.
  */
 function asJson(tx: Knex, columns: readonly string[]): Knex.Raw {
   const members = columns.map(column => `'${column}', ${column}`);
@@ -73,7 +81,7 @@ function asJson(tx: Knex, columns: readonly string[]): Knex.Raw {
 }
 
 /**
- * In ascending order of the columns, the first of them first.
+ * Returns a copy sorted ascending by the columns, in order of precedence.
  *
  * @internal
  */

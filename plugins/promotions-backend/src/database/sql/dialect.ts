@@ -18,14 +18,14 @@ export function assertSupported(knex: Knex): void {
   const client = String(knex.client.config.client);
   if (!isPostgres(knex) && !client.includes('sqlite')) {
     throw new Error(
-      `Promotions needs PostgreSQL or SQLite, but its database client is ${client}. Give it a database of its own in backend.database.plugin.promotions.`,
+      `Unsupported database client ${client}. Promotions needs PostgreSQL or SQLite. Configure one in backend.database.plugin.promotions.`,
     );
   }
 }
 
 /**
- * For `where`: the column is one of the keys, however many they are. Takes
- * one parameter, where `in (…)` would need one for each key.
+ * SQL condition: the column is one of the keys. Uses a single parameter,
+ * whereas `in (…)` needs one per key.
  *
  * @internal
  */
@@ -39,7 +39,7 @@ export function keyIn(knex: Knex, column: string, keys: string[]): Knex.Raw {
 }
 
 /**
- * A table of the keys, `value` its only column, to join with.
+ * A joinable table of the keys, with the single column `value`.
  *
  * @internal
  */
@@ -54,7 +54,7 @@ export function tableOfKeys(
 }
 
 /**
- * The rows that a statement gives which knex cannot build.
+ * Runs raw SQL and returns its rows on either database.
  *
  * @internal
  */
@@ -68,7 +68,7 @@ export async function rowsOf<Row>(
 }
 
 /**
- * A table of texts, to join with; each row has as many as there are columns.
+ * A joinable table of text values. Each row must have one value per column.
  *
  * @internal
  */
@@ -82,7 +82,7 @@ export function tableOfRows(
   if (isPostgres(knex)) {
     const arrays = columns.map(() => '?::text[]').join(', ');
     return knex.raw(`unnest(${arrays}) as ??(${names})`, [
-      // Of a list, the driver makes an array; some of it may be null.
+      // The driver converts each list to an array, which may contain nulls.
       ...columns.map((_, index) => rows.map(row => row[index]) as string[]),
       alias,
       ...columns,

@@ -1,24 +1,23 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import { LeaseLostError, WorkRef } from '../types';
 
-/** How PostgreSQL and SQLite say that a unique index or primary key was hit. */
+/** Error codes for a violated unique index or primary key. */
 const UNIQUE_VIOLATIONS = new Set([
   '23505',
   'SQLITE_CONSTRAINT_UNIQUE',
   'SQLITE_CONSTRAINT_PRIMARYKEY',
 ]);
 
-/** How PostgreSQL ends who waits in a circle, or writes what was changed. */
+/** PostgreSQL codes for a deadlock and a serialization failure. */
 const LOST_RACES = new Set(['40P01', '40001']);
 
 /**
- * What PostgreSQL cannot keep: a NUL character within text (as text, and as
- * bytes of the protocol), a number that is too large, and a key that is too
- * long for an index.
+ * PostgreSQL codes for values that it cannot store: a NUL character (two
+ * codes), a number out of range, and a key too long for an index.
  */
 const UNSTORABLE = new Map([
-  ['22021', 'A text must not contain the character NUL.'],
-  ['22P05', 'A text must not contain the character NUL.'],
+  ['22021', 'Text must not contain the NUL character.'],
+  ['22P05', 'Text must not contain the NUL character.'],
   ['22003', 'A number is too large to be stored.'],
   ['54000', 'A name or reference is too long to be stored.'],
 ]);
@@ -33,18 +32,14 @@ function codeOf(error: unknown): string | undefined {
   return typeof code === 'string' ? code : undefined;
 }
 
-/**
- * Whether the write was refused because what it adds is there already.
- *
- * @internal
- */
+/** @internal */
 export function isUniqueViolation(error: unknown): boolean {
   return UNIQUE_VIOLATIONS.has(codeOf(error) ?? '');
 }
 
 /**
- * Whether the transaction was ended for the good of another: doing it again
- * may well succeed.
+ * Whether the transaction was aborted in favor of a concurrent one, so that a
+ * retry may succeed.
  *
  * @internal
  */
@@ -53,9 +48,8 @@ export function isLostRace(error: unknown): boolean {
 }
 
 /**
- * The error that callers see: values that the database cannot keep are the
- * fault of who sent them, and what belongs to something that is gone conflicts
- * with that.
+ * Maps values that cannot be stored to `InputError`, and foreign key violations
+ * to `ConflictError`.
  *
  * @internal
  */
@@ -63,7 +57,7 @@ export function toStoreError(error: unknown): unknown {
   const code = codeOf(error) ?? '';
   if (FOREIGN_KEY_VIOLATIONS.has(code)) {
     return new ConflictError(
-      'Something that the change refers to, such as its freight, no longer exists.',
+      'The change refers to a record that no longer exists, such as its freight.',
       error,
     );
   }
@@ -77,6 +71,6 @@ export function leaseLost(
   kind: WorkRef['kind'] = 'promotion',
 ): LeaseLostError {
   return new LeaseLostError(
-    `The lease on ${kind} ${id} was lost: somebody else works on it, or it has ended.`,
+    `The lease on ${kind} ${id} was lost: another worker took over, or it has finished.`,
   );
 }

@@ -3,8 +3,8 @@ import { monotonicFactory } from 'ulid';
 const next = monotonicFactory();
 
 /**
- * A ULID that is greater than all that this process has made before, also
- * within one millisecond and when the clock was set back.
+ * Returns a ULID that is monotonic within this process, even in the same
+ * millisecond or if the clock goes back.
  *
  * @internal
  */

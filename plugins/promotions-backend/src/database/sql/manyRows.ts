@@ -1,16 +1,15 @@
 import { Knex } from 'knex';
 import { inTurns } from '../../lib/inTurns';
 
-/** What is used of a statement of better-sqlite3. */
+/** The subset of a better-sqlite3 statement that is used here. */
 interface Statement<Row> {
   iterate(...bindings: readonly unknown[]): Iterable<Row>;
 }
 
 /**
- * The rows of a query that may have very many. SQLite answers within the
- * process and at once: it is asked for one row after the other, and others are
- * let in between them. Meanwhile the connection does nothing else, so it has to
- * be that of a transaction.
+ * Reads a potentially large result. SQLite is synchronous, so rows are fetched
+ * one by one while yielding to the event loop. That occupies the connection, so
+ * it is only done in a transaction.
  *
  * @internal
  */

@@ -1,13 +1,14 @@
 import { InputError } from '@backstage/errors';
 import { Page } from '@promotions/backstage-plugin-promotions-common';
 
-/** The sort key of a row, in the order of sorting. */
+/** The values of a row's sort columns, in order of precedence. */
 export type SortKey = Array<string | number>;
 
 /**
- * Reads a cursor that `toPage` made for a list with the same kinds of keys.
+ * Parses a cursor from `toPage` and checks the types of its key.
  *
- * @throws InputError when it is anything else
+ * @throws InputError if the cursor is invalid
+ *
  * @internal
  */
 export function fromCursor<K extends Array<'string' | 'number'>>(
@@ -26,9 +27,7 @@ export function fromCursor<K extends Array<'string' | 'number'>>(
           : Number.isSafeInteger(part)),
     );
   if (!valid) {
-    throw new InputError(
-      'The cursor is not valid; ask for the first page again.',
-    );
+    throw new InputError('Invalid cursor. Request the first page again.');
   }
   return key as SortKey;
 }
@@ -47,8 +46,8 @@ export function toCursor(key: SortKey): string {
 }
 
 /**
- * Makes a page of rows that were read with one more than the limit: the one
- * that is too many tells that there is a next page.
+ * Builds a page from up to `limit + 1` rows. The extra row indicates that there
+ * is a next page.
  *
  * @internal
  */

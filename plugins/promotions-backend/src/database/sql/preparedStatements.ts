@@ -1,13 +1,13 @@
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
 
-/** Transactions that are begun again where a prepared statement is gone. */
+/** Transactions that are retried if a prepared statement is missing. */
 const preparing = new WeakSet<Knex>();
 
 /**
- * Rows that are read within it are read by prepared statements, for which
- * PostgreSQL makes a plan only a few times: of a long query, that takes it
- * several times as long as the rest.
+ * Enables prepared statements for reads in this transaction, so that PostgreSQL
+ * can reuse plans. Planning a long query takes several times as long as running
+ * it.
  *
  * @internal
  */
@@ -16,7 +16,8 @@ export function prepareWithin(tx: Knex): void {
 }
 
 /**
- * The rows of a query of PostgreSQL whose text is one of few.
+ * Runs a PostgreSQL query as a prepared statement, if enabled. The SQL text
+ * must have few variants.
  *
  * @internal
  */
@@ -39,8 +40,8 @@ export async function preparedRows<Row>(
 const NOT_PREPARED = ['26000', '42P05'];
 
 /**
- * Behind a pooler, the next transaction may be on another connection, which
- * knows nothing of what was prepared on the one before.
+ * Behind a connection pooler, the next transaction may use a connection with
+ * different prepared statements.
  *
  * @internal
  */

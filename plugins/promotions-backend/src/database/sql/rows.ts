@@ -1,13 +1,17 @@
 import { InputError } from '@backstage/errors';
 
-/** A bigint column: PostgreSQL gives it as a string. */
+/** A bigint column. PostgreSQL returns it as a string. */
 export type Millis = number | string;
 
-/** An instant of the model as it is stored. @internal */
+/**
+ * Converts an ISO 8601 timestamp to epoch milliseconds.
+ *
+ * @internal
+ */
 export function toMillis(iso: string): number {
   const millis = Date.parse(iso);
   if (Number.isNaN(millis)) {
-    throw new InputError(`'${iso}' is not an instant in ISO 8601.`);
+    throw new InputError(`'${iso}' is not an ISO 8601 timestamp.`);
   }
   return millis;
 }
@@ -17,7 +21,11 @@ export function toOptionalMillis(iso: string | null | undefined) {
   return iso === null || iso === undefined ? null : toMillis(iso);
 }
 
-/** A stored instant as the model has it. @internal */
+/**
+ * Converts epoch milliseconds to an ISO 8601 timestamp.
+ *
+ * @internal
+ */
 export function toIso(millis: Millis): string {
   return new Date(Number(millis)).toISOString();
 }
@@ -47,7 +55,11 @@ export function fromOptionalJson<T>(json: string | null): T | undefined {
   return json === null ? undefined : fromJson<T>(json);
 }
 
-/** A nullable column as an optional property. @internal */
+/**
+ * Converts a nullable column to an optional property.
+ *
+ * @internal
+ */
 export function optional<T>(value: T | null): T | undefined {
   return value ?? undefined;
 }
@@ -61,8 +73,8 @@ export function whenDefined<T, U>(
 }
 
 /**
- * Without the properties that are undefined, so that what is read equals what
- * was written, however it is compared.
+ * Removes undefined properties, so that a value read back strictly equals the
+ * value written.
  *
  * @internal
  */
@@ -72,13 +84,17 @@ export function compact<T extends object>(value: T): T {
   ) as T;
 }
 
-/** Of work that nobody holds, as of all that has ended. @internal */
+/**
+ * Lease columns of work that is not leased, including all finished work.
+ *
+ * @internal
+ */
 export const NOT_HELD = { lease_worker: null, lease_until: null };
 
-/** SQLite takes a limited number of parameters. */
+/** SQLite limits the number of parameters. */
 const ROWS_AT_ONCE = 100;
 
-/** Rows in portions that one insert takes. */
+/** Splits rows into batches that fit in one insert. */
 export function inBatches<Row>(rows: readonly Row[]): Row[][] {
   const batches: Row[][] = [];
   for (let start = 0; start < rows.length; start += ROWS_AT_ONCE) {

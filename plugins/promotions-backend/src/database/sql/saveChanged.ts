@@ -4,7 +4,7 @@ import { Changed, FACT_NAMES, TableChanges, TABLES } from '../tables';
 import { Table } from '../tables/Table';
 import { add } from './batchedInserts';
 
-/** What is simply kept by its key. */
+/** Tables that are written by a plain upsert on their key. */
 const KEPT = [
   ...FACT_NAMES,
   'verifications',
@@ -16,7 +16,11 @@ const KEPT = [
   'targets',
 ] as const;
 
-/** Writes what has changed of the things that are kept by their keys. @internal */
+/**
+ * Writes the changes to {@link KEYED_TABLES}.
+ *
+ * @internal
+ */
 export async function saveKept(
   tx: Knex,
   pipelineId: string,
@@ -43,7 +47,7 @@ async function saveChanged(
   const rows = changed.flatMap(({ after }) =>
     after ? [{ ...table.toRow(after), pipeline_id: pipelineId }] : [],
   );
-  // What has an id is known by it in all pipelines.
+  // IDs are unique across pipelines.
   const key = table.keyColumns.includes('id')
     ? ['id']
     : ['pipeline_id', ...table.keyColumns];

@@ -1,7 +1,7 @@
 import { Knex } from 'knex';
 
 /**
- * Ids of the runs that can still change, and of those of what is current.
+ * Selects the IDs of runs that are in progress or belong to current freight.
  *
  * @internal
  */

@@ -12,10 +12,7 @@ import { Row } from '../tables/Table';
 import { runs } from '../tables/runs';
 import { listTasks } from './tasks';
 
-/*
- * Literal, since a partial index is only used where the database can see that
- * its predicate holds.
- */
+/* A literal, so that the planner can use the partial index. */
 const FAILED =
   "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed' or promotion_tasks = 'Failed')";
 
@@ -25,12 +22,13 @@ const NEWEST_FIRST = [
 ];
 
 /**
- * The runs that matter now: of what is current, those in progress, the newest
- * of each stage, and those that failed where the freight has had none in that
- * stage since.
+ * Selects the runs that decisions need: those of current freight, those in
+ * progress, the latest of each stage, and failed runs that are the latest of
+ * their stage and freight.
  *
- * @param freight - ids of the freight whose failed runs are asked about; left
- * out: all
+ * @param freight - restricts the failed runs to these freight IDs; defaults to
+ * all freight
+ *
  * @internal
  */
 export function partOfRuns(
@@ -77,14 +75,22 @@ export function partOfRuns(
   };
 }
 
-/** Newest first. @internal */
+/**
+ * Converts rows and sorts them, newest first.
+ *
+ * @internal
+ */
 export function toRuns(rows: Row[]): StageRun[] {
   return sortedBy(rows, ['started_at', 'id'])
     .reverse()
     .map(row => runs.fromRow(row));
 }
 
-/** With the tasks of all its rounds. @internal */
+/**
+ * Reads a run with the tasks of all its rounds.
+ *
+ * @internal
+ */
 export async function getRun(
   tx: Knex,
   id: string,
@@ -101,7 +107,11 @@ export async function getRun(
   );
 }
 
-/** Newest first. @internal */
+/**
+ * Lists runs, newest first.
+ *
+ * @internal
+ */
 export async function listRuns(
   tx: Knex,
   pipelineId: string,

@@ -19,7 +19,12 @@ import { Row } from '../tables/Table';
 import { Part, sortedBy } from '../sql/batchedReads';
 import { add } from '../sql/batchedInserts';
 
-/** What each stage runs, or let pass last, of each origin. @internal */
+/**
+ * Selects the current freight of each stage and origin. For a control-flow
+ * stage, that is the last to pass through.
+ *
+ * @internal
+ */
 export function partOfCurrent(tx: Knex, pipelineId: string): Part<Row> {
   const { columns, rows } = stays.of(tx, pipelineId);
   return { columns, rows: rows.whereRaw('is_current') };
@@ -41,8 +46,8 @@ interface EarlierRow {
 }
 
 /**
- * Earlier stays of freight where it may be verified next: where it is current,
- * or is being promoted to.
+ * Selects earlier stays of freight in the stages where it may be verified next:
+ * where it is current or being promoted.
  *
  * @internal
  */
@@ -97,9 +102,8 @@ interface WatchedRow {
 }
 
 /**
- * What steps have asked to be watched for freight that is current, of
- * pipelines that are not archived; within a pipeline, what entered last comes
- * last.
+ * Lists the watches that steps registered for current freight in active
+ * pipelines, in order of arrival within each pipeline.
  *
  * @internal
  */
@@ -137,8 +141,8 @@ export async function listHealthChecks(
 }
 
 /**
- * What ends comes first, so that a stage never runs two of one origin. Of what
- * is not current any more the row keeps how it came.
+ * Writes ending stays first, so that a stage never has two current freight of
+ * one origin. A stay that is no longer current keeps its other columns.
  *
  * @internal
  */

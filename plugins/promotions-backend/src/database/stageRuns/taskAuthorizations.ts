@@ -1,6 +1,8 @@
 import { Knex } from 'knex';
 
-/** Ids of the pipelines whose task authorizations lack an environment. */
+/**
+ * Returns the IDs of pipelines whose task authorizations lack an environment.
+ */
 export function listPipelinesWithUnboundTasks(tx: Knex): Promise<string[]> {
   return tx('task_authorizations')
     .whereNull('environment')

@@ -19,17 +19,17 @@ import { Part } from '../sql/batchedReads';
 import { add } from '../sql/batchedInserts';
 
 /**
- * What workers run. Literal, since a partial index is only used where the
- * database can see that its predicate holds.
+ * Matches the tasks that workers run. A literal, so that the planner can use
+ * the partial index.
  *
  * @internal
  */
 export const TASK_IS_OPEN = "state in ('Pending', 'Progressing')";
 
 /**
- * Changes only what differs, since who claims a task changes it as well. Who is
- * asked to abort is to be worked on at once, however long it wanted to wait.
- * One in its place already fails by the unique index.
+ * Updates only changed columns, because claiming a task also modifies its row.
+ * An abort request makes the task due immediately. A second task in the same
+ * position violates the unique index.
  *
  * @internal
  */
@@ -67,8 +67,8 @@ export async function saveTasks(
 }
 
 /**
- * Of the runs that can still change, and of what is current, those of the
- * present round.
+ * Selects the tasks of the current round of runs that are in progress or belong
+ * to current freight.
  *
  * @internal
  */
@@ -83,7 +83,11 @@ export function partOfTasks(tx: Knex, pipelineId: string): Part<Row> {
   };
 }
 
-/** Newest round first, then by phase and place. @internal */
+/**
+ * Converts rows and sorts them: newest round first, then by phase and position.
+ *
+ * @internal
+ */
 export function toTasks(rows: Row[]): StageTask[] {
   return rows.map(row => tasks.fromRow(row)).sort(byPlace);
 }
@@ -112,7 +116,11 @@ export async function getTask(
   );
 }
 
-/** Newest round first, then by phase and place. @internal */
+/**
+ * Lists the tasks of a run: newest round first, then by phase and position.
+ *
+ * @internal
+ */
 export async function listTasks(
   tx: Knex,
   runId: string,

@@ -6,7 +6,7 @@ import { Column, Columns, Stored } from './column';
 
 export type Row = Record<string, Stored>;
 
-/** What was, what is to be, or both. */
+/** `before` is absent for an insert, and `after` for a delete. */
 export interface Changed<Item> {
   before?: Item;
   after?: Item;
@@ -19,17 +19,19 @@ type Property<Item> = [
 
 interface Description<Item> {
   name: string;
-  /** What tells one from another within its pipeline. */
+  /** Properties that identify an item within its pipeline. */
   key: ReadonlyArray<keyof Item & string>;
   columns: Columns<Item>;
-  /** Names of the columns that rows are read in the order of; left out: the key. */
+  /** Columns to sort rows by. Defaults to the key. */
   order?: readonly string[];
 }
 
-/** How things of one kind are stored: the one place that names their columns. */
+/**
+ * Maps one kind of item to its table. The only place that names its columns.
+ */
 export class Table<Item extends object> {
   readonly name: string;
-  /** Names of all columns but that of the pipeline. */
+  /** Names of the mapped columns and the sort columns. */
   readonly columns: readonly string[];
   readonly #key: ReadonlyArray<keyof Item & string>;
   readonly keyColumns: readonly string[];
@@ -71,26 +73,26 @@ export class Table<Item extends object> {
     return item as Item;
   }
 
-  /** The columns that tell it from others within its pipeline. */
+  /** Returns the columns that identify the item within its pipeline. */
   keyOf(item: Item): Row {
     const row = this.toRow(item);
     return Object.fromEntries(this.keyColumns.map(name => [name, row[name]]));
   }
 
-  /** In the order that the table has. */
+  /** Converts rows and sorts them in the table's order. */
   fromRows(rows: Row[]): Item[] {
     return sortedBy(rows, this.#order).map(row => this.fromRow(row));
   }
 
-  /** The same for {@link inTurns}, where there may be many. */
+  /** Like `fromRows`, for large results. Run it with {@link runInSlices}. */
   fromRowsInTurn(rows: Row[]): Generator<void, Item[]> {
     return eachInTurn(sortedBy(rows, this.#order), row => this.fromRow(row));
   }
 
   /**
-   * Those of a pipeline.
+   * Selects the rows of a pipeline.
    *
-   * @param freight - ids of the freight that is asked about; left out: all
+   * @param freight - freight IDs; defaults to all freight
    */
   of(tx: Knex, pipelineId: string, freight?: string[]): Part<Row> {
     const rows = tx(this.name).where({ pipeline_id: pipelineId });
@@ -100,7 +102,7 @@ export class Table<Item extends object> {
     };
   }
 
-  /** What differs, by key. */
+  /** Returns the added, changed and removed items, matched by key. */
   compare(before: readonly Item[], after: readonly Item[]): Changed<Item>[] {
     if (before === after) {
       return [];
@@ -121,7 +123,7 @@ export class Table<Item extends object> {
     return [...changed, ...[...old.values()].map(gone => ({ before: gone }))];
   }
 
-  /** The columns in which the two differ. */
+  /** Returns the columns that differ, with their new values. */
   changedColumns(before: Item, after: Item): Row {
     const old = this.toRow(before);
     return Object.fromEntries(

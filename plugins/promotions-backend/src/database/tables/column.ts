@@ -1,14 +1,14 @@
 import { fromJson, toIso, toJson, toMillis } from '../sql/rows';
 
-/** What a database keeps in one place. */
+/** A column value. */
 export type Stored = string | number | boolean | null;
 
-/** How one property of a thing is stored. */
+/** Maps one property to a column. */
 export interface Column<Value> {
   name: string;
   toStored(value: Value): Stored;
   fromStored(stored: NonNullable<Stored>): Value;
-  /** What stands there where the property is absent. */
+  /** The value that is stored if the property is absent. */
   absent: Stored;
 }
 
@@ -17,7 +17,9 @@ export type Columns<Item> = {
   [Property in keyof Item]-?: Column<NonNullable<Item[Property]>>;
 };
 
-/** @param absent - where the column cannot be null */
+/**
+ * @param absent - the value to store instead of null, for non-nullable columns
+ */
 export function text<Value extends string>(
   name: string,
   absent: string | null = null,
@@ -30,17 +32,17 @@ export function text<Value extends string>(
   };
 }
 
-/** PostgreSQL gives a large number as a string. */
+/** PostgreSQL returns a bigint as a string. */
 export function number(name: string): Column<number> {
   return { name, toStored: value => value, fromStored: Number, absent: null };
 }
 
-/** SQLite has 0 and 1. */
+/** SQLite stores booleans as 0 and 1. */
 export function flag(name: string): Column<boolean> {
   return { name, toStored: value => value, fromStored: Boolean, absent: null };
 }
 
-/** ISO 8601 outside, milliseconds since 1970 inside. */
+/** An ISO 8601 timestamp, stored as epoch milliseconds. */
 export function instant(name: string): Column<string> {
   return {
     name,

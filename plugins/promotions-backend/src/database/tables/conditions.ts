@@ -2,7 +2,7 @@ import { Condition } from '@promotions/backstage-plugin-promotions-common';
 import { instant, text } from './column';
 import { Table } from './Table';
 
-/** The target of a condition of the stage as a whole. */
+/** The `target` value of a condition that applies to the whole stage. */
 export const WHOLE_STAGE = '';
 
 export const conditions = new Table<Condition>({

@@ -11,13 +11,13 @@ import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
 
 /*
- * What `FreightStatus` has by freight and stage. Where the freight is now lies
- * among the stays.
+ * The tables in this file store `FreightStatus` by freight and stage, except
+ * `currentlyIn`, which comes from `stays`.
  */
 
 type OfFreight<Item> = { freight: string } & Item;
 
-/** The stage of what is said about the whole pipeline. */
+/** The `stage` value of a row that applies to the whole pipeline. */
 const EVERY_STAGE = '';
 
 export const verifications = new Table<

@@ -22,8 +22,8 @@ import { tasks } from './tasks';
 import { waits } from './waits';
 
 /**
- * What is said about stages. A snapshot has a list of the same name for each;
- * reading and writing them needs nothing but the description of the table.
+ * Facts about stages. Each has a snapshot list of the same name, and is read
+ * and written generically from its table definition.
  */
 const FACTS = {
   approvals,
@@ -34,7 +34,7 @@ const FACTS = {
   taskAuthorizations,
 };
 
-/** Everything that a snapshot of a pipeline is stored as. */
+/** All tables that store a pipeline snapshot. */
 export const TABLES = {
   ...FACTS,
   freight,
@@ -66,10 +66,8 @@ export type FactName = keyof typeof FACTS;
 
 export const FACT_NAMES = Object.keys(FACTS) as FactName[];
 
-/** The list of each fact. */
 export type Facts = { [Name in FactName]: ItemOf<Name>[] };
 
-/** What has changed, by table. */
 export type TableChanges = {
   [Name in TableName]?: Changed<ItemOf<Name>>[];
 };

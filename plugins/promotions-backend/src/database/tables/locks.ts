@@ -2,7 +2,7 @@ import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine'
 import { instant, text } from './column';
 import { Table } from './Table';
 
-/** Whose it is, the row of the pipeline says. */
+/** `entityRef` is joined from the pipeline row. */
 export const locks = new Table<Omit<HeldLock, 'entityRef'>>({
   name: 'held_locks',
   key: ['lock'],

@@ -2,9 +2,9 @@ import { CurrentFreight } from '@promotions/backstage-plugin-promotions-common';
 import { flag, instant, json, text } from './column';
 import { Table } from './Table';
 
-/** Freight that is, or was, in a stage. */
+/** A period that freight spent, or is spending, in a stage. */
 export interface Stay extends CurrentFreight {
-  /** It is what the stage runs, or let pass last, of its origin. */
+  /** Whether it is the stage's current freight of its origin. */
   current: boolean;
   leftAt?: string;
 }

@@ -29,7 +29,7 @@ interface RolloutRow {
   finished: string | null;
 }
 
-/** The versions and roll-outs of templates. */
+/** Stores template versions and rollouts. */
 export class TemplateStore {
   constructor(private readonly database: Database) {}
 
@@ -47,7 +47,9 @@ export class TemplateStore {
     );
   }
 
-  /** @returns false if the version exists, which then stays as it is */
+  /**
+   * @returns false if the version already exists, in which case it is unchanged
+   */
   async addVersion(
     version: Pick<VersionRow, 'name' | 'version' | 'document'>,
     by: string,

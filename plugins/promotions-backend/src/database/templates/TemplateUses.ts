@@ -26,31 +26,32 @@ interface UseRow {
 
 /** An entity whose pipeline comes from a template. */
 export interface TemplateUse {
-  /** Of the pipeline. */
+  /** The pipeline ID. */
   id: string;
   entityRef: string;
   template: string;
-  /** The last good one, as in `service@1`. */
+  /** The last valid template version, such as `service@1`. */
   inForce?: string;
   isBroken: boolean;
-  /** Hash of all that the pipeline was made of. */
+  /** Hash of all inputs that the pipeline was rendered from. */
   inputs: string;
   wave: string;
 }
 
-/** A pipeline that was made of a template, or why none could be. */
+/** The result of rendering a template: a pipeline or its errors. */
 export type MadePipeline = Pick<
   TemplateUse,
   'template' | 'inForce' | 'inputs' | 'wave'
 > & { update: PipelineDocumentUpdate };
 
-/** The pipelines that come from templates. */
+/** Stores the pipelines that are rendered from templates. */
 export class TemplateUses {
   constructor(private readonly database: Database) {}
 
   /**
-   * By entity; all, where none are named. A replica that knew an older entity
-   * may have archived a pipeline: that one is left out, and so is made again.
+   * Returns the uses by entity, for the given entities or all. Omits archived
+   * pipelines, so that one archived by a replica with a stale entity is
+   * rendered again.
    */
   async list(entityRefs?: string[]): Promise<Map<string, TemplateUse>> {
     const rows = await this.database.single(async tx => {
@@ -79,7 +80,7 @@ export class TemplateUses {
     );
   }
 
-  /** By the id of the pipeline. */
+  /** Returns the source and errors of each document, by pipeline ID. */
   async documents(ids: string[]) {
     const rows = await this.database.single(async tx =>
       tx<PipelineRow>('pipelines')
@@ -127,7 +128,10 @@ export class TemplateUses {
     });
   }
 
-  /** The wave changes nothing for them. */
+  /**
+   * Records that a wave reached these entities without changing their
+   * pipelines.
+   */
   async reached(entityRefs: string[], wave: string): Promise<void> {
     await this.database.single(async tx =>
       tx<UseRow>(USES)
@@ -136,7 +140,7 @@ export class TemplateUses {
     );
   }
 
-  /** The entity has no pipeline any more. */
+  /** Archives the pipelines of an entity that no longer declares any. */
   archive(entityRef: string, now: Date): Promise<void> {
     return this.database.write(async tx => {
       await archivePipelines(tx, entityRef, [], now);
@@ -144,7 +148,7 @@ export class TemplateUses {
     });
   }
 
-  /** The entity has a document of its own now. */
+  /** Detaches an entity that now has its own document from its template. */
   async release(entityRef: string): Promise<void> {
     await this.database.single(async tx =>
       tx<UseRow>(USES).where({ entity_ref: entityRef }).delete(),
@@ -153,8 +157,9 @@ export class TemplateUses {
 }
 
 /**
- * The pipeline that a template continues. Of those that were in use last: that
- * of a template, or the one of the same name, or else the oldest.
+ * Selects the pipeline that a template continues. Among the most recently
+ * active, prefers one from a template, then one with the same name, then the
+ * oldest.
  */
 function continued(
   rows: PipelineRow[],

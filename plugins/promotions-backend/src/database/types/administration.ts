@@ -1,22 +1,20 @@
 import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { NewTimelineEntry } from './changes';
 
-/** What waits, with what tells who may see it. */
+/** A wait, with the fields needed for permission checks. */
 export interface WaitInStage extends Wait {
   pipelineId: string;
-  /** Of the pipeline. */
   entityRef: string;
-  /** Of the stage; left out where the document in force has no such stage. */
+  /** The stage's labels. Absent if the active document has no such stage. */
   labels?: Record<string, string>;
   since: string;
 }
 
 /**
- * What is told of a rule to the timelines of the stages that it is meant for,
- * or was before.
+ * Builds the timeline entry for a stage that a rule change affects.
  *
- * @param meant - `was`, `is`: whether it was, and is now, meant for the stage;
- * one of them at least
+ * @param applies - whether the rule applied to the stage before (`was`) and
+ * applies now (`is`); at least one is true
  */
 export type TellStage = (
   stage: string,

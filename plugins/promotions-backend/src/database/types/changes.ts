@@ -12,28 +12,30 @@ import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
 import { ForgeReports } from '../forges/reports';
 
-/** A timeline entry that has no id yet. */
 export type NewTimelineEntry = Omit<TimelineEntry, 'id'>;
 
 /**
- * What differs between a pipeline as it was read and as it is to be; see
- * `changesBetween`. All of it, or nothing, is written: one transaction, guarded
- * by the revision that was read, which it raises by one.
+ * The difference between a pipeline as it was read and its new state; see
+ * `changesBetween`. Written in one transaction, which checks and increments the
+ * revision.
  *
- * Beside the revision, the database holds that an alias belongs to one freight
- * of a pipeline (else `ConflictError`), that a lock has one holder, that one
- * promotion runs in a stage, and that an idempotency key belongs to one
- * promotion (else `RevisionConflictError`).
+ * The database also enforces that aliases are unique within a pipeline
+ * (`ConflictError`), and that a lock has one holder, a stage has one running
+ * promotion, and an idempotency key belongs to one promotion
+ * (`RevisionConflictError`).
  */
 export interface PipelineChanges extends TableChanges {
-  /** Kept as it is, beside what changes. */
+  /** Records that are appended as they are, without a comparison. */
   appended?: Appended;
   /**
-   * Stages in which promotions begin or end. Whatever pipeline waits for that is
-   * due at once, as by `wakePipelines`.
+   * Stages in which promotions start or finish. Pipelines that wait for them
+   * are woken.
    */
   moved?: { entityRef: string; stages: string[] };
-  /** With `runs`: where the pipeline ends, for the record of deployments. */
+  /**
+   * The pipeline's final stages, for recording deployments. Set together with
+   * `runs`.
+   */
   finalStages?: string[];
   forgeReports?: ForgeReports;
   /** Plans that new approvals and overrides refer to. */
@@ -43,25 +45,28 @@ export interface PipelineChanges extends TableChanges {
   /** Promotions that start with a newer plan than they were requested with. */
   replanned?: Array<{ id: string; stage: Stage; steps: StepRecord[] }>;
   /**
-   * Kinds of steps that wait for something that may have happened now: work of
-   * the pipeline that is at such a step is looked at at once.
+   * Step kinds to wake. Work of this pipeline that is waiting at such a step
+   * becomes due immediately.
    */
   stepsWoken?: string[];
   /**
-   * The worker that writes. All changes fail with `LeaseLostError` when it does
-   * not hold its work any more.
+   * The lease of the writing worker. All changes fail with `LeaseLostError` if
+   * it has been lost.
    */
   holder?: { ref: WorkRef; fence: number };
   /**
-   * When the pipeline wants to be looked at again; null: not on its own; left
-   * out: as before.
+   * When the pipeline is next due. Null clears the wake-up time; undefined
+   * leaves it unchanged.
    */
   wakeAt?: string | null;
   /** Written with `wakeAt`: see `Waking`. */
   restsUntil?: string | null;
 }
 
-/** Somebody else wrote to the pipeline in between: read again and decide again. */
+/**
+ * The pipeline was modified concurrently. The caller should read it again and
+ * re-evaluate.
+ */
 export class RevisionConflictError extends Error {
   override name = 'RevisionConflictError';
 }

@@ -3,50 +3,50 @@ import {
   ConditionWatch,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** What the steps of a promotion or task ask to be watched in a stage. */
+/** The watches that the steps of a promotion or task registered in a stage. */
 export interface StageHealthChecks {
   pipelineId: string;
-  /** Id of the stay: freight that comes back has them watched anew. */
+  /** ID of the stay, so that watches restart when the same freight returns. */
   stay: string;
   stage: string;
   origin: string;
   healthChecks: ConditionWatch[];
 }
 
-/** Something outside that several replicas know how to look at. */
+/** Identifies an external check that any replica can poll. */
 export interface ProbeRef {
   pipelineId: string;
-  /** Empty: it is of none. */
+  /** Empty if the probe belongs to no stage. */
   stage: string;
-  /** Unique in the pipeline. */
+  /** Unique within the pipeline. */
   key: string;
-  /** Changes when it is to be asked differently. */
+  /** Changes when the probe's configuration changes. */
   definition: string;
 }
 
-/** A look that is to be taken, for so long unless it is settled before. */
+/** A request to lease a probe for `holdMs`, or until it is settled. */
 export type ProbeAsk = ProbeRef & { holdMs: number };
 
-/** Whether it is for who asked to look now, and if not, when it is due. */
+/** Either a lease to run the probe now, or the time until it is due. */
 export type ProbeClaim =
   | {
       hold: number;
-      /** So many have failed in a row. */
+      /** Number of consecutive failures. */
       failures: number;
       /** Changes with the document, entity and stage versions of the pipeline. */
       watchRevision: number;
     }
   | { dueInMs: number };
 
-/** What came of a look, and when the next one is due. */
+/** The result of a probe, and the delay until the next one. */
 export interface ProbeOutcome extends Pick<ProbeRef, 'pipelineId' | 'key'> {
   hold: number;
-  /** In a row. */
+  /** Number of consecutive failures. */
   failures: number;
   inMs: number;
 }
 
-/** A condition as it was found now. */
+/** A condition that a probe has just observed. */
 export interface Observation {
   pipelineId: string;
   /** From the claim of the probe. If it is outdated, nothing is extended. */

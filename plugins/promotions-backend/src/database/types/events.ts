@@ -3,27 +3,32 @@ import {
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** What an event may be about, and who may speak of it. */
+/**
+ * A pipeline's document and entity, used to match events and authorize their
+ * senders.
+ */
 export interface DeclaredPipeline {
   id: string;
-  /** Another one with every other document in force, and every other entity. */
+  /** Incremented when the active document or the entity changes. */
   declared: number;
-  /** Absent when no document was good yet. */
+  /** Absent if the pipeline never had a valid document. */
   pipeline?: Pipeline;
   entity: Record<string, unknown>;
 }
 
-/** What a target has reported last, as far as it tells whether something is news. */
+/**
+ * The fields of a target's latest report that are needed to detect a change.
+ */
 export type Reported = Pick<
   TargetState,
   'revision' | 'phase' | 'at' | 'receivedAt' | 'reports'
 > & { sender?: string };
 
-/** Whether the controller of a sender can be asked. */
+/** The result of polling a sender's controller. */
 export interface AskedSender {
   sender: string;
-  /** Why not; absent where it can. */
+  /** Absent if polling succeeds. */
   error?: string;
-  /** Since when it can, or cannot. */
+  /** When polling last switched between succeeding and failing. */
   since: string;
 }

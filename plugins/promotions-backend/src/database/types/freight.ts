@@ -1,13 +1,13 @@
-/** What is remembered of a subscription between two looks. */
+/** The state of a subscription between polls. */
 export interface SubscriptionState {
   pipelineId: string;
   origin: string;
   index: number;
   cursor?: unknown;
-  /** What the last look that found any has found, the newest first. */
+  /** The artifacts from the last poll that found any, newest first. */
   artifacts: unknown;
   checkedAt?: string;
   error?: string;
-  /** Why nothing counts of what is there. */
+  /** Explains why none of the available versions match. */
   message?: string;
 }

@@ -1,21 +1,24 @@
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 
-/** What follows from a change for the world outside, sent after its commit and at least once. */
+/**
+ * An outbound message about a change, delivered at least once after the commit.
+ */
 export interface OutboxEntry {
   /** ULID. */
   id: string;
   pipelineId: string;
-  /** Absent where the pipeline is gone. */
+  /** Absent if the pipeline was deleted. */
   entityRef?: string;
   /**
-   * `timeline`: what was appended; `signal`: that something changed;
-   * `notification`: what only people are still to be told.
+   * `timeline`: an appended timeline entry. `signal`: tells the frontend that
+   * something changed. `notification`: only a notification to users remains to
+   * be sent.
    */
   kind: 'timeline' | 'signal' | 'notification';
-  /** The timeline entry; of its data only texts that are short, and numbers. */
+  /** The timeline entry, with large values removed from its data. */
   entry?: TimelineEntry;
   createdAt: string;
   attempts: number;
-  /** Of a notification, the audiences that have it. */
+  /** The audiences that already received the notification. */
   reached?: string[];
 }

@@ -1,6 +1,6 @@
-/** A job that a replica runs, or has run last. */
+/** A job that a replica is running, or ran last. */
 export interface RunningJob {
   job: string;
-  /** Another one every few seconds, and a last one at the end of the run. */
+  /** Heartbeat. Changes every few seconds, and once more when the run ends. */
   beat: string;
 }

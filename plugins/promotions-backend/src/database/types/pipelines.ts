@@ -14,32 +14,34 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * What the snapshot has without configuration and catalog: what policies and
- * freezes mean for its stages, and who belongs to which group, is put in by
- * the engine.
+ * The part of a snapshot that comes from the database. The engine adds the
+ * effects of policies and freezes, and group memberships, from the
+ * configuration and the catalog.
  */
 export type StoredSnapshot = Omit<
   PipelineSnapshot,
   'autoPromotion' | 'autoRollback' | 'mandatoryGates' | 'freezes' | 'people'
 > & {
-  /** All policies of the database, in their order. */
+  /** All stored policies, in evaluation order. */
   policies: Policy[];
-  /** All freezes of the database that have not been deleted. */
+  /** All stored freezes that have not been deleted. */
   allFreezes: Freeze[];
-  /** All environments of the database, the strictest last. */
+  /** All stored environments, strictest last. */
   environments: Environment[];
-  /** What it waits for, as it was written last. */
+  /** The pipeline's waits, as last written. */
   waits: Wait[];
   summary: PipelineSummary;
-  /** When the pipeline is to be looked at again; null: not on its own. */
+  /** When the pipeline is next due, or null if nothing is scheduled. */
   wakeAt: string | null;
-  /** Whether its freight is all that the pipeline has. */
+  /** Whether `freight` contains all freight of the pipeline. */
   isWhole: boolean;
-  /** Present where it only waits for a condition to expire: see `Waking`. */
+  /**
+   * Present if the pipeline only waits for a condition to expire; see `Waking`.
+   */
   restsUntil?: string | null;
 };
 
-/** What the latest reading of a document found. */
+/** The result of reading a document. */
 export interface PipelineDocumentUpdate {
   entityRef: string;
   /** The resolved reference, unique within the entity. */
@@ -48,28 +50,28 @@ export interface PipelineDocumentUpdate {
   id?: string;
   /** Pause automation until `PipelineIdentities` has compared it with other pipelines. */
   checkIdentity?: boolean;
-  /** `inForceSince` is the store's to know, and not read. */
+  /** `inForceSince` is ignored; the store sets it. */
   status: DocumentStatus;
-  /** Present when the document is good: replaces what is in force. */
+  /** Present if the document is valid. Replaces the active pipeline. */
   pipeline?: Pipeline;
-  /** Text of the document; kept only with a good one. */
+  /** The document text. Stored only if the document is valid. */
   source?: string;
-  /** Of this reading, good or broken. */
+  /** The ETag of this read, whether or not the document is valid. */
   etag?: string;
-  /** The catalog entity as far as expressions may see it. */
+  /** The fields of the catalog entity that expressions can read. */
   entity: Record<string, unknown>;
 }
 
-/** How the document of a pipeline was read last. */
+/** The state of a pipeline's document at its last read. */
 export interface DocumentReading {
   id: string;
   entityRef: string;
-  /** Another one whenever document or entity have changed. */
+  /** Incremented when the document or the entity changes. */
   declared: number;
   state: DocumentStatus['state'];
 }
 
-/** A pipeline as far as it matters to look at its conditions. */
+/** The part of a snapshot that is needed to probe conditions. */
 export type WatchedSnapshot = Pick<
   PipelineSnapshot,
   | 'pipelineId'
@@ -84,6 +86,6 @@ export type WatchedSnapshot = Pick<
   watchRevision: number;
   /** The freight that is current in any stage. */
   freight: Freight[];
-  /** Those that are in progress. */
+  /** The runs in progress. */
   runs: StageRun[];
 };

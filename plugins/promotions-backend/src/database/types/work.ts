@@ -11,52 +11,57 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 
-/** The worker lost its lease on a promotion; it must not do anything more. */
+/** The worker lost its lease and must stop. */
 export class LeaseLostError extends Error {
   override name = 'LeaseLostError';
 }
 
-/** What workers run, step by step, under a lease. */
+/** A promotion or task, which a worker runs step by step under a lease. */
 export interface WorkRef {
   kind: 'promotion' | 'task';
   id: string;
 }
 
-/** What there is to look at: also a pass over a pipeline. */
+/** Anything that can become due: work, or a pass over a pipeline. */
 export type WakeRef = WorkRef | { kind: 'pipeline'; id: string };
 
 /**
- * Puts into the queue, in the transaction that makes it due, what is to be
- * looked at as soon as that transaction is committed.
+ * Queues due work in the transaction that made it due, so that it runs as soon
+ * as that commits.
  */
 export type Enqueue = (tx: Knex.Transaction, due: WakeRef[]) => Promise<void>;
 
-/** A promotion as its worker holds it. */
+/** A leased promotion. */
 export interface PromotionLease {
   kind: 'promotion';
   promotion: Promotion;
   plan: PromotionPlan;
   steps: StepRecord[];
-  /** Raised by every take-over; writes with an older one fail. */
+  /**
+   * Fencing token, incremented by every takeover. Writes with an older one
+   * fail.
+   */
   fence: number;
 }
 
-/** A task as its worker holds it. */
+/** A leased task. */
 export interface TaskLease {
   kind: 'task';
   task: StageTask;
   pipelineId: string;
   plan: TaskPlan;
-  /** The one that brought the freight. */
+  /** The promotion that brought the freight into the stage. */
   promotion?: Promotion;
   steps: StepRecord[];
-  /** Raised by every take-over; writes with an older one fail. */
+  /**
+   * Fencing token, incremented by every takeover. Writes with an older one
+   * fail.
+   */
   fence: number;
 }
 
 export type WorkLease = PromotionLease | TaskLease;
 
-/** One line that a step wrote. */
 export type NewLogLine = Omit<LogLine, 'id'>;
 
 /** The current facts, and those from the start of the work. */

@@ -22,7 +22,7 @@ export interface FreightKey {
 
 export type StoredPlace = FreightKey &
   Omit<VersionPlace, 'environment'> & {
-    /** The one that has reported it. */
+    /** The target that reported the freight. */
     target?: string;
   };
 
@@ -37,11 +37,17 @@ const PLACE = {
 /** Sorts after every character. */
 const LAST = '\u{10FFFF}';
 
-/** Finds freight in all pipelines; no call asks more often for more of them. */
+/**
+ * Searches freight across all pipelines, with a fixed number of queries per
+ * call.
+ */
 export class VersionStore {
   constructor(private readonly database: Database) {}
 
-  /** Makes more freight of an earlier release findable; false if there is none. */
+  /**
+   * Indexes the next batch of freight written by an earlier release. Returns
+   * false if none is left.
+   */
   async indexMore(): Promise<boolean> {
     const isLeft = await this.database.single(async tx =>
       Boolean(await withoutTerms(tx).first()),
@@ -52,7 +58,7 @@ export class VersionStore {
     return isLeft;
   }
 
-  /** Those with freight that is found, by name. */
+  /** Lists the pipelines that have matching freight, by name. */
   async pipelines(
     search: VersionSearch,
     query: { limit: number; cursor?: string; entityRefs?: string[] },
@@ -85,7 +91,7 @@ export class VersionStore {
     });
   }
 
-  /** What is found in the pipelines, newest first. */
+  /** Returns the matching freight of the pipelines, newest first. */
   found(search: VersionSearch, pipelineIds: string[]): Promise<FreightKey[]> {
     return this.database.single(async tx =>
       tx('freight')
@@ -100,7 +106,10 @@ export class VersionStore {
     );
   }
 
-  /** Where any freight of the pipelines is now; what matters most comes first. */
+  /**
+   * Returns the current locations of the pipelines' freight, most significant
+   * first.
+   */
   places(pipelineIds: string[]): Promise<StoredPlace[]> {
     return this.database.read(async tx => {
       const theirs = keyIn(tx, 'pipeline_id', pipelineIds);
@@ -137,7 +146,10 @@ export class VersionStore {
     });
   }
 
-  /** The freight, newest first, with the stages that it has left and its rejections. */
+  /**
+   * Returns the freight, newest first, with the stages that it has left and its
+   * rejections.
+   */
   async details(keys: FreightKey[]) {
     return this.database.read(async tx => {
       const pairs = keys.map(({ pipelineId, freight }) => [

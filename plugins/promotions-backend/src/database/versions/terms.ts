@@ -4,7 +4,7 @@ import { Knex } from 'knex';
 import { isPostgres, tableOfRows } from '../sql/dialect';
 import { fromJson } from '../sql/rows';
 
-/** So much freight gets its terms in one transaction. */
+/** Number of freight indexed per transaction. */
 const AT_ONCE = 500;
 
 /** @internal */
@@ -15,14 +15,18 @@ export async function saveTerms(
   const rows = freight.flatMap(({ pipelineId, id, artifacts }) =>
     artifacts.flatMap(artifactTerms).map(term => [pipelineId, id, term]),
   );
-  // Without a `where`, SQLite takes `on` for part of a join.
+  // Without a `where`, SQLite parses `on conflict` as a join condition.
   await tx.raw(
     'insert into ?? (pipeline_id, freight_id, term) select * from ? where true on conflict do nothing',
     ['freight_terms', tableOfRows(tx, 'added', ['p', 'f', 't'], rows)],
   );
 }
 
-/** Freight that an earlier release has written. @internal */
+/**
+ * Selects freight that an earlier release wrote without search terms.
+ *
+ * @internal
+ */
 export function withoutTerms(tx: Knex): Knex.QueryBuilder {
   return tx('freight')
     .whereRaw('not has_terms')
@@ -30,11 +34,16 @@ export function withoutTerms(tx: Knex): Knex.QueryBuilder {
     .select('pipeline_id', 'id');
 }
 
-/** For the next part of {@link withoutTerms}. @internal */
+/**
+ * Indexes the next batch of {@link withoutTerms}.
+ *
+ * @internal
+ */
 export async function addMissingTerms(tx: Knex): Promise<void> {
   const next = withoutTerms(tx).limit(AT_ONCE);
   const rows: Array<Record<string, string>> = await tx('freight')
-    // This lock lets the engine go on writing rows that refer to the freight.
+    // This lock mode still lets the engine insert rows that reference the
+    // freight.
     .whereIn(
       ['pipeline_id', 'id'],
       isPostgres(tx) ? next.forNoKeyUpdate() : next,
