@@ -112,7 +112,7 @@ describe('the tasks after a promotion', () => {
   it('cannot be added to a control-flow stage', async () => {
     await expect(
       declare({ promotion: undefined, ...verifying(WRITE) }),
-    ).rejects.toThrow(/no task ever runs/);
+    ).rejects.toThrow(/tasks would never run/);
   });
 
   it('still read what an earlier task has stored in the freight', async () => {

@@ -95,7 +95,7 @@ describeSqlite('pipeline identity within an entity', databases => {
     });
     expect(claimed.b.errors).toEqual([
       expect.stringMatching(
-        /^There is already a pipeline called `a` in url:http.*\/1\.yaml\. Give this one another name\.$/,
+        /^A pipeline named `a` already exists in url:http.*\/1\.yaml\. Use another name\.$/,
       ),
     ]);
     await read({ '/1.yaml': file('a'), '/2.yaml': file('b') });

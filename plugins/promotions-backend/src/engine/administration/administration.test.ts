@@ -349,11 +349,11 @@ describeEachDatabase('policies and freezes', databases => {
     [{ gates: [{ name: 'a', aproval: {} }] }, 'gates[0]'],
     [
       { gates: [{ approval: {} }] },
-      'gates[0]: The gate of a policy needs a name',
+      'gates[0]: A policy gate requires a `name`',
     ],
     [{ autoPromotion: undefined }, 'must set at least one of autoPromotion'],
     [{ entities: { 'spec.foo': 'x' } }, 'entities: cannot select by spec.foo'],
-    [{ name: 'Two words' }, 'name: Use lower-case letters'],
+    [{ name: 'Two words' }, 'name: Use at most 63 lowercase letters'],
     [{ stages: [] }, 'stages: must name at least one stage'],
     [{ position: 0.5 }, 'position: must be an integer'],
   ])('report the invalid field of a policy: %j', async (wrong, message) => {
@@ -371,7 +371,7 @@ describeEachDatabase('policies and freezes', databases => {
   });
 
   it.each<[Partial<FreezeRequest>, string]>([
-    [{ windows: [] }, 'windows: There is no window.'],
+    [{ windows: [] }, 'windows: At least one window is required.'],
     [{ windows: [{ from: '2027-01-01', to: '2026-01-01' }] }, 'windows[0]'],
     [
       { windows: [{ schedule: 'daily', duration: '1h' }] },

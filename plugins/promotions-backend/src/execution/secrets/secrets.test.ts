@@ -347,7 +347,7 @@ describeEachDatabase('a step with secrets', databases => {
     ]);
     expect(steps[0]).toMatchObject({
       state: 'Errored',
-      message: expect.stringContaining('only handed on as they are'),
+      message: expect.stringContaining('cannot be inspected or transformed'),
     });
     expect(server.asked).toEqual([]);
   });

@@ -113,7 +113,7 @@ describe('readConfig', () => {
     ],
     [
       { policies: [{ name: 'a/b', autoPromotion: true }] },
-      'promotions.policies[0].name: Use lower-case letters',
+      'promotions.policies[0].name: Use at most 63 lowercase letters',
     ],
     [
       { policies: [{ name: 'a', autoPromotion: true, stages: [] }] },
@@ -125,7 +125,7 @@ describe('readConfig', () => {
     ],
     [
       { policies: [{ name: 'a', gates: [{ approval: {} }] }] },
-      'promotions.policies[0].gates[0]: The gate of a policy needs a name',
+      'promotions.policies[0].gates[0]: A policy gate requires a `name`',
     ],
     [
       { policies: [{ name: 'a', gates: [{ name: 'b', aproval: {} }] }] },
@@ -152,7 +152,7 @@ describe('readConfig', () => {
     ],
     [
       { freezes: [{ name: 'a', reason: 'Winter.', windows: [] }] },
-      'promotions.freezes[0].windows: There is no window.',
+      'promotions.freezes[0].windows: At least one window is required.',
     ],
     [
       {

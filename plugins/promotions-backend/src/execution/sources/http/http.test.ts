@@ -92,7 +92,10 @@ describe('http condition source', () => {
 
   it.each(['freight.verison == ""', 'secrets.token == ""'])(
     'rejects the expression %s',
-    expression => expect(probe({ expression })).rejects.toThrow(/There is no/),
+    expression =>
+      expect(probe({ expression })).rejects.toThrow(
+        /Unknown variable|not found/,
+      ),
   );
 
   it('lets the expression decide for any status unless expect is set', async () => {

@@ -276,8 +276,8 @@ describe('wait-for-approval', () => {
   it.each<[object, RegExp]>([
     [{ count: 0 }, /count/],
     [{ from: [] }, /from/],
-    [{ from: ['release'] }, /does not say whether it is a user or a group/],
-    [{ from: ['component:default/x'] }, /neither a user nor a group/],
+    [{ from: ['release'] }, /must specify whether it is a user or a group/],
+    [{ from: ['component:default/x'] }, /is not a user or group/],
     [{ expiresAfter: 'soon' }, /expiresAfter/],
     [{ expiresafter: '1h' }, /expiresafter/],
   ])('rejects %j', (given, problem) => {
