@@ -93,9 +93,7 @@ describe('http condition source', () => {
   it.each(['freight.verison == ""', 'secrets.token == ""'])(
     'rejects the expression %s',
     expression =>
-      expect(probe({ expression })).rejects.toThrow(
-        /Unknown variable|not found/,
-      ),
+      expect(probe({ expression })).rejects.toThrow(/Unknown (field|variable)/),
   );
 
   it('lets the expression decide for any status unless expect is set', async () => {
