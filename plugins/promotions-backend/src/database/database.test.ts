@@ -4,8 +4,8 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import { storeWithPipeline, when } from '@promotions/testkit/fixtures';
 import { Store } from './Store';
 
-describeSqlite('the store', databases => {
-  it('lets requests and timers in between its work, however much there is', async () => {
+describeSqlite('Store', databases => {
+  it('yields to the event loop between queries', async () => {
     const { store, id } = await storeWithPipeline(databases);
     let turns = 0;
     let over = false;
@@ -26,10 +26,10 @@ describeSqlite('the store', databases => {
   });
 });
 
-describe('a database in a file', () => {
+describe('an SQLite file', () => {
   const directory = createMockDirectory();
 
-  it('is quick to commit to, and waits for the disk', async () => {
+  it('uses the write-ahead log with full synchronization', async () => {
     const knex = knexFactory({
       client: 'better-sqlite3',
       connection: { filename: directory.resolve('promotions.sqlite') },

@@ -1,4 +1,4 @@
-/* What tests of migrations keep in a database as a release wrote it. */
+/* Helpers that seed a database with rows as an earlier release wrote them. */
 import { Knex } from 'knex';
 import { readdirSync } from 'node:fs';
 import {
@@ -12,12 +12,12 @@ import { migrationsDirectory } from '../migrations/migrate';
 
 const config = { directory: migrationsDirectory() };
 
-/** Names of all migrations, in their order. */
+/** Returns the names of all migrations, in order. */
 export function migrationNames(): string[] {
   return readdirSync(config.directory).sort();
 }
 
-/** Takes the migration back, and all that came after it. */
+/** Rolls back the named migration and all later ones. */
 export async function downTo(knex: Knex, name: string): Promise<void> {
   const later = migrationNames().filter(other => other >= name);
   for (const each of later.reverse()) {
@@ -25,7 +25,7 @@ export async function downTo(knex: Knex, name: string): Promise<void> {
   }
 }
 
-/** Names of the tables that there are. */
+/** Returns the names of the existing tables. */
 export async function tables(knex: Knex): Promise<string[]> {
   const rows: Array<{ name: string }> =
     knex.client.config.client === 'pg'
@@ -44,7 +44,7 @@ export async function tables(knex: Knex): Promise<string[]> {
     .sort();
 }
 
-/** Rows of a pipeline as the first release wrote them. */
+/** Inserts the rows of a pipeline as the first release wrote them. */
 export async function insertRows(knex: Knex): Promise<void> {
   const at0 = when(0).getTime();
   const ofPipeline = { pipeline_id: 'L1' };
@@ -145,7 +145,7 @@ export async function insertRows(knex: Knex): Promise<void> {
   });
 }
 
-/** All rows of the tables that have any, each in a fixed order. */
+/** Returns the rows of all non-empty tables, sorted. */
 export async function rowsOf(knex: Knex): Promise<Record<string, unknown[]>> {
   const all: Record<string, unknown[]> = {};
   for (const table of await tables(knex)) {

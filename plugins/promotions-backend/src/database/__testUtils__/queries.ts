@@ -1,7 +1,6 @@
-/* What tests find out about queries; development only, never part of what is published. */
 import { Knex } from 'knex';
 
-/** The queries, without those that open and close the transaction. */
+/** Captures the queries that `work` makes, excluding transaction control. */
 export async function queriesOf(
   knex: Knex,
   work: () => Promise<unknown>,

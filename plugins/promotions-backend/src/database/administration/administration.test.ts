@@ -33,7 +33,7 @@ describeEachDatabase('policies', databases => {
     updatedAt: at(5),
   });
 
-  it('are kept as they are', async () => {
+  it('are stored unchanged', async () => {
     const store = await create();
     await store.createPolicy(whole, NOW);
     await store.createPolicy(aPolicy({ id: 'Y2', name: 'second' }), NOW);
@@ -44,7 +44,7 @@ describeEachDatabase('policies', databases => {
     expect(await store.getPolicy('nobody')).toBeUndefined();
   });
 
-  it('are replaced by id: what is left out then is not said any more', async () => {
+  it('are replaced by ID, clearing omitted fields', async () => {
     const store = await create();
     await store.createPolicy(whole, NOW);
     expect(await store.updatePolicy(aPolicy({ name: 'renamed' }), NOW)).toEqual(
@@ -53,7 +53,7 @@ describeEachDatabase('policies', databases => {
     expect(await store.getPolicy('Y1')).toEqual(aPolicy({ name: 'renamed' }));
   });
 
-  it('have names of their own', async () => {
+  it('have unique names', async () => {
     const store = await create();
     await store.createPolicy(aPolicy(), NOW);
     const second = aPolicy({ id: 'Y2', name: 'second' });
@@ -63,11 +63,11 @@ describeEachDatabase('policies', databases => {
     ).rejects.toThrow(ConflictError);
     await expect(
       store.updatePolicy({ ...second, name: 'automatic' }, NOW),
-    ).rejects.toThrow("another policy of the name 'automatic'");
+    ).rejects.toThrow("Another policy is already named 'automatic'");
     expect(await store.getPolicy('Y2')).toEqual(second);
   });
 
-  it('are listed in the order in which they are asked, page by page', async () => {
+  it('are paginated in evaluation order', async () => {
     const store = await create();
     const make = (id: string, position: number, seconds: number) =>
       aPolicy({ id, name: id, position, createdAt: at(seconds) });
@@ -97,7 +97,7 @@ describeEachDatabase('policies', databases => {
     ).rejects.toThrow(InputError);
   });
 
-  it('are deleted once', async () => {
+  it('are deleted only once', async () => {
     const store = await create();
     await store.createPolicy(aPolicy(), NOW);
     expect(await store.deletePolicy('Y1', NOW)).toEqual([]);
@@ -108,14 +108,14 @@ describeEachDatabase('policies', databases => {
     expect((await store.listPolicies({ limit: 9 })).items).toHaveLength(1);
   });
 
-  it('need an instant of their making', async () => {
+  it('require a creation time', async () => {
     const store = await create();
     await expect(
       store.createPolicy(aPolicy({ createdAt: undefined }), NOW),
     ).rejects.toThrow(InputError);
   });
 
-  it('are in every snapshot, as freezes are', async () => {
+  it('are included in every snapshot, like freezes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const policies = [
       aPolicy({ id: 'Y1', name: 'later', position: 2 }),
@@ -136,7 +136,7 @@ describeEachDatabase('policies', databases => {
 describeEachDatabase('freezes', databases => {
   const create = async () => Store.create(await databases.create());
 
-  it('are kept as they are, and replaced by id', async () => {
+  it('are stored unchanged and replaced by ID', async () => {
     const store = await create();
     const whole = aFreeze({
       entities: { kind: 'Component' },
@@ -156,7 +156,7 @@ describeEachDatabase('freezes', databases => {
     expect(await store.getFreeze('nobody')).toBeUndefined();
   });
 
-  it('have names of their own, which are free again when they are deleted', async () => {
+  it('have unique names, which can be reused after deletion', async () => {
     const store = await create();
     await store.createFreeze(aFreeze(), NOW);
     await expect(
@@ -168,7 +168,7 @@ describeEachDatabase('freezes', databases => {
     expect((await store.getFreeze('Z2'))?.name).toBe('holidays');
   });
 
-  it('do not come back when they are changed after somebody has ended them', async () => {
+  it('are not recreated by an update after deletion', async () => {
     const store = await create();
     await store.createFreeze(aFreeze(), NOW);
     await store.deleteFreeze('Z1', NOW);
@@ -177,7 +177,7 @@ describeEachDatabase('freezes', databases => {
     expect(await store.getFreeze('Z1')).toBeUndefined();
   });
 
-  it('that are changed and ended at once are gone, and ended once', async () => {
+  it('are deleted exactly once under concurrent updates and deletes', async () => {
     const store = await create();
     await store.createFreeze(aFreeze(), NOW);
     const [, ...ended] = await Promise.all([
@@ -189,7 +189,7 @@ describeEachDatabase('freezes', databases => {
     expect(await store.getFreeze('Z1')).toBeUndefined();
   });
 
-  it('are listed newest first, page by page', async () => {
+  it('are paginated newest first', async () => {
     const store = await create();
     const make = (id: string, seconds: number) =>
       aFreeze({ id, name: id, createdAt: at(seconds) });
@@ -216,8 +216,8 @@ describeEachDatabase('freezes', databases => {
   });
 });
 
-describePostgres('rules of administrators', databases => {
-  it('that cannot be kept are the fault of who sent them', async () => {
+describePostgres('policies and freezes', databases => {
+  it('throw InputError for values that cannot be stored', async () => {
     const store = await Store.create(await databases.create());
     await expect(
       store.createPolicy(aPolicy({ name: 'a\u0000b' }), NOW),
@@ -230,7 +230,7 @@ describePostgres('rules of administrators', databases => {
     ).rejects.toThrow(InputError);
   });
 
-  it('of one name are made once, by whoever is first', async () => {
+  it('are created only once when concurrent requests use the same name', async () => {
     const first = await databases.create();
     const store = await Store.create(first);
     const results = await Promise.allSettled(

@@ -8,8 +8,8 @@ import {
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('conditions that expire', databases => {
-  it('say when, until they are reported without', async () => {
+describeEachDatabase('expiring conditions', databases => {
+  it('keep their expiry until they are reported without one', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const read = async () => (await store.readSnapshot(id))!.conditions[0];
     await change({ conditions: [condition({ expiresAt: at(60) })] });
@@ -20,7 +20,7 @@ describeEachDatabase('conditions that expire', databases => {
     expect(await read()).toEqual(condition());
   });
 
-  it('leave nothing behind when only their expiry changes', async () => {
+  it('record no transition when only the expiry changes', async () => {
     const { database, change } = await storeWithPipeline(databases);
     await change({ conditions: [condition({ expiresAt: at(60) })] });
     await change({ conditions: [condition({ expiresAt: at(90) })] });
@@ -29,7 +29,7 @@ describeEachDatabase('conditions that expire', databases => {
   });
 });
 
-describeEachDatabase('transitions of conditions', databases => {
+describeEachDatabase('condition transitions', databases => {
   async function setUp() {
     const all = await storeWithPipeline(databases);
     const { store, id, change } = all;
@@ -72,7 +72,7 @@ describeEachDatabase('transitions of conditions', databases => {
     };
   }
 
-  it('are listed newest first, with what it was and became', async () => {
+  it('are listed newest first, with the old and new status', async () => {
     const { list } = await setUp();
     const { items } = await list();
     expect(items.map(({ from, to, at: then }) => [from, to, then])).toEqual([
@@ -93,7 +93,7 @@ describeEachDatabase('transitions of conditions', databases => {
     expect(items[2]).not.toHaveProperty('from');
   });
 
-  it('are those of the whole stage, or of one target', async () => {
+  it('are filtered by target, defaulting to the whole stage', async () => {
     const { list } = await setUp();
     expect((await list({ target: 'eu' })).items.map(({ to }) => to)).toEqual([
       'False',
@@ -101,7 +101,7 @@ describeEachDatabase('transitions of conditions', databases => {
     expect((await list({ target: 'us' })).items).toEqual([]);
   });
 
-  it('are listed page by page', async () => {
+  it('are paginated', async () => {
     const { list } = await setUp();
     const seen: ConditionTransition[] = [];
     let cursor: string | undefined;

@@ -31,7 +31,7 @@ const probed = {
   ],
 };
 
-describeEachDatabase('a condition that is found as it is known', databases => {
+describeEachDatabase('an unchanged condition', databases => {
   async function setUp(known: Partial<Condition> = { expiresAt: at(300) }) {
     const all = await storeWithPipeline(databases);
     const { store, id, change } = all;
@@ -50,7 +50,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     return { ...all, extend, read };
   }
 
-  it('is not extended by a result about another version', async () => {
+  it('is not extended by a result for another version', async () => {
     const { extend } = await setUp({ freight: 'v1' });
     expect(await extend({ observedAt: at(30), freight: 'v2' })).toBe(false);
     expect(await extend({ observedAt: at(30), freight: 'v1' })).toBe(true);
@@ -62,7 +62,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     expect(await extend({ observedAt: at(30) })).toBe(false);
   });
 
-  it('is extended, and nobody has to decide anything', async () => {
+  it('is extended without a new revision', async () => {
     const { extend, read, revision } = await setUp();
     const before = await revision();
     const found = { observedAt: at(30), expiresAt: at(330) };
@@ -72,14 +72,14 @@ describeEachDatabase('a condition that is found as it is known', databases => {
   });
 
   it.each<[string, Partial<Condition>]>([
-    ['another status', { status: 'False' }],
-    ['another message', { message: 'It says so.' }],
-    ['another source', { source: 'step:http' }],
-    ['no end', { expiresAt: undefined }],
+    ['a different status', { status: 'False' }],
+    ['a different message', { message: 'It says so.' }],
+    ['a different source', { source: 'step:http' }],
+    ['no expiry', { expiresAt: undefined }],
     ['an earlier time', { observedAt: at(-10) }],
-    ['so late that it may expire', { observedAt: at(250), expiresAt: at(550) }],
-    ['another place', { target: 'eu' }],
-  ])('is left to a pass with %s', async (_, found) => {
+    ['little lifetime left', { observedAt: at(250), expiresAt: at(550) }],
+    ['a different target', { target: 'eu' }],
+  ])('is not extended by a result with %s', async (_, found) => {
     const { extend, read } = await setUp();
     expect(
       await extend({ observedAt: at(30), expiresAt: at(330), ...found }),
@@ -87,7 +87,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     expect(await read()).toEqual(condition({ expiresAt: at(300) }));
   });
 
-  it('is left to a pass while something is under way that may wait for it', async () => {
+  it('is not extended while a run or promotion is in progress', async () => {
     const { id, extend, change } = await setUp();
     const found = { observedAt: at(30), expiresAt: at(330) };
     await change({ freightCreated: [freight(1)] });
@@ -103,7 +103,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     expect(await extend({ ...found, observedAt: at(32) })).toBe(false);
   });
 
-  it('is extended with many others by one statement', async () => {
+  it('is extended in a batch with one statement', async () => {
     const { store, id, change, database } = await setUp();
     const stages = Array.from({ length: 50 }, (_, n) => `stage-${n}`);
     const known = stages.map(name => condition({ stage: name }));
@@ -126,88 +126,91 @@ describeEachDatabase('a condition that is found as it is known', databases => {
   });
 });
 
-describeEachDatabase('a pipeline that waits for an expiry', databases => {
-  async function setUp(restsUntil?: string | null) {
-    const all = await storeWithPipeline(databases);
-    const { store, id, change } = all;
-    await change({
-      conditions: [condition({ expiresAt: at(60) })],
-      wakeAt: at(60),
-      restsUntil,
+describeEachDatabase(
+  'a pipeline waiting for a condition to expire',
+  databases => {
+    async function setUp(restsUntil?: string | null) {
+      const all = await storeWithPipeline(databases);
+      const { store, id, change } = all;
+      await change({
+        conditions: [condition({ expiresAt: at(60) })],
+        wakeAt: at(60),
+        restsUntil,
+      });
+      const wakeAt = async () => (await store.readSnapshot(id))!.wakeAt;
+      const extend = async () =>
+        store.extendConditions([
+          {
+            pipelineId: id,
+            watchRevision: (await store.readWatched(id))!.watchRevision,
+            condition: condition({ observedAt: at(30), expiresAt: at(90) }),
+          },
+        ]);
+      return { ...all, wakeAt, extend };
+    }
+
+    it('is postponed to the extended expiry', async () => {
+      const { store, id, wakeAt, extend } = await setUp(null);
+      await store.restPipelines(when(30));
+      expect(await wakeAt()).toBe(at(60));
+      await extend();
+      await store.restPipelines(when(30));
+      expect(await wakeAt()).toBe(at(90));
+      expect(await store.duePipelines(when(89), 10)).toEqual([]);
+      expect(await store.duePipelines(when(90), 10)).toEqual([id]);
     });
-    const wakeAt = async () => (await store.readSnapshot(id))!.wakeAt;
-    const extend = async () =>
-      store.extendConditions([
-        {
-          pipelineId: id,
-          watchRevision: (await store.readWatched(id))!.watchRevision,
-          condition: condition({ observedAt: at(30), expiresAt: at(90) }),
-        },
-      ]);
-    return { ...all, wakeAt, extend };
-  }
 
-  it('rests until the later one where the time was extended', async () => {
-    const { store, id, wakeAt, extend } = await setUp(null);
-    await store.restPipelines(when(30));
-    expect(await wakeAt()).toBe(at(60));
-    await extend();
-    await store.restPipelines(when(30));
-    expect(await wakeAt()).toBe(at(90));
-    expect(await store.duePipelines(when(89), 10)).toEqual([]);
-    expect(await store.duePipelines(when(90), 10)).toEqual([id]);
-  });
+    it.each([
+      [
+        'is not postponed if a wave changes it',
+        { pipeline: pipeline({ stages: [probed] }) },
+        60,
+      ],
+      ['is postponed if a wave leaves it unchanged', {}, 90],
+    ])('%s', async (_, document, due) => {
+      const { store, wakeAt, extend } = await setUp(null);
+      await store.database.write(tx =>
+        saveOnlyDocuments(
+          tx,
+          [goodDocument(document)],
+          ([row]) => row,
+          when(10),
+          when(75),
+        ),
+      );
+      expect(await extend()).toEqual([true]);
+      await store.restPipelines(when(30));
+      expect(await wakeAt()).toBe(at(due));
+    });
 
-  it.each([
-    [
-      'does not rest through its turn in a wave',
-      { pipeline: pipeline({ stages: [probed] }) },
-      60,
-    ],
-    ['rests on if a wave leaves it as it is', {}, 90],
-  ])('%s', async (_, document, due) => {
-    const { store, wakeAt, extend } = await setUp(null);
-    await store.database.write(tx =>
-      saveOnlyDocuments(
-        tx,
-        [goodDocument(document)],
-        ([row]) => row,
-        when(10),
-        when(75),
-      ),
-    );
-    expect(await extend()).toEqual([true]);
-    await store.restPipelines(when(30));
-    expect(await wakeAt()).toBe(at(due));
-  });
+    it('is not postponed past its next other wake-up', async () => {
+      const { store, wakeAt, extend } = await setUp(at(70));
+      await extend();
+      await store.restPipelines(when(30));
+      expect(await wakeAt()).toBe(at(70));
+      // The wake-up is no longer for an expiry.
+      await store.restPipelines(when(31));
+      expect(await wakeAt()).toBe(at(70));
+    });
 
-  it('rests no longer than until anything else may happen', async () => {
-    const { store, wakeAt, extend } = await setUp(at(70));
-    await extend();
-    await store.restPipelines(when(30));
-    expect(await wakeAt()).toBe(at(70));
-    // That is no expiry any more.
-    await store.restPipelines(when(31));
-    expect(await wakeAt()).toBe(at(70));
-  });
+    it('is not postponed if it waits for something else or was woken', async () => {
+      const other = await setUp();
+      await other.extend();
+      await other.store.restPipelines(when(30));
+      expect(await other.wakeAt()).toBe(at(60));
 
-  it('is looked at where it waits for something else, or was woken', async () => {
-    const other = await setUp();
-    await other.extend();
-    await other.store.restPipelines(when(30));
-    expect(await other.wakeAt()).toBe(at(60));
+      const woken = await setUp(null);
+      await woken.extend();
+      await woken.store.wakePipelines(when(30), [woken.id]);
+      await woken.store.restPipelines(when(29));
+      expect(await woken.wakeAt()).toBe(at(30));
+    });
 
-    const woken = await setUp(null);
-    await woken.extend();
-    await woken.store.wakePipelines(when(30), [woken.id]);
-    await woken.store.restPipelines(when(29));
-    expect(await woken.wakeAt()).toBe(at(30));
-  });
-
-  it('is looked at in any case once the instant has come', async () => {
-    const { store, id, extend } = await setUp(at(HOUR));
-    await extend();
-    await store.restPipelines(when(60));
-    expect(await store.duePipelines(when(60), 10)).toEqual([id]);
-  });
-});
+    it('is not postponed once it is due', async () => {
+      const { store, id, extend } = await setUp(at(HOUR));
+      await extend();
+      await store.restPipelines(when(60));
+      expect(await store.duePipelines(when(60), 10)).toEqual([id]);
+    });
+  },
+);

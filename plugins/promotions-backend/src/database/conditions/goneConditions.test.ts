@@ -26,7 +26,7 @@ const watch = (type: string, target?: string): ConditionWatch => ({
   ttl: 300_000,
 });
 
-describeEachDatabase('conditions and changed documents', databases => {
+describeEachDatabase('conditions after a document change', databases => {
   async function withConditions(
     conditions: Condition[],
     more: Partial<Stage> = {},
@@ -49,7 +49,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     return { ...all, dev, known, declare };
   }
 
-  it('of a stage that is gone are forgotten, whoever reported them', async () => {
+  it('are deleted for a removed stage, regardless of source', async () => {
     const { dev, known, declare, store, id } = await withConditions([
       condition({ stage: 'prod' }),
       condition({ stage: 'prod', type: 'Tested', source: 'api:service:ci' }),
@@ -57,7 +57,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     ]);
     await declare([dev]);
     expect(await known()).toEqual(['dev/Tested']);
-    // What it was stays.
+    // The history is kept.
     const { items } = await store.listConditionTransitions(id, {
       stage: 'prod',
       type: 'Tested',
@@ -66,7 +66,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     expect(items).toMatchObject([{ to: 'True' }]);
   });
 
-  it('of a target that is gone are forgotten', async () => {
+  it('are deleted for a removed target', async () => {
     const targets = [
       { name: 'eu', labels: {} },
       { name: 'us', labels: {} },
@@ -84,7 +84,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     expect(await known()).toEqual(['dev/Tested', 'dev/Tested/eu']);
   });
 
-  it('that are not watched any more are forgotten, those that were reported stay', async () => {
+  it('are deleted for a removed watch, but kept if reported externally', async () => {
     const { dev, known, declare } = await withConditions(
       [
         condition({ type: 'Healthy' }),
@@ -107,7 +107,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     ]);
   });
 
-  it('that steps asked to be watched stay as long as their freight does', async () => {
+  it('are kept for step watches while the freight is current', async () => {
     const { dev, known, declare, change } = await withConditions([
       condition({ type: 'Synced', source: 'step:argocd' }),
       condition({ type: 'Ready', source: 'step:argocd' }),
@@ -128,7 +128,7 @@ describeEachDatabase('conditions and changed documents', databases => {
     expect(await known()).toEqual(['dev/Synced']);
   });
 
-  it('stay while the document is broken, and where it says the same', async () => {
+  it('are kept while the document is broken', async () => {
     const { known, store } = await withConditions(
       [condition({ type: 'Healthy' })],
       { conditions: [watch('Healthy')] },

@@ -19,7 +19,7 @@ async function setUp(store: Store) {
   return probe;
 }
 
-/** One look alone, as it is taken when nothing else is due. */
+/** Claims a single probe. */
 async function claim(
   store: Store,
   probe: ProbeRef,
@@ -32,13 +32,13 @@ async function claim(
 
 function held(claimed: ProbeClaim): { hold: number; failures: number } {
   if (!('hold' in claimed)) {
-    throw new Error(`It is due in ${claimed.dueInMs} ms only.`);
+    throw new Error(`Not claimed: due in ${claimed.dueInMs} ms.`);
   }
   return claimed;
 }
 
-describeEachDatabase('looks at what lies outside', databases => {
-  it('are for one of those that know of them', async () => {
+describeEachDatabase('probes', databases => {
+  it('are claimed by only one concurrent caller', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -53,7 +53,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     expect(Math.max(...waits)).toBeLessThanOrEqual(MINUTE);
   });
 
-  it('are due again when who looked says so, and remember the failures', async () => {
+  it('store the settled due time and failure count', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -64,7 +64,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     expect('dueInMs' in later).toBe(true);
   });
 
-  it('are for another when who looked has gone', async () => {
+  it('can be claimed again after the lease expires', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -72,7 +72,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     expect('hold' in (await claim(store, probe, NOW, 0))).toBe(true);
   });
 
-  it('are due at once when something happens in the stage, also while they are under way', async () => {
+  it('can be made due for a stage, even while in progress', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -80,7 +80,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     await store.makeProbesDue(probe.pipelineId, 'other', NOW);
     expect('hold' in (await claim(store, probe, NOW, MINUTE))).toBe(false);
     await store.makeProbesDue(probe.pipelineId, 'dev', NOW);
-    // The look that was under way is not about what has happened.
+    // The probe in progress predates the change, so settling it has no effect.
     await store.settleProbes(
       [{ ...probe, hold, failures: 0, inMs: MINUTE }],
       NOW,
@@ -88,7 +88,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     held(await claim(store, probe, NOW, MINUTE));
   });
 
-  it('are due at once when they ask something else', async () => {
+  it('are due immediately when their definition changes', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -101,7 +101,7 @@ describeEachDatabase('looks at what lies outside', databases => {
     expect(held(await claim(store, other, NOW, MINUTE)).failures).toBe(0);
   });
 
-  it('are forgotten when nobody has looked for a day', async () => {
+  it('are deleted after a day without a claim', async () => {
     const { database, knex } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
@@ -116,8 +116,8 @@ describeEachDatabase('looks at what lies outside', databases => {
   });
 });
 
-describePostgres('looks of several replicas', databases => {
-  it('go by the clock of the database', async () => {
+describePostgres('probes on several replicas', databases => {
+  it('use the database clock', async () => {
     const first = await databases.create();
     const second = await first.replica();
     const store = await Store.create({ database: first.database });

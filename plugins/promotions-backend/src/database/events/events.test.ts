@@ -14,7 +14,7 @@ import {
 } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('deployment events', databases => {
-  it('wait in the order in which they came, and make their pipeline due', async () => {
+  it('are queued in arrival order and make their pipeline due', async () => {
     const { store, id, revision } = await storeWithPipeline(databases);
     await write(store, id, 1, { wakeAt: null }, when(1));
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
@@ -29,7 +29,7 @@ describeEachDatabase('deployment events', databases => {
     expect(await revision()).toBe(2);
   });
 
-  it('are taken once for each sender and id, also within one batch', async () => {
+  it('are deduplicated by sender and ID, also within a batch', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const [first, second] = [1, 2].map(number => pendingEvent(id, number));
     const changed = { ...first, revision: '9.9.9' };
@@ -56,7 +56,7 @@ describeEachDatabase('deployment events', databases => {
     ).toEqual([true, false, true, false]);
   });
 
-  it('that come again do not wake anybody', async () => {
+  it('do not wake the pipeline when repeated', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
     await store.takeEvents([event], when(1));
@@ -74,7 +74,7 @@ describeEachDatabase('deployment events', databases => {
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
   });
 
-  it('are settled with what a pass writes, and then are no more in the way', async () => {
+  it('are settled atomically with the changes of a pass', async () => {
     const { store, id } = await storeWithPipeline(databases);
     await store.takeEvents([pendingEvent(id, 1), pendingEvent(id, 2)], when(1));
     const settled = (number: number) => ({
@@ -101,7 +101,7 @@ describeEachDatabase('deployment events', databases => {
     expect((await store.readSnapshot(id))?.events).toHaveLength(1);
   });
 
-  it('keep the pipeline due, whatever somebody writes who has not seen them', async () => {
+  it('keep the pipeline due despite concurrent writes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const { revision } = (await store.readSnapshot(id))!;
     await store.takeEvents([pendingEvent(id, 1)], when(1));
@@ -117,7 +117,7 @@ describeEachDatabase('deployment events', databases => {
     expect(await store.duePipelines(when(3), 10)).toEqual([id]);
   });
 
-  it('come to a pass so many at a time', async () => {
+  it('are limited per snapshot', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const many = Array.from({ length: EVENTS_IN_SNAPSHOT + 200 }, (_, n) =>
       pendingEvent(id, n),
@@ -129,7 +129,7 @@ describeEachDatabase('deployment events', databases => {
     expect(events.at(-1)?.id).toBe(`e-${EVENTS_IN_SNAPSHOT - 1}`);
   });
 
-  it('bring the freight that they mean, however old it is', async () => {
+  it('add the freight that they refer to to the snapshot, regardless of age', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const all = [1, 2, 3, 4].map(number => freight(number));
     await write(store, id, 1, { freightCreated: all }, when(1));
@@ -146,8 +146,8 @@ describeEachDatabase('deployment events', databases => {
   });
 });
 
-describeEachDatabase('what is declared', databases => {
-  it('is found by id and by entity, and is told apart from what was declared before', async () => {
+describeEachDatabase('declared pipelines', databases => {
+  it('are found by ID and entity, with a counter that tracks changes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const find = async () => {
       const [found] = await store.findDeclared({ ids: [id], entityRefs: [] });
@@ -192,7 +192,7 @@ describeEachDatabase('what is declared', databases => {
     expect(await find()).toBeUndefined();
   });
 
-  it('is found by where its document lies', async () => {
+  it('are found by document URL prefix', async () => {
     const { store } = await storeWithPipeline(databases);
     const { status, entityRef } = goodDocument();
     const url = 'https://git.example.com/Team/shop_a/blob/main/promotions.yaml';
@@ -210,7 +210,7 @@ describeEachDatabase('what is declared', databases => {
 });
 
 describeEachDatabase('subscriptions', databases => {
-  it('are remembered by origin and place', async () => {
+  it('are stored by origin and index', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const first = { pipelineId: id, origin: 'app', index: 0, artifacts: [] };
     const second = {
@@ -233,7 +233,7 @@ describeEachDatabase('subscriptions', databases => {
 });
 
 describePostgres('deployment events', databases => {
-  it('do not wait for who changes their pipelines', async () => {
+  it('do not wait for a lock on their pipeline', async () => {
     const { store, id, database } = await storeWithPipeline(databases);
     await database.knex.transaction(async tx => {
       await tx('pipelines').where({ id }).update({ revision: 2 });

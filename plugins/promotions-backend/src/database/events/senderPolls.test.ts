@@ -6,8 +6,8 @@ import {
   write,
 } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('what is known of controllers', databases => {
-  it('is news once, whoever says it, and again when it is something else', async () => {
+describeEachDatabase('sender polls', databases => {
+  it('report each change of result exactly once', async () => {
     const { store } = await storeWithPipeline(databases);
     const both = await Promise.all([
       store.noteAsked('eu', 'No answer.', when(1)),
@@ -24,7 +24,7 @@ describeEachDatabase('what is known of controllers', databases => {
     expect(await store.readAsked()).toEqual([{ sender: 'eu', since: at(4) }]);
   });
 
-  it('is what each target has reported last', async () => {
+  it('read the latest report of each target', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const target = {
       stage: 'dev',

@@ -4,8 +4,8 @@ import { checks } from '../tables/checks';
 import { conditions } from '../tables/conditions';
 import { WaitingStore } from './WaitingStore';
 
-describeEachDatabase('what waits for a forge', databases => {
-  it('is found by its request, its commit or its repository, and by no other', async () => {
+describeEachDatabase('WaitingStore', databases => {
+  it('finds waiting work only by its pull request, commit or repository', async () => {
     const { store, engine, id, clock, ...setup } = await createTestEngine(
       databases,
     );

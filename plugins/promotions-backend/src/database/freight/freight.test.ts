@@ -3,7 +3,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('freight', databases => {
-  it('is read as it was made, by id and by alias', async () => {
+  it('is read back by ID and by alias', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const made = freight(1, {
       metadata: { risk: 2, notes: ['a'] },
@@ -24,7 +24,7 @@ describeEachDatabase('freight', databases => {
     expect(await store.getFreight(id, 'nobody')).toBeUndefined();
   });
 
-  it('that is made again stays as it was first', async () => {
+  it('is unchanged when created again', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
     await change({
@@ -37,7 +37,7 @@ describeEachDatabase('freight', databases => {
     expect(await store.countFreight(id)).toBe(1);
   });
 
-  it('does not get an alias that other freight of the pipeline has', async () => {
+  it('rejects a duplicate alias', async () => {
     const { store, id, change, revision } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1), freight(2)] });
     const before = await revision();
@@ -51,7 +51,7 @@ describeEachDatabase('freight', databases => {
     expect(await store.countFreight(id)).toBe(2);
   });
 
-  it('changes alias, metadata and labels, and nothing else', async () => {
+  it('updates only alias, metadata and labels', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1, { labels: { a: 'b' } })] });
     await change({
@@ -68,7 +68,7 @@ describeEachDatabase('freight', databases => {
     });
   });
 
-  it('is listed newest first, page by page, with equal instants in a fixed order', async () => {
+  it('is paginated newest first, with a stable order for equal timestamps', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [1, 2, 3, 4, 5].map(n =>
@@ -101,7 +101,7 @@ describeEachDatabase('freight', databases => {
     });
   });
 
-  it('is listed by origin', async () => {
+  it('is filtered by origin', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1), freight(2, { origin: 'config' })],
@@ -110,7 +110,7 @@ describeEachDatabase('freight', databases => {
     expect(page.items.map(f => f.alias)).toEqual(['alias-2']);
   });
 
-  it('is found by what people know it by, and by nothing else', async () => {
+  it('is found only by its searchable fields', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const repository = 'https://git.example.com/app.git';
     const commit = (hash: string, subject: string, author: string) => ({
@@ -146,7 +146,7 @@ describeEachDatabase('freight', databases => {
             { kind: 'chart', name: 'web', repository: 'r/c', version: '7.1.0' },
           ],
         }),
-        // Its subject was cut in the middle of a character.
+        // The subject was truncated inside a surrogate pair.
         freight(3, {
           alias: 'odd-elk',
           artifacts: [commit('ef', 'Ship it \ud83d', 'ZOË')],
@@ -190,7 +190,7 @@ describeEachDatabase('freight', databases => {
     }
   });
 
-  it('is found among thousands, page by page, down to the oldest', async () => {
+  it('paginates search results in a large pipeline', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const many = Array.from({ length: 1000 }, (_, n) =>
       freight(n + 1, {
@@ -217,7 +217,7 @@ describeEachDatabase('freight', databases => {
   });
 
   it.each(['', 'x', '%%%', Buffer.from('[1]').toString('base64url')])(
-    'is not listed from a cursor that nobody gave: %j',
+    'rejects the invalid cursor %j',
     async cursor => {
       const { store, id } = await storeWithPipeline(databases);
       await expect(store.listFreight(id, { limit: 1, cursor })).rejects.toThrow(
@@ -226,14 +226,14 @@ describeEachDatabase('freight', databases => {
     },
   );
 
-  it('is in one pipeline only', async () => {
+  it('is scoped to its pipeline', async () => {
     const { store, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
     expect(await store.getFreight('elsewhere', freight(1).id)).toBeUndefined();
     expect(await store.countFreight('elsewhere')).toBe(0);
   });
 
-  it('that is cleared and rejected says by whom, and for which stages', async () => {
+  it('records who cleared or rejected it, and for which stages', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const of = { freight: freight(1).id };
     await change({
@@ -273,7 +273,7 @@ describeEachDatabase('freight', databases => {
     );
   });
 
-  it('that is let in again says who took the rejection back, and when', async () => {
+  it('records who lifted a rejection, and when', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const of = { freight: freight(1).id };
     const ada = 'user:default/ada';
@@ -297,7 +297,7 @@ describeEachDatabase('freight', databases => {
         { stage: 'prod', by: 'user:default/bob', at: at(5) },
       ]),
     );
-    // Nothing was rejected any more: nothing is taken back.
+    // There is no rejection left to lift.
     await change({ rejectionsLifted: [{ ...lifted, at: at(6) }] });
     expect((await status()).liftedRejections).toContainEqual(
       expect.objectContaining({ stage: 'prod', at: at(5) }),
@@ -311,7 +311,7 @@ describeEachDatabase('freight', databases => {
     expect((await status()).liftedRejections).toHaveLength(2);
   });
 
-  it('whose clearing is taken back is cleared no more, for that stage', async () => {
+  it('withdraws a clearing for one stage only', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const of = { freight: freight(1).id };
     const clearing = { ...of, by: 'user:default/ada', at: at(2) };

@@ -2,8 +2,8 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 import { freightNamedBy } from './freightRevisions';
 
-describeEachDatabase('freight that a deployment names', databases => {
-  it('is found by what it may mean, the letter v, builds and short hashes included', async () => {
+describeEachDatabase('freightNamedBy', databases => {
+  it('finds candidates, including by v prefix, build metadata and short hash', async () => {
     const { database, id, change } = await storeWithPipeline(databases);
     const digest = `sha256:${'d'.repeat(64)}`;
     const commit = 'c'.repeat(40);

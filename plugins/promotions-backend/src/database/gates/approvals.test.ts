@@ -20,7 +20,7 @@ import { RevisionConflictError, Store } from '../Store';
 const ADA = 'user:default/ada';
 const BOB = 'user:default/bob';
 
-/** As whoever changes a pipeline does: reads and decides again when it lost. */
+/** Retries on a revision conflict, like the engine. */
 async function changeAgain(
   store: Store,
   id: string,
@@ -48,7 +48,7 @@ describeEachDatabase('approvals', databases => {
     return { ...all, read };
   }
 
-  it('are kept by person, gate, stage and freight, in the order in which they were made', async () => {
+  it('are stored per user, gate, stage and freight, in decision order', async () => {
     const { change, read } = await setUp();
     const all = [
       anApproval({ at: at(1), comment: 'Looks fine.' }),
@@ -61,7 +61,7 @@ describeEachDatabase('approvals', databases => {
     expect(await read()).toEqual(all);
   });
 
-  it('are the latest decision of each person', async () => {
+  it('keep only the latest decision of each user', async () => {
     const { change, read } = await setUp();
     await change({ approvals: [anApproval({ comment: 'Looks fine.' })] });
     const latest = anApproval({ decision: 'reject', at: at(9) });
@@ -71,7 +71,7 @@ describeEachDatabase('approvals', databases => {
     expect(await read()).toEqual([latest]);
   });
 
-  it('are taken back by who made them, and may be made again', async () => {
+  it('can be withdrawn and given again', async () => {
     const { change, read } = await setUp();
     const { stage, freight: of, gate } = anApproval();
     await change({ approvals: [anApproval(), anApproval({ by: BOB })] });
@@ -86,7 +86,7 @@ describeEachDatabase('approvals', databases => {
     expect(await read()).toEqual([anApproval({ by: BOB, at: at(7) })]);
   });
 
-  it('are read of the freight that the snapshot has', async () => {
+  it('are read only for freight in the snapshot', async () => {
     const { change, read } = await setUp();
     await change({
       approvals: [anApproval(), anApproval({ freight: freight(2).id })],
@@ -94,7 +94,7 @@ describeEachDatabase('approvals', databases => {
     expect(await read(1)).toEqual([anApproval({ freight: freight(2).id })]);
   });
 
-  it('of freight that is not there are refused, and nothing else is written', async () => {
+  it('for unknown freight fail the whole change', async () => {
     const { change, read, revision } = await setUp();
     const before = await revision();
     await expect(
@@ -106,7 +106,7 @@ describeEachDatabase('approvals', databases => {
     expect(await revision()).toBe(before);
   });
 
-  it('of two people at the same moment both count', async () => {
+  it('all count when given concurrently', async () => {
     const { store, id, read } = await setUp();
     const people = Array.from({ length: 8 }, (_, n) => `user:default/p${n}`);
     await Promise.all(
@@ -118,8 +118,8 @@ describeEachDatabase('approvals', databases => {
   });
 });
 
-describePostgres('approvals at the same moment', databases => {
-  it('on several replicas all count', async () => {
+describePostgres('concurrent approvals', databases => {
+  it('all count across replicas', async () => {
     const { store, id, database, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
     const stores = await Promise.all(
@@ -137,7 +137,7 @@ describePostgres('approvals at the same moment', databases => {
     expect(approvals.map(({ by }) => by)).toEqual(people);
   });
 
-  it('with texts that cannot be kept are the fault of who sent them', async () => {
+  it('throw InputError for values that cannot be stored', async () => {
     const { change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
     const endless = Array.from({ length: 9000 }, (_, n) =>
@@ -165,7 +165,7 @@ describeEachDatabase('overrides', databases => {
     return { ...all, read };
   }
 
-  it('are there until they are revoked', async () => {
+  it('exist until they are revoked', async () => {
     const { store, id, change, read } = await setUp();
     const second = anOverride({ id: 'O2', gate: 'freeze/holidays', by: BOB });
     await change({ overrides: [second, anOverride()] });
@@ -177,7 +177,7 @@ describeEachDatabase('overrides', databases => {
     expect(await store.getOverride('another', 'O2')).toBeUndefined();
   });
 
-  it('of another pipeline are not revoked', async () => {
+  it('cannot be revoked through another pipeline', async () => {
     const { change, read, store } = await setUp();
     await change({ overrides: [anOverride()] });
     const other = await store.savePipelineDocument(
@@ -188,7 +188,7 @@ describeEachDatabase('overrides', databases => {
     expect(await read()).toEqual([anOverride()]);
   });
 
-  it('that have expired are shown for a week of changes', async () => {
+  it('remain in snapshots for a week after expiry', async () => {
     const { change, read } = await setUp();
     const day = 24 * 3600;
     await change({ overrides: [anOverride({ expiresAt: at(60) })] });
@@ -198,7 +198,7 @@ describeEachDatabase('overrides', databases => {
     expect(await read()).toEqual([]);
   });
 
-  it('that are read are those of the freight of the snapshot', async () => {
+  it('are read only for freight in the snapshot', async () => {
     const { store, id, change, read } = await setUp();
     const newer = anOverride({ id: 'O2', freight: freight(2).id });
     await change({ overrides: [anOverride(), newer] });
@@ -206,7 +206,7 @@ describeEachDatabase('overrides', databases => {
     expect(await store.getOverride(id, 'O1')).toEqual(anOverride());
   });
 
-  it('need an instant at which they end', async () => {
+  it('require a valid expiry time', async () => {
     const { change } = await setUp();
     await expect(
       change({ overrides: [anOverride({ expiresAt: 'some day' })] }),
@@ -214,8 +214,8 @@ describeEachDatabase('overrides', databases => {
   });
 });
 
-describeEachDatabase('answers to checks', databases => {
-  it('are kept by stage, freight and gate: the newest that is known', async () => {
+describeEachDatabase('check results', databases => {
+  it('keep the latest per stage, freight and gate', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const read = async (freightLimit?: number) =>
       (await store.readSnapshot(id, { freightLimit }))!.checks;

@@ -18,7 +18,7 @@ const LOCK = { kind: 'lock' as const, name: 'database', lock: 'database' };
 const OTHER = 'component:default/other';
 
 describeEachDatabase('locks', databases => {
-  /** Two pipelines of two entities, whose production wants one lock. */
+  /** Creates two pipelines whose prod stages need the same lock. */
   async function setUp() {
     const document = pipeline({
       stages: [stage('dev'), { ...stage('prod'), gates: [LOCK] }],
@@ -60,7 +60,7 @@ describeEachDatabase('locks', databases => {
     return { ...all, ids, apply, start, end, held };
   }
 
-  it('are taken with the start of a promotion, and all who ask see the holder', async () => {
+  it('are acquired when a promotion starts, and visible to all pipelines that need them', async () => {
     const { store, ids, start } = await setUp();
     await start(0);
     for (const id of ids) {
@@ -77,7 +77,7 @@ describeEachDatabase('locks', databases => {
     }
   });
 
-  it('that another holds keep a promotion from starting, and from all that goes with it', async () => {
+  it('fail the whole change if another promotion holds one', async () => {
     const { store, ids, start, apply } = await setUp();
     await start(0, ['a', 'database']);
     const before = await store.readSnapshot(ids[1]);
@@ -94,7 +94,7 @@ describeEachDatabase('locks', databases => {
   });
 
   it.each(['Succeeded', 'Failed', 'Errored', 'Aborted'] as const)(
-    'are free again when the promotion has %s',
+    'are released when the promotion has %s',
     async phase => {
       const { start, end, held } = await setUp();
       await start(0, ['database', 'other', 'database']);
@@ -105,7 +105,7 @@ describeEachDatabase('locks', databases => {
     },
   );
 
-  it('stay while the promotion only changes', async () => {
+  it('are kept while the promotion is only updated', async () => {
     const { ids, start, apply, held } = await setUp();
     await start(0);
     await apply(ids[0], {
@@ -116,7 +116,7 @@ describeEachDatabase('locks', databases => {
     expect(await held()).toEqual(['P0']);
   });
 
-  it('are not taken by what has ended', async () => {
+  it('are not acquired by a finished promotion', async () => {
     const { ids, end, apply, held } = await setUp();
     await end(0, 'Aborted');
     await apply(ids[0], {
@@ -125,7 +125,7 @@ describeEachDatabase('locks', databases => {
     expect(await held()).toEqual([]);
   });
 
-  it('are not given back by another pipeline', async () => {
+  it('cannot be released by another pipeline', async () => {
     const { ids, start, apply, held } = await setUp();
     await start(0);
     await apply(ids[1], {
@@ -150,7 +150,7 @@ describeEachDatabase('locks', databases => {
     expect(await held()).toEqual(['P7']);
   });
 
-  it('go with a promotion of a pipeline that was archived', async () => {
+  it('are released when a promotion of an archived pipeline finishes', async () => {
     const { store, start, end, held } = await setUp();
     await start(0);
     await store.archivePipelines('component:default/podinfo', [], when(6));
@@ -159,7 +159,7 @@ describeEachDatabase('locks', databases => {
     expect(await held(1)).toEqual([]);
   });
 
-  it('go with a promotion whose stage is gone', async () => {
+  it('are released when a promotion of a removed stage finishes', async () => {
     const { store, start, end, held } = await setUp();
     await start(0);
     await store.savePipelineDocument(
@@ -170,7 +170,7 @@ describeEachDatabase('locks', databases => {
     expect(await held(1)).toEqual([]);
   });
 
-  it('are read where a policy, or the configuration, asks for them', async () => {
+  it('are read if a policy or the configuration needs them', async () => {
     const { store, ids, start } = await setUp();
     await start(1, ['of-policy', 'of-config', 'database']);
     const document = pipeline({ stages: [stage('prod')] });

@@ -22,7 +22,7 @@ import { RevisionConflictError } from '../Store';
 const OTHER = 'component:default/other';
 
 describeEachDatabase('waits', databases => {
-  /** Two pipelines, each with a promotion that is pending. */
+  /** Creates two pipelines, each with a pending promotion. */
   async function setUp() {
     const all = await storeWithPipeline(databases);
     const { store } = all;
@@ -49,7 +49,7 @@ describeEachDatabase('waits', databases => {
     return { ...all, ids, apply, due };
   }
 
-  it('replace those before; what goes on being waited for is known since when', async () => {
+  it('replace earlier waits, keeping the start time of unchanged ones', async () => {
     const { store, ids, apply } = await setUp();
     const read = async () => (await store.readSnapshot(ids[0]))!.waits;
     const first = aWait({ key: 'a' });
@@ -82,7 +82,7 @@ describeEachDatabase('waits', databases => {
     expect(await read()).toEqual([]);
   });
 
-  it('are listed by kind, oldest first, page by page, of pipelines that are not archived', async () => {
+  it('are paginated by kind, oldest first, excluding archived pipelines', async () => {
     const { store, apply } = await setUp();
     const approval = (gate: string): Wait =>
       aWait({ kind: 'approval', key: '', gate });
@@ -111,7 +111,7 @@ describeEachDatabase('waits', databases => {
     ).rejects.toThrow(InputError);
   });
 
-  it('are listed with the labels of their stages as they are now, and of the entities that are asked for', async () => {
+  it('are listed with current stage labels and filtered by entity', async () => {
     const { store, apply } = await setUp();
     await apply(0, { waits: [aWait({ stage: 'prod' })] }, 1);
     await apply(1, { waits: [aWait({ stage: 'prod' })] }, 2);
@@ -152,7 +152,7 @@ describeEachDatabase('waits', databases => {
     expect(await list([OTHER])).toEqual([[OTHER, undefined]]);
   });
 
-  it('for a lock end when it is released: the pipeline is due in the same write', async () => {
+  it('wake the pipeline in the write that releases the lock', async () => {
     const { store, ids, apply, due } = await setUp();
     await apply(0, {
       promotionsUpdated: [{ id: 'P0', phase: 'Running', locks: ['database'] }],
@@ -164,13 +164,13 @@ describeEachDatabase('waits', databases => {
     await apply(0, { promotionsUpdated: [{ id: 'P0', phase: 'Failed' }] }, 9);
     expect(await due(8)).toEqual([]);
     expect(await due(9)).toEqual([ids[1]]);
-    // Who has read it before decides again.
+    // A write based on an earlier read conflicts.
     await expect(
       write(store, ids[1], before, { wakeAt: null }, when(9)),
     ).rejects.toThrow(RevisionConflictError);
   });
 
-  it('for another lock go on', async () => {
+  it('ignore the release of another lock', async () => {
     const { apply, due } = await setUp();
     await apply(0, {
       promotionsUpdated: [{ id: 'P0', phase: 'Running', locks: ['database'] }],
@@ -180,7 +180,7 @@ describeEachDatabase('waits', databases => {
     expect(await due(99)).toEqual([]);
   });
 
-  it('for a stage end when a promotion starts or ends there', async () => {
+  it('wake the pipeline when a promotion starts or finishes in the awaited stage', async () => {
     const { ids, apply, due } = await setUp();
     const wait = (stage: string) =>
       aWait({ kind: 'dependency', key: `${ENTITY}/${stage}` });
@@ -203,7 +203,7 @@ describeEachDatabase('waits', databases => {
     expect(await due(99)).toEqual([ids[1]]);
   });
 
-  it('for the pipelines of an entity end when they change, go or come', async () => {
+  it("wake the pipeline when the awaited entity's pipelines are added, changed or archived", async () => {
     const { store, ids, apply, due } = await setUp();
     await apply(1, {
       waits: [aWait({ kind: 'dependency', key: `${ENTITY}/prod` })],
@@ -252,7 +252,7 @@ describeEachDatabase('waits', databases => {
     ).toBe(false);
   });
 
-  it('for what the same pipeline sets free end too', async () => {
+  it('wake a pipeline that releases its own lock', async () => {
     const { ids, apply, due, revision } = await setUp();
     await apply(0, {
       promotionsUpdated: [{ id: 'P0', phase: 'Running', locks: ['database'] }],
@@ -264,7 +264,7 @@ describeEachDatabase('waits', databases => {
     expect(await revision()).toBe(before + 1);
   });
 
-  it('of archived pipelines are forgotten', async () => {
+  it('are deleted when the pipeline is archived', async () => {
     const { store, ids, apply, due } = await setUp();
     await apply(0, { waits: [aWait()] });
     await apply(1, { waits: [aWait()] });
@@ -280,7 +280,7 @@ describeEachDatabase('waits', databases => {
     expect((await store.readSnapshot(ids[1]))!.waits).toEqual([aWait()]);
   });
 
-  it('of archived pipelines wake nobody', async () => {
+  it('do not wake archived pipelines', async () => {
     const { store, ids, apply, due } = await setUp();
     await apply(0, {
       promotionsUpdated: [{ id: 'P0', phase: 'Running', locks: ['database'] }],
@@ -294,8 +294,8 @@ describeEachDatabase('waits', databases => {
   });
 });
 
-describePostgres('waits with keys that PostgreSQL cannot keep', databases => {
-  it('are refused as what they are', async () => {
+describePostgres('waits with keys that PostgreSQL cannot store', databases => {
+  it('throw InputError', async () => {
     const { change } = await storeWithPipeline(databases);
     await expect(
       change({ waits: [aWait({ key: 'a\u0000b' })] }),
@@ -303,7 +303,7 @@ describePostgres('waits with keys that PostgreSQL cannot keep', databases => {
   });
 });
 
-describeEachDatabase('pipelines that are woken', databases => {
+describeEachDatabase('wakePipelines', databases => {
   async function setUp() {
     const all = await storeWithPipeline(databases);
     const { store } = all;
@@ -322,7 +322,7 @@ describeEachDatabase('pipelines that are woken', databases => {
     return { ...all, ids };
   }
 
-  it('are due at once, and what was decided before is decided again', async () => {
+  it('makes pipelines due and invalidates earlier reads', async () => {
     const { store, ids } = await setUp();
     await store.wakePipelines(when(5), [ids[2], ids[1], 'nobody']);
     expect((await store.duePipelines(when(5), 10)).sort()).toEqual(
@@ -335,7 +335,7 @@ describeEachDatabase('pipelines that are woken', databases => {
     await write(store, ids[0], 2, { wakeAt: null }, when(5));
   });
 
-  it('are all where none are named, but for archived ones and those that have no document', async () => {
+  it('defaults to all active pipelines that have a document', async () => {
     const { store, ids } = await setUp();
     await store.archivePipelines('component:default/d', [], when(1));
     await store.savePipelineDocument(
@@ -354,7 +354,7 @@ describeEachDatabase('pipelines that are woken', databases => {
     );
   });
 
-  it('keep the earlier instant where they are due already', async () => {
+  it('keeps an earlier wake-up time', async () => {
     const { store, ids } = await setUp();
     await write(store, ids[0], 2, { wakeAt: at(3) }, when(1));
     await write(store, ids[1], 2, { wakeAt: at(30) }, when(1));

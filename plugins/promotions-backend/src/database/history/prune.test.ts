@@ -12,7 +12,7 @@ import {
 
 const DAY = 24 * 3600;
 
-describeEachDatabase('what has not counted for long', databases => {
+describeEachDatabase('prune', databases => {
   async function setUp() {
     const all = await storeWithPipeline(databases);
     await all.change({ freightCreated: [freight(1), freight(2)] });
@@ -27,7 +27,7 @@ describeEachDatabase('what has not counted for long', databases => {
     };
   }
 
-  it('is forgotten of answers a day after they were to be asked for again', async () => {
+  it('deletes check results a day after they were due for a refresh', async () => {
     const { change, checks } = await setUp();
     await change({
       checks: [
@@ -44,14 +44,14 @@ describeEachDatabase('what has not counted for long', databases => {
     expect(await checks()).toEqual(['newer', 'now']);
   });
 
-  it('is kept of answers that are asked for again', async () => {
+  it('keeps check results that are refreshed', async () => {
     const { change, checks } = await setUp();
     await change({ checks: [aCheck()] });
     await change({ checks: [aCheck({ askAgainAt: at(9 * DAY) })] }, 8 * DAY);
     expect(await checks()).toEqual(['change']);
   });
 
-  it('is forgotten of overrides a week after they expired, but not by the timeline', async () => {
+  it('deletes overrides a week after expiry, but keeps their timeline entries', async () => {
     const { store, id, change, overrides } = await setUp();
     await change({
       overrides: [
@@ -73,7 +73,7 @@ describeEachDatabase('what has not counted for long', databases => {
     expect(items.map(({ kind }) => kind)).toContain('gate.overridden');
   });
 
-  it('is kept of other pipelines', async () => {
+  it('leaves other pipelines alone', async () => {
     const { change, store, checks, overrides } = await setUp();
     await change({ checks: [aCheck()], overrides: [anOverride()] });
     const other = await store.savePipelineDocument(
@@ -90,7 +90,7 @@ describeEachDatabase('what has not counted for long', databases => {
     expect([await checks(), await overrides()]).toEqual([['change'], ['O1']]);
   });
 
-  it('is forgotten bit by bit where it is much', async () => {
+  it('deletes a large backlog in batches', async () => {
     const { change, checks } = await setUp();
     const many = Array.from({ length: 450 }, (_, n) =>
       aCheck({ gate: `g${n}`, askAgainAt: at(n) }),

@@ -15,7 +15,7 @@ describeEachDatabase('the timeline', databases => {
     ...options,
   });
 
-  it('keeps who did what, when and why, newest first', async () => {
+  it('lists complete entries, newest first', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const full = entry(2, {
       stage: 'dev',
@@ -32,7 +32,7 @@ describeEachDatabase('the timeline', databases => {
     expect(items[0].id > items[1].id).toBe(true);
   });
 
-  it('keeps the order in which entries were written, however many at once', async () => {
+  it('preserves the order of a large batch', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const numbers = Array.from({ length: 250 }, (_, n) => n);
     await change({ timeline: numbers.map(n => entry(n)) });
@@ -48,7 +48,7 @@ describeEachDatabase('the timeline', databases => {
     );
   });
 
-  it('is read by stage and by freight', async () => {
+  it('is filtered by stage and by freight', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       timeline: [
@@ -66,7 +66,7 @@ describeEachDatabase('the timeline', databases => {
     expect(await list({ stage: 'prod', freight: 'f1' })).toEqual(['Entry 3.']);
   });
 
-  it('is not read from a cursor that nobody gave', async () => {
+  it('rejects an invalid cursor', async () => {
     const { store, id } = await storeWithPipeline(databases);
     await expect(
       store.listTimeline(id, { limit: 1, cursor: 'bm9uc2Vuc2U' }),

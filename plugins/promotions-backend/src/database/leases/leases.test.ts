@@ -19,7 +19,7 @@ const LEASE_MS = 30_000;
 const of = (id: string): WorkRef => ({ kind: 'promotion', id });
 const taskOf = (id: string): WorkRef => ({ kind: 'task', id });
 
-describeEachDatabase('leases of promotions', databases => {
+describeEachDatabase('promotion leases', databases => {
   async function withRunning() {
     const all = await storeWithPipeline(databases);
     await all.change({
@@ -33,7 +33,10 @@ describeEachDatabase('leases of promotions', databases => {
     let seconds = 0;
     return {
       ...all,
-      /** By the clock that leases go by: that of a server stands still. */
+      /**
+       * The lease clock. PostgreSQL's cannot be advanced, so `pass` shortens
+       * the leases instead.
+       */
       now: () => when(databases.client === 'pg' ? 0 : seconds),
       pass: async (more: number) => {
         seconds += more;
@@ -46,7 +49,7 @@ describeEachDatabase('leases of promotions', databases => {
     };
   }
 
-  it('are for what runs, not for what waits or has ended', async () => {
+  it('are granted only for running promotions', async () => {
     const { store, change } = await withRunning();
     expect(await store.claimableWork(when(0), 10)).toEqual([of('P1')]);
     expect(
@@ -62,7 +65,7 @@ describeEachDatabase('leases of promotions', databases => {
     ).toBeUndefined();
   });
 
-  it('give the worker all that it needs', async () => {
+  it('include the promotion, its plan and its steps', async () => {
     const { store } = await withRunning();
     const lease = await store.claimWork(of('P1'), 'a', when(0), LEASE_MS);
     expect(lease).toEqual({
@@ -73,7 +76,7 @@ describeEachDatabase('leases of promotions', databases => {
     expect(lease?.steps).toEqual([step(0), step(1)]);
   });
 
-  it('keep others away until they are over', async () => {
+  it('exclude other workers until they expire', async () => {
     const { store, now, pass } = await withRunning();
     await store.claimWork(of('P1'), 'a', now(), LEASE_MS);
     await pass(20);
@@ -87,7 +90,7 @@ describeEachDatabase('leases of promotions', databases => {
     expect(taken?.fence).toBe(2);
   });
 
-  it('go on while the worker extends them', async () => {
+  it('last while the worker extends them', async () => {
     const { store, now, pass } = await withRunning();
     const lease = (await store.claimWork(of('P1'), 'a', now(), LEASE_MS))!;
     await pass(20);
@@ -100,7 +103,7 @@ describeEachDatabase('leases of promotions', databases => {
     ).toBeUndefined();
   });
 
-  it('that were taken over let the old worker write nothing', async () => {
+  it('reject writes from the old worker after a takeover', async () => {
     const { store, now, pass } = await withRunning();
     const old = (await store.claimWork(of('P1'), 'a', now(), LEASE_MS))!;
     await pass(60);
@@ -137,7 +140,7 @@ describeEachDatabase('leases of promotions', databases => {
     );
   });
 
-  it('let the worker keep each step, and steps that it adds', async () => {
+  it('let the worker save and add steps', async () => {
     const { store } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -161,7 +164,7 @@ describeEachDatabase('leases of promotions', databases => {
     ]);
   });
 
-  it('keep several steps at once, or none', async () => {
+  it('save several steps atomically', async () => {
     const { store } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -182,7 +185,7 @@ describeEachDatabase('leases of promotions', databases => {
     expect((await store.getPromotion('P1'))?.steps).toEqual(changed);
   });
 
-  it('that are given back let the promotion rest until it wants to go on', async () => {
+  it('defer the promotion until its wake-up time when released', async () => {
     const { store } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -198,7 +201,7 @@ describeEachDatabase('leases of promotions', databases => {
     ).rejects.toThrow(LeaseLostError);
   });
 
-  it('cannot be extended once they were given back', async () => {
+  it('cannot be extended after release', async () => {
     const { store } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -218,7 +221,7 @@ describeEachDatabase('leases of promotions', databases => {
     ).toBeDefined();
   });
 
-  it('tell the worker that somebody wants to abort', async () => {
+  it('report an abort request to the worker', async () => {
     const { store, change } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -238,7 +241,7 @@ describeEachDatabase('leases of promotions', databases => {
     expect(await store.claimableWork(when(2), 10)).toEqual([of('P1')]);
   });
 
-  it('wake a promotion that rests when somebody wants to abort it', async () => {
+  it('are claimable immediately after an abort request', async () => {
     const { store, change } = await withRunning();
     const { fence } = (await store.claimWork(
       of('P1'),
@@ -254,7 +257,7 @@ describeEachDatabase('leases of promotions', databases => {
     expect(await store.claimableWork(when(1), 10)).toEqual([of('P1')]);
   });
 
-  it('are offered to who has waited longest, as many as are asked for', async () => {
+  it('are offered longest waiting first, up to the limit', async () => {
     const { store, id, change } = await withRunning();
     await change({
       promotionsCreated: ['staging', 'prod'].map((name, index) =>
@@ -283,8 +286,8 @@ describeEachDatabase('leases of promotions', databases => {
   });
 });
 
-describePostgres('leases of replicas whose clocks differ', databases => {
-  it('go by the clock of the database: nobody takes over what is held', async () => {
+describePostgres('leases on replicas with clock skew', databases => {
+  it('use the database clock, which prevents an early takeover', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1)],
@@ -292,7 +295,7 @@ describePostgres('leases of replicas whose clocks differ', databases => {
       promotionsUpdated: [{ id: 'P1', phase: 'Running' }],
     });
     const early = (await store.claimWork(of('P1'), 'a', when(0), LEASE_MS))!;
-    // A minute later by its own clock, but not by that which counts.
+    // A minute later by the replica's clock, but not by the database's.
     expect(await store.claimableWork(when(60), 10)).toEqual([]);
     expect(
       await store.claimWork(of('P1'), 'b', when(60), LEASE_MS),
@@ -304,7 +307,7 @@ describePostgres('leases of replicas whose clocks differ', databases => {
   });
 });
 
-describeEachDatabase('leases of tasks', databases => {
+describeEachDatabase('task leases', databases => {
   async function withTasks() {
     const all = await storeWithPipeline(databases);
     const inProgress = run('R1', { state: 'Progressing' });
@@ -321,7 +324,7 @@ describeEachDatabase('leases of tasks', databases => {
     return all;
   }
 
-  it('start it, in the same write', async () => {
+  it('start the task in the same write', async () => {
     const { store } = await withTasks();
     const lease = await store.claimWork(taskOf('T1'), 'a', when(7), LEASE_MS);
     const { pipelineId, ...stored } = (await store.getTask('T1'))!;
@@ -341,7 +344,7 @@ describeEachDatabase('leases of tasks', databases => {
     expect(again).toMatchObject({ fence: 2, task: { startedAt: at(7) } });
   });
 
-  it('are offered beside those of promotions', async () => {
+  it('are offered along with promotion leases', async () => {
     const { store } = await withTasks();
     const all = [of('P1'), taskOf('T1'), taskOf('T2')];
     expect(await store.claimableWork(when(0), 10)).toEqual(all);
@@ -353,7 +356,7 @@ describeEachDatabase('leases of tasks', databases => {
     ]);
   });
 
-  it('keep the steps of each apart, with all that is known of them', async () => {
+  it('save all step fields, separately for each task', async () => {
     const { store } = await withTasks();
     await store.claimWork(taskOf('T1'), 'a', when(0), LEASE_MS);
     const done = step(0, {
@@ -382,7 +385,7 @@ describeEachDatabase('leases of tasks', databases => {
     );
   });
 
-  it('end with it, whoever ended it', async () => {
+  it('end with the task', async () => {
     const { store, change } = await withTasks();
     await store.claimWork(taskOf('T1'), 'a', when(0), LEASE_MS);
     await change({ tasksUpdated: [{ id: 'T1', state: 'Deprecated' }] });
@@ -397,7 +400,7 @@ describeEachDatabase('leases of tasks', databases => {
     ).toBeUndefined();
   });
 
-  it('let many steps be made at once', async () => {
+  it('allow a task with many steps', async () => {
     const { store, change } = await withTasks();
     const other = run('R2', { stage: 'prod', state: 'Progressing' });
     const steps = Array.from({ length: 1_000 }, (_, index) => step(index));

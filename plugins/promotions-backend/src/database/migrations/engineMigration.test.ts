@@ -28,8 +28,8 @@ const NEW_TABLES = [
   'tasks',
 ] as const;
 
-describeEachDatabase('the migration of the engine', databases => {
-  /** As the release before wrote it, and then brought up to date. */
+describeEachDatabase('the engine migration', databases => {
+  /** Seeds rows with the previous schema, then migrates. */
   async function withRows() {
     const all = await databases.createEmpty();
     const { knex } = all;
@@ -81,7 +81,7 @@ describeEachDatabase('the migration of the engine', databases => {
     return { ...all, store, before, indicesBefore };
   }
 
-  it('keeps what is there: runs that had ended had no promotion tasks', async () => {
+  it('preserves existing rows and backfills the promotion task state of finished runs', async () => {
     const { store } = await withRows();
     const { items } = await store.listRuns('L1', { limit: 10 });
     expect(
@@ -99,13 +99,13 @@ describeEachDatabase('the migration of the engine', databases => {
     const snapshot = (await store.readSnapshot('L1'))!;
     expect(snapshot.runs.map(({ id }) => id)).toContain('R3');
     expect(snapshot.current[0]).not.toHaveProperty('healthChecks');
-    // What was looked at before is not looked at again.
+    // Events that were already processed do not become pending.
     expect(snapshot).toMatchObject({ tasks: [], events: [] });
     const found = await store.getPromotion('P1');
     expect(found!.steps).toEqual([step(0, { state: 'Running', attempts: 1 })]);
   });
 
-  it('goes down with data in every new table, and leaves what there was; and up again', async () => {
+  it('rolls back with data in every new table, preserves older rows, and reapplies', async () => {
     const { store, knex, before, indicesBefore } = await withRows();
     const other = run('R4', { state: 'Progressing', startedAt: at(4) });
     await write(
@@ -141,7 +141,7 @@ describeEachDatabase('the migration of the engine', databases => {
         true,
       ]);
     }
-    // What the test itself has changed of what there was.
+    // Undo the test's own changes to the older tables.
     await knex('stage_runs').where({ id: 'R4' }).delete();
     await knex('timeline').where({ message: 'Made.' }).delete();
     const [row] = before.pipelines.map(each => JSON.parse(String(each)));
@@ -164,7 +164,7 @@ describeEachDatabase('the migration of the engine', databases => {
   });
 });
 
-/** Names of the indices that there are, with what they say. */
+/** Returns the definitions of all indexes. */
 async function indices(knex: Knex): Promise<string[]> {
   const rows: Array<{ sql: string | null }> =
     knex.client.config.client === 'pg'

@@ -21,7 +21,7 @@ import {
 
 const GATES = '20261121120000_gates.js';
 
-describeEachDatabase('the migration of gates', databases => {
+describeEachDatabase('the gates migration', databases => {
   const config = { directory: migrationsDirectory() };
 
   async function withRows() {
@@ -33,7 +33,7 @@ describeEachDatabase('the migration of gates', databases => {
     return { ...all, before };
   }
 
-  it('keeps what is there, and the store goes on with it', async () => {
+  it('preserves existing rows for the store', async () => {
     const { database, knex } = await withRows();
     const store = await Store.create({ database });
     const snapshot = (await store.readSnapshot('L1'))!;
@@ -54,7 +54,7 @@ describeEachDatabase('the migration of gates', databases => {
     expect(await knex('promotion_steps').select('*')).toHaveLength(1);
   });
 
-  it('names the stages of all documents in force, and has them read anew', async () => {
+  it('backfills the stages of all documents and forces a reload', async () => {
     const { knex } = await withRows();
     const stages: Array<{
       pipeline_id: string;
@@ -74,7 +74,7 @@ describeEachDatabase('the migration of gates', databases => {
     expect(await knex('pipelines').whereNotNull('etag')).toEqual([]);
   });
 
-  it('goes down, and leaves what the first release had; and up again', async () => {
+  it('rolls back to the rows of the first release, and reapplies', async () => {
     const { database, knex, before } = await withRows();
     const store = await Store.create({ database });
     await write(
@@ -119,7 +119,7 @@ describeEachDatabase('the migration of gates', databases => {
 });
 
 describeEachDatabase('migrations', databases => {
-  it('go up, down to nothing, and up again', async () => {
+  it('apply, roll back completely, and reapply', async () => {
     const { knex } = await databases.createEmpty();
     const config = { directory: migrationsDirectory() };
     await knex.migrate.latest(config);
@@ -131,7 +131,7 @@ describeEachDatabase('migrations', databases => {
     expect(await tables(knex)).toEqual(up);
   });
 
-  it('do not run where they are switched off', async () => {
+  it('are skipped when disabled', async () => {
     const { knex } = await databases.createEmpty();
     await Store.create({
       database: {
@@ -142,7 +142,7 @@ describeEachDatabase('migrations', databases => {
     expect(await tables(knex)).toEqual([]);
   });
 
-  it('keep what is there when the store is made again', async () => {
+  it('leave the schema unchanged when the store is created again', async () => {
     const { database, knex } = await databases.createEmpty();
     await Store.create({ database });
     const before = await tables(knex);
@@ -152,7 +152,7 @@ describeEachDatabase('migrations', databases => {
 });
 
 describePostgres('migrations', databases => {
-  it('are run once by replicas that start at the same moment', async () => {
+  it('run once when replicas start concurrently', async () => {
     const first = await databases.createEmpty();
     const replicas = await Promise.all(
       Array.from({ length: 6 }, () => first.replica()),

@@ -12,11 +12,11 @@ import {
 } from '../__testUtils__/migrations';
 
 const config = { directory: migrationsDirectory() };
-/** Migrations of the release before. */
+/** Number of migrations in the previous release. */
 const RELEASED = 3;
 
-describeEachDatabase('the migration of the order of freight', databases => {
-  /** As the release before wrote it. */
+describeEachDatabase('the freight order migration', databases => {
+  /** Seeds rows with the previous schema. */
   async function before() {
     const all = await databases.createEmpty();
     for (let count = 0; count < RELEASED; count++) {
@@ -61,7 +61,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
     return aliases;
   }
 
-  it('lists what is there by when it was made, then by version', async () => {
+  it('orders existing freight by build time, then by version', async () => {
     const { database, knex } = await before();
     await insertFreight(knex, [
       image('1.9.0'),
@@ -78,7 +78,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
       madeAt: at(11),
     });
 
-    // As a replica of the release before writes it, beside this one.
+    // Simulates a replica of the previous release that runs alongside this one.
     await knex('freight').insert({
       ...(await knex('freight').where({ alias: '1.9.1' }).first()),
       id: 'f'.repeat(64),
@@ -93,7 +93,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
     expect(await listed(store)).toEqual(order);
   });
 
-  it('knows when freight left a stage that had verified it', async () => {
+  it('backfills when verified freight left a stage', async () => {
     const { database, knex } = await before();
     const inDev = {
       pipeline_id: 'L1',
@@ -121,7 +121,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
     });
   });
 
-  it('goes down, and leaves what there was; and up again', async () => {
+  it('rolls back without data loss, and reapplies', async () => {
     const { knex } = await before();
     const rows = await rowsOf(knex);
     await knex.migrate.latest(config);

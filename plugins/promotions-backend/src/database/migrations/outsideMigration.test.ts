@@ -6,8 +6,8 @@ import { downTo, insertRows } from '../__testUtils__/migrations';
 
 const OUTSIDE = '20261218060000_outside.js';
 
-describeEachDatabase('the migration of what was left outside', databases => {
-  it('knows what was pushed before it, and reads again what nobody understood', async () => {
+describeEachDatabase('the external revisions migration', databases => {
+  it('backfills earlier pushes and re-evaluates unmatched reports', async () => {
     const { database, knex } = await databases.createEmpty();
     const config = { directory: migrationsDirectory() };
     await knex.migrate.up(config);

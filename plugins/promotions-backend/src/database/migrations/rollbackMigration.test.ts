@@ -4,8 +4,8 @@ import { releaseActions } from '../../engine/__testUtils__/releaseActions';
 import { downTo } from '../__testUtils__/migrations';
 import { migrationsDirectory } from './migrate';
 
-describeEachDatabase('the migration of rollbacks', databases => {
-  it('marks what a policy had rolled back, unless it came back', async () => {
+describeEachDatabase('the rollbacks migration', databases => {
+  it('marks freight that a policy rolled back, unless it was promoted again', async () => {
     const setup = await createTestEngine(await databases.createEmpty(), {
       policies: [aPolicy('safe', { autoRollback: true })],
     });

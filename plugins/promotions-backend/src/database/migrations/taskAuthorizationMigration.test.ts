@@ -33,7 +33,7 @@ const announcing = (body: string, target = 'eu') =>
     },
   });
 
-describeEachDatabase('the migration of task authorizations', databases => {
+describeEachDatabase('the task authorizations migration', databases => {
   async function upgrade(pipeline: ReturnType<typeof announcing>) {
     const setup = await createTestEngine(await databases.createEmpty(), {
       pipeline,

@@ -17,7 +17,7 @@ import { writeOutbox } from './outbox';
 
 const LEASE_MS = 60_000;
 
-/** Long after now, also by the clock of the database. */
+/** A time far in the future, also by the database clock. */
 const later = () => new Date(Date.now() + 10 * LEASE_MS);
 
 function entry(kind: string, options: { seconds?: number } = {}) {
@@ -39,7 +39,7 @@ function kinds(entries: OutboxEntry[]) {
   return entries.map(({ kind, entry: told }) => told?.kind ?? kind);
 }
 
-/** With nothing left of how the pipeline was made. */
+/** Drains the entries that creating the pipeline wrote. */
 async function quiet(made: Promise<StoreWithPipeline>) {
   const world = await made;
   const { store } = world;
@@ -72,7 +72,7 @@ describeEachDatabase('the outbox', databases => {
     expect(claimed[0].entityRef).toBe('component:default/other');
   });
 
-  it('has one entry for each that the timeline got, and a signal, as of the same transaction', async () => {
+  it('writes one entry per timeline entry, plus a signal', async () => {
     const { store, id, change } = await quiet(storeWithPipeline(databases));
 
     await change({
@@ -96,11 +96,11 @@ describeEachDatabase('the outbox', databases => {
         message: 'Told: hold.set.',
       },
     });
-    // The rest is read from the timeline by who needs it.
+    // Consumers read the remaining data from the timeline.
     expect(claimed[1].entry?.data).toEqual({ policy: 'fast' });
   });
 
-  it('has nothing of what was not written', async () => {
+  it('stays empty if the change fails', async () => {
     const { store, id, change, revision } = await quiet(
       storeWithPipeline(databases),
     );
@@ -115,7 +115,7 @@ describeEachDatabase('the outbox', databases => {
         { timeline: [entry('hold.set')] },
         when(1),
       ),
-    ).rejects.toThrow('changed by somebody else');
+    ).rejects.toThrow('changed concurrently');
     await expect(
       change({
         timeline: [entry('freight.created')],
@@ -126,7 +126,7 @@ describeEachDatabase('the outbox', databases => {
     expect(await claim(store)).toEqual([]);
   });
 
-  it('tells what became of documents', async () => {
+  it('publishes document changes', async () => {
     const { store } = await storeWithPipeline(databases);
     const first = await claim(store);
     expect(kinds(first)).toEqual(['document.changed', 'signal']);
@@ -139,7 +139,7 @@ describeEachDatabase('the outbox', databases => {
     expect(kinds(await claim(store))).toEqual(['pipeline.archived', 'signal']);
   });
 
-  it('asks people once for each freight that begins to wait for them', async () => {
+  it('requests approval once per freight that starts waiting', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     const wait = (gate: string, stage = 'prod') => ({
       kind: 'approval' as const,
@@ -160,18 +160,18 @@ describeEachDatabase('the outbox', databases => {
       entry: { stage: 'prod', freight: freight(1).id },
     });
 
-    // What is waited for already was told.
+    // The existing wait was already notified.
     await change({ waits: [wait('security'), wait('release', 'staging')] });
     expect((await claim(store)).map(e => e.entry?.stage)).toContain('staging');
   });
 
-  it('hands an entry to one, until its lease is over', async () => {
+  it('leases an entry to one worker until the lease expires', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     await change({ timeline: [entry('hold.set')] });
 
     const held = await store.claimOutbox('a', new Date(), 0, 100);
     expect(held).toHaveLength(2);
-    // A millisecond later, by any clock.
+    // Let the lease expire on either clock.
     await new Promise(resolve => setTimeout(resolve, 5));
     const taken = await claim(store, 'b');
     expect(taken.map(({ id }) => id)).toEqual(held.map(({ id }) => id));
@@ -179,7 +179,7 @@ describeEachDatabase('the outbox', databases => {
     expect(await claim(store, 'a')).toEqual([]);
   });
 
-  it('forgets what was settled', async () => {
+  it('deletes settled entries', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     await change({ timeline: [entry('hold.set')] });
     const claimed = await store.claimOutbox('a', new Date(), 0, 100);
@@ -190,7 +190,7 @@ describeEachDatabase('the outbox', databases => {
     expect(await claim(store)).toEqual([]);
   });
 
-  it('holds back what is younger while something older of its kind is held or deferred, and nothing else', async () => {
+  it('blocks newer entries only while an older one of the same kind is leased or deferred', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     const [one, signal] = await claim(store);
@@ -205,7 +205,7 @@ describeEachDatabase('the outbox', databases => {
     expect(kinds(await claim(store))).toEqual(['one', 'two']);
   });
 
-  it('does not hold other pipelines back', async () => {
+  it('does not block other pipelines', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     await claim(store);
@@ -220,7 +220,7 @@ describeEachDatabase('the outbox', databases => {
     );
   });
 
-  it('lets a notification that is tried again hold nothing back', async () => {
+  it('does not block entries behind a retried notification', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     const [one, signal] = await claim(store);
@@ -237,7 +237,7 @@ describeEachDatabase('the outbox', databases => {
     ]);
   });
 
-  it('hands out the oldest first, so many at a time', async () => {
+  it('returns the oldest entries first, up to the limit', async () => {
     const { store, change } = await quiet(storeWithPipeline(databases));
     const many = Array.from({ length: 250 }, (_, n) => entry(`n${n}`));
     await change({ timeline: many });
@@ -251,7 +251,7 @@ describeEachDatabase('the outbox', databases => {
     ]);
   });
 
-  it('goes when its pipeline goes', async () => {
+  it('deletes entries with their pipeline', async () => {
     const { database, store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1)],
@@ -265,8 +265,8 @@ describeEachDatabase('the outbox', databases => {
   });
 });
 
-describePostgres('the outbox of several replicas', databases => {
-  it('gives each entry to one of them, and those of a pipeline in their order', async () => {
+describePostgres('the outbox on several replicas', databases => {
+  it('delivers each entry once, in order within a pipeline', async () => {
     const { database, store, change } = await quiet(
       storeWithPipeline(databases),
     );

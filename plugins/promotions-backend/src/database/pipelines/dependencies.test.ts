@@ -77,7 +77,7 @@ describeEachDatabase('dependencies', databases => {
     running: false,
   };
 
-  it('are the stages of that name of the entities that the relation points to', async () => {
+  it('are the named stages of the related entities', async () => {
     const { read, apiId, store } = await setUp([
       gate(),
       gate({ name: 'again', constraint: '^1.0.0' }),
@@ -109,7 +109,7 @@ describeEachDatabase('dependencies', databases => {
     ]);
   });
 
-  it('know what runs there, and what ended last', async () => {
+  it('include whether a promotion is running and which finished last', async () => {
     const { read, attempt } = await setUp();
     await attempt(1, 'Succeeded', { startedAt: at(1), finishedAt: at(2) });
     await attempt(2, 'Running', { startedAt: at(3) });
@@ -127,7 +127,7 @@ describeEachDatabase('dependencies', databases => {
     ]);
   });
 
-  it('go by when a promotion ended, not by when it was asked for', async () => {
+  it('use the finish time, not the request time', async () => {
     const { read, attempt } = await setUp();
     await attempt(
       2,
@@ -142,7 +142,7 @@ describeEachDatabase('dependencies', databases => {
     });
   });
 
-  it('pass over what was aborted before it started, for it changed nothing', async () => {
+  it('ignore promotions that were aborted before they started', async () => {
     const { read, attempt } = await setUp();
     await attempt(1, 'Succeeded', { startedAt: at(1), finishedAt: at(2) });
     await attempt(2, 'Aborted', { finishedAt: at(4) });
@@ -154,7 +154,7 @@ describeEachDatabase('dependencies', databases => {
     });
   });
 
-  it('follow the document: a stage that is gone, or a pipeline that is archived, is none', async () => {
+  it('exclude removed stages and archived pipelines', async () => {
     const { read, store } = await setUp();
     const save = (names: string[]) =>
       store.savePipelineDocument(
@@ -183,7 +183,7 @@ describeEachDatabase('dependencies', databases => {
     expect(await read()).toHaveLength(1);
   });
 
-  it('are read where a policy, or the configuration, asks for them', async () => {
+  it('are read if a policy or the configuration needs them', async () => {
     const { store, id, apiId } = await setUp([]);
     expect((await store.readSnapshot(id))!.dependencies).toEqual([]);
     await store.createPolicy(
@@ -208,7 +208,7 @@ describeEachDatabase('dependencies', databases => {
     ]);
   });
 
-  it('of an entity without relations are none', async () => {
+  it('are empty for an entity without relations', async () => {
     const { store, id } = await storeWithPipeline(databases, {
       pipeline: pipeline({ stages: [{ ...stage('prod'), gates: [gate()] }] }),
     });

@@ -22,7 +22,7 @@ describeEachDatabase('documents', databases => {
     return items.map(entry => entry.kind).reverse();
   }
 
-  it('make a pipeline, named as they say, that is to be looked at at once', async () => {
+  it('create a pipeline that is due immediately', async () => {
     const store = await emptyStore();
     const document = goodDocument({
       pipeline: pipeline({ title: 'Podinfo', description: 'A web app' }),
@@ -61,7 +61,7 @@ describeEachDatabase('documents', databases => {
     expect(await kinds(store, summary.id)).toEqual(['document.changed']);
   });
 
-  it('that are read again unchanged change nothing but when they were read', async () => {
+  it('update only the read time and source if unchanged', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
     const again = goodDocument({ source: '# a comment\nkind: Pipeline' });
@@ -77,7 +77,7 @@ describeEachDatabase('documents', databases => {
     expect(await kinds(store, id)).toEqual(['document.changed']);
   });
 
-  it('that changed are in force at once, in a new revision, and wake the pipeline', async () => {
+  it('take effect in a new revision and wake the pipeline when changed', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
     await write(store, id, 1, { wakeAt: null }, when(1));
@@ -100,7 +100,7 @@ describeEachDatabase('documents', databases => {
     ]);
   });
 
-  it('of an entity that changed wake the pipeline: gates may ask for the entity', async () => {
+  it('wake the pipeline when the entity changes, since gates can read it', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
     await write(store, id, 1, { wakeAt: null }, when(1));
@@ -114,7 +114,7 @@ describeEachDatabase('documents', databases => {
     expect((await store.readSnapshot(id))?.entity).toEqual(entity);
   });
 
-  it('that break leave the good one in force, and show their errors', async () => {
+  it('report errors but keep the last valid version when broken', async () => {
     const store = await emptyStore();
     const good = goodDocument();
     const { id } = await store.savePipelineDocument(good, when(0));
@@ -148,7 +148,7 @@ describeEachDatabase('documents', databases => {
     expect(await kinds(store, id)).toHaveLength(2);
   });
 
-  it('that are mended say so, and that they changed only where they did', async () => {
+  it('record a fix, and a change only if the content differs', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
     await store.savePipelineDocument(brokenDocument(), when(1));
@@ -172,7 +172,7 @@ describeEachDatabase('documents', databases => {
     ]);
   });
 
-  it('that were never good make a pipeline that nothing can be decided about', async () => {
+  it('create a pipeline without a snapshot if they were never valid', async () => {
     const store = await emptyStore();
     const summary = await store.savePipelineDocument(brokenDocument(), when(0));
     expect(summary).toMatchObject({ name: REF, state: 'Broken' });
@@ -184,7 +184,7 @@ describeEachDatabase('documents', databases => {
     expect(await kinds(store, summary.id)).toEqual(['document.broken']);
   });
 
-  it('that an entity no longer names are archived, and restored with their history', async () => {
+  it('are archived when no longer declared, and restored with their history', async () => {
     const store = await emptyStore();
     const kept = await store.savePipelineDocument(goodDocument(), when(0));
     const gone = await store.savePipelineDocument(
@@ -222,7 +222,7 @@ describeEachDatabase('documents', databases => {
     expect(await store.duePipelines(when(99), 10)).toContain(gone.id);
   });
 
-  it('name the entities that still have a pipeline', async () => {
+  it('list the entities that have an active pipeline', async () => {
     const store = await emptyStore();
     for (const name of ['b', 'a', 'gone']) {
       for (const ref of ['url:one', 'url:two']) {

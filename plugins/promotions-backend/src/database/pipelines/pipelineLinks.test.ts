@@ -15,16 +15,15 @@ import { RevisionConflictError, Store } from '../Store';
 
 const REPLICAS = 3;
 const LOCK = { kind: 'lock' as const, name: 'database', lock: 'database' };
-/** Due by any clock that the tests have. */
+/** Later than every wake-up time in these tests. */
 const NOW = when(100);
 
 /*
- * What several replicas do with linked pipelines, as the
- * engine does it: a pipeline is looked at when it is due, and again after
- * every wait that is new.
+ * Simulates the engine on several replicas: a pipeline is evaluated when it is
+ * due, and again after every new wait.
  */
-describePostgres('pipelines that wait for one another', databases => {
-  /** Each pipeline depends on the production of the one before. */
+describePostgres('linked pipelines', databases => {
+  /** Each pipeline depends on the prod stage of the previous one. */
   async function setUp(names: string[]) {
     const database = await databases.create();
     const store = await Store.create(database);
@@ -70,7 +69,7 @@ describePostgres('pipelines that wait for one another', databases => {
     return { store, stores, ids, refOf };
   }
 
-  /** False where somebody else was faster. */
+  /** Returns false on a revision conflict. */
   async function tryToWrite(
     store: Store,
     id: string,
@@ -101,7 +100,7 @@ describePostgres('pipelines that wait for one another', databases => {
     }
   }
 
-  it('hold a lock one at a time, and none waits for ever', async () => {
+  it('hold a lock one at a time, without starvation', async () => {
     const EACH = 6;
     const { store, stores, ids } = await setUp(['a', 'b', 'c']);
     for (const id of ids) {
@@ -178,7 +177,7 @@ describePostgres('pipelines that wait for one another', databases => {
     expect((await store.readSnapshot(ids[0]))?.locks).toEqual([]);
   }, 60_000);
 
-  it('never miss the end of what they have just begun to wait for', async () => {
+  it('never miss a wake-up for a new wait', async () => {
     const { store, stores, ids, refOf } = await setUp(['a', 'b']);
     const [a, b] = ids;
     const waits = [
@@ -197,7 +196,7 @@ describePostgres('pipelines that wait for one another', databases => {
       });
       const waiting = (async () => {
         await writeAgain(stores[1], b, { waits, wakeAt: null });
-        // The look after a new wait, which may come just before the end.
+        // The re-evaluation after a new wait, which races with the other write.
         return (await stores[1].readSnapshot(b))!;
       })();
       const ending = writeAgain(stores[2], a, {
@@ -211,7 +210,7 @@ describePostgres('pipelines that wait for one another', databases => {
     }
   }, 60_000);
 
-  it('start, end, wait, change and go at once without standing in each other’s way', async () => {
+  it('do not deadlock under concurrent promotions, waits, wake-ups and archiving', async () => {
     const { store, stores, ids, refOf } = await setUp(['a', 'b', 'c', 'd']);
     const waits = ids.map((_, n) =>
       aWait({ kind: 'dependency', key: `${refOf(n)}/prod`, gate: `g${n}` }),

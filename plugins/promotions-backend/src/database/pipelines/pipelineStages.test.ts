@@ -32,7 +32,7 @@ const documentOf = (name: string, stages: Stage[]) =>
     entity: { kind: 'Component', metadata: { name }, spec: { type: name } },
   });
 
-/** Pipelines `api`, `web` and `site`, none of which is due. */
+/** Creates the pipelines `api`, `web` and `site`, none of them due. */
 async function setUp(databases: TestDatabases) {
   const database = await databases.create();
   const store = await Store.create(database);
@@ -62,7 +62,7 @@ async function setUp(databases: TestDatabases) {
   };
 }
 
-describeEachDatabase('a rule of administrators that is made', databases => {
+describeEachDatabase('a new policy or freeze', databases => {
   it.each<[string, Partial<Policy>, string[]]>([
     ['all', {}, ['api', 'site', 'web']],
     ['stages by name', { stages: ['pr*'] }, ['api', 'web']],
@@ -74,18 +74,21 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     ],
     ['entities', { entities: { 'spec.type': 'web' } }, ['web']],
     [
-      'entities and stages that never come together',
+      'entities and stages that match nothing together',
       { entities: { 'spec.type': 'web' }, stages: ['live'] },
       [],
     ],
-  ])('wakes those that it is meant for: %s', async (_, scope, expected) => {
-    const { store, named, due } = await setUp(databases);
-    const woken = await store.createPolicy(aPolicy(scope), NOW);
-    expect(named(woken)).toEqual(expected);
-    expect(await due()).toEqual(expected);
-  });
+  ])(
+    'wakes the pipelines that it applies to: %s',
+    async (_, scope, expected) => {
+      const { store, named, due } = await setUp(databases);
+      const woken = await store.createPolicy(aPolicy(scope), NOW);
+      expect(named(woken)).toEqual(expected);
+      expect(await due()).toEqual(expected);
+    },
+  );
 
-  it('lets nothing be written that was decided before', async () => {
+  it('invalidates earlier reads', async () => {
     const { store } = await setUp(databases);
     const [id] = await store.createFreeze(aFreeze({ stages: ['live'] }), NOW);
     const { revision } = (await store.getPipeline(id))!;
@@ -95,7 +98,7 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     await write(store, id, revision, {}, NOW);
   });
 
-  it('wakes whom it was meant for before when it is changed, and deleted', async () => {
+  it('also wakes its previous pipelines when updated or deleted', async () => {
     const { store, named } = await setUp(databases);
     await store.createFreeze(aFreeze({ stages: ['live'] }), NOW);
     const changed = aFreeze({
@@ -110,7 +113,7 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     expect(await store.deleteFreeze('Z1', NOW)).toBeUndefined();
   });
 
-  it('is meant for stages as they are now', async () => {
+  it('matches the current stages', async () => {
     const { store, save, named } = await setUp(databases);
     await save('site', [labelled('live', { risk: 'none' }), stage('prod')]);
     const wake = async (name: string, scope: Partial<Policy>) =>
@@ -125,7 +128,7 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     ]);
   });
 
-  it('wakes nothing that is archived, and nothing without a document', async () => {
+  it('skips pipelines that are archived or have no document', async () => {
     const { store, named } = await setUp(databases);
     await store.savePipelineDocument(
       brokenDocument({ entityRef: 'component:default/broken' }),
@@ -138,7 +141,7 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     ]);
   });
 
-  it('wakes all of them, however many they are', async () => {
+  it('wakes pipelines across several pages', async () => {
     const { store, knex, named } = await setUp(databases);
     const [row] = await knex('pipelines').limit(1);
     const ids = Array.from({ length: 1203 }, (_, n) => `P${n}`);
@@ -162,7 +165,7 @@ describeEachDatabase('a rule of administrators that is made', databases => {
     expect(await store.duePipelines(NOW, 2000)).toHaveLength(601 + 2);
   });
 
-  it('with the name of another wakes nobody', async () => {
+  it('wakes nothing if its name is taken', async () => {
     const { store, due } = await setUp(databases);
     await store.createPolicy(aPolicy({ stages: ['none'] }), NOW);
     await expect(
@@ -172,8 +175,8 @@ describeEachDatabase('a rule of administrators that is made', databases => {
   });
 });
 
-describeSqlite('a rule of administrators', databases => {
-  it('is not there where not all could be woken', async () => {
+describeSqlite('a policy change', databases => {
+  it('is rolled back if waking a pipeline fails', async () => {
     const { store, knex, due } = await setUp(databases);
     const last = await knex('pipelines').max({ id: 'id' }).first();
     await knex.raw(
@@ -190,8 +193,8 @@ describeSqlite('a rule of administrators', databases => {
   });
 });
 
-describePostgres('a rule of administrators', databases => {
-  it('waits for the documents that are being saved, and is meant for them too', async () => {
+describePostgres('a policy change', databases => {
+  it('waits for documents that are being saved, and applies to them', async () => {
     const { store, knex } = await setUp(databases);
     let woken: string[] | undefined;
     const saving = await knex.transaction();
@@ -221,7 +224,7 @@ describePostgres('a rule of administrators', databases => {
     }
   });
 
-  it('and documents that come at the same moment on several replicas end', async () => {
+  it('does not deadlock with document saves on other replicas', async () => {
     const { store, knex, replica } = await setUp(databases);
     const other = await Store.create(await replica());
     await Promise.all(

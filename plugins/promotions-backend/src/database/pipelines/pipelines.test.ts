@@ -28,7 +28,7 @@ describeEachDatabase('pipelines', databases => {
     return { store, ids };
   }
 
-  it('are listed by name, page by page, those of one name in a fixed order', async () => {
+  it('are paginated by name, with a stable order for equal names', async () => {
     const { store, ids } = await storeOf(['web', 'api', 'Web', 'api', 'db']);
     const pages: string[][] = [];
     let cursor: string | undefined;
@@ -37,11 +37,11 @@ describeEachDatabase('pipelines', databases => {
       pages.push(page.items.map(item => item.id));
       cursor = page.nextCursor;
     } while (cursor);
-    // By code point on either database: capitals first.
+    // Both databases sort by code point, so capitals come first.
     expect(pages).toEqual([[ids[2], ids[1]], [ids[3], ids[4]], [ids[0]]]);
   });
 
-  it('are listed by entity, by several entities, and by state', async () => {
+  it('are filtered by entities and by state', async () => {
     const { store, ids } = await storeOf(['web', 'api', 'db']);
     const list = async (query: {
       entityRef?: string;
@@ -68,7 +68,7 @@ describeEachDatabase('pipelines', databases => {
     expect(await list({ state: 'Archived' })).toEqual([ids[2]]);
   });
 
-  it('are listed for more entities than a query takes parameters', async () => {
+  it('can be filtered by more entities than the parameter limit', async () => {
     const { store, ids } = await storeOf(['web']);
     const entityRefs = Array.from({ length: 70_000 }, (_, n) => `e:d/${n}`);
     const page = await store.listPipelines({
@@ -78,7 +78,7 @@ describeEachDatabase('pipelines', databases => {
     expect(page.items.map(item => item.id)).toEqual(ids);
   });
 
-  it('are not listed from a cursor of another list', async () => {
+  it('reject a cursor from another list', async () => {
     const { store } = await storeOf([]);
     const cursor = Buffer.from('[1,"a"]').toString('base64url');
     await expect(store.listPipelines({ limit: 1, cursor })).rejects.toThrow(
@@ -86,7 +86,7 @@ describeEachDatabase('pipelines', databases => {
     );
   });
 
-  it('that are due come oldest first, as many as are asked for', async () => {
+  it('are returned oldest due first, up to the limit', async () => {
     const { store, ids } = await storeOf(['a', 'b', 'c', 'd']);
     const wake = [at(30), at(10), null, at(20)];
     for (const [index, wakeAt] of wake.entries()) {
@@ -103,13 +103,13 @@ describeEachDatabase('pipelines', databases => {
     expect(await store.nextWakeAt()).toBe(at(10));
   });
 
-  it('wake nobody where there are none', async () => {
+  it('have nothing due in an empty store', async () => {
     const { store } = await storeOf([]);
     expect(await store.nextWakeAt()).toBeUndefined();
     expect(await store.duePipelines(when(0), 10)).toEqual([]);
   });
 
-  it('that nobody made are not found', async () => {
+  it('return undefined for an unknown ID', async () => {
     const { store } = await storeOf([]);
     expect(await store.getPipeline('nobody')).toBeUndefined();
     expect(await store.getPipelineDocument('nobody')).toBeUndefined();

@@ -8,7 +8,7 @@ import {
 } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('conditions', databases => {
-  it('are kept by stage, target and type', async () => {
+  it('are stored by stage, target and type', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const all = [
       condition(),
@@ -22,7 +22,7 @@ describeEachDatabase('conditions', databases => {
     expect(kept).toEqual(expect.arrayContaining(all));
   });
 
-  it('keep the instant of their last change while the status stays the same', async () => {
+  it('keep their transition time while the status is unchanged', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const report = (status: string, seconds: number, message: string) =>
       change({
@@ -50,7 +50,7 @@ describeEachDatabase('conditions', databases => {
     });
   });
 
-  it('leave each change of their status behind', async () => {
+  it('record a transition for each status change', async () => {
     const { database, change } = await storeWithPipeline(databases);
     for (const [seconds, status] of [
       'True',
@@ -78,7 +78,7 @@ describeEachDatabase('conditions', databases => {
 });
 
 describeEachDatabase('targets', databases => {
-  it('show the newest that was reported, whatever came last', async () => {
+  it('keep the newest report, regardless of arrival order', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const read = async () => (await store.readSnapshot(id))!.targets;
     const newer = target({
@@ -96,7 +96,7 @@ describeEachDatabase('targets', databases => {
     expect(await read()).toEqual([newer]);
   });
 
-  it('take another word about the same instant', async () => {
+  it('accept a different report with the same timestamp', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({ targets: [target({ drift: true })] });
     await change({ targets: [target({ drift: false })] });

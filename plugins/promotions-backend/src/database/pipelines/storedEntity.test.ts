@@ -8,8 +8,8 @@ const entity = (relations: Entity['relations']): Entity => ({
   relations,
 });
 
-describe('what is stored of an entity', () => {
-  it('has all that it points to, by which gates find owners and dependencies', () => {
+describe('toStoredEntity', () => {
+  it('includes the relations that gates use to find owners and dependencies', () => {
     expect(
       toStoredEntity(
         entity([
@@ -23,7 +23,7 @@ describe('what is stored of an entity', () => {
     ]);
   });
 
-  it('is the same in whatever order the catalog tells it', () => {
+  it('does not depend on the order of relations', () => {
     const relations = ['c', 'a', 'b'].map(name => ({
       type: 'dependsOn',
       targetRef: `resource:default/${name}`,

@@ -19,7 +19,7 @@ describeEachDatabase('promotions', databases => {
     return all;
   }
 
-  it('are read as they were made, with their plan and steps', async () => {
+  it('are read back with their plan and steps', async () => {
     const { store, id, change } = await withFreight();
     const created = promotion(id, 'P1', 'dev', freight(1), {
       priority: 5,
@@ -47,7 +47,7 @@ describeEachDatabase('promotions', databases => {
     expect(await store.getPromotion('P2')).toBeUndefined();
   });
 
-  it('are found by the key that they were asked for with', async () => {
+  it('are found by idempotency key', async () => {
     const { store, id, change } = await withFreight();
     const created = promotion(id, 'P1', 'dev', freight(1));
     await change({
@@ -74,7 +74,7 @@ describeEachDatabase('promotions', databases => {
     ).rejects.toThrow(RevisionConflictError);
   });
 
-  it('of the same freight for the same stage are not made twice while one is in flight', async () => {
+  it('cannot be duplicated for a stage and freight while one is in flight', async () => {
     const { store, id, change } = await withFreight();
     await change({
       promotionsCreated: [promotion(id, 'P1', 'dev', freight(1))],
@@ -92,7 +92,7 @@ describeEachDatabase('promotions', databases => {
     expect((await store.getPromotion('P2'))?.promotion.phase).toBe('Pending');
   });
 
-  it('of the same set of freight are the same, in whatever order it is named', async () => {
+  it('treat a set of freight as equal in any order', async () => {
     const { id, change } = await withFreight();
     const of = (promotionId: string, ids: string[]) =>
       promotion(id, promotionId, 'dev', freight(1), { freight: ids });
@@ -123,7 +123,7 @@ describeEachDatabase('promotions', databases => {
     expect((await store.getPromotion('P2'))?.promotion.phase).toBe('Running');
   });
 
-  it('that have ended never change', async () => {
+  it('never change once finished', async () => {
     const { store, id, change } = await withFreight();
     await change({
       promotionsCreated: [promotion(id, 'P1', 'dev', freight(1))],
@@ -145,7 +145,7 @@ describeEachDatabase('promotions', databases => {
     });
   });
 
-  it('of another pipeline do not change', async () => {
+  it('cannot be changed through another pipeline', async () => {
     const { store, id, change } = await withFreight();
     await change({
       promotionsCreated: [promotion(id, 'P1', 'dev', freight(1))],
@@ -169,13 +169,13 @@ describeEachDatabase('promotions', databases => {
     expect((await store.getPromotion('P1'))?.promotion.phase).toBe('Pending');
   });
 
-  it('are ended by the worker that holds them, and by no other, with all else that it wants written', async () => {
+  it('can be finished only by the lease owner, atomically with its other changes', async () => {
     const { store, id, change } = await withFreight();
     await change({
       promotionsCreated: [promotion(id, 'P1', 'dev', freight(1))],
       promotionsUpdated: [{ id: 'P1', phase: 'Running' }],
     });
-    // Over as soon as it is taken.
+    // This lease expires immediately.
     const old = await store.claimWork(
       { kind: 'promotion', id: 'P1' },
       'a',
@@ -207,7 +207,7 @@ describeEachDatabase('promotions', databases => {
     await expect(end(held!.fence)).rejects.toThrow(LeaseLostError);
   });
 
-  it('are counted while they have not ended', async () => {
+  it('are counted until they finish', async () => {
     const { store, change, id } = await storeWithPipeline(databases);
     expect(await store.countOpenPromotions()).toEqual({
       Pending: 0,
@@ -237,7 +237,7 @@ describeEachDatabase('promotions', databases => {
     });
   });
 
-  it('are listed newest first, by stage and phase, page by page', async () => {
+  it('are paginated newest first and filtered by stage and phase', async () => {
     const { store, id, change } = await withFreight();
     await change({
       promotionsCreated: [

@@ -17,10 +17,10 @@ const line = (message: string, options: Partial<NewLogLine> = {}) => ({
   ...options,
 });
 
-describeEachDatabase('logs of steps', databases => {
+describeEachDatabase('step logs', databases => {
   const withStore = () => storeWithPipeline(databases);
 
-  it('are kept in the order in which they were written', async () => {
+  it('preserve write order', async () => {
     const { store } = await withStore();
     await store.appendLog(P1, [line('one'), line('two')]);
     // Written by another process, whose clock is behind.
@@ -38,7 +38,7 @@ describeEachDatabase('logs of steps', databases => {
     ]);
   });
 
-  it('are read on from a cursor while they grow', async () => {
+  it('can be followed with a cursor', async () => {
     const { store } = await withStore();
     expect(await store.listLog(P1, { limit: 2 })).toEqual({ items: [] });
     await store.appendLog(P1, [line('1'), line('2'), line('3')]);
@@ -49,7 +49,7 @@ describeEachDatabase('logs of steps', databases => {
     const second = await store.listLog(P1, { limit: 2, cursor });
     expect(second.items.map(i => i.message)).toEqual(['3']);
     expect(second.nextCursor).toBeUndefined();
-    // Nothing new yet: the place stays.
+    // No new lines yet, so the cursor is unchanged.
     const none = await store.listLog(P1, { limit: 2, cursor: second.cursor });
     expect(none).toEqual({ items: [], cursor: second.cursor });
     await store.appendLog(P1, [line('4', { at: at(-10) })]);
@@ -57,14 +57,14 @@ describeEachDatabase('logs of steps', databases => {
     expect(third.items.map(i => i.message)).toEqual(['4']);
   });
 
-  it('refuse a cursor that is none', async () => {
+  it('reject an invalid cursor', async () => {
     const { store } = await withStore();
     await expect(
       store.listLog(P1, { limit: 2, cursor: 'nonsense' }),
-    ).rejects.toThrow('The cursor is not valid');
+    ).rejects.toThrow('Invalid cursor');
   });
 
-  it('have room for so many lines, and then say that there were more', async () => {
+  it('end with a truncation notice at the line limit', async () => {
     const { store } = await withStore();
     const many = (n: number) =>
       Array.from({ length: n }, (_, i) => line(`${i}`));
@@ -77,13 +77,12 @@ describeEachDatabase('logs of steps', databases => {
       { message: 'last' },
       {
         level: 'warn',
-        message:
-          'There are more than 10,000 lines; what comes after these is left out.',
+        message: 'Log truncated after 10,000 lines.',
       },
     ]);
   });
 
-  it('cut what is too long, and leave out what no database keeps', async () => {
+  it('truncate long lines and remove NUL characters', async () => {
     const { store } = await withStore();
     await store.appendLog(P1, [
       line('x'.repeat(MAX_LINE_LENGTH + 1)),

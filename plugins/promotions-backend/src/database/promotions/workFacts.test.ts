@@ -1,8 +1,8 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('what steps are told about', databases => {
-  it('is their freight in the order of the work, then what the stage keeps of other origins', async () => {
+describeEachDatabase('readWorkFacts', databases => {
+  it("returns the requested freight in order, then the stage's freight of other origins", async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const charts = (n: number) => freight(n, { origin: 'charts' });
     await change({
@@ -50,7 +50,7 @@ describeEachDatabase('what steps are told about', databases => {
     ).toBeUndefined();
   });
 
-  it('is what the stage ran when the work began, whatever came since', async () => {
+  it('returns the freight that the stage ran at the given time', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const charts = (n: number) => freight(n, { origin: 'charts' });
     const enter = (n: number, second: number) =>

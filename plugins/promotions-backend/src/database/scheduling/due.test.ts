@@ -32,7 +32,7 @@ async function setUp(databases: TestDatabases) {
     store,
     id,
     due,
-    /** What becomes due by it. */
+    /** Applies the changes and returns what they queued. */
     by: async (changes: Happened) => {
       due.length = 0;
       await write(store, id, await revision(), changes, when(10));
@@ -41,15 +41,15 @@ async function setUp(databases: TestDatabases) {
   };
 }
 
-describeEachDatabase('what a transaction makes due', databases => {
-  it('is the pipeline, where it is to be looked at now', async () => {
+describeEachDatabase('due work', databases => {
+  it('includes a pipeline whose wake-up time has passed', async () => {
     const { by } = await setUp(databases);
     expect(await by({ wakeAt: at(10) })).toEqual(['pipeline itself']);
     expect(await by({ wakeAt: at(11) })).toEqual([]);
     expect(await by({ wakeAt: null })).toEqual([]);
   });
 
-  it('is a promotion that starts, and one that is to be aborted', async () => {
+  it('includes a promotion that starts or has an abort request', async () => {
     const { by, id, store } = await setUp(databases);
     const made = freight(1);
     await by({ freightCreated: [made] });
@@ -69,7 +69,7 @@ describeEachDatabase('what a transaction makes due', databases => {
     expect((await store.getPromotion('P1'))?.promotion.phase).toBe('Aborted');
   });
 
-  it('is work that is given back after it was woken, with its steps', async () => {
+  it('includes work that was woken during its lease, and wakes its steps', async () => {
     const { by, id, store, due } = await setUp(databases);
     const made = freight(1);
     const waiting = step(0, {
@@ -87,7 +87,7 @@ describeEachDatabase('what a transaction makes due', databases => {
       const { fence } = (await store.claimWork(work, 'w', when(11), 60_000))!;
       await store.saveSteps(work, fence, [{ ...waiting, state: 'Running' }]);
       await meanwhile();
-      // What it said when it did not know of that yet.
+      // The worker saves a state from before the wake-up.
       await store.saveSteps(work, fence, [waiting]);
       due.length = 0;
       await store.releaseWork(work, fence, at(3600));
@@ -101,7 +101,7 @@ describeEachDatabase('what a transaction makes due', databases => {
     expect(after.wakeAt).toBeUndefined();
   });
 
-  it('is a pipeline that comes or changes, and those that rules are about', async () => {
+  it('includes pipelines that are changed or woken', async () => {
     const { store, due, id } = await setUp(databases);
     await store.savePipelineDocument(goodDocument(), when(20));
     expect(due).toEqual([]);
@@ -115,7 +115,7 @@ describeEachDatabase('what a transaction makes due', databases => {
     expect(due).toEqual(['pipeline itself']);
   });
 
-  it('is nothing where nothing was written', async () => {
+  it('is empty if the write fails', async () => {
     const { by, due, id } = await setUp(databases);
     const made = freight(1);
     await by({
@@ -132,7 +132,7 @@ describeEachDatabase('what a transaction makes due', databases => {
     expect(due).toEqual([]);
   });
 
-  it('is not written where it cannot be put into the queue', async () => {
+  it('rolls back the write if queueing fails', async () => {
     const { database, id, revision } = await storeWithPipeline(databases);
     const store = await Store.create({
       ...database,

@@ -10,8 +10,8 @@ import {
   when,
 } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('what waits', databases => {
-  it('is nothing where all was looked at and told', async () => {
+describeEachDatabase('readLag', databases => {
+  it('reports nothing when all work is done', async () => {
     const { store, change } = await storeWithPipeline(databases);
     await change({ wakeAt: at(60) });
     const told = await store.claimOutbox('w', when(1), 1000, 100);
@@ -24,7 +24,7 @@ describeEachDatabase('what waits', databases => {
     });
   });
 
-  it('is counted by kind, with the instant of the oldest', async () => {
+  it('reports the size and oldest entry of each backlog', async () => {
     const { store, change, id } = await storeWithPipeline(databases);
     const other = await store.savePipelineDocument(
       goodDocument({ entityRef: 'component:default/other' }),
@@ -53,7 +53,7 @@ describeEachDatabase('what waits', databases => {
     expect(lag.oldestOutboxAt).toBe(at(0));
   });
 
-  it('is not what was reported of a pipeline that is gone', async () => {
+  it('excludes events of archived pipelines', async () => {
     const { store, id } = await storeWithPipeline(databases);
     await store.takeEvents([pendingEvent(id, 4)], when(4));
     expect((await store.readLag(when(5))).pendingEvents).toBe(1);
@@ -63,7 +63,7 @@ describeEachDatabase('what waits', databases => {
     expect(lag.oldestEventAt).toBeUndefined();
   });
 
-  it('is not what somebody works on, nor what rests', async () => {
+  it('excludes work that is leased or not yet due', async () => {
     const { store, change, id } = await storeWithPipeline(databases);
     const made = freight(1);
     await change({

@@ -16,7 +16,7 @@ import {
 } from '@promotions/testkit/fixtures';
 import { queriesOf } from '../__testUtils__/queries';
 
-/** Of a pipeline that rests: its row. */
+/** An idle pipeline needs only the query for its row. */
 const MAX_QUERIES = 1;
 
 const asking: StepRecord = {
@@ -29,22 +29,22 @@ const asking: StepRecord = {
   startedAt: at(20),
 };
 
-/** What decisions look at, however it is written. */
+/** Each kind of write that changes the input of decisions. */
 const WRITES: Record<string, (all: StoreWithPipeline) => Promise<unknown>> = {
-  'a worker takes a task': ({ store }) =>
+  'a worker claims a task': ({ store }) =>
     store.claimWork({ kind: 'task', id: 'T1' }, 'w', when(20), 1_000),
-  'a step asks people': async ({ store }) => {
+  'a step requests approval': async ({ store }) => {
     const work = { kind: 'promotion', id: 'P1' } as const;
     const lease = await store.claimWork(work, 'w', when(20), 60_000);
     await store.saveSteps(work, lease!.fence, [asking]);
   },
-  'a policy is made': ({ store }) => store.createPolicy(aPolicy(), when(20)),
-  'a freeze is made': ({ store }) => store.createFreeze(aFreeze(), when(20)),
+  'a policy is created': ({ store }) => store.createPolicy(aPolicy(), when(20)),
+  'a freeze is created': ({ store }) => store.createFreeze(aFreeze(), when(20)),
   'the pipeline changes': ({ change }) =>
     change({ approvals: [anApproval({ freight: freight(2).id })] }),
 };
 
-describeEachDatabase('a snapshot to show', databases => {
+describeEachDatabase('a cached snapshot', databases => {
   async function filled() {
     const all = await storeWithPipeline(databases);
     const { id, change } = all;
@@ -62,7 +62,7 @@ describeEachDatabase('a snapshot to show', databases => {
     return all;
   }
 
-  it.each(Object.keys(WRITES))('is what there is now, after %s', async name => {
+  it.each(Object.keys(WRITES))('is up to date after %s', async name => {
     const all = await filled();
     const { store, id } = all;
     const before = await store.readSnapshot(id, { toShow: true });
@@ -72,7 +72,7 @@ describeEachDatabase('a snapshot to show', databases => {
     expect(await store.readSnapshot(id, { toShow: true })).toEqual(now);
   });
 
-  it('is read again only as far as it may have changed', async () => {
+  it('rereads only what may have changed', async () => {
     const { store, id, database, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
     const look = () => store.readSnapshot(id, { toShow: true });
@@ -82,7 +82,7 @@ describeEachDatabase('a snapshot to show', databases => {
     expect((await look())?.freight).toBe(first?.freight);
   });
 
-  it('tells how long a condition holds that was observed again', async () => {
+  it('reflects the extended expiry of a condition', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const known = condition({ expiresAt: at(300) });
     await change({ conditions: [known] });
@@ -95,7 +95,7 @@ describeEachDatabase('a snapshot to show', databases => {
     expect(shown?.conditions).toEqual([again]);
   });
 
-  it('cannot be changed by who looks at it', async () => {
+  it('is immutable', async () => {
     const { store, id } = await filled();
     const shown = await store.readSnapshot(id, { toShow: true });
     expect(() => shown?.freight.reverse()).toThrow(TypeError);

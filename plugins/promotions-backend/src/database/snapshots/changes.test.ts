@@ -15,7 +15,7 @@ import {
 import { RevisionConflictError } from '../Store';
 
 describeEachDatabase('changes', databases => {
-  it('raise the revision, and wake the pipeline when they say so', async () => {
+  it('increment the revision and set the wake-up time', async () => {
     const { store, id, revision } = await storeWithPipeline(databases);
     await write(store, id, 1, { wakeAt: at(60) }, when(1));
     expect(await revision()).toBe(2);
@@ -27,7 +27,7 @@ describeEachDatabase('changes', databases => {
     expect((await store.getPipeline(id))?.updatedAt).toBe(at(3));
   });
 
-  it('that were decided from an older revision are not written', async () => {
+  it('are rejected if based on an older revision', async () => {
     const { store, id } = await storeWithPipeline(databases);
     await write(store, id, 1, {}, when(1));
     await expect(
@@ -39,7 +39,7 @@ describeEachDatabase('changes', databases => {
     );
   });
 
-  it('are written all or not at all', async () => {
+  it('are atomic', async () => {
     const { store, id, change, revision } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1)],
@@ -66,7 +66,7 @@ describeEachDatabase('changes', databases => {
     expect(items.map(entry => entry.kind)).toEqual(['document.changed']);
   });
 
-  it('keep any character in JSON, and refuse what is no instant', async () => {
+  it('store any character in JSON, and reject invalid timestamps', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const metadata = { text: 'a\u0000b' };
     await change({ freightCreated: [freight(1, { metadata })] });
@@ -79,14 +79,14 @@ describeEachDatabase('changes', databases => {
   });
 });
 
-describePostgres('values that PostgreSQL cannot keep', databases => {
-  it('are refused as what they are: the fault of who sent them', async () => {
+describePostgres('values that PostgreSQL cannot store', databases => {
+  it('throw InputError', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await expect(store.getFreight(id, 'a\u0000b')).rejects.toThrow(InputError);
     await expect(
       change({ freightCreated: [freight(1, { alias: 'a\u0000b' })] }),
     ).rejects.toThrow(InputError);
-    // Different characters, since PostgreSQL compresses what is alike.
+    // Varied characters, because PostgreSQL compresses repetition.
     const endless = Array.from({ length: 9000 }, (_, n) =>
       String.fromCodePoint(0x4e00 + ((n * 7919) % 20_000)),
     ).join('');
@@ -128,7 +128,7 @@ describeEachDatabase('stays', databases => {
     expect((await status(2)).currentlyIn).toEqual({ dev: { since: at(70) } });
   });
 
-  it('go on when what is there enters again', async () => {
+  it('continue when the current freight enters again', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1)],
@@ -140,7 +140,7 @@ describeEachDatabase('stays', databases => {
     ]);
   });
 
-  it('count towards the soak of verified freight: the longest that ended', async () => {
+  it('use the longest finished stay as the soak time of verified freight', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const verifiedIn = async () =>
       (await store.getFreight(id, freight(1).id))!.status.verifiedIn;
@@ -166,7 +166,7 @@ describeEachDatabase('stays', databases => {
     });
   });
 
-  it('that ended before freight was verified count from the moment that it is', async () => {
+  it('count toward the soak time even if they ended before verification', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1), freight(2)],
@@ -184,7 +184,7 @@ describeEachDatabase('stays', databases => {
     });
   });
 
-  it('of freight that only passes end nobody else’s, until something is promoted there', async () => {
+  it('overlap for pass-through freight until a promotion ends them', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const pass = (n: number, since: string) => ({
       ...enter(n, 'gate', since),
@@ -218,7 +218,7 @@ describeEachDatabase('stays', databases => {
     ]);
   });
 
-  it('are kept when they have ended', async () => {
+  it('are retained after they end', async () => {
     const { database, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1), freight(2)],
@@ -237,7 +237,7 @@ describeEachDatabase('stays', databases => {
     ]);
   });
 
-  it('are guarded by the database: one of each stage and origin is current', async () => {
+  it('are limited by the database to one current stay per stage and origin', async () => {
     const { database, change, id } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1), freight(2)],

@@ -166,7 +166,7 @@ async function writeChanges(
 /** @internal */
 export function conflict(id: string, cause?: unknown): RevisionConflictError {
   return new RevisionConflictError(
-    `Pipeline ${id} was modified concurrently.`,
+    `Pipeline ${id} was changed concurrently.`,
     { cause },
   );
 }

@@ -15,10 +15,11 @@ const REPLICAS = 4;
 const AT_ONCE = 20;
 
 /*
- * Several replicas on one PostgreSQL, each with connections of its own. SQLite
- * serves one process with one connection, where nothing happens at once.
+ * Several replicas share one PostgreSQL database, each with its own
+ * connections. SQLite has a single connection, so it has no concurrency to
+ * test.
  */
-describePostgres('replicas at the same moment', databases => {
+describePostgres('concurrent replicas', databases => {
   async function replicas() {
     const all = await storeWithPipeline(databases);
     const stores = await Promise.all(
@@ -42,7 +43,7 @@ describePostgres('replicas at the same moment', databases => {
     return { won: results.length - errors.length, errors };
   }
 
-  it('change a pipeline one after the other: of those that read the same, one writes', async () => {
+  it('allow only one write per revision', async () => {
     const { store, id, each, revision } = await replicas();
     const { won, errors } = outcome(
       await each((replica, n) =>
@@ -58,7 +59,7 @@ describePostgres('replicas at the same moment', databases => {
     expect(await store.countFreight(id)).toBe(1);
   });
 
-  it('lose no change when they read again and try again', async () => {
+  it('lose no change when they retry', async () => {
     const { store, id, each } = await replicas();
     await each(async (replica, n) => {
       for (;;) {
@@ -81,7 +82,7 @@ describePostgres('replicas at the same moment', databases => {
     expect(await store.countFreight(id)).toBe(AT_ONCE);
   });
 
-  it('make one promotion of the same freight for the same stage', async () => {
+  it('create only one promotion for a stage and freight', async () => {
     const { store, id, each, change } = await replicas();
     await change({ freightCreated: [freight(1)] });
     const { won, errors } = outcome(
@@ -103,7 +104,7 @@ describePostgres('replicas at the same moment', databases => {
     expect(items).toHaveLength(1);
   });
 
-  it('give a promotion to one worker', async () => {
+  it('lease a promotion to only one worker', async () => {
     const { id, each, change } = await replicas();
     await change({
       freightCreated: [freight(1)],
@@ -126,12 +127,12 @@ describePostgres('replicas at the same moment', databases => {
     expect(won[0].fence).toBe(1);
   });
 
-  it('take an event once, and disturb nobody who changes the pipeline', async () => {
+  it("store an event once, without changing the pipeline's revision", async () => {
     const { store, id, each } = await replicas();
     const { revision } = (await store.getPipeline(id))!;
     const results = await each((replica, n) =>
       replica.takeEvents(
-        // In one order and the other.
+        // Use both orders.
         (n % 2 ? [1, 2, 3] : [3, 2, 1]).map(number => pendingEvent(id, number)),
         when(1),
       ),
@@ -145,7 +146,7 @@ describePostgres('replicas at the same moment', databases => {
     expect((await store.getPipeline(id))?.revision).toBe(revision);
   });
 
-  it('make one pipeline of a document that they read at once', async () => {
+  it('create only one pipeline from the same document', async () => {
     const { store, each } = await replicas();
     const results = await each((replica, n) =>
       replica.savePipelineDocument(
@@ -172,7 +173,7 @@ describePostgres('replicas at the same moment', databases => {
     expect(entries.map(entry => entry.kind)).toEqual(['document.changed']);
   });
 
-  it('do not deadlock while one archives, one changes and one reads the same pipelines', async () => {
+  it('do not deadlock when archiving, changing and reading the same pipeline', async () => {
     const { store, id, each } = await replicas();
     const { errors } = outcome(
       await each(async (replica, n) => {

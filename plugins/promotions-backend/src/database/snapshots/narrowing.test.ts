@@ -14,7 +14,7 @@ const entry = (stage: string | undefined, kind: string) => ({
   message: 'Something happened.',
 });
 
-describeEachDatabase('lists that are narrowed to some stages', databases => {
+describeEachDatabase('lists filtered by stages', databases => {
   async function setUp() {
     const stored = await storeWithPipeline(databases);
     const { id, change } = stored;
@@ -35,7 +35,7 @@ describeEachDatabase('lists that are narrowed to some stages', databases => {
     return stored;
   }
 
-  it('have promotions into those stages only, page by page', async () => {
+  it('paginate only the promotions to those stages', async () => {
     const { store, id: pipelineId } = await setUp();
     const list = (stages: string[], cursor?: string) =>
       store.listPromotions({ pipelineId, stages, limit: 1, cursor });
@@ -51,7 +51,7 @@ describeEachDatabase('lists that are narrowed to some stages', databases => {
     expect((await list([])).items).toEqual([]);
   });
 
-  it('have what happened in those stages, and in none', async () => {
+  it('include the timeline entries of those stages and those without a stage', async () => {
     const { store, id } = await setUp();
     const kinds = async (query: { stages?: string[]; stage?: string }) =>
       (await store.listTimeline(id, { ...query, limit: 10 })).items
@@ -64,7 +64,7 @@ describeEachDatabase('lists that are narrowed to some stages', databases => {
     expect(await kinds({ stages: ['dev'], stage: 'prod' })).toEqual([]);
   });
 
-  it('know every stage that something has ever happened in', async () => {
+  it('name every stage that ever had activity', async () => {
     const { store, id } = await setUp();
 
     expect(await store.listStageNames(id)).toEqual(['dev', 'moon', 'prod']);

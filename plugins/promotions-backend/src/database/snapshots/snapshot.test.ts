@@ -29,12 +29,12 @@ import {
 import { freightNamedBy } from '../freight/freightRevisions';
 import { queriesOf } from '../__testUtils__/queries';
 
-/** More than that are never needed, whatever the size of the pipeline. */
+/** Upper bound, regardless of pipeline size. */
 const MAX_QUERIES = 13;
 
 const ASKED = ['lock', 'dependency'] as const;
 
-/** Gates that ask for other pipelines. */
+/** Gates that depend on other pipelines. */
 function gates(stageName: string): Gate[] {
   return ASKED.map(kind =>
     kind === 'lock'
@@ -43,7 +43,7 @@ function gates(stageName: string): Gate[] {
   );
 }
 
-/** Everything that a pipeline has, this often. */
+/** Fills a pipeline with `size` records of every kind. */
 async function fill(
   { id, change, store }: StoreWithPipeline,
   stages: string[],
@@ -133,7 +133,7 @@ async function fill(
 }
 
 describeEachDatabase('a snapshot', databases => {
-  it('has the newest that went back to earlier freight of each stage, however long ago', async () => {
+  it('includes the latest rollback of each stage, regardless of age', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const back = (promotionId: string) =>
       promotion(id, promotionId, 'dev', freight(1), {
@@ -160,7 +160,7 @@ describeEachDatabase('a snapshot', databases => {
     );
   });
 
-  it('has all that a decision needs', async () => {
+  it('includes all decision inputs', async () => {
     const all = await storeWithPipeline(databases);
     const { store, id, change } = all;
     await change({
@@ -197,7 +197,7 @@ describeEachDatabase('a snapshot', databases => {
     expect(snapshot.promotions.map(p => p.id)).toEqual(['P1']);
   });
 
-  it('has, beyond its limit, what is current, pending or running somewhere', async () => {
+  it('includes current, pending and running freight beyond the limit', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: Array.from({ length: 10 }, (_, n) => freight(n)),
@@ -230,7 +230,7 @@ describeEachDatabase('a snapshot', databases => {
     expect(await aliases(11)).toHaveLength(10);
   });
 
-  it('has the promotions in flight, and the newest that ended of each stage and freight', async () => {
+  it('includes in-flight promotions, and the latest finished one per stage and freight', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const attempts: Array<[string, string, number]> = [
       ['P1', 'dev', 1],
@@ -260,11 +260,12 @@ describeEachDatabase('a snapshot', databases => {
     await change({
       promotionsUpdated: ['P5', 'P6'].map(p => ({ id: p, phase: 'Aborted' })),
     });
-    // Only freight 3 is left; the newest of each stage is there all the same.
+    // Only freight 3 is included, but each stage still has its latest
+    // promotion.
     expect(await ids(1)).toEqual(['P3', 'P6']);
   });
 
-  it('takes as many queries for much as for little', async () => {
+  it('uses the same number of queries for any pipeline size', async () => {
     const stages = ['a', 'b', 'c', 'd', 'e'];
     const counts: number[] = [];
     for (const [names, size] of [
@@ -275,7 +276,7 @@ describeEachDatabase('a snapshot', databases => {
         pipeline: pipeline({
           stages: names.map(name => ({ ...stage(name), gates: gates(name) })),
         }),
-        // It depends on itself, for the sake of having as many.
+        // Depends on itself, so that dependencies grow with the stages.
         entity: {
           relations: [{ type: 'dependsOn', targetRef: ENTITY }],
         },
@@ -298,7 +299,7 @@ describeEachDatabase('a snapshot', databases => {
     expect(counts[1]).toBeLessThanOrEqual(MAX_QUERIES);
   }, 60_000);
 
-  it('is of one instant, whatever is written meanwhile', async () => {
+  it('is consistent under concurrent writes', async () => {
     const all = await storeWithPipeline(databases);
     const { store, id, revision } = all;
     const stop = new AbortController();
@@ -337,7 +338,7 @@ describeEachDatabase('a snapshot', databases => {
 });
 
 describeSqlite('queries', databases => {
-  it('of a snapshot, of lists and of queues scan no table', async () => {
+  it('for snapshots, lists and queues use no full table scan', async () => {
     const all = await storeWithPipeline(databases, {
       pipeline: pipeline({
         stages: ['dev', 'prod'].map(name => ({
@@ -424,8 +425,8 @@ describeSqlite('queries', databases => {
           .filter(
             detail =>
               /^SCAN \w/.test(detail) &&
-              // Walks an index in order, or what was narrowed before, or what
-              // is read whole.
+              // Allow index scans, scans of subqueries, and tables that are
+              // read in full.
               !/USING (COVERING )?INDEX|VIRTUAL TABLE|CONSTANT ROW|of_each_freight|newest_freight|first_events|earlier|SCAN due$|policies|freezes|environments/.test(
                 detail,
               ),

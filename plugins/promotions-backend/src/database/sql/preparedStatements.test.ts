@@ -2,11 +2,11 @@ import { describePostgres } from '@promotions/testkit/databases';
 import { storeWithPipeline } from '@promotions/testkit/fixtures';
 
 /*
- * Behind a pooler, the next transaction may get another connection of the server.
- * Here one connection forgets what it was told instead.
+ * Behind a pooler, the next transaction may get a different server connection.
+ * `deallocate all` simulates that.
  */
 describePostgres('prepared statements', databases => {
-  it('are given up, and nothing else, where connections do not keep them', async () => {
+  it('fall back to plain queries if the connection loses them', async () => {
     const { store, id, database } = await storeWithPipeline(databases);
     const names = new Set<string | undefined>();
     database.knex.on('query', ({ sql, options }) => {

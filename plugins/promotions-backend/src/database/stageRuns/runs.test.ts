@@ -8,7 +8,7 @@ import {
 } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('stage runs', databases => {
-  it('change until they have ended', async () => {
+  it('can be updated until they finish', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const started = run('R1', {
       state: 'Progressing',
@@ -22,7 +22,7 @@ describeEachDatabase('stage runs', databases => {
     expect((await store.readSnapshot(id))!.runs).toEqual([ended]);
   });
 
-  it('keep how far they came in each round, and who ended them', async () => {
+  it('store their progress, round and who aborted them', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const first = run('R1', {
       state: 'Progressing',
@@ -50,7 +50,7 @@ describeEachDatabase('stage runs', databases => {
     expect(await store.getRun('R2')).toBeUndefined();
   });
 
-  it('are listed newest first, page by page, of a stage, freight or promotion', async () => {
+  it('are paginated newest first and filtered by stage, freight or promotion', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const second = { freight: freight(2).id, startedAt: at(2) };
     await change({
@@ -89,7 +89,7 @@ describeEachDatabase('stage runs', databases => {
     expect(await list({ promotionId: 'P1' })).toEqual(['R1']);
   });
 
-  it('that failed are read until the freight runs in that stage again', async () => {
+  it('stay in snapshots after a failure until the freight runs in that stage again', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const of = (n: number, startedAt: string, options: Partial<StageRun>) => ({
       freight: freight(n).id,
@@ -130,7 +130,7 @@ describeEachDatabase('stage runs', databases => {
     ]);
   });
 
-  it('are read where they matter: of what is current, in progress, or the newest of a stage', async () => {
+  it('are in snapshots if current, in progress or the latest of a stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({
       freightCreated: [freight(1), freight(2, { origin: 'conf' })],

@@ -11,7 +11,7 @@ const watch: ConditionWatch = {
   ttl: 300_000,
 };
 
-describeEachDatabase('what is watched with freight', databases => {
+describeEachDatabase('health checks of a stay', databases => {
   async function withFreight() {
     const all = await storeWithPipeline(databases);
     const enter = (n: number, more: object = {}) =>
@@ -34,13 +34,13 @@ describeEachDatabase('what is watched with freight', databases => {
     return { ...all, enter, watched };
   }
 
-  it('may come with it', async () => {
+  it('can be given when freight enters', async () => {
     const { enter, watched } = await withFreight();
     await enter(1, { healthChecks: [watch] });
     expect(await watched()).toEqual([[freight(1).id, [watch]]]);
   });
 
-  it('is set, replaced and left off while it is there', async () => {
+  it('can be set, replaced and cleared while the freight is current', async () => {
     const { change, enter, watched } = await withFreight();
     await enter(1);
     expect(await watched()).toEqual([[freight(1).id, undefined]]);
@@ -60,7 +60,7 @@ describeEachDatabase('what is watched with freight', databases => {
     expect(await watched()).toEqual([[freight(1).id, undefined]]);
   });
 
-  it('is set as freight enters', async () => {
+  it('can be set in the change in which freight enters', async () => {
     const { change, watched } = await withFreight();
     await change({
       freightCreated: [freight(1)],
@@ -74,7 +74,7 @@ describeEachDatabase('what is watched with freight', databases => {
     expect(await watched()).toEqual([[freight(1).id, [watch]]]);
   });
 
-  it('ends when other freight of its origin enters, and is not set after that', async () => {
+  it('end when other freight of the origin enters, and cannot be set afterwards', async () => {
     const { change, enter, watched } = await withFreight();
     await enter(1, { healthChecks: [watch] });
     await enter(2);

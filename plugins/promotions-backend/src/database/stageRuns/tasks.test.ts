@@ -49,7 +49,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     return { ...all, claim, tasks };
   }
 
-  it('are made with their steps and all that they keep', async () => {
+  it('are read back with their plan and steps', async () => {
     const { store, id, change, tasks } = await withRun();
     const made = task('T1', inProgress, {
       promotionId: 'P1',
@@ -75,7 +75,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect((await tasks())[0]).toEqual(made.task);
   });
 
-  it('are made once in their place, or nothing is written at all', async () => {
+  it('fail the whole change if their position is taken', async () => {
     const { store, change } = await withRun();
     await change({ tasksCreated: [task('T1', inProgress)] });
     await expect(
@@ -93,7 +93,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect(await store.getTask('T2')).toBeDefined();
   });
 
-  it('may begin with a run of the same change', async () => {
+  it('can be created in the same change as their run', async () => {
     const { store, change } = await withRun();
     const other = run('R2', { stage: 'prod', state: 'Progressing' });
     await change({
@@ -107,7 +107,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     });
   });
 
-  it('do not change any more once they have ended', async () => {
+  it('never change once finished', async () => {
     const { store, change } = await withRun();
     await change({ tasksCreated: [task('T1', inProgress)] });
     const end = {
@@ -121,7 +121,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect((await store.getTask('T1'))!.task).toMatchObject(end);
   });
 
-  it('are ended by their worker only while it holds them', async () => {
+  it('can be finished by a worker only while it has the lease', async () => {
     const { store, change, claim } = await withRun();
     await change({
       tasksCreated: [
@@ -139,7 +139,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     await change({ tasksUpdated: [{ ...end, fence: lease!.fence }] });
     expect((await store.getTask('T1'))!.task.state).toBe('Succeeded');
 
-    // Ended from outside while somebody worked on it.
+    // Finished externally while leased.
     const late = await claim('T2');
     await change({ tasksUpdated: [{ id: 'T2', state: 'Deprecated' }] });
     await expect(
@@ -148,7 +148,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect((await store.getTask('T2'))!.task.state).toBe('Deprecated');
   });
 
-  it('that rest are to be looked at as soon as somebody wants them to stop', async () => {
+  it('are claimable immediately after an abort request', async () => {
     const { store, change, claim } = await withRun();
     await change({ tasksCreated: [task('T1', inProgress)] });
     const lease = await claim('T1');
@@ -161,7 +161,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect(await store.claimableWork(when(10), 10)).toEqual([work]);
   });
 
-  it('are looked at when they are made, and when somebody ends them or wants them to stop', async () => {
+  it('become due when created or when an abort is requested', async () => {
     const { id, database, revision } = await withRun();
     const due: WakeRef[] = [];
     const store = await Store.create({
@@ -198,7 +198,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     ).toEqual(['T2']);
   });
 
-  it('are seen in the present round, of what is current or in progress', async () => {
+  it('are in snapshots for the current round of current or in-progress runs', async () => {
     const { change, tasks } = await withRun();
     const second = { ...inProgress, round: 2 };
     const ended = run('R0', { startedAt: at(0), freight: freight(2).id });
@@ -224,7 +224,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     expect((await tasks()).map(({ id }) => id)).toContain('first');
   });
 
-  it('are told of all rounds with their run, the newest first', async () => {
+  it('are listed for all rounds of their run, newest first', async () => {
     const { store, change } = await withRun();
     const second = { ...inProgress, round: 2 };
     await change({
@@ -249,7 +249,7 @@ describeEachDatabase('tasks of stage runs', databases => {
     ).toEqual(['b']);
   });
 
-  it('go with their run', async () => {
+  it('are deleted with their run', async () => {
     const { store, change, database } = await withRun();
     await change({ tasksCreated: [task('T1', inProgress)] });
     await database.knex('stage_runs').where({ id: 'R1' }).delete();

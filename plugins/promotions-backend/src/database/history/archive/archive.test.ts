@@ -21,7 +21,7 @@ import {
 } from '@promotions/testkit/fixtures';
 import { Store } from '../../Store';
 
-/** Long after everything. */
+/** A time after all fixtures. */
 const LATE = 10_000;
 
 function archive(
@@ -47,7 +47,7 @@ async function archived(store: Store, id: string) {
   return items.map(({ kind, id: of }) => `${kind} ${of}`).sort();
 }
 
-/** A promotion that was made and ended at that second. */
+/** Creates a promotion that starts and finishes at the given second. */
 async function ended(
   { change, id }: StoreWithPipeline,
   seconds: number,
@@ -97,7 +97,7 @@ async function world(databases: Parameters<typeof storeWithPipeline>[0]) {
 
 describeEachDatabase('history', databases => {
   describe('of promotions', () => {
-    it('is archived with steps and logs, as it was', async () => {
+    it('is archived with its steps and logs', async () => {
       const made = await world(databases);
       const { store, id } = made;
       const old = await ended(made, 1);
@@ -135,7 +135,7 @@ describeEachDatabase('history', databases => {
       ]);
     });
 
-    it('stays while it is young, and the newest of each stage stay', async () => {
+    it('keeps recent promotions and the newest of each stage', async () => {
       const made = await world(databases);
       const { store, id } = made;
       for (const seconds of [1, 2, 3, 4]) {
@@ -149,7 +149,7 @@ describeEachDatabase('history', databases => {
       expect(await kept(store, id)).toEqual(['P0003', 'P0004', 'PROD']);
     });
 
-    it('stays where it is pending, runs, or ended last', async () => {
+    it('keeps promotions that are pending, running or finished last', async () => {
       const made = await world(databases);
       const { store, id, change } = made;
       await ended(made, 9, { name: 'P0001' });
@@ -166,7 +166,7 @@ describeEachDatabase('history', databases => {
       await archive(store);
       await archive(store);
 
-      // The first ended last, to which other pipelines look.
+      // The first one finished last, so other pipelines read it.
       expect(await kept(store, id)).toEqual([
         'P0000',
         'P0001',
@@ -176,7 +176,7 @@ describeEachDatabase('history', databases => {
       ]);
     });
 
-    it('stays where it says what is not tried again, or not gone back to', async () => {
+    it('keeps failures and rollbacks that decisions depend on', async () => {
       const made = await world(databases);
       const { store, id } = made;
       await ended(made, 1, { of: 2, phase: 'Failed' });
@@ -192,7 +192,7 @@ describeEachDatabase('history', databases => {
       expect(after?.promotions).toEqual(before?.promotions);
     });
 
-    it('goes oldest first, so that an older failure never seems to be the newest', async () => {
+    it('is archived oldest first, so that an old failure never appears to be the latest', async () => {
       const made = await world(databases);
       const { store, id } = made;
       await ended(made, 1, { of: 2, phase: 'Failed' });
@@ -211,7 +211,7 @@ describeEachDatabase('history', databases => {
       expect(await archive(store)).toEqual({ moved: 0 });
     });
 
-    it('stays where what is current, or a run, names it', async () => {
+    it('keeps promotions that a current stay or a run references', async () => {
       const made = await world(databases);
       const { store, id, change } = made;
       const current = await ended(made, 1);
@@ -256,7 +256,7 @@ describeEachDatabase('history', databases => {
         ...options,
       });
 
-    it('is archived with tasks, their steps and logs', async () => {
+    it('is archived with its tasks, steps and logs', async () => {
       const { store, id, change } = await world(databases);
       const old = over('R1', 1, {
         state: 'Progressing',
@@ -298,7 +298,7 @@ describeEachDatabase('history', databases => {
       ]);
     });
 
-    it('goes together with the promotion that brought its freight', async () => {
+    it("is archived together with the run's promotion", async () => {
       const made = await world(databases);
       const { store, id, change } = made;
       const promotionId = await ended(made, 1);
@@ -310,7 +310,7 @@ describeEachDatabase('history', databases => {
       expect(await archived(store, id)).toEqual(['promotion P0001', 'run R1']);
     });
 
-    it('stays as far as decisions see it', async () => {
+    it('keeps the runs that decisions need', async () => {
       const { store, id, change } = await world(databases);
       await change({
         entered: [
@@ -346,7 +346,7 @@ describeEachDatabase('history', databases => {
     });
   });
 
-  it('of the timeline goes but for the newest of each stage, and of what is about none', async () => {
+  it('keeps the newest timeline entries of each stage, and those without a stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const entry = (kind: string, stage?: string) => ({
       at: at(1),
@@ -383,7 +383,7 @@ describeEachDatabase('history', databases => {
     });
   });
 
-  it('of conditions goes but for the newest of each', async () => {
+  it('keeps the newest transitions of each condition', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     for (const [seconds, status] of ['True', 'False', 'True'].entries()) {
       await change({
@@ -415,7 +415,7 @@ describeEachDatabase('history', databases => {
     ).toHaveLength(2);
   });
 
-  it('of deployment events goes once a pass has looked at them', async () => {
+  it('archives only processed deployment events', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = (n: number) => pendingEvent(id, n);
     await store.takeEvents([event(1), event(2), event(3)], when(3));
@@ -431,14 +431,14 @@ describeEachDatabase('history', databases => {
     expect(await store.listArchive(id, { limit: 10 })).toMatchObject({
       items: [{ kind: 'event', record: { id: 'e-1', outcome: 'Deployed.' } }],
     });
-    // What nobody has looked at, and the newest, are known.
+    // The unprocessed event and the newest one are still deduplicated.
     expect(await store.takeEvents([event(2), event(3)], when(9))).toEqual([
       false,
       false,
     ]);
   });
 
-  it('is moved so much at a time, pipeline by pipeline', async () => {
+  it('is archived in limited batches, pipeline by pipeline', async () => {
     const { store, change } = await storeWithPipeline(databases);
     const other = await store.savePipelineDocument(
       goodDocument({ entityRef: 'component:default/other' }),
@@ -470,7 +470,7 @@ describeEachDatabase('history', databases => {
     expect(calls).toBeLessThan(10);
   });
 
-  it('is paged newest first, and only of stages that may be seen', async () => {
+  it('is paginated newest first and filtered by stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const entry = (seconds: number, stage?: string) => ({
       at: at(seconds),
@@ -510,7 +510,7 @@ describeEachDatabase('history', databases => {
     ).toEqual([]);
   });
 
-  it('tells of deployment events only who may see all stages', async () => {
+  it('omits deployment events when filtered by stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
     await store.takeEvents([event, pendingEvent(id, 2)], when(2));
@@ -532,7 +532,7 @@ describeEachDatabase('history', databases => {
     expect(await kinds(['dev'])).toEqual([]);
   });
 
-  it('is read no more at once than fits on a page', async () => {
+  it('limits the size of a page in bytes', async () => {
     const made = await world(databases);
     const { store, id } = made;
     const names: string[] = [];
@@ -552,7 +552,7 @@ describeEachDatabase('history', databases => {
         })),
       );
     }
-    // Of a stage and freight one goes at a time.
+    // Each call archives one promotion per stage and freight.
     while ((await archive(store)).moved > 0);
     const pages: string[][] = [];
     let cursor: string | undefined;
@@ -568,7 +568,7 @@ describeEachDatabase('history', databases => {
     expect(pages).toEqual(old.map(name => [name]));
   });
 
-  it('is deleted for good when somebody wants that', async () => {
+  it('can be deleted permanently', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const entry = (seconds: number): Happened => ({
       timeline: [
@@ -594,8 +594,8 @@ describeEachDatabase('history', databases => {
   });
 });
 
-describePostgres('history of several replicas', databases => {
-  it('is archived once, while the pipeline goes on changing', async () => {
+describePostgres('history on several replicas', databases => {
+  it('is archived exactly once while the pipeline changes', async () => {
     const made = await world(databases);
     const { store, id } = made;
     for (let n = 1; n <= 20; n++) {

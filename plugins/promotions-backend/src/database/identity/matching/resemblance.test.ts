@@ -88,7 +88,7 @@ describe('a new pipeline', () => {
     [true, ['a']],
     [false, []],
   ])(
-    'resembles one of its entity with its subscription if that has restrictions: %s',
+    'resembles a sibling with its subscription only if the sibling has restrictions: %s',
     async (hasRestrictions, ids) => {
       const sibling = pipeline('a', [image], {
         entityRef: 'new',
@@ -155,7 +155,7 @@ describe('the marks of a document', () => {
   };
   const url = 'https://git.example.com/deploy';
 
-  it('name what it writes, however that is spelled', () => {
+  it('identify written locations regardless of spelling', () => {
     expect(written(url).map(kindOf)).toEqual(['writtenAddress']);
     expect(written(url, 'prod/a.yaml').map(kindOf)).toEqual(['writtenFile']);
     expect(written(`${url}.git`, './${{ stage.name }}/a.yaml')).toEqual(
@@ -166,13 +166,13 @@ describe('the marks of a document', () => {
     );
   });
 
-  it('fill in the entity', () => {
+  it('resolve entity expressions', () => {
     expect(
       written(url, '${{ stage.name }}/${{ entity.metadata.name }}.yaml'),
     ).toEqual(written(url, 'prod/a.yaml'));
   });
 
-  it('keep the places of entities apart that are unknown before a promotion', () => {
+  it('scope unresolved locations to their entity', () => {
     const path = 'apps/${{ entity.metadata.name }}/${{ freight.alias }}.yaml';
     expect(written(url, path)).toHaveLength(1);
     expect(written(url, path)).not.toEqual(written(url, path, 'b'));
