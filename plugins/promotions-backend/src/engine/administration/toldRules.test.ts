@@ -148,7 +148,7 @@ describeEachDatabase('timeline entries for rules', databases => {
     };
     await engine.createFreeze(freeze, RITA);
     await expect(engine.createFreeze(freeze, RITA)).rejects.toThrow(
-      "another freeze of the name 'closing'",
+      "Another freeze is already named 'closing'",
     );
     expect(await toldOf('freeze', setup)).toEqual([]);
     expect(await toldOf('freeze', { ...setup, id: other })).toHaveLength(1);
