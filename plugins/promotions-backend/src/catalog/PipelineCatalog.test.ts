@@ -207,7 +207,7 @@ describeSqlite('PipelineCatalog', databases => {
     );
     await pipelines.syncAll();
     expect((await list())[0].document.errors[0].message).toContain(
-      'larger than 100000 bytes',
+      'exceeds the limit of 100000 bytes',
     );
   });
 

@@ -169,7 +169,7 @@ describeEachDatabase('the engine', databases => {
     );
     expect(queued.promotion).toMatchObject({
       phase: 'Pending',
-      message: expect.stringContaining('Waits'),
+      message: expect.stringContaining('Waiting for the previous promotion'),
     });
     await setup.finish('dev');
     expect(

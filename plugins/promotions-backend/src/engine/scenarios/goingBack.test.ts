@@ -168,14 +168,14 @@ describeEachDatabase('rolling back', databases => {
     });
 
     it.each(['staging', 'dev'])(
-      "so it fails noUpstreamFailure after a rollback in %s",
+      'so it fails noUpstreamFailure after a rollback in %s',
       async stage => {
         const { team } = await start({
           pipeline: linearPipeline({ prod: [noUpstreamFailure] }),
         });
         await team.release('1.0.0', stage);
         await expect(team.request('1.1.0', 'prod')).rejects.toThrow(
-          `It was rolled back in ${stage}`,
+          `Rolled back in ${stage}`,
         );
       },
     );
