@@ -45,13 +45,13 @@ describeEachDatabase('wait-for-condition', databases => {
     await here.reportCondition('Smoke', 'failed', 'us');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
-      steps: [{ message: 'Smoke of us in dev is failed.' }],
+      steps: [{ message: 'Smoke is failed in dev/us.' }],
     });
     await here.reportCondition('Smoke', 'passed', 'eu');
     const again = await here.promote('2.0.0');
     expect(await here.waitForEnd(again)).toMatchObject({
       phase: 'Failed',
-      steps: [{ message: 'Smoke of us in dev is failed.' }],
+      steps: [{ message: 'Smoke is failed in dev/us.' }],
     });
   });
 
