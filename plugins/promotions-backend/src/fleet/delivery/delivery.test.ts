@@ -202,10 +202,10 @@ describeEachDatabase('delivery metrics', databases => {
   it('rejects an invalid range with the reason', async () => {
     const { api } = await deliveryWorld(await databases.create());
     for (const [path, why] of [
-      ['metrics?from=2030-01-01T00:00:00Z', 'must begin before its end'],
+      ['metrics?from=2030-01-01T00:00:00Z', 'must start before its end'],
       ['metrics?from=2020-01-01T00:00:00Z', 'at most 731 days'],
       ['deployments?to=yesterday', 'must be a time such as'],
-      ['deployments?cursor=abc', 'ask for the first page again'],
+      ['deployments?cursor=abc', 'Request the first page again'],
     ]) {
       const { status, body } = await api.call('get', `/fleet/${path}`);
       expect([status, body.error.message]).toEqual([

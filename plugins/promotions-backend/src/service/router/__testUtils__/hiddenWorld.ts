@@ -176,7 +176,7 @@ export async function hiddenWorld(database: TestDatabase) {
     {
       id: 'config:holidays',
       name: 'holidays',
-      reason: 'Nobody is there.',
+      reason: 'Holiday break.',
       windows: [{ from: '2027-01-01T00:00:00Z' }],
       stages: ['prod', 'vault'],
       labels: {},

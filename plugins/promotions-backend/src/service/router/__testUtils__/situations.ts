@@ -37,7 +37,7 @@ export interface Situation {
 const frozen: Freeze = {
   id: 'config:holidays',
   name: 'holidays',
-  reason: 'Nobody is there.',
+  reason: 'Holiday break.',
   source: 'configuration',
   stages: ['prod'],
   labels: {},

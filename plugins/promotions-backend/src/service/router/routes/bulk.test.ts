@@ -212,7 +212,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     const fix = await ship(await add('3', 'fixed'));
 
     const late = await post('promotions', { ...back, replaces }).expect(409);
-    expect(late.body.error.message).toMatch('it runs 3 now');
+    expect(late.body.error.message).toMatch('now runs 3');
     await post('promotions', { ...back, replaces: null }).expect(409);
     await post('promotions', { ...back, replaces: fix }).expect(201);
   });
@@ -224,7 +224,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     const fix = await ship(await add('3', 'fixed'));
 
     const late = await post('promotions', { ...next, seen }).expect(409);
-    expect(late.body.error.message).toMatch('it runs 3 now');
+    expect(late.body.error.message).toMatch('now runs 3');
     await post('promotions', { ...next, seen: [fix] }).expect(201);
   });
 
