@@ -4,7 +4,7 @@ import { parseEntityRef } from '@backstage/catalog-model';
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { entities } from '../../engine/administration/schemas';
-import { ask, AskConfig } from './ask';
+import { ask } from './ask';
 import {
   HOUR,
   MINUTE,
@@ -19,8 +19,11 @@ import {
   DEFAULT_EVENT_LIMITS,
   EventLimits,
 } from '../../integrations/events/EventReceiver';
-import { EVENT_FORMATS, EventFormat } from '../../integrations/events/Sender';
-import { EventTopic } from '../../integrations/events/Sender';
+import {
+  AskConfig,
+  EVENT_FORMATS,
+  EventTopic,
+} from '../../integrations/events/Sender';
 
 const KIB = 1024;
 
