@@ -59,7 +59,7 @@ describeSqlite('bad days in a simulated world', databases => {
       );
       expect(events('rollbackRunning')).toEqual([]);
       expect(events('refused')).toEqual([
-        expect.stringContaining('has not been healthy since it arrived'),
+        expect.stringContaining('has not been healthy since it was deployed'),
       ]);
     },
   );

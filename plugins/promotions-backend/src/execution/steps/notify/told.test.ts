@@ -203,7 +203,7 @@ describeEachDatabase('notify and publish-event', databases => {
     // app.
     for (const seen of [[], ['older-chart'], ['chart', 'more']]) {
       await expect(approveWith(seen)).rejects.toThrow(
-        'now asks about app 1.0.0 and chart 1.0.0',
+        'now requests approval for app 1.0.0 and chart 1.0.0',
       );
     }
     await approveWith(['chart']);

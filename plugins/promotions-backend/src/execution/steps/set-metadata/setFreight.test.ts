@@ -94,7 +94,7 @@ describeEachDatabase('steps that change freight', databases => {
         {
           state: 'Failed',
           message:
-            'The alias spring-release is taken by other freight of the pipeline.',
+            'The alias spring-release is already used by other freight in the pipeline.',
         },
         { state: 'Skipped' },
       ],

@@ -151,14 +151,14 @@ describeEachDatabase('wait-for-approval', databases => {
     expect(await inbox(here, ADA)).toEqual([]);
     expect(await inbox(here, UMA)).toEqual([]);
     await expect(say(here, promotion.freight[0], ADA)).rejects.toThrow(
-      /the step ask does not let you approve your own request/,
+      /the step ask does not allow self-approval/,
     );
     await expect(say(here, promotion.freight[0], UMA)).rejects.toThrow(
       'You are not an approver for the step ask of dev. Approvers: group:default/team.',
     );
     await expect(
       say(here, promotion.freight[0], { ...RITA, kind: 'service' }),
-    ).rejects.toThrow(/Only people can approve/);
+    ).rejects.toThrow(/Only users can approve/);
     expect(await here.details(promotion)).toMatchObject({ phase: 'Running' });
   });
 
@@ -243,7 +243,7 @@ describeEachDatabase('wait-for-approval', databases => {
     ]);
     await expect(
       say(here, ended.freight[0], ADA, 'approve', gate),
-    ).rejects.toThrow(/does not let you approve your own request/);
+    ).rejects.toThrow(/does not allow self-approval/);
     await say(here, ended.freight[0], RITA, 'approve', gate);
     await until(async () => {
       const { run } = await here.details(promotion);
@@ -265,7 +265,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
     expect(items).toEqual([]);
     await expect(say(here, promotion.freight[0])).rejects.toThrow(
-      /has no gate or freeze step:ask/,
+      /unknown gate or freeze step:ask/,
     );
   });
 });

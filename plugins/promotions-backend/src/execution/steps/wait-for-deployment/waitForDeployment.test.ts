@@ -31,7 +31,7 @@ describeEachDatabase('wait-for-deployment', databases => {
     const promotion = await here.promote('1.0.0');
     await here.waitForMessage(
       promotion,
-      /Deployed to 0 of 2 targets; 2 must report/,
+      /Deployed to 0 of 2 targets \(2 required\)/,
     );
     await here.reportDeployment('eu', '1.0.0', 'Succeeded');
     await here.waitForMessage(promotion, /Deployed to 1 of 2 targets/);
