@@ -70,7 +70,7 @@ describeSqlite('the version of a watched condition', databases => {
       status: 'False',
       freight: v2,
       message:
-        'The check answered that "version" is "1.0.0"; freight.version is "2.0.0".',
+        'The check responded that "version" is "1.0.0"; freight.version is "2.0.0".',
     });
     running = '2.0.0';
     expect(await probe()).toMatchObject({ status: 'True', freight: v2 });
