@@ -214,10 +214,14 @@ export async function changePipeline<T>(
           error,
         );
       }
-      // Add jitter, so that the writers that lost do not collide again.
-      await sleep(Math.random() * RETRY_SPREAD_MS * attempt);
+      await pauseAfterConflict(attempt);
     }
   }
+}
+
+/** Adds jitter, so that the writers that lost do not collide again. */
+export function pauseAfterConflict(attempt: number): Promise<void> {
+  return sleep(Math.random() * RETRY_SPREAD_MS * attempt);
 }
 
 /**

@@ -24,11 +24,8 @@ import { EngineSnapshot } from './administration/rules';
 export function findStage(snapshot: PipelineSnapshot, name: string): Stage {
   const stage = snapshot.pipeline.stages.find(s => s.name === name);
   if (!stage) {
-    throw new InputError(
-      `stage: unknown stage ${name}. Available stages: ${snapshot.pipeline.stages
-        .map(s => s.name)
-        .join(', ')}.`,
-    );
+    // Does not list the other stages, which may be hidden from the caller.
+    throw new InputError(`stage: unknown stage ${name}.`);
   }
   return stage;
 }

@@ -1,25 +1,25 @@
 /**
- * Memoizes a pure function of a string in a bounded cache.
+ * Memoizes a pure function of one string or number in a bounded cache.
  *
- * @param most - maximum number of entries; the oldest is evicted first
+ * @param maxEntries - the oldest entry is evicted first
  *
  * @public
  */
-export function keptByText<T extends {} | null>(
-  most: number,
-  make: (text: string) => T,
-): (text: string) => T {
+export function keptByText<
+  T extends {} | null,
+  TKey extends string | number = string,
+>(maxEntries: number, compute: (key: TKey) => T): (key: TKey) => T {
   // Not `lru-cache`: its hits are several times slower, and this is a hot path.
-  const cache = new Map<string, T>();
-  return text => {
-    let found = cache.get(text);
-    if (found === undefined) {
-      found = make(text);
-      if (cache.size >= most) {
-        cache.delete(cache.keys().next().value ?? text);
+  const cache = new Map<TKey, T>();
+  return key => {
+    let value = cache.get(key);
+    if (value === undefined) {
+      value = compute(key);
+      if (cache.size >= maxEntries) {
+        cache.delete(cache.keys().next().value ?? key);
       }
-      cache.set(text, found);
+      cache.set(key, value);
     }
-    return found;
+    return value;
   };
 }

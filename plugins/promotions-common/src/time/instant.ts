@@ -1,42 +1,25 @@
+import { keptByText } from '../support/kept';
+
 /**
  * Decisions parse and format the same few timestamps repeatedly, which would
  * otherwise dominate their cost.
  */
-const KEPT = 10_000;
-const read = new Map<string, number>();
-const written = new Map<number, string>();
+const MAX_CACHED = 10_000;
+const parse = keptByText(MAX_CACHED, (instant: string) => Date.parse(instant));
+const format = keptByText(MAX_CACHED, (ms: number) =>
+  new Date(ms).toISOString(),
+);
 
 /**
  * Parses an ISO 8601 timestamp to epoch milliseconds, or NaN if it is invalid.
  */
 export function toMillis(instant: string): number {
-  let ms = read.get(instant);
-  if (ms === undefined) {
-    ms = Date.parse(instant);
-    keep(read, instant, ms);
-  }
-  return ms;
+  return parse(instant);
 }
 
 /** Formats epoch milliseconds as ISO 8601 in UTC. */
 export function toInstant(ms: number): string {
-  let text = written.get(ms);
-  if (text === undefined) {
-    text = new Date(ms).toISOString();
-    keep(written, ms, text);
-  }
-  return text;
-}
-
-function keep<TKey, TValue>(
-  map: Map<TKey, TValue>,
-  key: TKey,
-  value: TValue,
-): void {
-  if (map.size >= KEPT) {
-    map.clear();
-  }
-  map.set(key, value);
+  return format(ms);
 }
 
 /**

@@ -19,16 +19,17 @@ export function createTemplates(
   options: PlannerOptions &
     Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved' | 'dueAt'> & {
       database: Database;
+      /** Starts the rollout job as soon as a template changes. */
+      jobs?: SharedJobs;
     },
 ) {
   const { database, config, registry, now } = options;
-  let scheduled: SharedJobs | undefined;
   const library = new TemplateLibrary({
     store: new TemplateStore(database),
     configured: readTemplates(config, registry),
     registry,
     now,
-    changed: async () => scheduled?.announceWork(JOB),
+    changed: async () => options.jobs?.announceWork(JOB),
   });
   const parts = {
     library,
@@ -48,7 +49,6 @@ export function createTemplates(
         timeout: { minutes: 30 },
         fn: signal => pipelines.syncAll(signal),
       });
-      scheduled = jobs;
       if ((await library.all()).some(({ isFinished }) => !isFinished)) {
         await jobs.trigger(JOB);
       }

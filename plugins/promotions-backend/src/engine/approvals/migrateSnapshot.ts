@@ -2,6 +2,7 @@ import { changesBetween } from '../../database/snapshots/difference';
 import { RevisionConflictError } from '../../database/Store';
 import {
   EngineSnapshot,
+  pauseAfterConflict,
   PipelineAccess,
   readSnapshotIfDeclared,
 } from '../changePipeline';
@@ -44,6 +45,7 @@ export async function migrateSnapshot(
       ) {
         throw error;
       }
+      await pauseAfterConflict(attempt);
     }
   }
 }

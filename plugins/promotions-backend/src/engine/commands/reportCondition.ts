@@ -127,7 +127,7 @@ function stageOf(
 ): Stage {
   const stage = snapshot.pipeline.stages.find(s => s.name === name);
   if (!stage) {
-    throw new NotFoundError(`The pipeline has no stage ${name}.`);
+    throw new NotFoundError(`Stage ${name} not found.`);
   }
   const targets = stage.targets.map(t => t.name);
   if (target !== undefined && !targets.includes(target)) {

@@ -32,7 +32,7 @@ export async function decisions(
     stage => query.stage === undefined || stage.name === query.stage,
   );
   if (query.stage !== undefined && stages.length === 0) {
-    throw new NotFoundError(`The pipeline has no stage ${query.stage}.`);
+    throw new NotFoundError(`Stage ${query.stage} not found.`);
   }
   const now = access.now();
   const decide = createDecider(snapshot, now, { actor: actor.ref });

@@ -21,6 +21,7 @@ import { createDeploymentReporter } from '../../integrations/forges/createForges
 import { createOutbounds } from '../../outbound';
 import { loggedLookup } from '../../outbound/lookup';
 import { createQueue } from '../../queue/createQueue';
+import { SharedJobs } from '../../queue/SharedJobs';
 import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
 import { Store } from '../../database/Store';
@@ -152,6 +153,7 @@ export async function createCore(
     now,
     telemetry,
     queue,
+    jobs: new SharedJobs({ scheduler: services.scheduler, store, logger }),
     environments,
     store,
     fleet,

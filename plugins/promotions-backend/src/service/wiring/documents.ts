@@ -14,6 +14,7 @@ export function createDocuments(parts: Core & Watching) {
   const { auth, catalog } = services;
   const templates = createTemplates({
     ...{ catalog, auth, registry, environments, logger, now },
+    jobs: parts.jobs,
     config: services.config,
     database: store.database,
     reachFor: outbounds.reachFor,

@@ -1,5 +1,4 @@
 import { startDelivery } from '../../fleet/delivery/startDelivery';
-import { SharedJobs } from '../../queue/SharedJobs';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';
 import { SenderAsker } from '../../integrations/events/polling/SenderAsker';
@@ -44,7 +43,7 @@ export function runInBackground(
       logger,
     });
     await pushes.listen(services.events, config.documents.pushTopics);
-    const jobs = new SharedJobs({ scheduler, store, logger });
+    const { jobs } = parts;
     await asker.schedule(jobs, senders.values());
     await jobs.schedule({
       id: 'read-documents',
