@@ -4,9 +4,9 @@ import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
 import { Comparer } from './Comparer';
 
-const UNREAD = { message: 'The commits cannot be read now. Try again later.' };
+const UNREAD = { message: 'Failed to read the commits. Try again later.' };
 
-/** One more than are read at a time. */
+/** Starts one more comparison than the concurrency limit allows. */
 async function compareFive() {
   const signals: AbortSignal[] = [];
   const compare: CommitHistory['compare'] = ({ signal }) =>
@@ -33,18 +33,18 @@ async function compareFive() {
   return { comparer, signals, answers };
 }
 
-describe('a module that ignores its signal while it compares', () => {
+describe('Comparer with a provider that ignores the abort signal', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
-  it('loses its turn when the time is over', async () => {
+  it('frees the concurrency slot after the timeout', async () => {
     const { signals, answers } = await compareFive();
     await jest.advanceTimersByTimeAsync(2_000);
     expect(answers).toEqual(Array(5).fill(UNREAD));
     expect(signals.filter(signal => signal.aborted)).toHaveLength(5);
   });
 
-  it('is neither waited for nor asked again after a stop', async () => {
+  it('stops waiting and starts no queued comparison after stop()', async () => {
     const { comparer, signals, answers } = await compareFive();
     comparer.stop();
     await jest.advanceTimersByTimeAsync(0);

@@ -9,23 +9,24 @@ import { Outbounds, stagesOf } from '../../outbound';
 import { ifInTime, within } from '../../lib/inTime';
 import { messageOf } from '../../lib/messageOf';
 
-/** Repositories that are read at the same time. */
+/** Maximum number of repositories that are read concurrently. */
 const AT_ONCE = 4;
-/** For how long an answer is waited for; the reading itself goes on. */
+/**
+ * Time to wait for a result. The read continues in the background afterwards.
+ */
 const PATIENCE_MS = 20_000;
 
-/** What {@link Comparer} needs. */
 export interface ComparerOptions {
-  /** Those that modules bring. */
+  /** Returns the commit history providers that modules have registered. */
   known(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
-  /** Milliseconds after which reading a repository is given up. */
+  /** Timeout for reading a repository. */
   timeoutMs: number;
   patienceMs?: number;
   logger: LoggerService;
 }
 
-/** The pipeline that asks, and two commits of one repository. */
+/** Two commits of one repository, and the pipeline whose grants apply. */
 export interface Compared {
   snapshot: Parameters<typeof stagesOf>[0] & {
     entity: Record<string, unknown>;
@@ -36,16 +37,21 @@ export interface Compared {
   limit: number;
 }
 
-/** What lies between the commits, or a sentence that says why it is not known. */
+/**
+ * The commits in between, or a message that explains why they are unavailable.
+ */
 export type Comparison =
   | CommitComparison
   | {
       message: string;
-      /** It is still being read. */
+      /** Set while the repository is still being read. */
       unfinished?: true;
     };
 
-/** Asks modules what lies between commits, by the grants of the pipeline. */
+/**
+ * Lists the commits between two revisions through modules, using the pipeline's
+ * grants.
+ */
 export class Comparer {
   readonly #turn = pLimit(AT_ONCE);
   readonly #stopped = new AbortController();
@@ -62,7 +68,7 @@ export class Comparer {
     const found = this.#turn(() => this.#ask(compared));
     return (
       (await ifInTime(patienceMs, found)) ?? {
-        message: 'The commits are still being read. Look again in a minute.',
+        message: 'The commits are still loading. Try again in a minute.',
         unfinished: true,
       }
     );
@@ -90,16 +96,16 @@ export class Comparer {
         return { message: messageOf(error) };
       }
       logger.warn(
-        `The commits of ${query.repository} could not be compared`,
+        `Failed to compare commits of ${query.repository}`,
         error as Error,
       );
-      return { message: 'The commits cannot be read now. Try again later.' };
+      return { message: 'Failed to read the commits. Try again later.' };
     }
     return {
       message:
         able.length > 0
-          ? 'The repository does not have both commits any more, so they cannot be compared.'
-          : 'The commits are not known, because the git module is not installed. Ask an administrator to install it.',
+          ? 'Cannot compare: the repository no longer has both commits.'
+          : 'Commits are unavailable: the git module is not installed. Ask an administrator to install it.',
     };
   }
 }

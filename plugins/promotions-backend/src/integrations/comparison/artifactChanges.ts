@@ -10,13 +10,13 @@ import {
 import { changeRequestsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Comparison } from './Comparer';
 
-/** Two versions of one artifact, of which the stage may have none. */
+/** Two versions of one artifact. `before` is unset if the stage has none. */
 export interface ChangedArtifact {
   before?: Artifact;
   after: Artifact;
 }
 
-/** Artifacts of freight, with what a stage has of them. */
+/** Pairs each artifact of `after` with its counterpart in `before`. */
 export function changedArtifacts(
   before: Freight | undefined,
   after: Freight,
@@ -29,12 +29,11 @@ export function changedArtifacts(
   }));
 }
 
-/** Where an artifact comes from. */
 export function repositoryOf(artifact: Artifact): string {
   return 'repository' in artifact ? artifact.repository : artifact.name;
 }
 
-/** What is known without asking anybody. */
+/** Returns the details that need no access to the repository. */
 export function versionsOf(
   { before, after }: ChangedArtifact,
   forge: string | undefined,
@@ -61,7 +60,7 @@ function versionOf(artifact: Artifact): string {
     : artifactVersion(artifact);
 }
 
-/** Whether the stage has it already. */
+/** Whether the stage already has this version of the artifact. */
 export function isSame({ before, after }: ChangedArtifact): boolean {
   return (
     before !== undefined &&
@@ -70,18 +69,18 @@ export function isSame({ before, after }: ChangedArtifact): boolean {
   );
 }
 
-/** The two commits to compare, or a sentence that says why there are none. */
+/** Returns the two commits to compare, or the reason why there are none. */
 export function commitsOf(
   { before, after }: ChangedArtifact,
   freight: Freight,
 ): { from: CommitArtifact; to: CommitArtifact } | { message?: string } {
   if (after.kind !== 'commit') {
-    // Where there is one, it is what was built.
+    // If the freight has a commit, this artifact was built from it.
     return freight.artifacts.some(({ kind }) => kind === 'commit')
       ? {}
       : {
           message:
-            'The commits are not known, because this version names no commit. Add the commit to its artifacts.',
+            'Commits are unavailable: this version has no commit. Add the commit to its artifacts.',
         };
   }
   if (before?.kind !== 'commit') {
@@ -91,11 +90,11 @@ export function commitsOf(
     ? { from: before, to: after }
     : {
         message:
-          'The version in the stage comes from another repository, so the commits cannot be compared.',
+          'Cannot compare: the version in the stage comes from another repository.',
       };
 }
 
-/** The same with the commits, or with why they are not known. */
+/** Adds the commits to `changes`, or the reason why they are unavailable. */
 export function withCommits(
   changes: ArtifactChanges,
   { from, to }: { from: CommitArtifact; to: CommitArtifact },
@@ -113,7 +112,7 @@ export function withCommits(
   return {
     ...changes,
     ...(links && {
-      // Forges show what the second one has.
+      // Forges list the commits that only the second revision has.
       compareUrl:
         direction === 'back'
           ? links.compare(to.commit, from.commit)
@@ -143,6 +142,6 @@ export function withCommits(
 
 function lostSentence(lost: number): string {
   return lost === 1
-    ? 'The stage also has 1 commit that this version lacks. It is taken back.'
-    : `The stage also has ${lost} commits that this version lacks. They are taken back.`;
+    ? 'The stage also has 1 commit that this version lacks. It will be reverted.'
+    : `The stage also has ${lost} commits that this version lacks. They will be reverted.`;
 }

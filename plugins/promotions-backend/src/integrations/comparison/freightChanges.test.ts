@@ -18,7 +18,7 @@ const [OLD, NEW] = ['a'.repeat(40), 'b'.repeat(40)];
 const ada = { ref: ADA, kind: 'person' } as const;
 const page = repositoryLinks('github', REPOSITORY)!;
 
-describeSqlite('what changes with freight', databases => {
+describeSqlite('freightChanges', databases => {
   let api: TestApi;
   beforeEach(async () => {
     api = await createTestApi(await databases.create());
@@ -45,7 +45,7 @@ describeSqlite('what changes with freight', databases => {
     tag,
   });
 
-  /** Of the second, where the stage runs the first. */
+  /** Returns the changes of `second` while the stage runs `first`. */
   const answer = async (
     first: Freight,
     second: Freight,
@@ -74,7 +74,7 @@ describeSqlite('what changes with freight', databases => {
   const between = async (...asked: Parameters<typeof answer>) =>
     (await answer(...asked)).repositories;
 
-  it('has versions and links where no module knows the commits', async () => {
+  it('returns versions and links if no module can compare commits', async () => {
     expect(
       await between(await make(commit(OLD)), await make(commit(NEW))),
     ).toEqual([
@@ -89,15 +89,19 @@ describeSqlite('what changes with freight', databases => {
         commits: [],
         more: 0,
         message:
-          'The commits are not known, because the git module is not installed. Ask an administrator to install it.',
+          'Commits are unavailable: the git module is not installed. Ask an administrator to install it.',
       },
     ]);
   });
 
-  it('asks for a commit where there is only an image, and else says nothing of it', async () => {
+  it('reports a missing commit only if the freight has none', async () => {
     const alone = await between(await make(image('1')), await make(image('2')));
     expect(alone).toMatchObject([
-      { from: '1', to: '2', message: expect.stringMatching(/names no commit/) },
+      {
+        from: '1',
+        to: '2',
+        message: expect.stringMatching(/this version has no commit/),
+      },
     ]);
 
     const [, beside] = await between(
@@ -115,7 +119,7 @@ describeSqlite('what changes with freight', databases => {
     });
   });
 
-  it('says what the stage has that does not come', async () => {
+  it('reports the commits that will be reverted', async () => {
     const [changes] = await between(
       await make(commit(OLD)),
       await make(commit(NEW)),
@@ -125,11 +129,11 @@ describeSqlite('what changes with freight', databases => {
     expect(changes).toMatchObject({
       direction: 'diverged',
       message:
-        'The stage also has 2 commits that this version lacks. They are taken back.',
+        'The stage also has 2 commits that this version lacks. They will be reverted.',
     });
   });
 
-  it('compares nothing of two repositories', async () => {
+  it('does not compare commits of different repositories', async () => {
     const other = 'https://github.com/example/other/shop.git';
     const [changes] = await between(
       await make(commit(OLD, other)),
@@ -150,20 +154,20 @@ describeSqlite('what changes with freight', databases => {
       undefined,
     ],
     [
-      'something is broken inside',
+      'an internal error occurs',
       async () => {
         throw new Error('connect ECONNREFUSED 10.0.0.7:443');
       },
-      'The commits cannot be read now. Try again later.',
+      'Failed to read the commits. Try again later.',
       undefined,
     ],
     [
-      'it takes long',
+      'the comparison is slow',
       () => new Promise(() => {}),
-      'The commits are still being read. Look again in a minute.',
+      'The commits are still loading. Try again in a minute.',
       true,
     ],
-  ])('says so where %s', async (_, compare, message, unfinished) => {
+  ])('returns a message if %s', async (_, compare, message, unfinished) => {
     const changes = await answer(
       await make(commit(OLD)),
       await make(commit(NEW)),

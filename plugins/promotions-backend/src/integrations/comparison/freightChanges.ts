@@ -15,22 +15,24 @@ import {
 } from './artifactChanges';
 import { Comparer } from './Comparer';
 
-/** Commits of each repository that are told. */
+/** Maximum number of commits returned per repository. */
 const MOST_COMMITS = 250;
 
-/** What {@link freightChanges} needs. */
 export interface ChangesAccess {
   access: PipelineAccess;
   comparer: Pick<Comparer, 'compare'>;
-  /** Type of the integration that administrators have configured for an address. */
+  /**
+   * Returns the type of the integration that is configured for a repository
+   * URL.
+   */
   forgeOf(repository: string): string | undefined;
 }
 
 /**
- * What comes to a stage with freight, or is taken back, compared with what it
- * has of the same origin.
+ * Returns the changes that promoting the freight would add to or remove from a
+ * stage, compared with the stage's current freight of the same origin.
  *
- * @throws InputError for a stage or freight that the pipeline does not have
+ * @throws InputError if the pipeline has no such stage or freight
  */
 export async function freightChanges(
   { access, comparer, forgeOf }: ChangesAccess,

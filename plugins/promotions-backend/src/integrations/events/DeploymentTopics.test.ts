@@ -5,10 +5,10 @@ import { createTestApi } from '@promotions/testkit/api';
 import { ALERT, kustomization } from './__testUtils__/bodies';
 import { listenForDeployments } from './DeploymentTopics';
 
-/** As docs/integrations/deployment-events.md tells other plugins. */
+/** The topic documented in docs/integrations/deployment-events.md. */
 const DEPLOYMENTS_TOPIC = 'promotions.deployments';
 
-describeSqlite('the events service', databases => {
+describeSqlite('listenForDeployments', databases => {
   async function setUp(
     options: Partial<Parameters<typeof createTestApi>[1]> = {},
   ) {
@@ -56,7 +56,7 @@ describeSqlite('the events service', databases => {
     };
   }
 
-  it('reports deployments by the topics that an administrator trusts, for the sender that they name', async () => {
+  it('accepts events on trusted topics and attributes them to the configured sender', async () => {
     const { publish, event, flux, seen } = await setUp();
     await publish(DEPLOYMENTS_TOPIC, event);
     await publish(DEPLOYMENTS_TOPIC, event);
@@ -70,7 +70,7 @@ describeSqlite('the events service', databases => {
     ]);
   });
 
-  it('is refused what a request would be, and that is told in the log and audited', async () => {
+  it('rejects, logs and audits the same events as over HTTP', async () => {
     const { publish, event, seen, state, logger } = await setUp({
       eventLimits: { bodyBytes: 2000 },
     });
@@ -98,7 +98,7 @@ describeSqlite('the events service', databases => {
     );
   });
 
-  it('is waited for where more comes than may, and told when it is too much', async () => {
+  it('retries a rate-limited event and logs a warning when it gives up', async () => {
     const { publish, event, seen, logger } = await setUp({
       eventLimits: { perSender: { perSecond: 1, burst: 1 } },
     });
@@ -110,7 +110,7 @@ describeSqlite('the events service', databases => {
     );
   });
 
-  it('is not listened to where no topic is trusted', async () => {
+  it('does not subscribe if no topic is configured', async () => {
     const { store, id, receiver, senders, event } = await setUp();
     const logger = mockServices.logger.mock();
     const events = DefaultEventsService.create({ logger });

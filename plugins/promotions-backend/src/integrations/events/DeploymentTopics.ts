@@ -6,26 +6,26 @@ import { messageOf } from '../../lib/messageOf';
 import { EventReceiver } from './EventReceiver';
 import { EventTopic, EventSenders, KnownSender } from './Sender';
 
-/** How often an event is tried that cannot be taken in now. */
+/** Maximum number of attempts for an event that fails temporarily. */
 const MAX_TRIES = 5;
 const RETRY_MS = 1000;
 
-/** What {@link listenForDeployments} needs. */
 export interface DeploymentTopicsOptions {
   events: EventsService;
-  /** Those that an administrator trusts, and whose word they are. */
+  /**
+   * The trusted topics, each with the sender that its events are attributed to.
+   */
   topics: EventTopic[];
   senders: EventSenders;
   receiver: EventReceiver;
   logger: LoggerService;
-  /** Milliseconds. */
   retryMs?: number;
 }
 
 /**
- * Takes in what is reported by the events service: the same bodies as by HTTP,
- * by the same rules and with the same grants. There is nobody to answer, so
- * that refusals are told in the log and the audit trail alone.
+ * Subscribes to deployment events on the events service. Bodies, rules and
+ * grants are the same as over HTTP. There is no response, so rejections appear
+ * only in the log and the audit trail.
  */
 export async function listenForDeployments(
   options: DeploymentTopicsOptions,
@@ -40,7 +40,7 @@ export async function listenForDeployments(
   }
 }
 
-/** @throws Error where the event may be delivered again */
+/** @throws ServiceUnavailableError if the event may be redelivered */
 async function onEvent(
   options: DeploymentTopicsOptions,
   { topic, eventPayload }: EventParams,
@@ -54,10 +54,10 @@ async function onEvent(
   const body = Buffer.from(JSON.stringify(eventPayload) ?? '');
   try {
     const { message } = await receive(options, sender, body, heard.format);
-    logger.debug(`Deployment event of topic ${topic}: ${message}`);
+    logger.debug(`Deployment event on topic ${topic}: ${message}`);
   } catch (error) {
     logger.warn(
-      `A deployment event of topic ${topic} was refused: ${messageOf(error)}`,
+      `Rejected a deployment event on topic ${topic}: ${messageOf(error)}`,
     );
     if (error instanceof ServiceUnavailableError) {
       throw error;

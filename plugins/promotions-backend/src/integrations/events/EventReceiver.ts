@@ -20,20 +20,21 @@ import { CheckedReading, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../webhooks/RateLimit';
 import { EventFormat, KnownSender } from './Sender';
 
-/** How much may come, and how late. */
+/** Limits on the rate, age and size of events. */
 export interface EventLimits {
-  /** Of each sender. */
   perSender: { perSecond: number; burst: number };
-  /** Of all senders together. */
+  /** Shared by all senders. */
   total: { perSecond: number; burst: number };
-  /** Of wrong signatures from one address; more are not even looked at. */
+  /**
+   * Invalid signatures per address. Further requests are rejected unchecked.
+   */
   failures: { perSecond: number; burst: number };
-  /** How far `at` may lie from now; milliseconds. */
+  /** Maximum difference between `at` and the current time. */
   skewMs: number;
   bodyBytes: number;
 }
 
-/** Well above what a busy cluster does. */
+/** Well above the traffic of a busy cluster. */
 export const DEFAULT_EVENT_LIMITS: EventLimits = {
   perSender: { perSecond: 1000, burst: 2000 },
   total: { perSecond: 5000, burst: 10_000 },
@@ -42,20 +43,19 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
   bodyBytes: apiLimits.eventBytes,
 };
 
-/** What an {@link EventReceiver} needs. */
 export interface EventReceiverOptions {
   engine: Pick<Engine, 'acceptEvent'>;
   matcher: Pick<RevisionMatcher, 'selectFor'>;
   auditor: AuditorService;
   now: () => Date;
   limits?: Partial<EventLimits>;
-  /** Told of each event that is not taken in. */
+  /** Called for each rejected event. */
   refused?: () => void;
 }
 
 /**
- * Takes in what senders report, whichever way it came: the rules are the same
- * for a signed request and for the events service.
+ * Receives deployment events. The same rules apply to signed requests and to
+ * the events service.
  */
 export class EventReceiver {
   readonly #limits: EventLimits;
@@ -69,20 +69,20 @@ export class EventReceiver {
     this.#ofAll = new RateLimit({ ...this.#limits.total, now });
   }
 
-  /** Longer bodies are refused. */
+  /** Maximum size of a body. */
   get bodyBytes(): number {
     return this.#limits.bodyBytes;
   }
 
-  /** Of wrong signatures from one address. */
+  /** Rate limit for invalid signatures per address. */
   get failureLimit(): EventLimits['failures'] {
     return this.#limits.failures;
   }
 
   /**
-   * To be asked once for each event of a sender that is known to be it.
+   * Applies the rate limits. Call once per event of an authenticated sender.
    *
-   * @returns seconds after which it may come; 0: now
+   * @returns seconds to wait before retrying, or 0 if the event is admitted
    */
   admit(sender: KnownSender): number {
     const wait = this.#ofSender.take(sender.name) || this.#ofAll.take('');
@@ -92,22 +92,25 @@ export class EventReceiver {
     return wait;
   }
 
-  /** To be told of what does not even get here, such as a wrong signature. */
+  /**
+   * Records a rejection, including those before `receive`, such as an invalid
+   * signature.
+   */
   refused() {
     this.options.refused?.();
   }
 
   /**
-   * Takes in one event; resolves when it is committed. Every refusal is
+   * Processes one event and resolves once it is committed. Every rejection is
    * audited.
    *
    * @param body - JSON in UTF-8
-   * @throws InputError when it is not understood
-   * @throws AuthenticationError when `at` lies too far from now
-   * @throws NotFoundError when there is no such pipeline
-   * @throws NotAllowedError when the sender is not granted the pipeline
-   * @throws EventRefusedError when it is understood but impossible
-   * @throws ServiceUnavailableError when it may be sent again
+   * @throws InputError if the event is malformed
+   * @throws AuthenticationError if `at` is too far from the current time
+   * @throws NotFoundError if the pipeline does not exist
+   * @throws NotAllowedError if the sender has no grant for the pipeline
+   * @throws EventRefusedError if the event is well-formed but cannot be applied
+   * @throws ServiceUnavailableError if the sender should retry
    */
   async receive(
     sender: KnownSender,
@@ -147,8 +150,8 @@ export class EventReceiver {
   }
 
   /**
-   * Takes in what somebody here has learned of a sender's controller, by the
-   * same rules. When that was is not the word of anybody else.
+   * Processes an event that was polled from a sender's controller. The same
+   * rules apply, except that the timestamp is our own and is not checked.
    */
   async observe(sender: EventSender, event: SentEvent): Promise<EventOutcome> {
     return this.#audited(sender, { event }, () => this.#take(sender, event));
@@ -164,7 +167,7 @@ export class EventReceiver {
       {
         eventId: 'receive-deployment-event',
         severityLevel: 'low',
-        // Without the request: its headers are no credentials of Backstage.
+        // The request is omitted: its headers are not Backstage credentials.
         meta: { sender: sender.name, ...aboutOf(read) },
       },
       async () => {
@@ -194,7 +197,7 @@ export class EventReceiver {
     }
   }
 
-  /** @throws AuthenticationError */
+  /** @throws AuthenticationError if `at` is outside the allowed clock skew */
   #assertRecent({ at }: SentEvent): void {
     const { skewMs } = this.#limits;
     if (Math.abs(this.options.now().getTime() - Date.parse(at)) > skewMs) {
@@ -230,7 +233,7 @@ export class EventReceiver {
   }
 }
 
-/** @throws InputError */
+/** @throws InputError if the body is not valid JSON in UTF-8 */
 function parseJson(body: Buffer): unknown {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(body);

@@ -1,15 +1,15 @@
 import { EventSender } from '../../engine/callers';
 
-/** What the bodies of a sender look like. */
+/** Supported formats of event bodies. */
 export const EVENT_FORMATS = ['promotions', 'flux', 'argocd'] as const;
 
 export type EventFormat = (typeof EVENT_FORMATS)[number];
 
 /**
- * What an object that a controller speaks of is to promotions. `kind`,
- * `namespace` and `name` match it, with `*` for any characters; left out, they
- * match all. What stands for the `*` can be had as `$1`, `$2` and so on, in
- * that order.
+ * Maps an object of a controller to a pipeline, stage and target. `kind`,
+ * `namespace` and `name` are patterns in which `*` matches any characters; they
+ * default to matching everything. The text matched by each `*` is available as
+ * `$1`, `$2` and so on, in that order.
  */
 export interface EventMapping {
   kind?: string;
@@ -19,48 +19,53 @@ export interface EventMapping {
   pipeline?: string;
   stage?: string;
   target?: string;
-  /** Which of what the controller tells is the revision. */
+  /** Selects the reported value to use as the revision. */
   revisionFrom?: string;
 }
 
-/** Where the controller of a sender can be asked what runs; times in milliseconds. */
+/**
+ * Settings for polling a sender's controller. Durations are in milliseconds.
+ */
 export interface AskConfig {
   url: string;
   /** Sent as `Authorization: Bearer …`. */
   token?: string;
-  /** A file with the token, which is read each time. */
+  /** Path of a file with the token, read on every request. */
   tokenFile?: string;
-  /** Certificates of authorities in PEM, likewise. */
+  /** Path of a file with CA certificates in PEM, read on every request. */
   caFile?: string;
-  /** None: all. */
+  /** Empty means all namespaces. */
   namespaces: string[];
-  /** Labels of the objects, as in `team=shop,tier!=test`. */
+  /** Label selector, such as `team=shop,tier!=test`. */
   selector?: string;
   every: number;
   timeout: number;
 }
 
-/** Somebody who may report deployments, as an administrator has configured it. */
+/** A configured sender of deployment events. */
 export interface KnownSender extends EventSender {
-  /** Two while one takes the place of the other; none where no request is theirs. */
+  /** Two during rotation. Empty if the sender makes no HTTP requests. */
   secrets: string[];
-  /** `hmac` signs the body; `token` is the secret itself. */
+  /** `hmac` signs the body; `token` sends the secret itself. */
   auth: 'hmac' | 'token';
   format: EventFormat;
   mappings: EventMapping[];
-  /** Where what it reports can be asked for as well. */
+  /** Set if the sender's controller is also polled. */
   ask?: AskConfig;
 }
 
-/** Who may report deployments. */
+/** Looks up senders by name. */
 export interface EventSenders {
   get(name: string): KnownSender | undefined;
 }
 
-/** A topic of the events service, and whose events come by it. */
+/**
+ * A topic of the events service, and the sender that its events are attributed
+ * to.
+ */
 export interface EventTopic {
   topic: string;
   sender: string;
-  /** Left out: that of the sender. */
+  /** Defaults to the sender's format. */
   format?: EventFormat;
 }

@@ -1,6 +1,8 @@
 import { CustomErrorBase } from '@backstage/errors';
 
-/** Refuses an event with a status that Backstage has no error of its own for. */
+/**
+ * Rejects an event with an HTTP status for which Backstage has no error class.
+ */
 export class EventRefusedError extends CustomErrorBase {
   override readonly name = 'EventRefusedError';
 

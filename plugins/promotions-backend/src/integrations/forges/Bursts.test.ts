@@ -2,7 +2,7 @@ import { Bursts } from './Bursts';
 
 afterEach(() => jest.useRealTimers());
 
-it('does the first of a burst at once, and all the others once after a rest', async () => {
+it('runs the first call immediately and coalesces the rest after the cooldown', async () => {
   jest.useFakeTimers();
   const failed = jest.fn();
   const work = jest

@@ -1,9 +1,9 @@
-/** Beyond this, work is dropped; polling makes up for it. */
+/** Work for further keys is dropped; polling catches up on it. */
 const MOST_KEYS = 10_000;
 
 /**
- * Does work at once, and then rests. Whatever comes for the same key until the
- * rest is over is done once, at its end.
+ * Throttles work per key. The first call runs immediately; calls during the
+ * following cooldown are coalesced into one run at its end.
  */
 export class Bursts {
   readonly #next = new Map<string, (() => Promise<void>) | undefined>();

@@ -12,7 +12,7 @@ const throwing = (error: Error) => () => {
   throw error;
 };
 
-describeEachDatabase('the deployments of a forge', databases => {
+describeEachDatabase('forge deployments', databases => {
   it('follow promotions, their successors and a rollback', async () => {
     const { forge, start, deploy, report, store } = await reporting(databases);
     for (const version of [1, 2, 1]) {
@@ -32,7 +32,7 @@ describeEachDatabase('the deployments of a forge', databases => {
     ).toHaveLength(1);
   });
 
-  it('are caught up in order after the forge was down, which the timeline says once', async () => {
+  it('catch up in order after an outage, which the timeline records once', async () => {
     const { forge, release, report, later, notes } = await reporting(databases);
     forge.before = throwing(new Error('It is down.'));
     for (const version of [1, 2, 1]) {
@@ -50,7 +50,7 @@ describeEachDatabase('the deployments of a forge', databases => {
     expect(await notes()).toEqual(['forge.unreported', 'forge.reported']);
   });
 
-  it('mention nobody, whatever the version is', async () => {
+  it('escape mentions in the version', async () => {
     const { forge, start, report } = await reporting(databases);
     await start(1, '@all#1');
     await report();
@@ -59,14 +59,14 @@ describeEachDatabase('the deployments of a forge', databases => {
     ]);
   });
 
-  it('are created once where several look at the same time', async () => {
+  it('are created once by concurrent workers', async () => {
     const { forge, start, report } = await reporting(databases);
     await start(1);
     await Promise.all([report(), report(), report(), report()]);
     expect(forge.shown).toEqual(['v1 is being promoted: running']);
   });
 
-  it('are taken over from a replica that stalls, which then says no more', async () => {
+  it('are taken over from a stalled replica, which then stops reporting', async () => {
     const { forge, start, deploy, report, later } = await reporting(databases);
     await start(1);
     forge.created = async () => {
@@ -78,7 +78,7 @@ describeEachDatabase('the deployments of a forge', databases => {
     expect(forge.shown).toEqual(['v1 was promoted: success']);
   });
 
-  it('miss nothing that happens while the forge is being told', async () => {
+  it('include changes that happen during a report', async () => {
     const { forge, start, deploy, report } = await reporting(databases);
     await start(1);
     forge.created = () => deploy(1);
@@ -88,7 +88,7 @@ describeEachDatabase('the deployments of a forge', databases => {
   });
 });
 
-describeSqlite('a deployment of a forge', databases => {
+describeSqlite('a forge deployment', databases => {
   it('fails with the steps or the deployment, and is canceled when it is superseded', async () => {
     const { forge, start, deploy, finish, release, report } = await reporting(
       databases,
@@ -126,7 +126,7 @@ describeSqlite('a deployment of a forge', databases => {
     ]);
   });
 
-  it('that is refused holds no later one back, and never comes after it', async () => {
+  it('does not block later ones when rejected, and is not created after them', async () => {
     const { forge, release, report, later } = await reporting(databases);
     forge.before = ({ tag }) =>
       tag === 'v1' && throwing(new TerminalError('No such commit.'))();
@@ -139,7 +139,7 @@ describeSqlite('a deployment of a forge', databases => {
     expect(forge.shown).toEqual(['v2 was promoted: success']);
   });
 
-  it('waits as long as the forge asks, and is given up after a week', async () => {
+  it("respects the forge's retry delay and gives up after a week", async () => {
     const { forge, start, deploy, report, advanceSeconds, notes } =
       await reporting(databases);
     forge.before = throwing(new ForgeBusyError('Later.', 3_600_000));

@@ -5,14 +5,14 @@ import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { ReportOptions, ReportRound } from './ReportRound';
 import { reportsOf } from './reportsOf';
 
-/** Stages that one replica reports on at a time. */
+/** Number of stages that one replica reports concurrently. */
 const LANES = 4;
-/** How often it looks for what is to be repeated, or others have left. */
+/** Interval for polling for retries and for work left by other replicas. */
 const POLL_MS = 5_000;
 
 /**
- * Keeps the deployments of forges in step with stages. A change only notes that
- * its stage is due, so no promotion ever waits for a forge.
+ * Keeps forge deployments in sync with stages. A change only marks its stage as
+ * due, so a promotion never waits for a forge.
  */
 export class DeploymentReporter {
   readonly #scheduler = new KeyedScheduler(LANES);
@@ -44,7 +44,9 @@ export class DeploymentReporter {
     await this.#scheduler.stop();
   }
 
-  /** Whether a stage was due. Never throws. */
+  /**
+   * Reports the next due stage and returns whether there was one. Never throws.
+   */
   async reportNext(): Promise<boolean> {
     const { store, logger } = this.options;
     const { signal } = this.#stopped;
@@ -65,7 +67,7 @@ export class DeploymentReporter {
       return held !== undefined;
     } catch (error) {
       logger.warn(
-        'Reporting deployments to a forge was interrupted; it is tried again',
+        'Failed to report deployments to a forge; will retry',
         error as Error,
       );
       return false;

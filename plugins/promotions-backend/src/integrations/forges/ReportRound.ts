@@ -28,10 +28,10 @@ import { messageOf } from '../../lib/messageOf';
 import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
 
 const BACKOFF = { initialMs: 2_000, maxMs: 5 * 60_000 };
-/** After a refusal: somebody may renew the credentials. */
+/** Delay after a terminal error, since the credentials may be renewed. */
 const REFUSED_RETRY_MS = 15 * 60_000;
 const GIVE_UP_MS = 7 * 24 * 60 * 60_000;
-/** Ends well before another replica may take over. */
+/** Expires well before another replica can take over the lease. */
 const CALL_MS = HOLD_MS / 2;
 
 export interface ReportOptions {
@@ -44,12 +44,12 @@ export interface ReportOptions {
 }
 
 /**
- * Brings the deployments of one stage into the states that their promotions
- * have now, oldest first: forges take the newest for what runs.
+ * Syncs the deployments of one stage with the current state of their
+ * promotions. The oldest goes first, because forges treat the newest as active.
  */
 export class ReportRound {
   readonly #end: RoundEnd = { failed: false, pauseMs: 0, finished: [] };
-  /** Repositories that did not answer. */
+  /** Repositories that failed with a transient error. */
   readonly #away = new Set<string>();
 
   constructor(
@@ -111,10 +111,10 @@ export class ReportRound {
     )?.deployments;
     if (!forge) {
       throw new TerminalError(
-        'No installed module can report deployments there. Ask an administrator to install the module for its forge and to configure the integration of its host.',
+        'No installed module can report deployments to this repository. Ask an administrator to install the module for its forge and to configure the integration of its host.',
       );
     }
-    // A forge that was away still learns that it had succeeded.
+    // Report the success first if the forge missed it while unavailable.
     const states =
       wanted.state === 'inactive' && progress.told !== 'success'
         ? [SUCCESS, wanted]
@@ -138,7 +138,7 @@ export class ReportRound {
         progress.id ??
         (await this.#call(report, call => forge.create(call, deployment)));
       progress.id = id;
-      // If the answer gets lost, the forge may have either state.
+      // If the response is lost, the forge may have either state.
       progress.told = state.state === 'inactive' ? progress.told : undefined;
       await this.#call(report, call => forge.update(call, id, deployment));
       progress.told = state.state;
@@ -153,7 +153,9 @@ export class ReportRound {
     await this.options.store.save(this.held, report, note);
   }
 
-  /** The progress is saved first, which only the holder of the stage can. */
+  /**
+   * Saves the progress first, which fails if the lease on the stage was lost.
+   */
   async #call<T>(
     report: Report,
     ask: (call: ForgeCall) => Promise<T>,
@@ -182,7 +184,8 @@ export class ReportRound {
     }
     const end = this.#end;
     end.failed = true;
-    // What is refused, such as an unknown commit, holds nothing back.
+    // A terminal error, such as an unknown commit, does not block later
+    // reports.
     if (!isTerminal(error)) {
       this.#away.add(placeOf(report));
       end.pauseMs = Math.max(
@@ -203,7 +206,7 @@ export class ReportRound {
       now().getTime() - Date.parse(progress.failingSince) >= GIVE_UP_MS;
     if (isFirst || progress.givenUp) {
       const message = `${nameOf(report)} could not be reported${
-        isFirst ? '; it is tried again' : ' for a week, and is given up'
+        isFirst ? '; will retry' : ' for a week; giving up'
       }. ${messageOf(error).replaceAll('\0', '').slice(0, 1_000)}`;
       logger.warn(`Pipeline ${this.held.pipelineId}: ${message}`);
       await store.save(this.held, report, {

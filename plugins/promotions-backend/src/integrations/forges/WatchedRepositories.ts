@@ -3,14 +3,14 @@ import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Registry } from '../../engine/registry';
 
-/** An origin, or with `stage` a condition, that looks at a repository. */
+/** An origin that watches a repository, or a condition if `stage` is set. */
 export interface RepositoryWatch {
   pipelineId: string;
   stage?: string;
   key: string;
 }
 
-/** Which repositories the documents in force look at, by what their sources need. */
+/** Index of the repositories that the sources of active pipelines need. */
 export class WatchedRepositories {
   readonly #byPipeline = new Map<string, RepositoryWatch[]>();
 

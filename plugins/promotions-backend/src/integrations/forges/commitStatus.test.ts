@@ -52,35 +52,32 @@ describe('commit-status', () => {
     [{ repository: `${GOOD}.git` }, [GOOD, BAD], 'Passed'],
     [{ repository: BAD }, [GOOD], 'NoCommit'],
     [{}, [], 'NoCommit'],
-  ])(
-    'with %j, of a version with commits in %j: %s',
-    async (config, of, reason) => {
-      expect(await probe(config, of)).toMatchObject({
-        reason,
-        status: reason === 'Passed' ? 'True' : 'False',
-      });
-    },
-  );
+  ])('with %j and commits in %j returns %s', async (config, of, reason) => {
+    expect(await probe(config, of)).toMatchObject({
+      reason,
+      status: reason === 'Passed' ? 'True' : 'False',
+    });
+  });
 
   it.each([
-    [{}, 'Only a gate knows'],
-    [{ ref: 'main' }, 'needs `repository`'],
+    [{}, 'Outside a gate'],
+    [{ ref: 'main' }, 'requires `repository`'],
     [{ repository: GOOD, ref: 'a/../../b' }, 'must be a commit'],
-    [{ required: ['a'], ignore: ['b'] }, 'has no effect'],
+    [{ required: ['a'], ignore: ['b'] }, 'cannot be combined'],
     [
       { repository: 'https://other.test/a/b', ref: 'main' },
       'No installed module',
     ],
-  ])('refuses %j', async (config, message) => {
+  ])('rejects %j', async (config, message) => {
     await expect(probe(config)).rejects.toThrow(message);
   });
 
-  it('is pending only where waiting can make all commits pass', async () => {
+  it('is pending only if all commits can still pass', async () => {
     expect(await probe({}, [GOOD, BUSY])).toHaveProperty('pending', true);
     expect(await probe({}, [BUSY, HIDDEN])).not.toHaveProperty('pending');
   });
 
-  it('is outdated by statuses of its own commit alone', async () => {
+  it('is invalidated only by statuses of its own commit', async () => {
     const { response } = await probe({}, ['https://forge.test/Acme/Good.git']);
     expect(isAbout(response, 'forge.test/acme/good', commit)).toBe(true);
     expect(isAbout(response, 'forge.test/acme/good', 'b'.repeat(40))).toBe(

@@ -24,7 +24,7 @@ const schema = z
       .string()
       .optional()
       .describe(
-        'Address of the repository. Default in a gate: those of the commits of the version.',
+        "Repository URL. In a gate, defaults to the repositories of the version's commits.",
       ),
     ref: z
       .string()
@@ -35,22 +35,20 @@ const schema = z
       )
       .optional()
       .describe(
-        'Commit, branch or tag. Default in a gate: the commits of the version.',
+        "Commit, branch or tag. In a gate, defaults to the version's commits.",
       ),
     required: names
       .optional()
-      .describe(
-        'Names of the checks that must pass. Default: all that there are.',
-      ),
-    ignore: names.optional().describe('Names of checks that do not count.'),
+      .describe('Names of the checks that must pass. Defaults to all checks.'),
+    ignore: names.optional().describe('Names of checks to ignore.'),
   })
   .refine(({ ref, repository }) => !ref || repository, {
     path: ['ref'],
-    message: 'needs `repository` beside it',
+    message: 'requires `repository`',
   })
   .refine(({ required, ignore }) => !(required && ignore), {
     path: ['ignore'],
-    message: 'has no effect beside `required`. Remove one of them',
+    message: 'cannot be combined with `required`. Remove one of them',
   });
 
 type Context = SourceContext<z.infer<typeof schema>>;
@@ -86,9 +84,9 @@ export function commitStatusSource(
         return {
           status: 'False',
           reason: 'NoCommit',
-          message: `The version names no commit${
+          message: `The version has no commit${
             repository ? ` of ${repositoryName(repository)}` : ''
-          }. Create versions with their commit, or give \`repository\` and \`ref\`.`,
+          }. Create versions with their commit, or set \`repository\` and \`ref\`.`,
         };
       }
       const response: z.infer<typeof responseSchema> = {
@@ -102,7 +100,9 @@ export function commitStatusSource(
   });
 }
 
-/** Whether a new status of the commit may outdate a response of this source. */
+/**
+ * Whether a new status of the commit may invalidate a response of this source.
+ */
 export function isAbout(
   response: unknown,
   key: string,
@@ -115,7 +115,9 @@ export function isAbout(
   );
 }
 
-/** Whether a gate asks this source about a version that has the commit. */
+/**
+ * Whether a gate queries this source for a version that includes the commit.
+ */
 export function asksAbout(
   { check, freight }: CheckQuestion,
   commit: string,
@@ -132,7 +134,7 @@ function askedBy({ config: { repository, ref }, candidate }: Context): Asked[] {
   }
   if (!candidate) {
     throw new Error(
-      `Only a gate knows which version is meant. Give ${COMMIT_STATUS} a \`repository\` and a \`ref\`.`,
+      `Outside a gate, ${COMMIT_STATUS} requires \`repository\` and \`ref\`.`,
     );
   }
   return commitsOf(candidate)

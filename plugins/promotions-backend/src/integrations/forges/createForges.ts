@@ -28,7 +28,9 @@ export function createDeploymentReporter(
     : undefined;
 }
 
-/** What the backend does by itself with the forges that modules have added. */
+/**
+ * Creates the background services for the forges that modules have registered.
+ */
 export function createForges(options: {
   access: PipelineAccess;
   database: Database;
@@ -53,7 +55,7 @@ export function createForges(options: {
     },
   };
   return {
-    /** The watcher, noting on the way which webhooks concern a pipeline. */
+    /** Wraps the watcher to record which webhooks concern each pipeline. */
     watcher: forges.some(forge => forge.webhooks) ? following : watcher,
     async start(events: EventsService) {
       reporter?.start();

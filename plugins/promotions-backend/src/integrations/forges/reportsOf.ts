@@ -15,7 +15,7 @@ import { commitsOf } from './repositories';
 
 type Grants = Pick<Outbounds, 'forgeEnvironment'>;
 
-/** What forges are to hear of a change; nothing of most. */
+/** Returns the forge reports for a change. Most changes have none. */
 export function reportsOf(
   snapshot: PipelineSnapshot,
   { promotions = [], runs = [], stays = [] }: PipelineChanges,

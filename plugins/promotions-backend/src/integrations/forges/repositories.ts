@@ -10,7 +10,7 @@ export interface OwnCommit {
   tag?: string;
 }
 
-/** The commits that a version was made from, each once. */
+/** Returns the distinct commits that a version was built from. */
 export function commitsOf({
   artifacts,
 }: Pick<Freight, 'artifacts'>): OwnCommit[] {

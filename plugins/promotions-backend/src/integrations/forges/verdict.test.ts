@@ -6,7 +6,7 @@ const statusesOf = (text: string) =>
     ([, name, state]) => ({ name, state } as CommitStatus),
   );
 
-describe('the statuses of a commit', () => {
+describe('commit statuses', () => {
   it.each([
     ['a:passed b:skipped', {}, 'True', 'a passed.'],
     ['a:pending b:failed', {}, 'False', 'b failed.'],
@@ -26,7 +26,7 @@ describe('the statuses of a commit', () => {
     });
   });
 
-  it('do not pass while some that count cannot be read', () => {
+  it('do not pass while relevant checks cannot be read', () => {
     const found = {
       statuses: statusesOf('a:passed'),
       incomplete: 'No access.',
@@ -36,7 +36,7 @@ describe('the statuses of a commit', () => {
     expect(verdictOf(found, { required: ['a'] }).status).toBe('True');
   });
 
-  it('link to web pages alone', () => {
+  it('link only to HTTP URLs', () => {
     const statuses = ['data:text/html,a', 'https://ci.example.com/1'].map(
       url => ({ name: 'a', state: 'failed' as const, url }),
     );

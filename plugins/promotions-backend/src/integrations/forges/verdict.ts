@@ -5,14 +5,14 @@ import {
   ConditionReport,
 } from '@promotions/backstage-plugin-promotions-node';
 
-/** So many are named in a message. */
+/** Maximum number of checks named in a message. */
 const NAMED = 5;
 
 const PENDING = { status: 'Unknown', reason: 'Pending', pending: true };
 
 /**
- * Whether the statuses of a commit let it pass. Nothing passes for want of
- * news: a commit that was just pushed has no statuses either.
+ * Evaluates the statuses of a commit. An empty list never passes, since a
+ * commit that was just pushed has no statuses yet.
  */
 export function verdictOf(
   { statuses, incomplete }: CommitStatuses,
@@ -67,7 +67,7 @@ function naming(
   const more = names.length > NAMED ? [`${names.length - NAMED} more`] : [];
   return {
     message: `${listed([...names.slice(0, NAMED), ...more])} ${what}.`,
-    // Whoever reports a status chooses its link.
+    // The link comes from the reporter of the status and is untrusted.
     url: about.find(({ url }) => /^https?:\/\//.test(url ?? ''))?.url,
   };
 }

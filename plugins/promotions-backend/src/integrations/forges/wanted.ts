@@ -3,10 +3,10 @@ import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/e
 import { ForgeDeploymentState } from '@promotions/backstage-plugin-promotions-node';
 import { Report } from '../../database/forges/ReportStore';
 
-/** Reasons and people stay in Backstage: a repository may be public. */
+/** Omits reasons and user names, because the repository may be public. */
 export interface Wanted {
   state: ForgeDeploymentState;
-  /** What follows the version in the description. */
+  /** Text that follows the version in the description. */
   words: string;
 }
 
@@ -26,13 +26,16 @@ const WANTED: Record<ReleaseState, Wanted> = {
   RolledBack: { state: 'inactive', words: 'was rolled back' },
 };
 
-/** What the forge is to show of a promotion; nothing where nobody knows any more. */
+/**
+ * Returns the state that the forge should show for a promotion, or undefined if
+ * it is no longer known.
+ */
 export function wantedOf(
   { promotion, rollback, progress, subject: _subject, ...followed }: Report,
   isCurrent: boolean,
 ): Wanted | undefined {
   const archived = progress.told === 'success' ? SUCCESS : undefined;
-  // Without the rollback: what has failed stays a failure.
+  // Ignore the rollback, so that a failure remains a failure.
   const wanted = promotion
     ? WANTED[releaseOutcome({ promotion, ...followed }).state]
     : archived;
@@ -44,7 +47,10 @@ export function wantedOf(
     : { state: 'inactive', words: 'was replaced' };
 }
 
-/** Of the reports of a stage, oldest first, those that brought what is current. */
+/**
+ * Returns the reports that deployed the stage's current freight. Expects them
+ * oldest first.
+ */
 export function currentOf(reports: Report[], freight: string[]): Set<Report> {
   const latest = new Map(
     reports

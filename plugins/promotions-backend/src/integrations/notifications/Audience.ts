@@ -1,7 +1,7 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { NotificationKind } from './kinds';
 
-/** What a message is about. */
+/** The entity and environment that a message concerns. */
 export interface Place {
   entity: Record<string, unknown>;
   environment?: string;
@@ -9,13 +9,13 @@ export interface Place {
   formerNames?: string[];
 }
 
-/** One way to reach people. */
+/** A delivery channel for notifications. */
 export interface Audience {
-  /** Stored with a message that has reached it. */
+  /** Stored with each message that was delivered to this audience. */
   id: string;
   kinds: readonly NotificationKind[];
-  /** Default: all places. */
+  /** Filters messages by entity and environment. Defaults to all. */
   follows?(place: Place): boolean;
-  /** @throws where it is to be tried again */
+  /** @throws if the delivery should be retried */
   send(message: NotificationSendOptions): Promise<void>;
 }

@@ -30,42 +30,42 @@ async function chatThatAnswers(answer: Answer | undefined, timeoutMs = 30_000) {
   return { send, logger, asked: server.asked };
 }
 
-describe('a chat', () => {
+describe('ChatChannel', () => {
   it.each<[string, Answer]>([
     ['410 channel_is_archived', { status: 410, body: 'channel_is_archived' }],
     ['404', { status: 404, body: '<p>Cannot POST /s3cret</p>' }],
     ['302', { status: 302, headers: { location: '/login' } }],
   ])(
-    'that answers %s is not tried again, and its address is not logged',
+    'does not retry after %s, and does not log the URL',
     async (said, answer) => {
       const { send, logger } = await chatThatAnswers(answer);
       await send();
       expect(logger.error.mock.calls).toEqual([
         [
-          `The chat ops answered ${said}. The message is dropped. Check its url in promotions.chat.`,
+          `The chat ops returned ${said}. The message was dropped. Check its url in promotions.chat.`,
         ],
       ]);
     },
   );
 
-  it('is left alone for as long as it asks', async () => {
+  it('pauses for the duration of Retry-After', async () => {
     const { send, asked } = await chatThatAnswers({
       status: 429,
       headers: { 'retry-after': '600' },
     });
-    await expect(send()).rejects.toThrow('answered 429');
+    await expect(send()).rejects.toThrow('returned 429');
     await expect(send()).rejects.toThrow('is busy');
     expect(asked).toHaveLength(1);
   });
 
-  it('that is silent is not waited for with every message', async () => {
+  it('pauses after a timeout', async () => {
     const { send } = await chatThatAnswers(undefined, 50);
-    await expect(send()).rejects.toThrow('did not answer');
+    await expect(send()).rejects.toThrow('did not respond');
     await expect(send()).rejects.toThrow('is busy');
   });
 
   it.each(['s3cret', 'https://ada:s3cret@chat.example.com/hook'])(
-    'at %s is refused without showing that',
+    'rejects the URL %s without revealing it',
     url => {
       expect(() => read(url)).toThrow('promotions.chat[0].url');
       expect(() => read(url)).not.toThrow('s3cret');

@@ -14,11 +14,14 @@ export interface ChatChannelConfig {
   kinds: NotificationKind[];
 }
 
-/** A chat that does not answer must not keep other messages waiting. */
+/**
+ * Pause after a failed request, so that an unresponsive chat does not delay
+ * other messages.
+ */
 const SILENT_PAUSE_MS = 30_000;
 const LONGEST_PAUSE_MS = 3_600_000;
 
-/** An incoming webhook in the format of Slack. Its address is a secret. */
+/** A Slack-compatible incoming webhook. Its URL is a secret. */
 export class ChatChannel implements Audience {
   readonly id: string;
   readonly kinds: Audience['kinds'];
@@ -57,15 +60,16 @@ export class ChatChannel implements Audience {
     if (ok) {
       return;
     }
-    // Slack answers with a code. Pages of others may repeat the address.
+    // Slack responds with an error code. Other servers' error pages may echo
+    // the secret URL.
     const code = /^[a-z_]{1,60}$/.test(body) ? ` ${body}` : '';
-    const answer = `The ${this.id} answered ${status}${code}.`;
+    const answer = `The ${this.id} returned ${status}${code}.`;
     if (status === 408 || status === 429 || status >= 500) {
       this.#pause(1000 * Number(headers.get('retry-after')) || 0);
       throw new Error(answer);
     }
     this.options.logger.error(
-      `${answer} The message is dropped. Check its url in promotions.chat.`,
+      `${answer} The message was dropped. Check its url in promotions.chat.`,
     );
   }
 
@@ -92,7 +96,9 @@ export class ChatChannel implements Audience {
     } catch (error) {
       this.#pause(SILENT_PAUSE_MS);
       const { name, cause } = error as Error & { cause?: { code?: string } };
-      throw new Error(`The ${this.id} did not answer: ${cause?.code ?? name}.`);
+      throw new Error(
+        `The ${this.id} did not respond: ${cause?.code ?? name}.`,
+      );
     }
   }
 

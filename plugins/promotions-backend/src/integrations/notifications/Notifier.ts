@@ -23,14 +23,14 @@ export interface NotifierOptions {
   ) => Promise<AskedApproval | undefined>;
 }
 
-/** Of which the promotion says whom to tell, or what it carries. */
+/** Kinds that need the promotion to determine their recipients or freight. */
 const WITH_PROMOTION: NotificationKind[] = [
   'promotion-ended',
   'stage-failed',
   'rolled-back',
 ];
 
-/** Tells people what concerns them. */
+/** Sends notifications for timeline entries. */
 export class Notifier {
   readonly #kinds: ReadonlySet<NotificationKind>;
 
@@ -38,7 +38,7 @@ export class Notifier {
     this.#kinds = new Set(options.audiences.flatMap(({ kinds }) => kinds));
   }
 
-  /** Whether somebody may have to be told of it. */
+  /** Whether any audience subscribes to this kind of entry. */
   concerns(entry: TimelineEntry): boolean {
     const kind = notificationKind(entry);
     return kind !== undefined && this.#kinds.has(kind);
@@ -78,7 +78,7 @@ export class Notifier {
         await audience.send(message);
         reached.add(audience.id);
       });
-    // The first failure is thrown once it is known who was reached.
+    // Wait until `reached` is complete before throwing the first failure.
     await Promise.allSettled(sending);
     await Promise.all(sending);
   }
@@ -103,7 +103,7 @@ export class Notifier {
       kind === 'approval-wanted' && stage && freight
         ? await asked(id, stage, freight)
         : undefined;
-    // What fails in a stage may be only what is left of its promotion.
+    // The freight that fails in a stage may be only a part of its promotion.
     const ids =
       data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
     const members =

@@ -8,19 +8,19 @@ export interface OptionalNotificationsOptions {
   service: NotificationService;
   discovery: DiscoveryService;
   logger: LoggerService;
-  /** Milliseconds that go on, whatever the clock does. */
+  /** Monotonic clock in milliseconds. */
   monotonic?: () => number;
 }
 
-/** A plugin that starts with this one may not answer at once. */
+/** Grace period for a notifications plugin that is still starting. */
 const STARTING_MS = 60_000;
-/** How long it is taken for granted that nobody has installed it meanwhile. */
+/** Time to cache that the plugin is not installed. */
 const ABSENT_MS = 10 * 60_000;
 
 /**
- * The notifications of Backstage, where they are installed. Where they are
- * not, that is said once, and nobody is told of anything: all that would be
- * told is in the timeline and in the inbox.
+ * Sends Backstage notifications if that plugin is installed. Otherwise logs
+ * this once and drops them; the timeline and the inbox have the same
+ * information.
  */
 export class OptionalNotifications implements NotificationService {
   readonly #monotonic: () => number;
@@ -58,13 +58,13 @@ export class OptionalNotifications implements NotificationService {
     }
   }
 
-  /** The error tells no more than the status, so that it is asked again. */
+  /** The error only includes the status, so probe the plugin separately. */
   async #isAbsent(error: unknown): Promise<boolean> {
     if (!/\b404\b/.test(String(error))) {
       return false;
     }
     const url = await this.options.discovery.getBaseUrl('notifications');
-    // Every plugin of a backend answers here, to anybody.
+    // Every backend plugin serves this path without authentication.
     const { status } = await fetch(`${url}/.backstage/auth/v1/jwks.json`);
     return status === 404;
   }

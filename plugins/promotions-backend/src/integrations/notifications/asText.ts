@@ -1,17 +1,17 @@
-/** Invisible, and no markup has it in its middle. */
+/** A zero-width space, which breaks up any markup. */
 const BREAK = '\u200b';
 
 /**
- * Backstage shows a description as text, but its e-mail processor puts it into
- * HTML as it is. So it cannot be escaped, and must hold no tags.
+ * Neutralizes HTML tags. Backstage renders a description as text, but its email
+ * processor inserts it into HTML unescaped, so escaping cannot work for both.
  */
 export function withoutTags(text: string): string {
   return text.replace(/<(?=[a-z/!?@#])/gi, `<${BREAK}`);
 }
 
 /**
- * Slack makes mentions and links of angle brackets. Chats that take its format
- * also make them of `@all` and of Markdown.
+ * Escapes text for chats. Slack turns angle brackets into mentions and links;
+ * compatible chats also interpret `@all` and Markdown.
  */
 export function asChatText(text: string): string {
   return text

@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
-// In this package's own list, its configuration would be required of every app.
+// Declaring this dependency would make its configuration required in every app.
 // eslint-disable-next-line @backstage/no-undeclared-imports
 import emailModule from '@backstage/plugin-notifications-backend-module-email';
 import { AddressInfo } from 'node:net';
@@ -43,7 +43,7 @@ const smtp = new SMTPServer({
   disabledCommands: ['AUTH', 'STARTTLS'],
   disableReverseLookup: true,
   async onData(stream, _, done) {
-    // Quoted-printable
+    // Decode quoted-printable.
     mails.push((await text(stream)).replace(/=\r\n/g, '').replace(/=3D/g, '='));
     done();
   },
@@ -130,15 +130,15 @@ afterAll(async () => {
   await new Promise<void>(done => smtp.close(done));
 });
 
-describe('a request for approval', () => {
-  it('reaches the channels that follow it, and only one that failed is tried again', () => {
+describe('an approval request', () => {
+  it('reaches the matching channels and retries only the failed one', () => {
     expect(Object.keys(CHANNELS).map(name => posts(name).length)).toEqual([
       1, 2, 0, 0, 0,
     ]);
     expect(mails).toHaveLength(1);
   });
 
-  it('has no link or mention in the chat but the link to the decision', () => {
+  it('has no mention or link in the chat except the link to the decision', () => {
     const [title, body, last] = posts('releases')[0].split('\n');
     expect(title).toBe('*shop: 1.0.0 needs approval for prod.*');
     expect(body).toContain('Requested by ada');
@@ -146,14 +146,14 @@ describe('a request for approval', () => {
     expect(last).toBe(`<${link()}|Open the decision>`);
   });
 
-  it('is mailed to the approver, with the link and without the tags that somebody typed', () => {
+  it('is emailed to the approver with the link and without user-supplied tags', () => {
     expect(mails[0]).toContain('To: rita@example.com');
     expect(mails[0]).toContain(`<a href="${link()}">`);
     expect(mails[0]).toContain('img src=x');
     expect(mails[0]).not.toContain('<img');
   });
 
-  it('is found in the inbox by the pipeline of its link', async () => {
+  it('is listed in the inbox for the pipeline in its link', async () => {
     const inbox = async (pipeline: string) =>
       (await backend.as('rita').listInbox({ pipeline })).items;
     expect(await inbox(decision.pipeline)).toMatchObject([

@@ -1,6 +1,6 @@
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 
-/** What people are told of; each is a topic that they can switch off. */
+/** Each kind is a notification topic that users can turn off. */
 export const NOTIFICATION_KINDS = [
   'approval-wanted',
   'promotion-ended',
@@ -12,7 +12,9 @@ export const NOTIFICATION_KINDS = [
 
 export type NotificationKind = (typeof NOTIFICATION_KINDS)[number];
 
-/** Drift may be reported again and again, and is shown anyway. */
+/**
+ * Excludes drift, which may be reported repeatedly and is visible in the UI.
+ */
 export const DEFAULT_NOTIFICATION_KINDS: readonly NotificationKind[] =
   NOTIFICATION_KINDS.filter(kind => kind !== 'drift');
 
@@ -29,7 +31,7 @@ const KINDS: Readonly<Record<string, NotificationKind>> = {
   'target.drifted': 'drift',
 };
 
-/** What people may be told of it, if anything. */
+/** Returns the notification kind for a timeline entry, if any. */
 export function notificationKind({
   kind,
   data,
@@ -37,7 +39,7 @@ export function notificationKind({
   freight,
 }: TimelineEntry): NotificationKind | undefined {
   if (kind === 'promotion.succeeded' && actor.startsWith('policy:')) {
-    // Nobody asked for it.
+    // No user requested this promotion.
     return undefined;
   }
   if (
@@ -45,7 +47,7 @@ export function notificationKind({
     Array.isArray(data?.members) &&
     data.members[0] !== freight
   ) {
-    // A set fails as one, which is told with its first member.
+    // A set fails as a whole, so notify only for its first member.
     return undefined;
   }
   if (kind === 'promotion.created' && data?.rollbackOf !== undefined) {

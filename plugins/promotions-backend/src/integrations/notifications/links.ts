@@ -1,8 +1,8 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 
 /*
- * Where the app shows what somebody is told of, relative to `app.baseUrl`, as
- * the notifications plugin and its processors take it.
+ * Links are relative to `app.baseUrl`, as the notifications plugin and its
+ * processors expect.
  */
 
 export function promotionLink(promotionId: string): string {

@@ -76,13 +76,13 @@ const ended = (phase: Promotion['phase'], options: Partial<Promotion> = {}) =>
     promotion: promotion({ phase, ...options }),
   });
 
-describe('who asked for a promotion', () => {
-  it('is told that it failed, why, and where to look', () => {
+describe('the requester of a promotion', () => {
+  it('is notified of a failure with its cause and a link', () => {
     expect(ended('Failed')).toEqual({
       recipients: { type: 'entity', entityRef: ['user:default/ada'] },
       payload: {
         title: 'podinfo: The promotion of v1.4.2 to prod failed.',
-        description: 'It went like this. Mend the cause, and promote it again.',
+        description: 'It went like this. Fix the problem and retry.',
         link: '/promotions/runs/p1',
         severity: 'high',
         topic: 'promotion-ended',
@@ -92,11 +92,11 @@ describe('who asked for a promotion', () => {
     expect(ended('Errored')?.payload.title).toContain('failed');
     const marked = entry('stage.failed', { message: 'Set `path`.' });
     expect(tell('stage-failed', marked)?.payload.description).toBe(
-      'Set path. Promote a version that works, or roll back.',
+      'Set path. Promote a working version, or roll back.',
     );
   });
 
-  it('is told that it succeeded only where it had to wait', () => {
+  it('is notified of success only if the promotion had to wait', () => {
     expect(ended('Succeeded')).toBeUndefined();
     expect(
       ended('Succeeded', { startedAt: '2026-11-21T01:00:00.000Z' })?.payload,
@@ -106,7 +106,7 @@ describe('who asked for a promotion', () => {
     });
   });
 
-  it('is told that it succeeded once it is deployed and verified, not before', () => {
+  it('is notified of success only after deployment and verification', () => {
     const run: StageRun = {
       id: 'r1',
       stage: 'prod',
@@ -130,12 +130,12 @@ describe('who asked for a promotion', () => {
     expect(told('release.succeeded')).toBe(
       'podinfo: v1.4.2 was promoted to prod.',
     );
-    // Who asked was still looking.
+    // It finished immediately, while the requester was still watching.
     const atOnce = { finishedAt: run.startedAt };
     expect(told('release.succeeded', atOnce)).toBeUndefined();
   });
 
-  it('is told that somebody else has aborted it', () => {
+  it('is notified if another user aborts it', () => {
     const aborted = (actor: string) =>
       tell('promotion-ended', entry('promotion.aborted', { actor }), {
         promotion: promotion({ phase: 'Aborted' }),
@@ -172,7 +172,7 @@ describe('who asked for a promotion', () => {
 });
 
 describe('the owners', () => {
-  it('are told of what a policy promoted, where it did not succeed', () => {
+  it('are notified of automatic promotions only on failure', () => {
     const byPolicy = { trigger: 'policy', requestedBy: 'policy:dev' } as const;
     expect(ended('Failed', byPolicy)?.recipients).toEqual({
       type: 'entity',
@@ -183,7 +183,7 @@ describe('the owners', () => {
     ).toBeUndefined();
   });
 
-  it('are told when what they promoted fails later, with the owners', () => {
+  it('are notified together with the requester if a stage fails', () => {
     const told = tell('stage-failed', entry('stage.failed'), {
       promotion: promotion(),
     });
@@ -200,27 +200,27 @@ describe('the owners', () => {
         message: 'v1.4.2 failed in prod. It went like this.',
       }),
       'podinfo: v1.4.2 failed in prod.',
-      'Promote a version that works, or roll back.',
+      'Promote a working version, or roll back.',
     ],
     [
       'rolled-back',
       entry('promotion.created', { data: { rollbackOf: 'f0' } }),
       'podinfo: prod is rolled back to v1.4.2.',
-      'Resume automatic promotion once there is a version that works.',
+      'Resume automatic promotion once a working version is available.',
     ],
     [
       'rolled-back',
       entry('rollback.refused'),
       'podinfo: prod could not be rolled back from v1.4.2.',
-      'Action required: investigate, then promote a version that works.',
+      'Action required: investigate, then promote a working version.',
     ],
     [
       'drift',
       entry('target.drifted'),
       'podinfo: v1.4.2 runs in prod, but was not promoted there.',
-      'Promote the version that is to run there.',
+      'Promote the version that should run there.',
     ],
-  ])('are told of %s', (kind, told, title, next) => {
+  ])('are notified of %s', (kind, told, title, next) => {
     expect(notificationKind(told)).toBe(kind);
     expect(tell(kind, told)).toMatchObject({
       recipients: { entityRef: ['component:default/podinfo'] },
@@ -234,8 +234,8 @@ describe('the owners', () => {
   });
 });
 
-describe('whom a step names', () => {
-  it('is told what the author of the pipeline wants', () => {
+describe('a notification from a step', () => {
+  it("uses the step's recipients and severity, defaulting to the owners", () => {
     const told = entry('step.notified', {
       data: { to: 'user:default/rita group:default/ops', severity: 'critical' },
     });
@@ -249,7 +249,7 @@ describe('whom a step names', () => {
   });
 });
 
-describe('who may approve', () => {
+describe('an approval notification', () => {
   const requirement = (who?: string[]) => ({
     id: 'release',
     kind: 'approval' as const,
@@ -266,7 +266,7 @@ describe('who may approve', () => {
       },
     });
 
-  it('is told who asks for it, why, and what is wanted', () => {
+  it('includes the requester, the reason and the requirements', () => {
     expect(
       asked(
         ['group:default/release', 'user:default/rita'],
@@ -290,7 +290,7 @@ describe('who may approve', () => {
     });
   });
 
-  it('is told of the set, and that a gate asks about one member', () => {
+  it('names the set and explains that the gate applies to one member', () => {
     const told = tell('approval-wanted', entry('approval.asked'), {
       members: [member('app', 'f1'), member('chart')],
       asked: { requirements: [requirement()], except: [] },
@@ -301,20 +301,20 @@ describe('who may approve', () => {
     });
   });
 
-  it('is whoever owns the entity where the gate names nobody', () => {
+  it('goes to the owners if the gate names no approvers', () => {
     expect(asked(['permission:promotions.gate.approve'])?.recipients).toEqual({
       type: 'entity',
       entityRef: ['component:default/podinfo'],
     });
   });
 
-  it('is nobody where nothing waits any more, or all have spoken', () => {
+  it('is skipped if nothing is pending or all approvers are excluded', () => {
     expect(tell('approval-wanted', entry('approval.asked'))).toBeUndefined();
     expect(asked(['user:default/rita'], ['user:default/rita'])).toBeUndefined();
   });
 });
 
-it('a set that is too large for a title is named in the text', () => {
+it('lists a set in the description if it is too long for the title', () => {
   const members = Array.from({ length: 20 }, (_, n) => member(`service-${n}`));
   expect(
     tell('stage-failed', entry('stage.failed'), { members })?.payload,
@@ -324,7 +324,7 @@ it('a set that is too large for a title is named in the text', () => {
   });
 });
 
-it('most of what happens is told to nobody', () => {
+it('does not notify for other timeline entries', () => {
   for (const kind of [
     'promotion.created',
     'promotion.started',

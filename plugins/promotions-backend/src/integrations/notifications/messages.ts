@@ -30,19 +30,19 @@ import {
   Text,
 } from './texts';
 
-/** What is known of what somebody is told about. */
+/** The data that a notification is built from. */
 export interface Subject {
   kind: NotificationKind;
   entry: TimelineEntry;
   pipeline: PipelineName;
-  /** What people call the freight. */
+  /** Display name of the freight. */
   version?: string;
-  /** The freight, and then the rest of its set. */
+  /** The freight, followed by the rest of its set. */
   members?: Freight[];
   promotion?: Promotion;
-  /** What followed from the promotion. */
+  /** The stage run that followed the promotion. */
   run?: StageRun;
-  /** What still waits for people. */
+  /** The pending approval. */
   asked?: AskedApproval;
 }
 
@@ -52,7 +52,7 @@ interface Told {
   to: string[];
   except?: string[];
   text: Text;
-  /** Why it happened. */
+  /** The cause, shown in the description. */
   why: string;
   link: string;
   severity: (typeof SEVERITIES)[number];
@@ -71,7 +71,7 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
     ...toOwners(subject),
     to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
     text: textOf(stageFailedText, subject),
-    // The entry begins with the title for one member.
+    // The entry's message starts with the title for a single member.
     why: bodyOf(
       { title: stageFailedText(versionOf(subject), subject.entry.stage).title },
       subject.entry.message,
@@ -96,7 +96,7 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
   }),
 };
 
-/** Who is told what; undefined where there is nobody to be told. */
+/** Builds the notification, or returns undefined if it has no recipients. */
 export function messageFor(
   subject: Subject,
 ): NotificationSendOptions | undefined {
@@ -119,7 +119,7 @@ export function messageFor(
           title: `${titleOf(subject.pipeline)}: ${text.title}`,
           description: withoutTags(withoutMarks(bodyOf(text, why))),
           topic: subject.kind,
-          // Sent again, it takes the place of what was sent before.
+          // A notification with the same scope replaces the earlier one.
           scope: [subject.kind, ...scope].join(':'),
         },
       };
@@ -134,7 +134,7 @@ function approvalWanted(subject: Subject): Told | undefined {
     .flatMap(({ who = [] }) => who)
     .filter(ref => !ref.startsWith('permission:'));
   return {
-    // Who has the permission is not known where a gate names nobody.
+    // Users with a permission cannot be listed, so fall back to the owners.
     to: people.length > 0 ? people : [pipeline.entityRef],
     except: asked.except,
     text: asked.step
@@ -144,7 +144,7 @@ function approvalWanted(subject: Subject): Told | undefined {
       asked.step?.message,
       !asked.step &&
         members.length > 1 &&
-        `You decide about ${memberName(
+        `Your decision applies to ${memberName(
           members[0],
         )} only. Its approval also counts with other versions of the rest, or without them.`,
       asked.promotion && requested(asked.promotion),
@@ -158,7 +158,7 @@ function approvalWanted(subject: Subject): Told | undefined {
   };
 }
 
-/** What the author of the pipeline wants people to be told. */
+/** Builds a notification that a step of the pipeline requested. */
 function byStep(subject: Subject): Told {
   const { entry, pipeline } = subject;
   const { to, key, severity, set } = entry.data ?? {};
@@ -181,8 +181,8 @@ function requested({ requestedBy, reason }: Promotion): string {
 }
 
 /**
- * Who asked is told; where nobody did, the owners are told of what failed. It
- * has succeeded only when what followed from it has.
+ * Notifies the requester, or the owners if an automatic promotion failed.
+ * Success is reported only after the stage run has also succeeded.
  */
 function promotionEnded(subject: Subject): Told | undefined {
   const { promotion, entry, run } = subject;
@@ -202,7 +202,7 @@ function promotionEnded(subject: Subject): Told | undefined {
   }
   return {
     to: byPerson ? [promotion.requestedBy] : [subject.pipeline.entityRef],
-    // Who ended it knows.
+    // Skip the user who aborted it.
     except: entry.kind === 'promotion.aborted' ? users([entry.actor]) : [],
     text: textOf(promotionEndedText(promotion), subject),
     why: promotion.message || entry.message,
@@ -212,14 +212,14 @@ function promotionEnded(subject: Subject): Told | undefined {
   };
 }
 
-/** Whoever brought the freight there wants to know what became of it. */
+/** Returns the user who requested the promotion, if any. */
 function promoter(promotion: Promotion | undefined): string[] {
   return promotion?.trigger === 'person' ? users([promotion.requestedBy]) : [];
 }
 
 function toOwners({ entry, pipeline }: Subject) {
   return {
-    // The notifications plugin finds who owns it.
+    // The notifications plugin resolves the entity's owners.
     to: [pipeline.entityRef],
     why: entry.message,
     link: entry.promotionId
@@ -253,7 +253,7 @@ function firstWithOthers([first, ...others]: readonly Freight[]): string {
   return `${memberName(first)} (with ${others.map(memberName).join(', ')})`;
 }
 
-/** What a target reports may be unknown. */
+/** A target may report a revision that matches no freight. */
 function versionOf({ version, entry }: Subject): string {
   return version ?? entry.freight?.slice(0, 7) ?? 'An unknown version';
 }

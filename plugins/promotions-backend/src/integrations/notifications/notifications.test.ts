@@ -32,7 +32,7 @@ const entities = [
   ]),
 ];
 
-/** A backend with a module that sends notifications. */
+/** Starts a backend with a module that sends notifications. */
 async function start(options: { installed: boolean }) {
   const logger = mockServices.logger.mock();
   let time = 0;
@@ -95,8 +95,8 @@ function told(title: string, except?: string): NotificationSendOptions {
   };
 }
 
-describe('people', () => {
-  it('who own an entity are told by the notifications of Backstage, and once, however often it is sent', async () => {
+describe('OptionalNotifications', () => {
+  it('notifies the owners of an entity once per scope', async () => {
     const { backend, send, of } = await start({ installed: true });
     try {
       await send(told('v1 failed in prod.', 'user:default/ben'));
@@ -117,10 +117,10 @@ describe('people', () => {
     }
   });
 
-  it('are told by nothing where notifications are not installed, which is said once', async () => {
+  it('drops notifications and logs once if the plugin is not installed', async () => {
     const { backend, logger, send, later } = await start({ installed: false });
     try {
-      // What starts together with this may not be there yet.
+      // During startup, the plugin may not be available yet.
       await expect(send(told('One.'))).rejects.toThrow('404');
 
       later(60_000);
@@ -137,7 +137,7 @@ describe('people', () => {
     }
   });
 
-  it('are told again when something else is wrong', async () => {
+  it('rethrows other errors for a retry', async () => {
     const logger = mockServices.logger.mock();
     const discovery = mockServices.discovery.mock();
     const failing = new OptionalNotifications({

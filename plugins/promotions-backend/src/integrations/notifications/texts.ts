@@ -1,11 +1,11 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** What a notification says, beside why. */
+/** The text of a notification, without the cause. */
 export interface Text {
-  /** What happened to which version in which stage. */
+  /** The event, version and stage. */
   title: string;
-  /** What whoever is told can do about it. */
+  /** The suggested action for the recipient. */
   next?: string;
 }
 
@@ -13,7 +13,7 @@ type Of = (version: string, stage: string | undefined) => Text;
 
 const failed: Of = (version, stage) => ({
   title: `The promotion of ${version} to ${stage} failed.`,
-  next: 'Mend the cause, and promote it again.',
+  next: 'Fix the problem and retry.',
 });
 
 const ENDED: Partial<Record<Promotion['phase'], Of>> = {
@@ -60,7 +60,7 @@ export const stepApprovalText: Of = (version, stage) => ({
   title: `A step of the promotion of ${version} to ${stage} needs approval.`,
 });
 
-/** The name of a large set is too long for a title. */
+/** Maximum length of a set's name in a title. */
 export const LONGEST_NAME = 130;
 
 export const stepText: Of = (version, stage) =>
@@ -70,25 +70,25 @@ export const stepText: Of = (version, stage) =>
 
 export const stageFailedText: Of = (version, stage) => ({
   title: `${version} failed in ${stage}.`,
-  next: 'Promote a version that works, or roll back.',
+  next: 'Promote a working version, or roll back.',
 });
 
 export const rolledBackText: Of = (version, stage) => ({
   title: `${stage} is rolled back to ${version}.`,
-  next: 'Resume automatic promotion once there is a version that works.',
+  next: 'Resume automatic promotion once a working version is available.',
 });
 
 export const notRolledBackText: Of = (version, stage) => ({
   title: `${stage} could not be rolled back from ${version}.`,
-  next: 'Action required: investigate, then promote a version that works.',
+  next: 'Action required: investigate, then promote a working version.',
 });
 
 export const driftText: Of = (version, stage) => ({
   title: `${version} runs in ${stage}, but was not promoted there.`,
-  next: 'Promote the version that is to run there.',
+  next: 'Promote the version that should run there.',
 });
 
-/** Why, without what the title says already, and what to do. */
+/** Joins the cause and the suggested action, without repeating the title. */
 export function bodyOf({ title, next }: Text, why: string): string {
   const rest = why.startsWith(title) ? why.slice(title.length).trim() : why;
   return [rest, next].filter(Boolean).join(' ');

@@ -12,7 +12,7 @@ import { Historian, HistoryLimits } from './Historian';
 
 const SECOND = 1_000;
 
-describeSqlite('the historian', databases => {
+describeSqlite('HistoryArchiver', databases => {
   function historian(
     store: Store,
     seconds: number,
@@ -34,7 +34,7 @@ describeSqlite('the historian', databases => {
     };
   }
 
-  /** Pipelines with five entries each in their timelines. */
+  /** Creates three pipelines with five timeline entries each. */
   async function world() {
     const { store, id } = await storeWithPipeline(databases);
     const ids = [id];
@@ -58,7 +58,7 @@ describeSqlite('the historian', databases => {
     return { store, ids };
   }
 
-  it('archives what is old of all pipelines, a little at a time', async () => {
+  it('archives old records of all pipelines in batches', async () => {
     const { store, ids } = await world();
     const { run, counted } = historian(store, 1_000);
 
@@ -71,7 +71,7 @@ describeSqlite('the historian', databases => {
     }
   });
 
-  it('leaves what is young where it is', async () => {
+  it('keeps recent records', async () => {
     const { store } = await world();
     const { run, counted } = historian(store, 50);
 
@@ -80,7 +80,7 @@ describeSqlite('the historian', databases => {
     expect(counted.archived).toBe(0);
   });
 
-  it('deletes from the archive only where it is told to', async () => {
+  it('deletes from the archive only if archiveFor is set', async () => {
     const { store } = await world();
     await historian(store, 1_000).run();
 
@@ -89,11 +89,11 @@ describeSqlite('the historian', databases => {
     });
     await run();
 
-    // What is older than second 2: the document and k1 of each.
+    // Records before second 2: the document entry and k1 of each pipeline.
     expect(counted).toEqual({ archived: 0, deleted: 3 * 2 });
   });
 
-  it('stops when it is told to', async () => {
+  it('stops when aborted', async () => {
     const { store } = await world();
     const { run, counted } = historian(store, 1_000);
 

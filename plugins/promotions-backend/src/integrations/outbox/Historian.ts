@@ -2,15 +2,15 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Store } from '../../database/Store';
 
-/** Milliseconds, and numbers of records. */
+/** Retention settings. Durations are in milliseconds. */
 export interface HistoryLimits {
-  /** So many of the newest stay. */
+  /** Number of most recent records that are never archived. */
   keep: number;
-  /** So long everything stays. */
+  /** Minimum age of a record before it is archived. */
   for: number;
-  /** What is older is deleted from the archive; left out: nothing. */
+  /** Age at which archived records are deleted. Defaults to never. */
   archiveFor?: number;
-  /** So many are moved at a time. */
+  /** Number of records per batch. */
   batch: number;
 }
 
@@ -19,24 +19,24 @@ export interface HistorianOptions {
   limits: HistoryLimits;
   now: () => Date;
   logger: LoggerService;
-  /** Told of how many records what was done. */
+  /** Called after each batch with the number of records. */
   done?: (outcome: 'archived' | 'deleted', count: number) => void;
 }
 
-/** So that everything else gets its turn. */
+/** Pause between batches, so that other work is not starved. */
 const PAUSE_MS = 20;
 
-/** Moves what is over into the archive, and deletes what lies there too long. */
+/** Archives finished history and deletes expired records from the archive. */
 export class Historian {
   constructor(private readonly options: HistorianOptions) {}
 
-  /** Goes through all pipelines, a little at a time, until it is told to stop. */
+  /** Processes all pipelines in batches, until done or aborted. */
   async run(signal?: AbortSignal): Promise<void> {
     const archived = await this.#archive(signal);
     const deleted = await this.#delete(signal);
     if (archived + deleted > 0) {
       this.options.logger.info(
-        `Archived ${archived} records of history and deleted ${deleted} from the archive`,
+        `Archived ${archived} history records and deleted ${deleted} from the archive`,
       );
     }
   }

@@ -26,7 +26,7 @@ function entry(kind: string) {
   return { at: at(0), kind, actor: 'user:default/ada', message: `${kind}.` };
 }
 
-/** Effects that write down what they were asked to do. */
+/** Effects that record their calls. */
 class Recorder implements Effects {
   readonly done: string[] = [];
   readonly failing = new Set<string>();
@@ -79,7 +79,7 @@ function sender(
   return made;
 }
 
-/** A store with one pipeline and an empty outbox. */
+/** Creates a store with one pipeline and an empty outbox. */
 async function quiet(databases: TestDatabases) {
   const setup = await storeWithPipeline(databases);
   await empty(setup.store);
@@ -93,8 +93,8 @@ async function empty(store: Store) {
   await store.settleOutbox(claimed.map(({ id }) => id));
 }
 
-describeEachDatabase('what follows from a change', databases => {
-  it('is sent once it is written, events in their order, and then forgotten', async () => {
+describeEachDatabase('OutboxSender', databases => {
+  it('sends entries after a write, events in order, and deletes them', async () => {
     const { store, id, change, rows } = await quiet(databases);
     const effects = new Recorder();
     const sending = sender(store, effects, { pollMs: 60_000 });
@@ -114,7 +114,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(effects.done).toHaveLength(5);
   });
 
-  it('is found where nobody was woken for it, such as after a restart', async () => {
+  it('finds entries without a wake-up, such as after a restart', async () => {
     const { store, change, rows } = await quiet(databases);
     await change({ timeline: [entry('a')] });
     const effects = new Recorder();
@@ -125,7 +125,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(effects.done).toContain('publish a');
   });
 
-  it('is one signal, however many changes there were', async () => {
+  it('coalesces the signals of several changes', async () => {
     const { store, id, change, rows } = await quiet(databases);
     for (let n = 0; n < 5; n++) {
       await change({ wakeAt: at(n) });
@@ -138,7 +138,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(effects.done).toEqual([`signal ${id}`]);
   });
 
-  it('is sent again after a failure, and nothing younger of the pipeline before it', async () => {
+  it('retries a failed event before later events of the pipeline', async () => {
     const { store, id, change, rows } = await quiet(databases);
     const effects = new Recorder();
     effects.failing.add('publish b');
@@ -168,7 +168,7 @@ describeEachDatabase('what follows from a change', databases => {
     ).toEqual(['publish a', 'publish b', 'publish c', 'publish d']);
   });
 
-  it('is not published again because people could not be told', async () => {
+  it('does not republish an event if its notification fails', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     effects.failing.add('notify people');
@@ -188,11 +188,11 @@ describeEachDatabase('what follows from a change', databases => {
     ]);
   });
 
-  it('is sent again where the process ended between sending and forgetting', async () => {
+  it('resends an entry after a crash between sending and deleting', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     await change({ timeline: [entry('a')] });
-    // It has sent, and never gets to write that down.
+    // Simulates a process that sends the entry but cannot record it.
     const ended = {
       claimOutbox: (...args: Parameters<Store['claimOutbox']>) =>
         store.claimOutbox(args[0], args[1], 200, args[3]),
@@ -216,7 +216,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(effects.done.filter(what => what === 'publish a')).toHaveLength(2);
   });
 
-  it('is given up when it is too old, so that it is not in the way for ever', async () => {
+  it('drops an expired entry, so that it does not block later ones', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     effects.failing.add('publish a');
@@ -228,7 +228,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(effects.done).toContain('publish b');
   });
 
-  it('fails where it takes too long', async () => {
+  it('times out a slow delivery', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     effects.publish = () => new Promise<void>(() => {});
@@ -245,7 +245,7 @@ describeEachDatabase('what follows from a change', databases => {
     expect(await rows()).toMatchObject([{ kind: 'timeline' }]);
   });
 
-  it('is left to others when this process stops', async () => {
+  it('releases unsent entries on stop', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     let release = () => {};
@@ -277,7 +277,7 @@ describeEachDatabase('what follows from a change', databases => {
     ]);
   });
 
-  it('gets through in any number', async () => {
+  it('sends more entries than fit into one batch', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
     const kinds = Array.from({ length: 450 }, (_, n) => `n${n}`);

@@ -8,19 +8,19 @@ import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { Claim, Failure, idsOf, Settlements, toldOf } from './outboxParts';
 import { within } from '../../lib/inTime';
 
-/** What is done about what was written. Each may be done more than once. */
+/** Side effects of committed changes. Each may run more than once. */
 export interface Effects {
-  /** Tells pages that the pipeline has changed. */
+  /** Signals the frontend that the pipeline has changed. */
   signal(pipelineId: string): Promise<void>;
-  /** Tells other plugins. */
+  /** Publishes an event for other plugins. */
   publish(
     pipelineId: string,
     entry: TimelineEntry,
     entityRef: string | undefined,
   ): Promise<void>;
-  /** Whether people are told of what happened. */
+  /** Whether the entry may cause a notification. */
   concernsPeople(entry: TimelineEntry): boolean;
-  /** Skips the audiences in `reached`, and adds those that it reaches. */
+  /** Skips the audiences in `reached`, and adds those that it delivers to. */
   notify(
     pipelineId: string,
     entry: TimelineEntry,
@@ -28,19 +28,21 @@ export interface Effects {
   ): Promise<void>;
 }
 
-/** Milliseconds, and numbers of entries. */
 export interface OutboxLimits {
-  /** How many entries are sent at a time. */
+  /** Maximum number of entries in flight. */
   batch: number;
-  /** How many pipelines' events, and how many notifications, at a time. */
+  /**
+   * Concurrency limit, applied separately to pipelines that publish events and
+   * to notifications.
+   */
   concurrency: number;
-  /** For how long nobody else sends what was claimed. */
+  /** Duration of the lease on claimed entries. */
   leaseMs: number;
-  /** How often what others have left is looked for. */
+  /** Interval for polling for entries left by other replicas. */
   pollMs: number;
-  /** How long sending one may take. */
+  /** Timeout for sending one entry. */
   timeoutMs: number;
-  /** How old something may become before it is given up. */
+  /** Age at which a failing entry is dropped. */
   giveUpAfterMs: number;
 }
 
@@ -50,29 +52,29 @@ export interface OutboxSenderOptions {
     'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'noteReached'
   >;
   effects: Effects;
-  /** Who this is, for people that look into the database. */
+  /** ID of this worker, stored for debugging. */
   worker: string;
   now: () => Date;
   logger: LoggerService;
   limits: OutboxLimits;
-  /** Told of everything that was sent, failed or was given up. */
+  /** Called with the outcome of each attempt. */
   sent?: (kind: OutboxEntry['kind'], outcome: SendOutcome) => void;
 }
 
 export type SendOutcome = 'sent' | 'failed' | 'given-up';
 
 const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
-/** What is written in quick succession is sent together. */
+/** Batches entries that are written in quick succession. */
 const BETWEEN_CLAIMS_MS = 100;
 const POLL_KEY = 'poll';
 
 /**
- * Sends what lies in the outbox: woken after each write, and by itself. An
- * entry is forgotten when it was sent, so that who ends in between sends it
- * again; what fails is tried again, later each time.
+ * Delivers outbox entries, after each write and by polling. An entry is deleted
+ * only after it was sent, so delivery is at least once. Failures are retried
+ * with exponential backoff.
  *
- * Events of a pipeline are sent one after the other, and none before one that
- * is older and was not sent. What only people are told holds nothing back.
+ * The events of a pipeline are sent in order, and a failed event blocks later
+ * ones. Notifications do not block anything.
  */
 export class OutboxSender {
   readonly #scheduler = new KeyedScheduler(1);
@@ -81,7 +83,7 @@ export class OutboxSender {
   readonly #pipelines;
   readonly #notifications;
   #underWay = 0;
-  /** There may be something that waits for what is under way. */
+  /** Set if entries may be waiting for those in flight. */
   #left = false;
   #stopped = false;
 
@@ -95,12 +97,12 @@ export class OutboxSender {
     this.#scheduler.set(POLL_KEY, () => this.#poll());
   }
 
-  /** Something may have been written. */
+  /** Call after a write, to poll immediately. */
   wake() {
     this.#scheduler.kick(POLL_KEY);
   }
 
-  /** Resolves when what is being sent was sent; the rest is given back. */
+  /** Waits for the entries in flight and releases the rest. */
   async stop() {
     this.#stopped = true;
     await this.#scheduler.stop();
@@ -134,10 +136,7 @@ export class OutboxSender {
       }
       this.#send(entries, claim);
     } catch (error) {
-      logger.warn(
-        'Reading the outbox failed; it is tried again',
-        error as Error,
-      );
+      logger.warn('Failed to read the outbox; will retry', error as Error);
     }
   }
 
@@ -167,8 +166,8 @@ export class OutboxSender {
     const { logger } = this.options;
     const running = work()
       .catch(error =>
-        // Its lease ends, and it is sent again.
-        logger.warn('Writing to the outbox failed', error as Error),
+        // The entry is sent again when its lease expires.
+        logger.warn('Failed to write to the outbox', error as Error),
       )
       .finally(() => {
         this.#running.delete(running);
@@ -181,7 +180,7 @@ export class OutboxSender {
     this.#running.add(running);
   }
 
-  /** One signal of a pipeline is as good as several. */
+  /** Coalesces the signals of one pipeline. */
   async #signal(group: OutboxEntry[], claim: Claim) {
     const [first] = group;
     const failed = await this.#attempt(first, claim, effects =>
@@ -215,7 +214,10 @@ export class OutboxSender {
     }
   }
 
-  /** From here on they hold nothing back, and are published no more. */
+  /**
+   * Converts published entries to notifications, which block nothing and are
+   * not published again.
+   */
   async #tell(entries: OutboxEntry[]) {
     if (entries.length === 0) {
       return;
@@ -261,24 +263,21 @@ export class OutboxSender {
       return undefined;
     } catch (error) {
       const what = [kind, entry?.kind].filter(Boolean).join(' ');
-      const message = `Sending ${what} of pipeline ${pipelineId} failed`;
+      const message = `Failed to send ${what} of pipeline ${pipelineId}`;
       if (this.#stopped) {
-        // What it is sent through stops as well.
+        // Expected during shutdown, since the target service stops too.
         logger.debug(message, error as Error);
         return { delayMs: 0 };
       }
       const age = now().getTime() - Date.parse(createdAt);
       if (age >= limits.giveUpAfterMs) {
-        logger.error(
-          `${message} for too long, so it is given up`,
-          error as Error,
-        );
+        logger.error(`${message} for too long; giving up`, error as Error);
         sent?.(kind, 'given-up');
         return { givenUp: true, delayMs: 0 };
       }
-      // Told once; who looks for more finds the rest as well.
+      // Warn only once; log further attempts at debug level.
       logger[attempts > 1 ? 'debug' : 'warn'](
-        `${message}; it is tried again`,
+        `${message}; will retry`,
         error as Error,
       );
       sent?.(kind, 'failed');
@@ -286,7 +285,7 @@ export class OutboxSender {
     }
   }
 
-  /** Those after the one that failed were not tried. */
+  /** The first entry failed; the rest were not attempted. */
   async #later(entries: OutboxEntry[], { givenUp, delayMs }: Failure) {
     const { store, now } = this.options;
     const [failed, ...rest] = idsOf(entries);

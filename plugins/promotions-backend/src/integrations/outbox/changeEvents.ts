@@ -6,8 +6,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * Publishes what was appended to a timeline: ids and kinds alone, since who
- * hears of it may not be allowed to read the rest.
+ * Publishes a timeline entry. Includes only IDs and kinds, since subscribers
+ * may not be allowed to read the rest.
  */
 export async function publishChange(
   events: Pick<EventsService, 'publish'>,
@@ -28,9 +28,7 @@ export async function publishChange(
   await events.publish({ topic: PROMOTIONS_TOPIC, eventPayload });
 }
 
-/**
- * Publishes what a step asks to, with what it is known by when it comes twice.
- */
+/** Publishes the event that a step requested, with an ID for deduplication. */
 export async function publishByStep(
   events: Pick<EventsService, 'publish'>,
   pipeline: { id: string; entityRef: string },

@@ -29,7 +29,9 @@ export interface OutboxServices {
   signals: SignalsService;
 }
 
-/** What sends on what changes have left in the outbox. */
+/**
+ * Creates the outbox sender with its signal, event and notification effects.
+ */
 export function createOutboxSender(options: {
   services: OutboxServices;
   access: PipelineAccess;
@@ -75,7 +77,7 @@ export function createOutboxSender(options: {
     effects: {
       signal: id => signalChange(services.signals, id),
       publish: async (id, entry, entityRef) => {
-        // Its pipeline is gone, and all that was told of it.
+        // The entity ref is missing if the pipeline was deleted.
         if (entityRef !== undefined) {
           await publishChange(services.events, { id, entityRef }, entry);
           await publishByStep(services.events, { id, entityRef }, entry);

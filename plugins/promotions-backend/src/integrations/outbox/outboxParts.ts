@@ -2,20 +2,20 @@ import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
 
-/** Why something was not sent. */
+/** A failed delivery attempt. */
 export interface Failure {
-  /** It is not tried again. */
+  /** Set if the entry is not retried. */
   givenUp?: boolean;
   delayMs: number;
 }
 
-/** What was claimed together. */
+/** The lease on a batch of entries. */
 export class Claim {
   readonly #begun = performance.now();
 
   constructor(private readonly leaseMs: number) {}
 
-  /** Half of it is left for sending what has begun. */
+  /** Expires after half of the lease, leaving the rest for sends in flight. */
   isOver(): boolean {
     return performance.now() - this.#begun > this.leaseMs / 2;
   }
@@ -23,14 +23,14 @@ export class Claim {
 
 const TOGETHER_MS = 10;
 
-/** What was sent is settled together where it was sent at about one time. */
+/** Deletes sent entries from the outbox in batches. */
 export class Settlements {
   #ids: string[] = [];
   #next?: Promise<void>;
 
   constructor(private readonly store: Pick<Store, 'settleOutbox'>) {}
 
-  /** Resolves when it is settled. */
+  /** Resolves once the entries are deleted. */
   async add(ids: string[]): Promise<void> {
     if (ids.length > 0) {
       this.#ids.push(...ids);
@@ -50,10 +50,9 @@ export function idsOf(entries: OutboxEntry[]): string[] {
   return entries.map(({ id }) => id);
 }
 
-/** What an entry that is about the timeline tells. */
 export function toldOf({ id, entry }: OutboxEntry): TimelineEntry {
   if (!entry) {
-    throw new Error(`Entry ${id} of the outbox has no message.`);
+    throw new Error(`Outbox entry ${id} has no message.`);
   }
   return entry;
 }

@@ -3,7 +3,7 @@ import { signalsChannel } from '@promotions/backstage-plugin-promotions-common';
 import { announce } from './signals';
 
 describe('signals', () => {
-  it('say that a pipeline has changed, on a channel of its own, and nothing else', () => {
+  it('contain only the pipeline ID and use a channel per pipeline', () => {
     const sent: unknown[] = [];
     const signals = {
       publish: async (signal: unknown) => {
@@ -23,7 +23,7 @@ describe('signals', () => {
     expect(signalsChannel('p1')).not.toBe(signalsChannel('p2'));
   });
 
-  it('that get lost harm nobody', async () => {
+  it('log a failure without throwing', async () => {
     const logger = mockServices.logger.mock();
     const signals = {
       publish: async () => {

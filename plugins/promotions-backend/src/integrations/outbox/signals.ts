@@ -3,8 +3,8 @@ import { SignalsService } from '@backstage/plugin-signals-node';
 import { signalsChannel } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Tells whoever watches that something in the pipeline has changed. It carries
- * the id alone: what has changed is asked of the API, where permissions apply.
+ * Broadcasts that a pipeline has changed. The signal carries only the ID;
+ * clients fetch the change from the API, where permissions apply.
  */
 export async function signalChange(
   signals: SignalsService,
@@ -18,8 +18,8 @@ export async function signalChange(
 }
 
 /**
- * As {@link signalChange}, for what changes often and soon again, such as the
- * steps of a promotion that runs.
+ * Best-effort variant of {@link signalChange} for frequent changes, such as the
+ * steps of a running promotion.
  */
 export function announce(
   signals: SignalsService,
@@ -27,9 +27,9 @@ export function announce(
   pipelineId: string,
 ): void {
   signalChange(signals, pipelineId).catch(error => {
-    // Pages poll as well, so that a signal that is lost costs seconds only.
+    // The frontend also polls, so a lost signal only causes a short delay.
     logger.debug(
-      `Sending the signal for a change of pipeline ${pipelineId} failed`,
+      `Failed to send the change signal of pipeline ${pipelineId}`,
       error,
     );
   });

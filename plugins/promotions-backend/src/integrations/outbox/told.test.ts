@@ -19,7 +19,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('what happens is told', databases => {
+describeEachDatabase('outbox delivery', databases => {
   async function setUp(stage: Omit<StageDocument, 'name'>) {
     const here = await startStage(databases, {
       stage,
@@ -34,7 +34,7 @@ describeEachDatabase('what happens is told', databases => {
     return { here, told };
   }
 
-  it('to who may approve, as soon as somebody asks, and to who asked, at the end', async () => {
+  it('notifies approvers of a request, and the requester of its result', async () => {
     const { here, told } = await setUp({
       gates: [{ name: 'team', approval: { from: ['owner', 'user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
@@ -76,7 +76,7 @@ describeEachDatabase('what happens is told', databases => {
     ]);
   });
 
-  it('to who asked for a promotion, when it fails and when somebody else ends it', async () => {
+  it('notifies the requester if a promotion fails or another user aborts it', async () => {
     const { here, told } = await setUp({
       promotion: {
         steps: [
@@ -107,7 +107,7 @@ describeEachDatabase('what happens is told', databases => {
     ]);
   });
 
-  it('to who asked for a promotion that somebody else ends before it began', async () => {
+  it('notifies the requester if another user aborts a pending promotion', async () => {
     const { here, told } = await setUp({
       gates: [{ name: 'team', approval: { from: ['user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
@@ -141,7 +141,7 @@ describeEachDatabase('what happens is told', databases => {
     ]);
   });
 
-  it('to the owners and who promoted, when freight fails in a stage, and when something else runs there', async () => {
+  it('notifies owners and requester of a stage failure, and owners of drift', async () => {
     const { here, told } = await setUp({
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
@@ -167,7 +167,7 @@ describeEachDatabase('what happens is told', databases => {
     expect(told.of('promotion-ended')).toEqual([]);
   });
 
-  it('to who asked for a promotion, once what it brought is verified and not before', async () => {
+  it('notifies the requester of success only after verification', async () => {
     const { here, told } = await setUp({
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
@@ -194,7 +194,7 @@ describeEachDatabase('what happens is told', databases => {
     ]);
   });
 
-  it('to other plugins, each entry of the timeline in its order, and to pages', async () => {
+  it('publishes every timeline entry in order and signals the frontend', async () => {
     const { here, told } = await setUp({
       promotion: { steps: [{ uses: 'compose-output' }] },
     });

@@ -19,15 +19,15 @@ import { asksAbout, isAbout } from '../forges/commitStatus';
 import { HASH } from '../forges/repositories';
 import { WatchedRepositories } from '../forges/WatchedRepositories';
 
-/** A build reports many checks in a row, and each look costs requests. */
+/** A build reports many checks in a row, and each poll costs requests. */
 const REST_MS = 5_000;
 
 const MERGING = ['git-merge-pr'];
 const WAITING = ['git-wait-for-pr', ...MERGING];
 
 /**
- * Has what waits for a forge look at once when that tells of news. Nothing in
- * a webhook is believed, and one that is lost only costs time.
+ * Triggers an immediate poll when a forge sends a webhook. The payload is never
+ * trusted, and a lost webhook only causes a delay.
  */
 export class ForgeWebhooks {
   readonly #bursts: Bursts;
@@ -43,7 +43,7 @@ export class ForgeWebhooks {
   ) {
     this.#bursts = new Bursts(REST_MS, error =>
       options.logger.warn(
-        'A webhook of a forge could not be followed; its news is found at the next interval',
+        'Failed to process a forge webhook; the next poll will detect the change',
         error,
       ),
     );
@@ -55,8 +55,8 @@ export class ForgeWebhooks {
         await events.subscribe({
           id: `promotions-forge-${name}`,
           topics: webhooks.topics,
-          onEvent: async event => {
-            const news = webhooks.read(event);
+          onEvent: async params => {
+            const news = webhooks.read(params);
             await (news && this.hear(news));
           },
         });
@@ -100,7 +100,7 @@ export class ForgeWebhooks {
     for (const { pipelineId, stage, url } of await waiting.openRequests(
       number,
     )) {
-      // The page of a request lies below that of its repository.
+      // The URL of a pull request starts with that of its repository.
       if (repositoryKey(url).startsWith(`${key}/`)) {
         await waiting.wakeSteps(pipelineId, WAITING);
         await watcher.probeStage(pipelineId, stage);
@@ -115,12 +115,12 @@ export class ForgeWebhooks {
     }
     const isOutdated = ({ answer }: CheckAnswer) =>
       isAbout(answer?.response, key, commit);
-    // A first answer that is on its way may be from before the news.
+    // A first response that is still in flight may predate the webhook.
     const isOvertaken = (snapshot: PipelineSnapshot, check: CheckAnswer) => {
       const question = !check.answer && findQuestion(snapshot, check);
       return question && asksAbout(question, commit);
     };
-    // In this order, one that arrives in between is found too.
+    // Query in this order to also find a response that arrives in between.
     const asking = await waiting.askingFirst(access.now());
     const answers = await waiting.answersWith(key, access.now());
     for (const pipelineId of new Set([

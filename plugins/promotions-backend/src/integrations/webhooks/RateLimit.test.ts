@@ -8,7 +8,7 @@ describe('RateLimit', () => {
     time = Date.parse('2026-09-01T12:00:00Z');
   });
 
-  it('lets a burst through and then tells how long to wait', () => {
+  it('allows a burst and then returns the time to wait', () => {
     const limit = new RateLimit({ perSecond: 0.5, burst: 2, now });
 
     expect([limit.take('a'), limit.take('a'), limit.take('a')]).toEqual([
@@ -16,7 +16,7 @@ describe('RateLimit', () => {
     ]);
   });
 
-  it('gives back with time, never more than the burst', () => {
+  it('refills over time, up to the burst size', () => {
     const limit = new RateLimit({ perSecond: 1, burst: 2, now });
     limit.take('a');
     limit.take('a');
@@ -28,7 +28,7 @@ describe('RateLimit', () => {
     ]);
   });
 
-  it('waits out what was refused: asking in between costs nothing', () => {
+  it('does not charge for rejected requests', () => {
     const limit = new RateLimit({ perSecond: 1, burst: 1, now });
     limit.take('a');
     for (let i = 0; i < 9; i++) {
@@ -41,14 +41,14 @@ describe('RateLimit', () => {
     expect(limit.take('a')).toBe(0);
   });
 
-  it('keeps keys apart', () => {
+  it('limits each key separately', () => {
     const limit = new RateLimit({ perSecond: 1, burst: 1, now });
     limit.take('a');
 
     expect(limit.take('b')).toBe(0);
   });
 
-  it('gives nothing when the clock is set back, and goes on from there', () => {
+  it('adds no tokens when the clock is set back, and resumes from there', () => {
     const limit = new RateLimit({ perSecond: 1, burst: 1, now });
     limit.take('a');
 

@@ -1,18 +1,17 @@
 import { LRUCache } from 'lru-cache';
 
-/** How much one key may take. */
 export interface RateLimitOptions {
-  /** How many are given back a second. */
+  /** Refill rate in tokens per second. */
   perSecond: number;
-  /** How many may be taken at once. */
+  /** Capacity of the bucket. */
   burst: number;
   now: () => Date;
 }
 
-/** Keys that are remembered; who asks from more at once gets more. */
+/** Maximum number of tracked keys. An evicted key starts with a full bucket. */
 const MAX_KEYS = 10_000;
 
-/** A token bucket a key, in the memory of this process. */
+/** In-memory rate limiter with one token bucket per key. */
 export class RateLimit {
   readonly #options: RateLimitOptions;
   readonly #buckets = new LRUCache<string, { left: number; at: number }>({
@@ -24,9 +23,9 @@ export class RateLimit {
   }
 
   /**
-   * Takes one if there is one.
+   * Takes a token if one is available.
    *
-   * @returns seconds to wait before there is one again; 0 when it was taken
+   * @returns seconds until the next token, or 0 if one was taken
    */
   take(key: string): number {
     const { perSecond, now } = this.#options;
@@ -45,7 +44,7 @@ export class RateLimit {
     if (!bucket) {
       return burst;
     }
-    // A clock that was set back gives nothing, and is counted from anew.
+    // If the clock was set back, add no tokens and count from the new time.
     bucket.at = Math.min(bucket.at, at);
     return Math.min(burst, bucket.left + ((at - bucket.at) / 1000) * perSecond);
   }

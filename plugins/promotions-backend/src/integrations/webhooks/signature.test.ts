@@ -9,14 +9,14 @@ function sign(algorithm: string, secret: string, bytes = body) {
     .digest('hex')}`;
 }
 
-describe('the signature of an event', () => {
-  it.each(['sha256', 'sha384', 'sha512'])('may be made with %s', algorithm => {
+describe('isSignedWith', () => {
+  it.each(['sha256', 'sha384', 'sha512'])('accepts %s', algorithm => {
     expect(isSignedWith(['s3cret'], sign(algorithm, 's3cret'), body)).toBe(
       true,
     );
   });
 
-  it('is right with either of two secrets, so that one can take the place of the other', () => {
+  it('accepts either of two secrets during rotation', () => {
     const secrets = ['old', 'new'];
 
     expect(isSignedWith(secrets, sign('sha256', 'old'), body)).toBe(true);
@@ -24,7 +24,7 @@ describe('the signature of an event', () => {
     expect(isSignedWith(secrets, sign('sha256', 'other'), body)).toBe(false);
   });
 
-  it('may be written in upper case', () => {
+  it('accepts uppercase hex', () => {
     const [algorithm, hex] = sign('sha256', 's3cret').split('=');
 
     expect(
@@ -32,7 +32,7 @@ describe('the signature of an event', () => {
     ).toBe(true);
   });
 
-  it('is of these very bytes: the same JSON written otherwise is not signed', () => {
+  it('rejects the same JSON with different bytes', () => {
     const same = Buffer.from(JSON.stringify(JSON.parse(body.toString())));
 
     expect(isSignedWith(['s3cret'], sign('sha256', 's3cret'), same)).toBe(
@@ -41,32 +41,32 @@ describe('the signature of an event', () => {
   });
 
   it.each([
-    ['no header', undefined],
+    ['a missing header', undefined],
     ['an empty header', ''],
-    ['an algorithm that is too weak', sign('sha1', 's3cret')],
-    ['an algorithm that nobody knows', 'none=00'],
-    ['no algorithm', sign('sha256', 's3cret').slice('sha256='.length)],
+    ['a weak algorithm', sign('sha1', 's3cret')],
+    ['an unknown algorithm', 'none=00'],
+    ['a missing algorithm', sign('sha256', 's3cret').slice('sha256='.length)],
     [
-      'an algorithm other than it was made with',
+      'a mismatched algorithm',
       sign('sha512', 's3cret').replace('sha512', 'sha256'),
     ],
-    ['half a signature', sign('sha256', 's3cret').slice(0, -32)],
-    ['one digit too many', `${sign('sha256', 's3cret')}0`],
-    ['a byte too many', `${sign('sha256', 's3cret')}00`],
-    ['nothing after the sign', 'sha256='],
-    ['what is no hex', `sha256=${'zz'.repeat(32)}`],
-    ['a signature with an empty secret', sign('sha256', 'other')],
+    ['a truncated signature', sign('sha256', 's3cret').slice(0, -32)],
+    ['an extra digit', `${sign('sha256', 's3cret')}0`],
+    ['an extra byte', `${sign('sha256', 's3cret')}00`],
+    ['an empty signature', 'sha256='],
+    ['a signature that is not hex', `sha256=${'zz'.repeat(32)}`],
+    ['a signature with another secret', sign('sha256', 'other')],
     ['two signatures', `${sign('sha256', 'x')},${sign('sha256', 's3cret')}`],
-    ['space before it', ` ${sign('sha256', 's3cret')}`],
-  ])('is wrong: %s', (_, header) => {
+    ['leading whitespace', ` ${sign('sha256', 's3cret')}`],
+  ])('rejects %s', (_, header) => {
     expect(isSignedWith(['s3cret'], header, body)).toBe(false);
   });
 
-  it('is never right where there is no secret', () => {
+  it('rejects every signature if there are no secrets', () => {
     expect(isSignedWith([], sign('sha256', ''), body)).toBe(false);
   });
 
-  it('may be of an empty body', () => {
+  it('accepts a signed empty body', () => {
     const nothing = Buffer.alloc(0);
 
     expect(isSignedWith(['a'], sign('sha256', 'a', nothing), nothing)).toBe(

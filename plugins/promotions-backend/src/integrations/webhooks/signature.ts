@@ -5,18 +5,20 @@ import {
   timingSafeEqual,
 } from 'node:crypto';
 
-/** Algorithms that a sender may sign with. */
 const ALGORITHMS = ['sha256', 'sha384', 'sha512'];
 
-/** Stands for the secret of a sender that there is not, so that both take the same time. */
+/**
+ * Used for unknown senders, so that timing does not reveal whether a sender
+ * exists.
+ */
 const nobodysSecret = randomBytes(32).toString('hex');
 
 /**
- * Whether the header, as in `sha256=<hex>`, is the HMAC of these very bytes
- * with one of the secrets. Takes the same time whichever it is, and whether or
- * not there are any.
+ * Whether the header (`sha256=<hex>`) is the HMAC of the raw body with one of
+ * the secrets. Timing does not reveal which secret matched, or whether there
+ * are any.
  *
- * @param secrets - of the sender: two while one takes the place of the other
+ * @param secrets - the sender's secrets; two during rotation
  */
 export function isSignedWith(
   secrets: string[],
@@ -41,8 +43,8 @@ export function isSignedWith(
 }
 
 /**
- * Whether the header, as in `Bearer <secret>`, is one of the secrets: for
- * senders that cannot sign. Takes the same time whichever it is.
+ * Whether the header (`Bearer <secret>`) contains one of the secrets, for
+ * senders that cannot sign. Timing does not reveal which secret matched.
  */
 export function isToken(
   secrets: string[],
@@ -58,7 +60,7 @@ export function isToken(
   return matches.includes(true);
 }
 
-/** Of one length, whatever was given. */
+/** Hashing gives `timingSafeEqual` inputs of equal length. */
 function hashOf(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }

@@ -12,7 +12,7 @@ const json = (body: unknown): Answer => ({
   body: JSON.stringify(body),
 });
 
-/** As Argo CD lists it with the fields that are asked for. */
+/** An Application as Argo CD lists it with the requested fields. */
 export function application(
   revision: string,
   { phase = 'Succeeded', health = 'Healthy', ...metadata } = {},
@@ -45,7 +45,7 @@ export const applications = (...items: object[]) =>
 
 export const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
 
-/** As the Kubernetes API has it. */
+/** A Kustomization as the Kubernetes API returns it. */
 export function kustomization(
   [status, reason]: [string, string],
   {
@@ -100,7 +100,10 @@ export const podinfoAlert = {
   },
 };
 
-/** A Kubernetes API with these lists; the others it does not know. */
+/**
+ * Simulates a Kubernetes API that serves these lists and returns 404 for
+ * others.
+ */
 export function cluster(lists: Record<string, object[]>) {
   return ({ path: asked }: Asked): Answer => {
     const url = new URL(asked, 'http://cluster');
@@ -110,7 +113,7 @@ export function cluster(lists: Record<string, object[]>) {
     }
     const start = Number(url.searchParams.get('continue') ?? 0);
     const more = start + 1 < items.length ? String(start + 1) : '';
-    // One a page, however many were asked for.
+    // One item per page, regardless of the requested limit.
     return json({
       apiVersion: 'v1',
       items: items.slice(start, start + 1),
@@ -122,12 +125,15 @@ export function cluster(lists: Record<string, object[]>) {
 
 const servers: TestServer[] = [];
 
-/** After each test. */
+/** Call after each test. */
 export async function stopServers(): Promise<void> {
   await Promise.all(servers.splice(0).map(server => server.stop()));
 }
 
-/** Dev waits for what runs there, and a controller can be asked. */
+/**
+ * Creates a pipeline whose dev stage waits for a deployment, and a controller
+ * to poll.
+ */
 export async function askable(
   database: Parameters<typeof createTestApi>[0],
   format: 'argocd' | 'flux',

@@ -1,6 +1,5 @@
 import { KnownSender } from '../Sender';
 
-/** Of a controller; everything else as told. */
 export function aSender(options: Partial<KnownSender> = {}): KnownSender {
   return {
     name: 'cluster-eu',
@@ -13,14 +12,17 @@ export function aSender(options: Partial<KnownSender> = {}): KnownSender {
   };
 }
 
-/** What an Alert adds by `eventMetadata`. */
+/** The `eventMetadata` of an Alert. */
 export const ALERT = {
   'promotions.entityRef': 'component:default/podinfo',
   'promotions.stage': 'dev',
   'promotions.target': 'dev',
 };
 
-/** As the kustomize-controller reports, once the notification controller has put it together. */
+/**
+ * An event of the kustomize-controller, as forwarded by the notification
+ * controller.
+ */
 export function kustomization(options: Record<string, unknown> = {}) {
   return {
     involvedObject: {
@@ -46,7 +48,7 @@ export function kustomization(options: Record<string, unknown> = {}) {
   };
 }
 
-/** As the helm-controller reports. */
+/** An event of the helm-controller. */
 export function helmRelease(options: Record<string, unknown> = {}) {
   return {
     ...kustomization(),
@@ -70,7 +72,7 @@ export function helmRelease(options: Record<string, unknown> = {}) {
   };
 }
 
-/** As Argo CD sends by the template of our documentation. */
+/** An Argo CD notification from the documented template. */
 export function application(options: Record<string, unknown> = {}) {
   return {
     application: 'podinfo-prod',

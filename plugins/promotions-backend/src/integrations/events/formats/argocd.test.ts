@@ -29,7 +29,7 @@ describe('a notification from a template without dryRun', () => {
   );
 });
 
-describe('a notification', () => {
+describe('an Argo CD notification', () => {
   it('does not blame the running image for a failed sync', () => {
     const results = [{ hookType: 'PreSync', images: ['r/shop:2'] }];
     expect(
@@ -40,7 +40,7 @@ describe('a notification', () => {
     ).toMatchObject({ candidates: { revisions: [], suspects: ['2', 'b'] } });
   });
 
-  it('offers all sources to be matched', () => {
+  it('returns all sources as candidates', () => {
     expect(read({ revisions: ['1.0.0', 'b'] })).toMatchObject({
       candidates: { sources: [{ revision: '1.0.0' }, { revision: 'b' }] },
     });

@@ -11,10 +11,10 @@ import type { Reading } from '.';
 import { placeOf } from './place';
 import { messageOf, stableId } from './text';
 
-/** What Kubernetes allows. */
+/** The length limit of Kubernetes names. */
 const objectName = z.string().min(1).max(253);
 
-/** Templates write what there is not as an empty text, or as null. */
+/** Templates render missing values as an empty string or null. */
 const text = z.string().nullish();
 const texts = z.array(z.string()).nullish();
 const flag = z.boolean().nullish();
@@ -89,10 +89,10 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
     dryRun:
       event.dryRun ??
       (event.message === APPLIED && !isJustSynced ? false : undefined),
-    // Older templates do not say when Argo CD assessed the health.
+    // Older templates do not report when Argo CD assessed the health.
     healthSince: event.reconciledAt ? event.healthSince : at,
   });
-  // No trigger fires again when such a state is decided.
+  // No trigger fires again once such a state resolves.
   const isUndecided = state.deployment
     ? state.undecidedUntil && !event.reconciledAt
     : event.phase === 'Succeeded' &&
@@ -130,7 +130,7 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
       at,
       revision,
       phase,
-      // Without `argocdUrl` in the context there is only the path.
+      // Without `argocdUrl` in the context, the value is only a path.
       url: URL.canParse(event.url ?? '') ? event.url! : undefined,
       message:
         messageOf(
@@ -143,7 +143,7 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
   };
 }
 
-/** A repeated notification keeps its id, if it says since when its state holds. */
+/** A repeated notification keeps its ID if it includes `healthSince`. */
 function idOf(event: ArgoCdEvent, phase: string): string {
   return stableId(
     event.healthSince

@@ -14,7 +14,7 @@ it.each([
   ['HealthCheckFailed', 'pruning for deleted resource failed', undefined],
 ])('reads the error %s "%s" as %s', (reason, message, phase) => {
   const body = kustomization({ severity: 'error', reason, message });
-  const ignored = `${reason} of Flux does not report a deployment.`;
+  const ignored = `Flux event ${reason} does not report a deployment.`;
   const expected = phase ? { event: { phase } } : { ignored };
   expect(readFlux(body, aSender())).toMatchObject(expected);
 });

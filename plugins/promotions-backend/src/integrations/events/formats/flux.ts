@@ -11,10 +11,10 @@ import type { Reading } from '.';
 import { placeOf } from './place';
 import { messageOf, stableId } from './text';
 
-/** What Kubernetes allows. */
+/** The length limit of Kubernetes names. */
 const objectName = z.string().min(1).max(253);
 
-/** The event of Flux's notification controller, as far as it matters here. */
+/** The relevant fields of an event from Flux's notification controller. */
 const fluxEvent = z.looseObject({
   involvedObject: z.looseObject({
     kind: objectName,
@@ -29,7 +29,10 @@ const fluxEvent = z.looseObject({
   metadata: z.record(z.string(), z.string()).nullish(),
 });
 
-/** Prefixes that controllers give their keys; the notification controller strips them. */
+/**
+ * Prefixes that controllers add to their keys. The notification controller
+ * strips them.
+ */
 const OF_CONTROLLER = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
 const OF_ANNOTATION = /^event\.toolkit\.fluxcd\.io\//;
 
@@ -41,22 +44,19 @@ const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
   unhealthy: 'Failed',
 };
 
-/** What a Kustomization tells of each object that goes with it. */
+/** Ends each line in which a deleted Kustomization lists one of its objects. */
 const GONE = / (deleted|skipped)$/;
 const DELETION_FAILED =
   /^(pruning for deleted resource failed|failed to wait for resources termination|unable to prune objects)/;
 
-/**
- * Reads an event of Flux, which it sends signed with its provider
- * `generic-hmac`.
- */
+/** Reads an event that Flux sends through its `generic-hmac` provider. */
 export function readFlux(body: unknown, sender: KnownSender): Reading {
   const event = parseAs(fluxEvent, body);
   const { involvedObject, severity, reason, timestamp } = event;
   const phase = phaseOf(event);
   const metadata = metadataOf(event.metadata ?? {});
   if (!phase || !metadata.revision) {
-    return { ignored: `${reason} of Flux does not report a deployment.` };
+    return { ignored: `Flux event ${reason} does not report a deployment.` };
   }
   const { revisionFrom = 'revision', ...place } = placeOf(
     sender,
@@ -86,14 +86,15 @@ function phaseOf(
   if (severity === 'trace' || isDeletion(event)) {
     return undefined;
   }
-  // It names the restored release. Flux sends no event if that is requested again.
+  // The event names the restored release. Flux sends no event if that release
+  // is requested again.
   const phase =
     reason === 'RollbackSucceeded' ? 'Succeeded' : PHASES[fluxMeaning(event)];
   // A Kustomization sends unrelated events with the current reason of `Ready`.
   return (phase === 'Failed') === (severity === 'error') ? phase : undefined;
 }
 
-/** A Kustomization that is deleted lists the removed objects, with its last reason. */
+/** A deleted Kustomization lists the removed objects, with its last reason. */
 function isDeletion({ reason, message }: z.output<typeof fluxEvent>): boolean {
   return reason === 'ReconciliationSucceeded'
     ? message.split('\n').every(line => GONE.test(line))
@@ -101,8 +102,8 @@ function isDeletion({ reason, message }: z.output<typeof fluxEvent>): boolean {
 }
 
 /**
- * Keys without their prefixes. What the controller says goes before what the
- * Alert says, and that before what annotations say.
+ * Strips the prefixes from the keys. The controller's values take precedence
+ * over the Alert's, and those over annotations.
  */
 function metadataOf(
   metadata: Readonly<Record<string, string>>,
@@ -119,15 +120,16 @@ function metadataOf(
 }
 
 /**
- * As it was reported, but for what older releases called `main/…`: that is
- * `main@sha1:…` today.
+ * Returns the reported revision, converting the legacy form `main/…` to
+ * `main@sha1:…`.
  *
- * @throws EventRefusedError where the mapping asks for what there is not
+ * @throws EventRefusedError if the metadata lacks the key that the mapping
+ * names
  */
 function revisionOf(metadata: Record<string, string>, from: string): string {
   if (!Object.hasOwn(metadata, from)) {
     throw new EventRefusedError(
-      `The metadata of the event have no ${from}, which the mapping needs for the revision. They have ${Object.keys(
+      `The event metadata has no ${from}, which the mapping needs for the revision. Available keys: ${Object.keys(
         metadata,
       ).join(', ')}.`,
       422,

@@ -40,7 +40,7 @@ it.each([
   ['promotions', application(), 'argocd'],
   ['flux', application(), 'argocd'],
 ] as const)(
-  'a sender of the format %s that sends what another does is told so',
+  'suggests the right format if a sender of format %s sends another',
   (format, body, meant) => {
     expect(() => readFormat(format, body, aSender())).toThrow(
       `\`format: ${meant}\``,
@@ -48,8 +48,8 @@ it.each([
   },
 );
 
-describe('an event of Flux', () => {
-  it('is read with what its Alert adds', () => {
+describe('a Flux event', () => {
+  it('is parsed with the metadata of its Alert', () => {
     const event = flux(kustomization());
     expect(event).toEqual({
       id: expect.stringMatching(/^[0-9a-f]{64}$/),
@@ -70,12 +70,12 @@ describe('an event of Flux', () => {
     `sha1:${COMMIT}`,
     '6.7.0+1',
     `latest@sha256:${'a'.repeat(64)}`,
-  ])('has its revision as it was reported: %s', revision => {
+  ])('keeps the reported revision %s', revision => {
     const metadata = { ...ALERT, revision };
     expect(flux(kustomization({ metadata }))).toMatchObject({ revision });
   });
 
-  it('of an older release has its revision as it is written today', () => {
+  it('converts a legacy revision to the current form', () => {
     const metadata = { ...ALERT, revision: `feature/a/${COMMIT}` };
     expect(flux(kustomization({ metadata }))).toMatchObject({
       revision: `feature/a@sha1:${COMMIT}`,
@@ -112,13 +112,13 @@ describe('an event of Flux', () => {
     ['error', 'InvalidCELExpression'],
     ['error', 'Progressing'],
     ['trace', 'ReconciliationSucceeded'],
-  ])('%s %s says nothing about a deployment', (severity, reason) => {
+  ])('ignores %s %s', (severity, reason) => {
     expect(flux(kustomization({ severity, reason }))).toEqual({
       ignored: expect.stringContaining(reason),
     });
   });
 
-  it('without a revision says nothing about a deployment', () => {
+  it('is ignored without a revision', () => {
     const { revision: _, ...metadata } = kustomization().metadata;
     for (const reason of ['ReconciliationFailed', 'AccessDenied']) {
       expect(
@@ -131,16 +131,13 @@ describe('an event of Flux', () => {
     ['info', 'Deployment/apps/podinfo deleted'],
     ['info', 'Deployment/apps/podinfo deleted\nSecret/apps/podinfo skipped'],
     ['error', 'pruning for deleted resource failed'],
-  ])(
-    'of a Kustomization that is deleted is no deployment: %s %s',
-    (severity, message) => {
-      expect(flux(kustomization({ severity, message }))).toEqual({
-        ignored: expect.any(String),
-      });
-    },
-  );
+  ])('is ignored for a deleted Kustomization: %s %s', (severity, message) => {
+    expect(flux(kustomization({ severity, message }))).toEqual({
+      ignored: expect.any(String),
+    });
+  });
 
-  it('has the same id when it is sent again, and another when anything is else', () => {
+  it('keeps its ID when resent, and gets another if any field differs', () => {
     const { id } = flux(kustomization()) as { id: string };
     const { metadata, ...rest } = kustomization();
     const reversed = Object.fromEntries(Object.entries(metadata).reverse());
@@ -157,7 +154,7 @@ describe('an event of Flux', () => {
     }
   });
 
-  it('is placed by the first mapping that matches, with what stands for its wildcards', () => {
+  it('uses the first matching mapping and substitutes its wildcards', () => {
     const mappings = [
       { kind: 'Kustomization', stage: 'never' },
       {
@@ -190,13 +187,13 @@ describe('an event of Flux', () => {
     ).toMatchObject({ entityRef: 'component:shop', stage: 'qa', target: 'us' });
   });
 
-  it('heeds a mapping before its metadata, which fill in what it leaves out', () => {
+  it('prefers the mapping and falls back to the metadata', () => {
     expect(
       flux(kustomization(), [{ name: 'podinfo-*', target: 'eu' }]),
     ).toMatchObject({ stage: 'dev', target: 'eu' });
   });
 
-  it('takes the revision from where the mapping says', () => {
+  it('takes the revision from `revisionFrom`', () => {
     const from = (revisionFrom: string) => ({
       entityRef: 'component:podinfo',
       stage: 'prod',
@@ -210,11 +207,11 @@ describe('an event of Flux', () => {
       revision: `sha256:${'d'.repeat(64)}`,
     });
     expect(() => flux(helmRelease(), [from('constructor')])).toThrow(
-      'The metadata of the event have no constructor, which the mapping needs for the revision. They have revision, app-version, oci-digest.',
+      'The event metadata has no constructor, which the mapping needs for the revision. Available keys: revision, app-version, oci-digest.',
     );
   });
 
-  it('may have metadata with the prefixes of older releases; what the controller says goes first', () => {
+  it("accepts legacy metadata prefixes and prefers the controller's values", () => {
     const metadata = {
       'event.toolkit.fluxcd.io/promotions.stage': 'annotated',
       'event.toolkit.fluxcd.io/promotions.target': 'annotated',
@@ -230,16 +227,16 @@ describe('an event of Flux', () => {
     });
   });
 
-  it('is refused where nothing says what it is about, with what is missing', () => {
+  it('is rejected with the missing fields if it is not mapped to a stage', () => {
     expect(() => flux(helmRelease())).toThrow(
       new EventRefusedError(
-        'HelmRelease eu/podinfo-prod does not belong to a stage yet: neither a mapping of sender cluster-eu nor the metadata contain promotions.entityRef, promotions.stage, promotions.target.',
+        'HelmRelease eu/podinfo-prod is not mapped to a stage: neither a mapping of sender cluster-eu nor the metadata sets promotions.entityRef, promotions.stage, promotions.target.',
         422,
       ),
     );
   });
 
-  it('has a message that fits, whatever the controller wrote', () => {
+  it('has its message sanitized and truncated', () => {
     const message = `\u0007${'x'.repeat(998)}\u{1F600} and so on`;
     const event = flux(kustomization({ message }));
     expect(event).toMatchObject({
@@ -260,13 +257,13 @@ describe('an event of Flux', () => {
     [kustomization({ reason: 7 })],
     [kustomization({ metadata: { revision: {} } })],
     [kustomization({ involvedObject: { kind: 'A', name: 'x'.repeat(254) } })],
-  ])('is not understood otherwise: %j', body => {
+  ])('is rejected if malformed: %j', body => {
     expect(() => flux(body)).toThrow(InputError);
   });
 });
 
-describe('a notification of Argo CD', () => {
-  it('is read as the documented template writes it', () => {
+describe('an Argo CD notification', () => {
+  it('is parsed from the documented template', () => {
     const event = argoCd(application());
     expect(event).toEqual({
       id: expect.stringMatching(/^[0-9a-f]{64}$/),
@@ -301,7 +298,7 @@ describe('a notification of Argo CD', () => {
     });
   });
 
-  it('that failed after its sync says why, and not that the sync went through', () => {
+  it('reports the health instead of the sync message if it fails after a sync', () => {
     const message = 'successfully synced (all tasks run)';
     const told = (health: string) =>
       argoCd(application({ phase: 'Succeeded', health, message }));
@@ -312,7 +309,7 @@ describe('a notification of Argo CD', () => {
   });
 
   it.each([['OutOfSync'], ['Unknown'], [null]])(
-    'that is %s without an operation says nothing about a deployment',
+    'is ignored if it is %s without an operation',
     sync => {
       expect(argoCd(application({ phase: null, sync }))).toEqual({
         ignored: expect.any(String),
@@ -320,7 +317,7 @@ describe('a notification of Argo CD', () => {
     },
   );
 
-  it('takes the revision from an image, or one of several sources, where the mapping says so', () => {
+  it('takes the revision from the image or source in `revisionFrom`', () => {
     const from = (revisionFrom: string) => [{ revisionFrom }];
     const image = (repository: string) =>
       argoCd(application(), from(`image:${repository}`));
@@ -347,7 +344,7 @@ describe('a notification of Argo CD', () => {
     });
   });
 
-  it('does not take an image for the revision while two versions of it run, or another begins', () => {
+  it('does not use an image as the revision during a rollout or a running sync', () => {
     const images = ['ghcr.io/a/b:1.2', 'ghcr.io/a/b:1.3', 'ghcr.io/a/bc:7'];
     const mappings = [{ revisionFrom: 'image:ghcr.io/a/b' }];
     expect(() => argoCd(application({ images }), mappings)).toThrow(
@@ -360,7 +357,7 @@ describe('a notification of Argo CD', () => {
     );
   });
 
-  it('has no address where Argo CD does not know its own', () => {
+  it('has no URL if Argo CD does not know its own', () => {
     const url = '/applications/argocd/podinfo-prod';
     expect(argoCd(application({ url }))).toMatchObject({
       phase: 'Succeeded',
@@ -368,7 +365,7 @@ describe('a notification of Argo CD', () => {
     });
   });
 
-  it('has the same id when it is sent again, and another when it is made anew', () => {
+  it('keeps its ID when resent, and gets another with a new timestamp', () => {
     const { id } = argoCd(application()) as { id: string };
     expect(argoCd(application())).toMatchObject({ id });
     expect(
@@ -376,7 +373,7 @@ describe('a notification of Argo CD', () => {
     ).not.toMatchObject({ id });
   });
 
-  it('has the same id when it is told again later, where it says since when it is so', () => {
+  it('keeps its ID across timestamps if it has healthSince', () => {
     const since = { healthSince: '2026-12-01T11:59:00Z' };
     const later = { at: '2026-12-01T12:01:00.000Z' };
     const { id } = argoCd(application(since)) as { id: string };
@@ -386,7 +383,7 @@ describe('a notification of Argo CD', () => {
     ).not.toMatchObject({ id });
   });
 
-  it('may be placed by a mapping of its applications', () => {
+  it('can be assigned to a stage by a mapping', () => {
     expect(
       argoCd(application({ metadata: null }), [
         {
@@ -406,12 +403,12 @@ describe('a notification of Argo CD', () => {
     [null],
     [application({ images: 'a' })],
     [application({ at: 1 })],
-  ])('is not understood otherwise: %j', body => {
+  ])('is rejected if malformed: %j', body => {
     expect(() => argoCd(body)).toThrow(InputError);
   });
 });
 
-describe('any body', () => {
+describe('an arbitrary body', () => {
   const near = (shape: object) =>
     fc.record(
       Object.fromEntries(
@@ -423,29 +420,32 @@ describe('any body', () => {
       { requiredKeys: [] },
     );
 
-  it.each(EVENT_FORMATS)('is read or refused as %s, never more', format => {
-    const mappings = [{ name: '*-*', entityRef: 'a:$1', stage: '$2' }];
-    fc.assert(
-      fc.property(
-        fc.oneof(
-          fc.jsonValue(),
-          near(kustomization()),
-          near(application()),
-          near(helmRelease()),
+  it.each(EVENT_FORMATS)(
+    'is parsed or rejected as %s, without unexpected errors',
+    format => {
+      const mappings = [{ name: '*-*', entityRef: 'a:$1', stage: '$2' }];
+      fc.assert(
+        fc.property(
+          fc.oneof(
+            fc.jsonValue(),
+            near(kustomization()),
+            near(application()),
+            near(helmRelease()),
+          ),
+          body => {
+            let refused: unknown = new InputError('');
+            try {
+              readFormat(format, body, aSender({ mappings }));
+            } catch (error) {
+              refused = error;
+            }
+            expect([InputError, EventRefusedError]).toContain(
+              (refused as Error).constructor,
+            );
+          },
         ),
-        body => {
-          let refused: unknown = new InputError('');
-          try {
-            readFormat(format, body, aSender({ mappings }));
-          } catch (error) {
-            refused = error;
-          }
-          expect([InputError, EventRefusedError]).toContain(
-            (refused as Error).constructor,
-          );
-        },
-      ),
-      { seed: 1, numRuns: 500 },
-    );
-  });
+        { seed: 1, numRuns: 500 },
+      );
+    },
+  );
 });

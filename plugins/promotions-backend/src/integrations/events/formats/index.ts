@@ -20,10 +20,12 @@ export interface ReadEvent<TEvent> {
   candidates?: SeenRevisions;
 }
 
-/** What a body says: a deployment event, which is still to be checked, or nothing of one. */
+/**
+ * A parsed body: an unvalidated deployment event, or the reason to ignore it.
+ */
 export type Reading = ReadEvent<unknown> | { ignored: string };
 
-/** The same of an event that is what it should be. */
+/** A parsed body whose event has been validated. */
 export type CheckedReading = ReadEvent<SentEvent> | { ignored: string };
 
 const READERS: Record<
@@ -35,13 +37,16 @@ const READERS: Record<
   argocd: readArgoCd,
 };
 
-/** What a body of each controller has, and no other. */
+/** Keys that identify the body of each controller. */
 const MARKS = [
   { of: 'flux', key: 'involvedObject', called: 'Flux' },
   { of: 'argocd', key: 'application', called: 'Argo CD' },
 ] as const;
 
-/** @throws InputError where the sender has the format of somebody else */
+/**
+ * @throws InputError if the body has another format than the sender is
+ * configured for
+ */
 function assertNoOther(
   format: EventFormat,
   body: unknown,
@@ -53,16 +58,17 @@ function assertNoOther(
   if (found.length === 1 && found[0].of !== format) {
     const [{ of, called }] = found;
     throw new InputError(
-      `This is an event of ${called}, but the sender ${name} is configured for another format. Set \`format: ${of}\` for it in the configuration.`,
+      `Received an event from ${called}, but sender ${name} is configured for another format. Set \`format: ${of}\` for it in the configuration.`,
     );
   }
 }
 
 /**
- * Reads what a sender of this format has sent.
+ * Parses and validates a body in the given format.
  *
- * @throws InputError when it is not understood
- * @throws EventRefusedError when it does not say what it is about
+ * @throws InputError if the body is malformed
+ * @throws EventRefusedError if it cannot be mapped to a pipeline, stage and
+ * target
  */
 export function readFormat(
   format: EventFormat,
@@ -76,7 +82,7 @@ export function readFormat(
     : { ...read, event: checkedEvent(read.event) };
 }
 
-/** @throws InputError that names the field */
+/** @throws InputError naming the invalid field */
 export function checkedEvent(event: unknown): SentEvent {
   return parseAs(operations.receiveDeploymentEvent.body!, event);
 }

@@ -1,14 +1,14 @@
 import { EventRefusedError } from '../errors';
 import { EventMapping, KnownSender } from '../Sender';
 
-/** An object that a controller speaks of. */
+/** An object that a controller reports on. */
 export interface ReportedObject {
   kind: string;
   namespace: string;
   name: string;
 }
 
-/** What an event is about. */
+/** The pipeline, stage and target that an event refers to. */
 export interface Place {
   entityRef?: string;
   pipeline?: string;
@@ -19,14 +19,14 @@ export interface Place {
 
 const FIELDS = ['entityRef', 'pipeline', 'stage', 'target'] as const;
 
-/** What metadata calls them. */
+/** Prefix of these fields in the metadata. */
 const KEY_PREFIX = 'promotions.';
 
 /**
- * What the object is to promotions: as the first mapping of the sender that
- * matches it says, and where that says nothing, as its metadata say.
+ * Resolves the pipeline, stage and target of an object from the sender's first
+ * matching mapping, falling back to the object's metadata for each field.
  *
- * @throws EventRefusedError where neither says what has to be known
+ * @throws EventRefusedError if neither provides a required field
  */
 export function placeOf(
   sender: KnownSender,
@@ -51,9 +51,9 @@ export function placeOf(
     throw new EventRefusedError(
       `${object.kind} ${object.namespace}/${
         object.name
-      } does not belong to a stage yet: neither a mapping of sender ${
+      } is not mapped to a stage: neither a mapping of sender ${
         sender.name
-      } nor the metadata contain ${missing
+      } nor the metadata sets ${missing
         .map(field => `${KEY_PREFIX}${field}`)
         .join(', ')}.`,
       422,
@@ -83,8 +83,8 @@ function mappedBy(
 }
 
 /**
- * What stands for each `*` where the pattern matches, the shortest text first;
- * nothing of a pattern that was not given.
+ * Returns the shortest match of each `*`, or undefined if the pattern does not
+ * match. An omitted pattern captures nothing.
  */
 function captureWildcards(
   pattern: string,

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
 
-/** What an event may say in its message. */
 const MESSAGE_LENGTH = 1000;
 
-/** Text of a controller as an event may carry it: not too long, nothing hidden. */
+/** Removes control characters from a controller's message and truncates it. */
 export function messageOf(text: string): string {
   return text
     .replace(/(?![\n\r\t])\p{Cc}/gu, '')
@@ -12,7 +11,7 @@ export function messageOf(text: string): string {
     .trim();
 }
 
-/** An id that is the same whenever the same is sent again. */
+/** Returns a deterministic ID, so that a redelivered event keeps its ID. */
 export function stableId(...parts: unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
 }

@@ -7,15 +7,15 @@ import { stableId } from '../formats/text';
 import { KnownSender } from '../Sender';
 
 /**
- * Milliseconds for which a report is not contradicted: controllers answer from
- * what they remember, which may be a little older.
+ * Grace period in which polling does not override a report. Controllers respond
+ * from a cache, which may be slightly stale.
  */
 const SETTLED_MS = 10_000;
 
-/** Reports that are compared with what is known at a time. */
+/** Number of events compared with stored reports per batch. */
 const BATCH = 500;
 
-/** Tells what is new of what a controller answers. */
+/** Finds the polled events that differ from the stored reports. */
 export class News {
   readonly #pipelines: DeclaredPipelines;
 
@@ -30,13 +30,13 @@ export class News {
   }
 
   /**
-   * Those that say something else than was reported last, each with an instant
-   * after that; without those that would be refused. Where several things are
-   * one target, and one of them says what was reported last, nothing was missed.
+   * Yields the events that differ from the last report, each timestamped after
+   * that report. Skips events that would be rejected. If several objects map to
+   * one target and one of them matches the last report, nothing was missed.
    *
-   * @param told - all that the controller says
-   * @param askedAt - what was reported since is newer than the answer
-   * @returns at most {@link BATCH} at a time
+   * @param polled - all events of one poll
+   * @param polledAt - start of the poll; reports received since then are newer
+   * @returns batches of at most {@link BATCH_SIZE} events
    */
   async *of(
     sender: KnownSender,
@@ -58,7 +58,10 @@ export class News {
     }
   }
 
-  /** What is known where each event happened; without those that would be refused. */
+  /**
+   * Pairs each event with its target's stored report. Skips events that would
+   * be rejected.
+   */
   async #compare(
     sender: KnownSender,
     events: SentEvent[],
@@ -85,7 +88,7 @@ interface Compared<TEvent = SentEvent> {
   known?: Reported;
 }
 
-/** The same text where the same is said of the same target. */
+/** Returns a key that identifies a target, revision and phase. */
 function saying(
   { entityRef, pipeline, stage, target }: SentEvent,
   { revision, phase }: Pick<SentEvent, 'revision' | 'phase'>,
@@ -100,22 +103,23 @@ export function repeats(
 ): boolean {
   return (
     revision === event.revision &&
-    // Whatever began has ended, or ends: that is what counts.
+    // Only the outcome matters: `Started` adds nothing for a reported revision.
     (phase === event.phase || event.phase === 'Started')
   );
 }
 
-/** Whether the target has said it last, of any origin. */
+/** Whether the event repeats the target's latest report for any origin. */
 export function isReported(event: SentEvent, known: Reported): boolean {
   return [known, ...(known.reports ?? [])].some(one => repeats(event, one));
 }
 
-/** @param said - all that the controller says */
+/** @param polledKeys - the keys of all events of one poll */
 function isNews(event: SentEvent, known: Reported, said: Set<string>): boolean {
   const { reports, revision } = known;
   const stands = said.has(saying(event, known));
-  // Of several origins each has a report of its own. They outlast an unknown
-  // revision, whose end is news although they say the same as before.
+  // Each origin has its own report. These reports outlast an unknown revision,
+  // so the end of that revision is a change even though they are the same as
+  // before.
   return reports && (stands || reports.some(one => one.revision === revision))
     ? !isReported(event, known)
     : !stands && !repeats(event, known);
@@ -125,7 +129,10 @@ function isSettled({ receivedAt }: Reported, askedAt: Date): boolean {
   return Date.parse(receivedAt) <= askedAt.getTime() - SETTLED_MS;
 }
 
-/** The same id as long as nothing else is reported. */
+/**
+ * Timestamps an event after the last report. Its ID is stable until the next
+ * report.
+ */
 export function after(
   { event, pipelineId, known }: Compared<Omit<SentEvent, 'id' | 'at'>>,
   askedAt: Date,

@@ -13,18 +13,17 @@ import { askArgoCd } from './argocd';
 import { askFlux } from './flux';
 import { News } from './News';
 
-/** Answers that are read before others get their turn. */
+/** Number of bodies to parse before yielding to the event loop. */
 const TURN = 100;
 
-/** Beside the time for answers, for what is compared and written. */
+/** Added to the request timeout, for comparing and storing the results. */
 const SPARE_MS = 30_000;
 
-/** A sender whose controller can be asked. */
+/** A sender whose controller is polled. */
 type AskedSender = KnownSender & { ask: AskConfig };
 
 const CONTROLLERS = { argocd: askArgoCd, flux: askFlux };
 
-/** What a {@link SenderAsker} needs. */
 export interface SenderAskerOptions {
   store: Pick<
     Store,
@@ -37,9 +36,9 @@ export interface SenderAskerOptions {
 }
 
 /**
- * Asks the controllers of senders what runs, so that no event has to arrive.
- * What they answer is read as if they had sent it; what is known already does
- * nothing.
+ * Polls the controllers of senders, so that deployments are detected without
+ * events. Results are processed like received events; those already stored have
+ * no effect.
  */
 export class SenderAsker {
   readonly #news: News;
@@ -48,7 +47,7 @@ export class SenderAsker {
     this.#news = new News(options.store, options.environments);
   }
 
-  /** At once, and then on schedule; of several replicas one asks. */
+  /** Polls immediately and then on a schedule, on one replica at a time. */
   async schedule(
     jobs: Pick<SharedJobs, 'schedule' | 'trigger'>,
     senders: Iterable<KnownSender>,
@@ -63,13 +62,13 @@ export class SenderAsker {
           timeout: { milliseconds: timeout + SPARE_MS },
           fn: signal => this.ask(sender, signal),
         });
-        // Also where others have asked just before this process went away.
+        // Poll even if the last scheduled run was just before a restart.
         await jobs.trigger(id);
       }
     }
   }
 
-  /** Never throws: what goes wrong is told once, and kept for whoever looks. */
+  /** Never throws. A failure is logged once and stored for display. */
   async ask(sender: AskedSender, signal?: AbortSignal): Promise<void> {
     const { store, now, logger } = this.options;
     let error: string | undefined;
@@ -86,23 +85,23 @@ export class SenderAsker {
       if (await store.noteAsked(sender.name, error, now())) {
         if (error === undefined) {
           logger.info(
-            `The controller of sender ${sender.name} can be polled, and reports ${told} deployments.`,
+            `Polling the controller of sender ${sender.name} succeeded: found ${told} deployments.`,
           );
         } else {
           logger.warn(
-            `The controller of sender ${sender.name} cannot be polled: ${error}`,
+            `Failed to poll the controller of sender ${sender.name}: ${error}`,
           );
         }
       }
     } catch (thrown) {
       logger.warn(
-        `The result of polling the controller of sender ${sender.name} could not be stored`,
+        `Failed to store the poll result of sender ${sender.name}`,
         thrown as Error,
       );
     }
   }
 
-  /** @returns of how many deployments it told */
+  /** @returns the number of deployments that the controller reported */
   async #ask(sender: AskedSender, signal?: AbortSignal): Promise<number> {
     const askedAt = this.options.now();
     const bodies = await answersOf(sender, askedAt, signal);
@@ -127,7 +126,7 @@ export class SenderAsker {
   }
 }
 
-/** All answers have one span of time. */
+/** All requests of a poll share one timeout. */
 async function answersOf(
   { ask, format }: AskedSender,
   askedAt: Date,
@@ -143,7 +142,7 @@ async function answersOf(
   } catch (error) {
     throw late.aborted
       ? new Error(
-          `${ask.url} did not answer within ${formatDuration(ask.timeout)}.`,
+          `${ask.url} did not respond within ${formatDuration(ask.timeout)}.`,
         )
       : error;
   }
@@ -153,7 +152,10 @@ function isAsked(sender: KnownSender): sender is AskedSender {
   return sender.ask !== undefined;
 }
 
-/** Most of what runs in a cluster is nothing of promotions. */
+/**
+ * Ignores invalid and unmapped objects: most of a cluster is unrelated to
+ * promotions.
+ */
 function eventIn(body: unknown, sender: KnownSender) {
   try {
     const read = readFormat(sender.format, body, sender);

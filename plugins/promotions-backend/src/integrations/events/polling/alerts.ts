@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const labels = z.record(z.string(), z.string()).default({});
 
-/** An Alert of Flux, as far as it says what objects are. */
+/** The fields of a Flux Alert that select objects and add metadata. */
 const alert = z.looseObject({
   metadata: z.looseObject({ namespace: z.string() }),
   spec: z.looseObject({
@@ -21,7 +21,7 @@ const alert = z.looseObject({
 
 type Alert = z.output<typeof alert>;
 
-/** An object of Flux, as far as Alerts choose by it. */
+/** The fields of a Flux object that Alerts select by. */
 interface Chosen {
   kind: string;
   namespace: string;
@@ -29,7 +29,7 @@ interface Chosen {
   labels: Record<string, string>;
 }
 
-/** The Alerts that say something for promotions. */
+/** Returns the active Alerts that add `promotions.*` metadata. */
 export function alertsIn(items: unknown[]): Alert[] {
   return items.flatMap(item => {
     const { data } = alert.safeParse(item);
@@ -43,8 +43,8 @@ export function alertsIn(items: unknown[]): Alert[] {
 }
 
 /**
- * What each Alert about the object adds to its events; where there is none,
- * nothing is added once.
+ * Returns the event metadata of each Alert that selects the object, or one
+ * empty record if none does.
  */
 export function addedTo(
   { kind, namespace, name, labels: own }: Chosen,

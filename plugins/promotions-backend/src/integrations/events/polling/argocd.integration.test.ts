@@ -14,13 +14,13 @@ import {
 
 afterEach(stopServers);
 
-describeSqlite('asking Argo CD', databases => {
+describeSqlite('polling Argo CD', databases => {
   const argoCd = async (
     answer: Parameters<typeof askable>[2],
     options?: Parameters<typeof askable>[3],
   ) => askable(await databases.create(), 'argocd', answer, options);
 
-  it('trusts the authority of the cluster where its file is named', async () => {
+  it('trusts the certificate authority in caFile', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'asking-'));
     const [keyFile, caFile] = ['key.pem', 'ca.crt'].map(name =>
       path.join(folder, name),
@@ -47,7 +47,7 @@ describeSqlite('asking Argo CD', databases => {
       await careless.ask();
       expect(careless.logger.warn).toHaveBeenCalledWith(
         expect.stringContaining(
-          'Name the file with its certificate authority in `caFile`',
+          'Set `caFile` to the file with its certificate authority',
         ),
       );
       const api = await argoCd(() => undefined, { ask: { url, caFile } });

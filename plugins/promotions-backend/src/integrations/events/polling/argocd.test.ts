@@ -15,8 +15,8 @@ import { ALERT } from '../__testUtils__/bodies';
 
 afterEach(stopServers);
 
-describeEachDatabase('a stage after a downtime', databases => {
-  it('finds out what runs, and is verified; what is known already writes nothing', async () => {
+describeEachDatabase('a stage after downtime', databases => {
+  it('is verified by polling, and an unchanged poll writes nothing', async () => {
     const unclear = application('1.0.0', {
       annotations: { ...ALERT, 'promotions.entityRef': 'a:b:c' },
     } as {});
@@ -36,7 +36,7 @@ describeEachDatabase('a stage after a downtime', databases => {
     expect(await api.ask()).toBe('Started 1.0.0');
     expect(await isVerified()).toBe(false);
 
-    // Nobody was there when it ended.
+    // The sync finishes while the backend is down.
     api.pass(HOUR);
     items = [application('1.0.0')];
     expect(await api.ask()).toBe('Succeeded 1.0.0');
@@ -58,13 +58,13 @@ describeEachDatabase('a stage after a downtime', databases => {
   });
 });
 
-describeSqlite('asking Argo CD', databases => {
+describeSqlite('polling Argo CD', databases => {
   const argoCd = async (
     answer: Parameters<typeof askable>[2],
     options?: Parameters<typeof askable>[3],
   ) => askable(await databases.create(), 'argocd', answer, options);
 
-  it('reads an Application in full to tell a dry run from a sync', async () => {
+  it('fetches the full Application to distinguish a dry run from a sync', async () => {
     const { metadata, status } = application('2.0.0');
     const state = {
       ...status.operationState,
@@ -104,7 +104,7 @@ describeSqlite('asking Argo CD', databases => {
     expect(await api.ask()).toBe('Succeeded 1.0.0');
   });
 
-  it('heeds what was reported since as the newer', async () => {
+  it('does not override a more recent report', async () => {
     const api = await argoCd(() => applications(application('1.0.0')));
     const report = (revision: string, at: number) =>
       api.receiver.receive(
@@ -125,12 +125,12 @@ describeSqlite('asking Argo CD', databases => {
     await report('2.0.0', api.state.now.getTime() + 60_000);
     await api.settle();
     expect(await api.ask()).toBe('Succeeded 2.0.0');
-    // By the clock of the sender that is still to come.
+    // The timestamp of the sender's report is still in the future.
     api.pass(30_000);
     expect(await api.ask()).toBe('Succeeded 1.0.0');
   });
 
-  it('sees the known version return after an unknown one', async () => {
+  it('detects the return of a known version after an unknown one', async () => {
     let revision = '';
     const api = await argoCd(() => applications(application(revision)));
     await api.freight('1.0.0');
@@ -140,7 +140,7 @@ describeSqlite('asking Argo CD', databases => {
     }
   });
 
-  it('takes nothing in that the sender may not say, or that there is not', async () => {
+  it('ignores unknown stages, deleted Applications and pipelines without a grant', async () => {
     const nowhere = { annotations: { ...ALERT, 'promotions.stage': 'no' } };
     const api = await argoCd(() =>
       applications(
@@ -157,7 +157,7 @@ describeSqlite('asking Argo CD', databases => {
     expect(api.logger.warn).not.toHaveBeenCalled();
   });
 
-  it('lets several applications be one target, and hears of neither again', async () => {
+  it('does not flap if several Applications map to one target', async () => {
     const api = await argoCd(() =>
       applications(
         application('1.0.0', { name: 'a' } as {}),
@@ -171,7 +171,7 @@ describeSqlite('asking Argo CD', databases => {
     expect(await api.revision()).toBe(before);
   });
 
-  it('is done in the namespaces, and for the labels, that are configured', async () => {
+  it('uses the configured namespaces and label selector', async () => {
     const api = await argoCd(() => applications(), {
       ask: { namespaces: ['a', 'b'], selector: 'team=shop' },
     });
@@ -186,7 +186,7 @@ describeSqlite('asking Argo CD', databases => {
     ).toEqual(['a team=shop', 'b team=shop']);
   });
 
-  it('that fails is told once with its cause, and once when it works again', async () => {
+  it('logs each failure and the recovery once', async () => {
     let answer: Answer | undefined = {
       status: 401,
       body: '{"error":"no session","code":16,"message":"no session information"}',
@@ -198,7 +198,7 @@ describeSqlite('asking Argo CD', databases => {
     await api.ask();
     expect(told()).toEqual([
       expect.stringMatching(
-        /^The controller of sender cluster cannot be polled: http:.* answers 401: no session information\. The token is missing, wrong or expired\.$/,
+        /^Failed to poll the controller of sender cluster: http:.* returned 401: no session information\. The token is missing, wrong or expired\.$/,
       ),
     ]);
     answer = { body: '<html>Log in</html>' };
@@ -206,7 +206,7 @@ describeSqlite('asking Argo CD', databases => {
     expect(told()[1]).toContain('Check that `url` is the address of the API.');
     answer = undefined;
     await api.ask({ timeout: 1000 });
-    expect(told()[2]).toContain('did not answer within 1s.');
+    expect(told()[2]).toContain('did not respond within 1s.');
     expect(await api.store.readAsked()).toEqual([
       expect.objectContaining({ error: expect.stringContaining('1s.') }),
     ]);
@@ -216,12 +216,12 @@ describeSqlite('asking Argo CD', databases => {
     expect(told()).toHaveLength(3);
     expect(api.logger.info.mock.calls).toEqual([
       [
-        'The controller of sender cluster can be polled, and reports 1 deployments.',
+        'Polling the controller of sender cluster succeeded: found 1 deployments.',
       ],
     ]);
   });
 
-  it('is quick for ten thousand applications', async () => {
+  it('handles ten thousand Applications quickly', async () => {
     const names = Array.from({ length: 10_000 }, (_, n) => `app-${n}`);
     const body = applications(
       ...names.map(name => application('1.0.0', { name } as {})),
@@ -248,7 +248,7 @@ describeSqlite('asking Argo CD', databases => {
     const begun = process.cpuUsage();
     await api.ask();
     const { user } = process.cpuUsage(begun);
-    // Microseconds of work, however busy the machine is.
+    // CPU time in microseconds, independent of the machine's load.
     expect(user).toBeLessThan(6_000_000);
     expect(await api.revision()).toBe(before);
     expect(api.logger.warn).not.toHaveBeenCalled();

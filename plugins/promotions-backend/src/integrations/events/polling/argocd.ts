@@ -63,7 +63,7 @@ interface Polled {
   needsDetails: boolean;
 }
 
-/** Returns the state of all Applications as bodies of notifications. */
+/** Returns the state of all Applications as notification bodies. */
 export async function askArgoCd(
   ask: AskConfig,
   at: string,
@@ -128,7 +128,7 @@ function fromSummary(
       operation,
       status: { ...status, operationState: { ...state, syncResult: result } },
     }),
-    // Only the messages of its resources show a dry run here.
+    // In the list, only the resource messages reveal a dry run.
     dryRun:
       result?.resources?.some(({ message }) => message?.includes('dry run)')) ||
       undefined,

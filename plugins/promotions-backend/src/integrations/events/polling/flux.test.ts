@@ -15,7 +15,7 @@ import { ALERT } from '../__testUtils__/bodies';
 
 afterEach(stopServers);
 
-describeSqlite('asking Flux', databases => {
+describeSqlite('polling Flux', databases => {
   const flux = async (
     lists: Record<string, object[]>,
     options?: Parameters<typeof askable>[3],
@@ -36,7 +36,7 @@ describeSqlite('asking Flux', databases => {
       undefined,
     ],
     [
-      'is tried',
+      'is being applied',
       kustomization(['Unknown', 'Progressing'], { tried: newer, applied }),
       `Started ${newer}`,
     ],
@@ -55,17 +55,14 @@ describeSqlite('asking Flux', databases => {
       kustomization(['False', 'ArtifactFailed']),
       undefined,
     ],
-  ])(
-    'hears of a Kustomization whose revision %s',
-    async (_, item, expected) => {
-      const api = await flux({
-        kustomizations: [item],
-        alerts: [podinfoAlert],
-      });
-      expect(await api.ask()).toBe(expected);
-      expect(api.logger.warn).not.toHaveBeenCalled();
-    },
-  );
+  ])('polls a Kustomization whose revision %s', async (_, item, expected) => {
+    const api = await flux({
+      kustomizations: [item],
+      alerts: [podinfoAlert],
+    });
+    expect(await api.ask()).toBe(expected);
+    expect(api.logger.warn).not.toHaveBeenCalled();
+  });
 
   it.each<[string, object, string | undefined]>([
     [
@@ -79,7 +76,7 @@ describeSqlite('asking Flux', databases => {
       'Failed 2.0.0',
     ],
     [
-      'went back',
+      'was rolled back',
       helmRelease(['False', 'RollbackSucceeded'], '2.0.0', '1.0.0', '2.0.0'),
       'Failed 2.0.0',
     ],
@@ -88,12 +85,12 @@ describeSqlite('asking Flux', databases => {
       helmRelease(['False', 'DriftDetected'], '2.0.0', '2.0.0'),
       undefined,
     ],
-  ])('hears of a HelmRelease that %s', async (_, item, expected) => {
+  ])('polls a HelmRelease that %s', async (_, item, expected) => {
     const api = await flux({ helmreleases: [item], alerts: [podinfoAlert] });
     expect(await api.ask()).toBe(expected);
   });
 
-  it('reads all pages of the cluster, with the token of a file, and places by mappings', async () => {
+  it('reads all pages with the token from a file and applies mappings', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'asking-'));
     const tokenFile = path.join(folder, 'token');
     writeFileSync(tokenFile, 'of-the-service-account\n');
@@ -128,11 +125,11 @@ describeSqlite('asking Flux', databases => {
     rmSync(folder, { recursive: true });
     await api.ask();
     expect(api.logger.warn).toHaveBeenCalledWith(
-      expect.stringContaining(`The file ${tokenFile} cannot be read.`),
+      expect.stringContaining(`Cannot read file ${tokenFile}.`),
     );
   });
 
-  it('heeds what Alerts and annotations say of an object, as Flux would', async () => {
+  it('merges the metadata of Alerts and annotations as Flux does', async () => {
     const ready = kustomization(['True', 'ReconciliationSucceeded']);
     const labelled = (app: string) => ({
       metadata: { namespace: 'flux-system' },
@@ -163,7 +160,7 @@ describeSqlite('asking Flux', databases => {
     expect(await api.ask()).toBe(`Succeeded ${applied}`);
   });
 
-  it('tells where there is nothing of Flux', async () => {
+  it('logs a warning if Flux is not installed', async () => {
     const api = await flux({});
     await api.ask();
     expect(api.logger.warn).toHaveBeenCalledWith(

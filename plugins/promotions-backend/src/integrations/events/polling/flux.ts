@@ -4,7 +4,7 @@ import { AskConfig } from '../Sender';
 import { addedTo, alertsIn } from './alerts';
 import { list, NoSuchListError } from './list';
 
-/** A Kustomization or HelmRelease, as far as it matters here. */
+/** The relevant fields of a Kustomization or HelmRelease. */
 const reconciled = z.looseObject({
   metadata: z.looseObject({
     name: z.string(),
@@ -30,15 +30,14 @@ const KINDS = [
   },
 ] as const;
 
-/** Of annotations that Flux adds to events. */
+/** Prefix of the annotations that Flux adds to events. */
 const OF_EVENTS = 'event.toolkit.fluxcd.io/';
 
-/** Objects of one answer. */
 const PAGE = '500';
 
 /**
- * What all Kustomizations and HelmReleases are like now, as the notification
- * controller would tell it: with what their Alerts add.
+ * Returns the state of all Kustomizations and HelmReleases as events of the
+ * notification controller, including the metadata that Alerts add.
  */
 export async function askFlux(
   ask: AskConfig,
@@ -68,7 +67,7 @@ export async function askFlux(
   return told;
 }
 
-/** One event for each Alert, or none where nothing is to be told. */
+/** Returns one event per Alert, or none if the object has nothing to report. */
 function toldOf(
   item: unknown,
   { kind, group }: (typeof KINDS)[number],
@@ -103,7 +102,7 @@ function toldOf(
   }));
 }
 
-/** @returns undefined where the cluster knows no such objects */
+/** @returns undefined if the cluster does not serve this resource type */
 async function listAll(
   ask: AskConfig,
   [group, version, plural]: string[],

@@ -6,27 +6,29 @@ import { checkedFetch } from '../../../outbound/fetch';
 import { systemLookup } from '../../../outbound/lookup';
 import { shownUrl } from '../../../outbound/urls';
 
-/** Of one answer. Ten thousand applications take about half of it. */
+/**
+ * Maximum size of a response. Ten thousand applications need about half of it.
+ */
 const MOST_BYTES = 64 * 1024 * 1024;
 
-/** Both APIs answer so; where there is nothing, the items may be `null`. */
+/** The list format of both APIs. `items` may be `null` for an empty list. */
 const answer = z.looseObject({
   items: z.array(z.unknown()).nullable(),
   metadata: z.looseObject({ continue: z.string().optional() }).prefault({}),
 });
 
-/** As Node.js names certificates that nobody it knows vouches for. */
+/** Node.js error codes for untrusted certificates. */
 const UNTRUSTED =
   /^(UNABLE_TO_|SELF_SIGNED_CERT_IN_CHAIN|DEPTH_ZERO_SELF_SIGNED_CERT)/;
 
-/** An address that answers so has no such list. */
+/** Thrown if the list endpoint returns 404. */
 export class NoSuchListError extends Error {}
 
 /**
- * Asks for a list. The address is one that administrators have configured, so
- * that it may lie anywhere where one of a grant may.
+ * Fetches a list. Administrators configure the URL, so it may point to any
+ * address that a grant may.
  *
- * @throws NoSuchListError, or Error that says what to do
+ * @throws NoSuchListError on 404, otherwise an Error that suggests a fix
  */
 export async function list(
   ask: AskConfig,
@@ -69,9 +71,9 @@ export async function list(
     return { items: items ?? [], next: metadata.continue || undefined };
   } catch (error) {
     throw new Error(
-      `The answer of ${shownUrl(
+      `The response from ${shownUrl(
         url,
-      )} is not a list in JSON. Check that \`url\` is the address of the API.`,
+      )} is not a JSON list. Check that \`url\` is the address of the API.`,
       { cause: error },
     );
   }
@@ -81,16 +83,16 @@ async function contentOf(file: string | undefined) {
   return file === undefined
     ? undefined
     : readFile(file, 'utf8').catch(error => {
-        throw new Error(`The file ${file} cannot be read.`, { cause: error });
+        throw new Error(`Cannot read file ${file}.`, { cause: error });
       });
 }
 
-/** What was thrown, in words that say what to do where that is known. */
+/** Adds a suggested fix to certificate errors. */
 function understood(error: unknown, url: URL): unknown {
   const { code } = error as { code?: string };
   return UNTRUSTED.test(code ?? '')
     ? new Error(
-        `The certificate of ${url.host} is not trusted. Name the file with its certificate authority in \`caFile\`.`,
+        `The certificate of ${url.host} is not trusted. Set \`caFile\` to the file with its certificate authority.`,
         { cause: error },
       )
     : error;
@@ -103,13 +105,13 @@ const HINTS: Record<number, string> = {
 
 function refused({ status, body }: OutboundResponse, url: URL): Error {
   const said = messageIn(body);
-  const message = `${shownUrl(url)} answers ${status}${
+  const message = `${shownUrl(url)} returned ${status}${
     said ? `: ${said}.` : '.'
   }${HINTS[status] ?? ''}`;
   return status === 404 ? new NoSuchListError(message) : new Error(message);
 }
 
-/** What both APIs say about an error. */
+/** Extracts the message from an error response of either API. */
 function messageIn(body: string): string | undefined {
   try {
     const { message } = JSON.parse(body);

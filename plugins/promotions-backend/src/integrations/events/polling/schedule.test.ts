@@ -9,10 +9,11 @@ import { SenderAsker } from './SenderAsker';
 
 afterEach(stopServers);
 
-describeEachDatabase('replicas that start', databases => {
-  it('have the controller asked at once, by one of them', async () => {
+describeEachDatabase('replicas at startup', databases => {
+  it('poll the controller immediately and only once', async () => {
     const database = await databases.create();
-    // A replica that starts after the answer rightly asks again.
+    // Delay the response: a replica that starts after it would correctly poll
+    // again.
     let allStarted = () => {};
     const started = new Promise<void>(resolve => {
       allStarted = resolve;

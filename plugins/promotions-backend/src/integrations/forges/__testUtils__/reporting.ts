@@ -47,7 +47,7 @@ class Forge implements ForgeDeployments {
   }
 }
 
-/** An engine whose promotions are reported when the test says so. */
+/** Creates an engine whose promotions are reported on demand. */
 export async function reporting(
   databases: TestDatabases,
   grant: JsonObject = {},
@@ -68,7 +68,7 @@ export async function reporting(
     outbounds: createOutbounds({
       config: readConfig(new ConfigReader({ promotions: { grants } })),
       integrations: ScmIntegrations.fromConfig(new ConfigReader({})),
-      // Nothing connects to it.
+      // No connection is made to this address.
       lookup: async () => [{ address: '192.0.2.1', family: 4 }],
     }),
     uiBaseUrl: 'https://backstage.test',
@@ -112,7 +112,7 @@ export async function reporting(
     deploy,
     release: (version: number) => start(version).then(() => deploy(version)),
     report: () => reporter.reportNext(),
-    /** Holds go by the clock of PostgreSQL, which cannot be set. */
+    /** Leases use PostgreSQL's clock, which cannot be mocked. */
     later: (minutes: number) =>
       store.database.write(async tx => {
         await tx('forge_stages').decrement({

@@ -13,7 +13,7 @@ import { OutboxSender } from '../OutboxSender';
 export class OutboxRecorder {
   readonly notifications: NotificationSendOptions[] = [];
   readonly events: EventParams[] = [];
-  /** Ids of pipelines. */
+  /** Pipeline IDs. */
   readonly signals: string[] = [];
   readonly #sender: OutboxSender;
 
@@ -57,7 +57,6 @@ export class OutboxRecorder {
     this.#sender.start();
   }
 
-  /** The notifications of one kind. */
   of(kind: NotificationKind): NotificationSendOptions[] {
     return this.notifications.filter(({ payload }) => payload.topic === kind);
   }
