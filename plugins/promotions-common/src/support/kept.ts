@@ -11,12 +11,14 @@ export function keptByText<
 >(maxEntries: number, compute: (key: TKey) => T): (key: TKey) => T {
   // Not `lru-cache`: its hits are several times slower, and this is a hot path.
   const cache = new Map<TKey, T>();
+  // A new iterator per eviction would scan all deleted slots again.
+  const oldest = cache.keys();
   return key => {
     let value = cache.get(key);
     if (value === undefined) {
       value = compute(key);
       if (cache.size >= maxEntries) {
-        cache.delete(cache.keys().next().value ?? key);
+        cache.delete(oldest.next().value ?? key);
       }
       cache.set(key, value);
     }
