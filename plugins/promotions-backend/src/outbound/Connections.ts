@@ -3,20 +3,22 @@ import https from 'node:https';
 import { Socket } from 'node:net';
 import { AddressRules } from './addresses';
 
-/** About as long as names are kept: what moves is found at its new address then. */
+/** About the TTL of the DNS cache, so that address changes are picked up. */
 const LONGEST_MS = 60_000;
-/** Of all hosts together, since each takes memory. */
+/** Across all hosts, because each socket uses memory. */
 const MOST = 500;
 
 /**
- * Connections that stay open after an answer, for whoever asks the same host
- * next. Where one leads to was checked when it was made; so they are kept apart
- * by what was allowed then.
+ * Pool of keep-alive connections. The address is only checked on connect, so
+ * each set of address rules has its own agent.
  */
 export class Connections {
   readonly #agents = new Map<string, http.Agent>();
 
-  /** For requests that may be sent twice: a server may close one at any time. */
+  /**
+   * Use only for idempotent requests: a server may close a connection at any
+   * time.
+   */
   for(
     { protocol }: URL,
     { allowLoopback, publicOnly }: AddressRules,

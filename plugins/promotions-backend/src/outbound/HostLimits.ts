@@ -1,17 +1,16 @@
 import pLimit, { Limit } from 'p-limit';
 import { abortable } from '../lib/abortable';
 
-/** Lets only so many calls to one host run at a time; the others wait. */
+/** Limits the number of concurrent calls per host. */
 export class HostLimits {
   readonly #hosts = new Map<string, { limit: Limit; calls: number }>();
 
   constructor(private readonly callsPerHost: number) {}
 
   /**
-   * Makes the call when it is its turn. Who waits for that waits no longer
-   * than the signal says, whoever else is still being answered.
+   * Runs the call when a slot is free. The signal also aborts the wait.
    *
-   * @throws the reason of the signal; the call is not made any more then
+   * @throws the abort reason of the signal; a queued call is then skipped
    */
   async run<T>(
     host: string,
@@ -32,7 +31,7 @@ export class HostLimits {
       })
       .finally(() => {
         entry.calls -= 1;
-        // Hosts that nobody calls are forgotten, so that there are never many.
+        // Remove idle hosts to keep the map small.
         if (entry.calls === 0) {
           this.#hosts.delete(host);
         }

@@ -1,13 +1,12 @@
 import { BlockList, isIP, isIPv6 } from 'node:net';
 
-/** Why nothing is sent to an address. */
+/** Categories of restricted addresses. */
 type AddressKind = 'loopback' | 'link-local' | 'private' | 'special';
 
-/** What a grant may open beside ordinary addresses. */
 export interface AddressRules {
-  /** Loopback and link-local addresses too; never the others. */
+  /** Allows loopback and link-local addresses, but never special ones. */
   allowLoopback: boolean;
-  /** For a host that no grant names, to which a registry redirects. */
+  /** Set when a registry redirects to a host that is not granted. */
   publicOnly?: boolean;
 }
 
@@ -16,21 +15,22 @@ const RANGES: ReadonlyArray<[AddressKind, string, number]> = [
   ['loopback', '::1', 128],
   ['link-local', '169.254.0.0', 16],
   ['link-local', 'fe80::', 10],
-  // "This host"; many systems take it for loopback.
+  // "This host", which many systems treat as loopback.
   ['special', '0.0.0.0', 8],
   ['special', '::', 128],
   // Multicast, reserved and broadcast.
   ['special', '224.0.0.0', 3],
   ['special', 'ff00::', 8],
-  // Addresses at which clouds hand out credentials, outside of link-local.
+  // Cloud metadata endpoints outside the link-local range.
   ['special', '100.100.100.200', 32],
   ['special', '192.0.0.192', 32],
   ['special', 'fd00:ec2::254', 128],
-  // Ways around: site-local (out of use), Teredo, discard and documentation.
+  // Possible bypasses: site-local (deprecated), Teredo, discard and
+  // documentation.
   ['special', 'fec0::', 10],
   ['special', '2001::', 32],
   ['special', '100::', 64],
-  // Last, since some of those above lie within them.
+  // Last, because they contain some of the ranges above.
   ['private', '10.0.0.0', 8],
   ['private', '100.64.0.0', 10],
   ['private', '172.16.0.0', 12],
@@ -39,7 +39,9 @@ const RANGES: ReadonlyArray<[AddressKind, string, number]> = [
   ['private', 'fc00::', 7],
 ];
 
-/** IPv6 addresses that stand for an IPv4 one, and the word where it begins. */
+/**
+ * IPv6 ranges that embed an IPv4 address, and the 16-bit word where it starts.
+ */
 const EMBEDDING: ReadonlyArray<{ range: BlockList; word: number }> = [
   { range: ipv6Range('::ffff:0:0', 96), word: 6 },
   { range: ipv6Range('::ffff:0:0:0', 96), word: 6 },
@@ -57,8 +59,8 @@ for (const [kind, network, prefix] of RANGES) {
 }
 
 /**
- * Why the address must not be reached; nothing where it may. Private networks
- * may where the host is granted: most of those are there.
+ * Returns why the address is blocked, or undefined if it is allowed. Private
+ * addresses are allowed for granted hosts, because most of them are internal.
  */
 export function addressProblem(
   address: string,
@@ -78,8 +80,8 @@ export function addressProblem(
     return undefined;
   }
   return kind === 'special'
-    ? `the address ${address}, which is never reached`
-    : `the ${kind} address ${address}, which is reached only where the grant says \`allowLoopback: true\``;
+    ? `the address ${address}, which is always blocked`
+    : `the ${kind} address ${address}, which requires \`allowLoopback: true\` in the grant`;
 }
 
 function kindOf(address: string): AddressKind | undefined {
@@ -109,9 +111,9 @@ function embeddedIpv4(address: string): string | undefined {
     .join('.');
 }
 
-/** The eight words of an address, however it is written. */
+/** Expands an IPv6 address to its eight 16-bit words. */
 function ipv6Words(address: string): number[] {
-  // The URL parser writes any address in its canonical form, without dots.
+  // The URL parser returns the canonical form, without dotted notation.
   const canonical = new URL(`http://[${address}]/`).hostname.slice(1, -1);
   const [head, tail] = canonical
     .split('::')

@@ -11,25 +11,27 @@ const patterns = z
       .string()
       .regex(
         /^[a-z0-9.*?-]{1,253}$/,
-        'must be a name in Kubernetes, of lower-case letters, digits, dots and dashes, with the wildcards * and ?',
+        'must be a Kubernetes name (lowercase letters, digits, dots and dashes), optionally with the wildcards * and ?',
       ),
   )
   .min(1)
   .max(200);
 
-/** As an environment owns it. */
+/** Schema of the cluster resources that an environment owns. */
 export const ownedCluster = z.strictObject({
   cluster: z.string().min(1).max(255),
   namespaces: patterns.optional(),
   names: patterns.optional(),
 });
 
-/** Nobody grants `kube-system` by leaving something out. */
+/**
+ * Requires `namespaces`, so that `kube-system` is never granted by omission.
+ */
 export const grantedCluster = ownedCluster.extend({ namespaces: patterns });
 
 /**
- * Whether anything of the place lies in the part: enough to be owned. The names
- * that a selector matches are checked when they are known.
+ * Whether the resource overlaps the part, which is enough for ownership. Names
+ * that a selector matches are checked once they are known.
  */
 export function touchesCluster(
   part: ClusterPart,
@@ -38,12 +40,15 @@ export function touchesCluster(
   return overlaps(part, place, place.selector === undefined);
 }
 
-/** Whether all of the place lies in the part: needed to be granted. */
+/** Whether the part contains the whole resource, as a grant requires. */
 export function coversCluster(part: ClusterPart, place: ClusterPlace): boolean {
   return overlaps(part, place, place.selector !== undefined);
 }
 
-/** @param unnamed - the result if the part has `names` and the place has none */
+/**
+ * @param unnamed - the result if the part has `names` and the resource has no
+ * name
+ */
 function overlaps(part: ClusterPart, place: ClusterPlace, unnamed: boolean) {
   const among = (all: string[] | undefined, name: string) =>
     all?.some(pattern => matchesGlob(pattern, name)) ?? true;
@@ -56,7 +61,7 @@ function overlaps(part: ClusterPart, place: ClusterPlace, unnamed: boolean) {
   );
 }
 
-/** To follow "the". */
+/** Describes a resource for messages, without the leading "the". */
 export function shownPlace({ cluster, namespace, name }: ClusterPlace): string {
   const object = name === undefined ? '' : `object ${name} in the `;
   return `${object}namespace ${namespace} of the cluster ${cluster}`;

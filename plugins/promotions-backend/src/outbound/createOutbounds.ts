@@ -28,26 +28,33 @@ import { checkedAddresses, LookupAll, systemLookup } from './lookup';
 import { Permission, Permissions, permissionsFor } from './permissions';
 import { isWrite, ReadOnlyGuard, readOnlyGuard } from './readOnlyGuard';
 
-/** The one way in which pipelines reach anything outside of this process. */
+/** The only way for pipelines to access external systems. */
 export interface Outbounds {
   /**
-   * What the pipelines of the entity may reach.
+   * Creates an outbound client with the grants of the entity.
    *
-   * @param options - `for`: whose environments may be reached; `beforeEffect` is awaited right before each request that may change
-   * something; where it throws, the request is not sent
+   * @param options - `for` determines the accessible environments.
+   * `beforeEffect` is awaited before each write request, and cancels it by
+   * throwing.
    */
   outboundFor(
     entity: Record<string, unknown>,
     options?: {
       for?: ReachedBy;
       beforeEffect?: () => Promise<void>;
-      /** Called when a change is allowed to a place that the stage's environment owns. */
+      /**
+       * Called when a write to a resource of the stage's environment is
+       * allowed.
+       */
       onOwnedWrite?: () => void;
     },
   ): Outbound;
-  /** The same for checking documents, without asking the network. */
+  /** Grant checks for validating documents, without network access. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
-  /** The pattern of the grant by which a stage of the environment reports deployments to the repository. */
+  /**
+   * The granted name pattern under which a stage of the environment reports
+   * deployments to the repository.
+   */
   forgeEnvironment(
     entity: Record<string, unknown>,
     environment: string | undefined,
@@ -59,7 +66,6 @@ export interface Outbounds {
     stages: ReachedBy,
     topic: string,
   ): Promise<string | undefined>;
-  /** The secrets that are granted to a stage of the entity. */
   secretsFor(
     entity: Record<string, unknown>,
     stages: ReachedBy,
@@ -70,13 +76,12 @@ export interface Outbounds {
 export type EnvironmentNames = ReadonlySet<string | undefined>;
 
 /**
- * Who wants to reach something: stages as they are declared, or one as it was
- * when the work was planned, with the environment that it belonged to then, or
- * whoever knows itself to which of the environments it belongs.
+ * The origin of a request: declared stages, a stage as it was when the work was
+ * planned, or a caller that resolves its own environments.
  */
 export type ReachedBy = {
   pipeline: PipelineIdentity;
-  /** Why it may only read the places of its environment. */
+  /** The reason for read-only access to the resources of its environment. */
   readOnly?: string;
   /** Names of the secrets that it may use although it is read-only. */
   allowedSecrets?: readonly string[];
@@ -109,7 +114,7 @@ async function namesOf(
   return 'belongsTo' in of ? of.belongsTo(known) : environmentsOf(known, of);
 }
 
-/** All stages of a pipeline: what it looks at, all of them may look at. */
+/** All stages of a pipeline, for access on behalf of the whole pipeline. */
 export function stagesOf({
   pipelineId: id,
   entityRef,
@@ -121,20 +126,20 @@ export function stagesOf({
   return { pipeline: { id, name, entityRef }, stages };
 }
 
-/** Secrets by name, and what to say of one that is not among them. */
+/** Granted secrets by name, and the error message for any other secret. */
 export interface GrantedSecrets {
   values: ReadonlyMap<string, string>;
   refusal(name: string): string | undefined;
 }
 
 const OUTDATED =
-  'The stage did not belong to it when this was requested. Promote again, or run the tasks again.';
+  'The stage was not in that environment when this was requested. Promote again, or rerun the tasks.';
 
 /**
- * Reaches what the grants of the configuration open.
+ * Creates outbound clients that enforce the configured grants.
  *
- * @param options - `integrations` tell an entity's own repository, and bring
- * credentials for repositories whose grant has none
+ * @param options - `integrations` identify an entity's own repository, and
+ * provide credentials for repositories whose grant has none
  */
 export function createOutbounds(options: {
   config: GrantOptions & {
@@ -154,7 +159,7 @@ export function createOutbounds(options: {
   const permissionsOf = (entity: Record<string, unknown>) =>
     permissionsFor(entity, { ...config, integrations });
 
-  /** What stages may reach by the grants, and by where they belong. */
+  /** Resolves the grants and environments that apply to the stages. */
   async function reachOf(
     entity: Record<string, unknown>,
     of?: ReachedBy,
@@ -260,7 +265,7 @@ export function createOutbounds(options: {
               permissions.registry(text, request.registry.repository)) ??
             permissions.url(text),
         );
-        // What a forge offers is reached by way of the repository.
+        // Access to a forge API is checked against the repository.
         const check = (to: URL) =>
           assertReached(
             (request.forge ? undefined : reach.url(to)) ??
@@ -325,7 +330,7 @@ export function createOutbounds(options: {
   };
 }
 
-/** What a request does not say is as administrators want it. */
+/** Applies the configured limits as defaults. */
 function within(
   { maxBytes, timeoutMs }: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'>,
   limits: { callBytes?: number; callTimeout?: number },

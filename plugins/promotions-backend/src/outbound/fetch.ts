@@ -17,14 +17,14 @@ const DEFAULT_MAX_BYTES = 1024 * 1024;
 const MAX_REDIRECTS = 5;
 const NOT_GRANTED: AddressRules = { allowLoopback: false, publicOnly: true };
 
-/** A request before it is known where it goes. */
+/** A request whose host has not been resolved yet. */
 type Prepared = Omit<CheckedRequest, 'lookup' | 'agent'>;
 
 /**
- * Sends a request to an address that has been granted, and follows redirects
- * within its origin.
+ * Sends a request to a granted URL, and follows same-origin redirects.
  *
- * @throws TerminalError for what is never done; other errors may pass
+ * @throws TerminalError if the request is not allowed; other errors may be
+ * transient
  */
 export async function checkedFetch(
   url: URL,
@@ -33,13 +33,16 @@ export async function checkedFetch(
     rules: AddressRules;
     lookup: LookupAll;
     beforeEffect?: () => Promise<void>;
-    /** Throws where a redirect must not be followed. */
+    /** Throws if a redirect must not be followed. */
     check?: (url: URL) => void;
-    /** Of another origin to which a registry redirects, if a grant covers it. */
+    /**
+     * The rules for another origin that a registry redirects to, if it is
+     * granted.
+     */
     rulesOf?: (url: URL) => AddressRules | undefined;
-    /** Certificates of authorities in PEM, in place of those that are known. */
+    /** PEM-encoded CA certificates that replace the default ones. */
     ca?: string;
-    /** Left out: each request has a connection of its own. */
+    /** If omitted, each request opens its own connection. */
     connections?: Connections;
   },
 ): Promise<OutboundResponse> {
@@ -52,7 +55,7 @@ export async function checkedFetch(
     ca: options.ca,
   };
   if (request.registry && !['GET', 'HEAD'].includes(prepared.method)) {
-    throw new TerminalError('Registries are only read. Use GET or HEAD.');
+    throw new TerminalError('Registries are read-only. Use GET or HEAD.');
   }
   return withDeadline(request, async signal => {
     let next: Prepared = { ...prepared, signal };
@@ -74,7 +77,8 @@ export async function checkedFetch(
       const target = redirectOf(next.url, response, Boolean(request.registry));
       if (!target) {
         if (next.url.origin !== url.origin) {
-          // Storage has no say in where the credentials of a registry go.
+          // A storage host must not decide where the registry's credentials are
+          // sent.
           delete response.headers['www-authenticate'];
         }
         return response;
@@ -82,13 +86,11 @@ export async function checkedFetch(
       options.check?.(target);
       next = redirected(next, target, response.status);
     }
-    throw new TerminalError(
-      `The other system redirects more than ${MAX_REDIRECTS} times.`,
-    );
+    throw new TerminalError(`Too many redirects (maximum ${MAX_REDIRECTS}).`);
   });
 }
 
-/** How to get there, by a connection that may be open already. */
+/** Returns the DNS lookup and the agent for a request. */
 async function routeTo(
   url: URL,
   options: {
@@ -112,8 +114,9 @@ async function routeTo(
 }
 
 /**
- * Within the same origin only: another one would need a grant of its own. But
- * registries keep their content on public hosts that nobody can list.
+ * Follows same-origin redirects only, because another origin needs its own
+ * grant. Registries are exempt: they store content on public hosts that cannot
+ * be listed in advance.
  */
 function redirectOf(
   url: URL,
@@ -136,17 +139,17 @@ function redirectOf(
   }
   if (target?.origin !== url.origin) {
     throw new TerminalError(
-      `The other system redirects to ${
-        target ? 'another address' : 'no address'
-      }, which is not followed. Use the address that it leads to, where that is granted.`,
-      // For the log alone.
-      { cause: target && new Error(`It redirects to ${target.origin}.`) },
+      `Redirect to ${
+        target ? 'another origin' : 'an invalid URL'
+      } was not followed. Use the final URL, if it is granted.`,
+      // Only logged.
+      { cause: target && new Error(`Redirected to ${target.origin}.`) },
     );
   }
   return target;
 }
 
-/** As browsers do: only 307 and 308 send the same request again. */
+/** Like browsers, repeats the method and body only for 307 and 308. */
 function redirected(request: Prepared, url: URL, status: number): Prepared {
   if (url.origin !== request.url.origin) {
     const { accept = '*/*', 'if-none-match': etag } = request.headers;
@@ -165,7 +168,7 @@ function redirected(request: Prepared, url: URL, status: number): Prepared {
     : { ...request, url, method: 'GET', body: undefined };
 }
 
-/** One span of time for everything, however slowly the answer drips. */
+/** Applies one timeout to the whole request, including a slow response body. */
 async function withDeadline<T>(
   { signal, timeoutMs = DEFAULT_TIMEOUT_MS }: OutboundRequest,
   call: (signal: AbortSignal) => Promise<T>,
@@ -184,26 +187,25 @@ async function withDeadline<T>(
   } catch (error) {
     signal?.throwIfAborted();
     if (isLate) {
-      throw new Error(
-        `The other system did not answer within ${timeoutMs / 1000} s.`,
-        { cause: error },
-      );
+      throw new Error(`Request timed out after ${timeoutMs / 1000} s.`, {
+        cause: error,
+      });
     }
     throw inWords(error);
   } finally {
-    // Not left to run out: there may be thousands of them.
+    // Clear it early: there may be thousands of timers.
     clearTimeout(timer);
     signal?.removeEventListener('abort', stop);
   }
 }
 
-/** Of errors that have no words but the address, which is not for everybody. */
+/** Replaces messages that contain the address, which not every user may see. */
 const WORDS: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'The other system refuses connections',
-  ECONNRESET: 'The other system closed the connection',
-  EHOSTUNREACH: 'The other system cannot be reached',
-  ENETUNREACH: 'The other system cannot be reached',
-  ETIMEDOUT: 'The other system did not answer in time',
+  ECONNREFUSED: 'Connection refused',
+  ECONNRESET: 'Connection closed by the server',
+  EHOSTUNREACH: 'Host unreachable',
+  ENETUNREACH: 'Network unreachable',
+  ETIMEDOUT: 'Connection timed out',
 };
 
 function inWords(error: unknown): unknown {

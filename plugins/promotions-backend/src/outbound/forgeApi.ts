@@ -1,8 +1,8 @@
 import { ScmIntegrationRegistry } from '@backstage/integration';
 
 /**
- * Where the API of the forge lies that has a repository, as administrators
- * have configured it, or as it is known of the forge.
+ * The API base URL of the repository's forge, from the integration's
+ * configuration or its default.
  */
 export function forgeApi(
   repository: URL,
@@ -17,14 +17,14 @@ export function forgeApi(
     : undefined;
 }
 
-/** Whether an address is that of the API, or lies below it. */
+/** Whether the URL is the API base URL or below it. */
 export function isBelow(api: URL, url: URL): boolean {
   const base = api.pathname.replace(/\/+$/, '');
   return (
     url.origin === api.origin &&
     (url.pathname === base || url.pathname.startsWith(`${base}/`)) &&
-    // Names of projects and branches have encoded slashes. Some servers decode
-    // them before they resolve dots, so no dots may stand alone between them.
+    // Project and branch names contain encoded slashes. Some servers decode
+    // them before resolving dot segments, so reject dot segments between them.
     !/%(2e|5c)|(\/|%2f)\.\.?($|[/;]|%2f|%3b)/i.test(
       url.pathname.slice(base.length),
     )

@@ -1,30 +1,29 @@
 import { ClusterPart } from '@promotions/backstage-plugin-promotions-common';
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** One repository, or all below a path, that pipelines may reach. */
+/** A granted repository, or all repositories below a path. */
 export interface GrantedRepositoryConfig {
   url: string;
-  /** Pattern for the names of the environments in which its forge shows promotions. */
+  /** Name pattern of the forge environments that promotions are reported to. */
   deployments?: string;
   allowLoopback: boolean;
   credentials?: { username: string; password: string };
 }
 
-/** A host that pipelines may reach. */
 export interface GrantedHostConfig {
   host: string;
   allowLoopback: boolean;
 }
 
-/** What the pipelines of some entities may reach. */
+/** The resources that the pipelines of the selected entities may access. */
 export interface Grant {
   name: string;
   entities: EntityFilter;
-  /** Absent: for all stages. */
+  /** If omitted, the grant applies to all stages. */
   environments?: string[];
   repositories: GrantedRepositoryConfig[];
   hosts: GrantedHostConfig[];
-  /** Names of secrets, all of which there are. */
+  /** Names of configured secrets. */
   secrets: string[];
   /** Topics of the events service that steps may publish to. */
   topics?: string[];

@@ -1,7 +1,7 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 
-/** What says how a message travels, and to whom, is not the sender's to say. */
+/** Transport and routing headers, which callers cannot set. */
 const OWN = new Set([
   'accept-encoding',
   'connection',
@@ -29,12 +29,12 @@ const METHODS = new Set([
   'PUT',
 ]);
 
-/** @throws TerminalError with a sentence */
+/** @throws TerminalError if the method is not supported */
 export function checkMethod(method: string): string {
   const name = method.toUpperCase();
   if (!METHODS.has(name)) {
     throw new TerminalError(
-      `The method ${method.slice(0, 30)} is not sent. Use one of ${[
+      `Unsupported method ${method.slice(0, 30)}. Use one of ${[
         ...METHODS,
       ].join(', ')}.`,
     );
@@ -42,7 +42,7 @@ export function checkMethod(method: string): string {
   return name;
 }
 
-/** @throws TerminalError with a sentence */
+/** @throws TerminalError if a header is reserved or invalid */
 export function checkHeaders(
   headers: Record<string, string>,
 ): Record<string, string> {
@@ -60,10 +60,10 @@ export function checkHeaders(
       validateHeaderValue(lower, value);
     } catch (error) {
       throw new TerminalError(
-        `The header ${JSON.stringify(name).slice(
+        `Invalid header ${JSON.stringify(name).slice(
           0,
           60,
-        )} cannot be sent: its name or its value has signs that are not allowed.`,
+        )}: its name or value contains characters that are not allowed.`,
         { cause: error },
       );
     }

@@ -4,20 +4,20 @@ import {
   ScmIntegrationRegistry,
 } from '@backstage/integration';
 
-/** A name and password as git sends them. */
+/** HTTP basic credentials for Git. */
 export interface RepositoryCredentials {
   username: string;
   password: string;
 }
 
-/** Finds what an integration of the Backstage instance has for a repository. */
+/** Returns the credentials of the Backstage integration for a repository. */
 export type CredentialsProvider = (
   url: URL,
 ) => Promise<RepositoryCredentials | undefined>;
 
 /**
- * Credentials of the integrations, for repositories whose grant has none of
- * its own. They never travel without encryption.
+ * Provides integration credentials for repositories whose grant has none. Only
+ * for HTTPS URLs.
  */
 export function integrationCredentials(
   integrations: ScmIntegrationRegistry,

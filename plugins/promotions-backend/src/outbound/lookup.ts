@@ -5,13 +5,13 @@ import { isIP, LookupFunction } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';
 import { hostnameOf } from './urls';
 
-/** Looks up all addresses of a name; the system's own way by default. */
+/** Resolves all addresses of a hostname. */
 export type LookupAll = (hostname: string) => Promise<LookupAddress[]>;
 
 export const systemLookup: LookupAll = hostname =>
   dns.promises.lookup(hostname, { all: true, verbatim: true });
 
-/** Writes down which hosts are not found, once until they are. */
+/** Logs a failed lookup once per host, until the host resolves again. */
 export function loggedLookup(
   logger: LoggerService,
   lookup: LookupAll = systemLookup,
@@ -25,7 +25,7 @@ export function loggedLookup(
     } catch (error) {
       if (!missing.has(hostname)) {
         missing.add(hostname);
-        logger.warn(`The host ${hostname} cannot be found`, error as Error);
+        logger.warn(`Failed to resolve host ${hostname}`, error as Error);
       }
       throw error;
     }
@@ -33,10 +33,10 @@ export function loggedLookup(
 }
 
 /**
- * The addresses of the host, all of which may be reached.
+ * Resolves the host and checks all of its addresses.
  *
- * @throws TerminalError when one of them may not: what answers for the name
- * could choose
+ * @throws TerminalError if any address is blocked, because the DNS server could
+ * pick it
  */
 export async function checkedAddresses(
   url: URL,
@@ -48,10 +48,8 @@ export async function checkedAddresses(
   const addresses = family
     ? [{ address: name, family }]
     : await lookup(name).catch(() => {
-        // Which host it is has been logged, and is no business of all readers.
-        throw new Error(
-          'The other system cannot be found. Check the host in its address.',
-        );
+        // The hostname is logged, but not every user may see it.
+        throw new Error('Host not found. Check the hostname in the URL.');
       });
   for (const { address } of addresses) {
     const problem = addressProblem(address, rules);
@@ -59,7 +57,7 @@ export async function checkedAddresses(
       throw new TerminalError(
         family
           ? `The host ${name} is ${problem}.`
-          : `The host ${name} stands for ${problem}.`,
+          : `The host ${name} resolves to ${problem}.`,
       );
     }
   }
@@ -67,8 +65,8 @@ export async function checkedAddresses(
 }
 
 /**
- * A lookup for sockets that checks the addresses when a connection is made. To
- * be used for names: what is an address already is not looked up.
+ * A socket lookup that checks the addresses on connect. Use only for hostnames:
+ * IP addresses skip the lookup.
  */
 export function checking(
   url: URL,
@@ -84,8 +82,8 @@ export function checking(
 }
 
 /**
- * A lookup for sockets that gives only the addresses that were checked, so
- * that no other answer can come in between.
+ * A socket lookup that returns only the checked addresses, to prevent DNS
+ * rebinding.
  */
 export function pinned(addresses: LookupAddress[]): LookupFunction {
   return (_, options, callback) => {

@@ -5,9 +5,9 @@ import {
 import { hostnameOf } from './urls';
 
 /**
- * Whether a pattern of a grant covers a repository. `*` stands for any part
- * of a name, at the end of the path for everything below it; `.git` at the
- * end is optional. The scheme and the case of the path must match.
+ * Whether a grant pattern matches a repository. `*` matches within a path
+ * segment, and a trailing `/*` matches everything below. The `.git` suffix is
+ * optional. The scheme and the case of the path must match.
  */
 export function coversRepository(pattern: string, repository: URL): boolean {
   const [granted, url] = [pattern, repository].map(canonicalUrl);
@@ -30,7 +30,7 @@ export function mayCoverRepository(pattern: string, repository: URL): boolean {
   );
 }
 
-/** Whether a host of a grant, `host`, `host:port` or `*.host`, covers an address. */
+/** Whether a host pattern (`host`, `host:port` or `*.host`) matches a URL. */
 export function coversHost(pattern: string, url: URL): boolean {
   const [, name, port] = /^(.*?)(?::(\d+))?$/.exec(pattern.toLowerCase()) ?? [];
   const asked = hostnameOf(url).toLowerCase();

@@ -21,47 +21,56 @@ import {
   shownUrl,
 } from './urls';
 
-/** What may be done, or the sentence that says why not. */
+/** An allowed URL with its rules, or the reason for refusal. */
 export type Permission =
   | { url: URL; rules: AddressRules; credentials?: RepositoryCredentials }
   | { refusal: string };
 
-/** What the pipelines of one entity may reach, as far as can be told without asking the network. */
+/**
+ * Grant checks for the pipelines of one entity. They need no network access.
+ */
 export interface Permissions {
   repository(url: string): Permission;
   url(url: string): Permission;
-  /** An address of the API of the forge that has the repository. */
+  /** Checks a URL of the API of the repository's forge. */
   forge(url: string, repository: string): Permission;
   /**
-   * An address of the registry that has the repository, or of a granted host.
-   * The entity's own git repository opens no images or charts of the same name.
+   * Checks a URL of the repository's registry, or of a granted host. The
+   * entity's own Git repository does not grant images or charts of the same
+   * name.
    */
   registry(url: string, repository: string): Permission;
-  /** How the forge of the repository names environments, if it is told of deployments. */
+  /**
+   * The name pattern of the forge's environments, if deployments are reported
+   * to it.
+   */
   forgeEnvironment(repository: string): string | undefined;
-  /** By name, with what they are. */
+  /** Granted secret values by name. */
   secrets: ReadonlyMap<string, string>;
-  /** Why the secret may not be had; nothing where it may. */
+  /** Returns why the secret is not allowed, or undefined if it is. */
   secretRefusal(name: string): string | undefined;
-  /** The same of a topic of the events service. */
+  /** Like `secretRefusal`, for a topic of the events service. */
   topicRefusal(topic: string): string | undefined;
-  /** The same of a place in a Kubernetes cluster. */
+  /** Like `secretRefusal`, for a Kubernetes resource. */
   clusterRefusal(place: ClusterPlace): string | undefined;
 }
 
 /**
- * The grants whose filter selects the entity hold together; beside them there
- * is the entity's own repository.
+ * Combines all grants that select the entity. The entity's own repository is
+ * always allowed.
  */
 export function permissionsFor(
   entity: Record<string, unknown>,
   options: GrantOptions & {
     integrations: ScmIntegrationRegistry;
-    /** That the stages belong to; absent: whatever a stage may be granted. */
+    /**
+     * The environments of the stages. If omitted, the grants of all
+     * environments apply.
+     */
     environments?: ReadonlySet<string | undefined>;
   },
 ): Permissions {
-  // Little is found out before it is asked for: most calls want one thing.
+  // Compute lazily: most callers need only one check.
   const { environments } = options;
   const selecting = options.grants.filter(grant => grant.entities(entity));
   const grants = selecting.filter(
@@ -80,7 +89,7 @@ export function permissionsFor(
     const found = [...grants.map(grant => `"${grant.name}"`), ...elsewhere];
     return `The pipelines of ${refOf(
       entity,
-    )} may not ${what}. They lack a grant that lists it: ask an administrator to add it to \`${key}\` in a grant of \`promotions.grants\` that selects this entity (${
+    )} may not ${what}. Ask an administrator to add it to \`${key}\` in a grant of \`promotions.grants\` that selects this entity (${
       found.length > 0 ? `selected by ${found.join(', ')}` : 'selected by none'
     }).`;
   };
@@ -134,11 +143,11 @@ export function permissionsFor(
           : {
               refusal: `${shownUrl(
                 url,
-              )} does not belong to the API of the forge of ${shownUrl(
+              )} is not part of the forge API of ${shownUrl(
                 granted.url,
-              )}. Ask an administrator to configure the integration of ${
+              )}. Ask an administrator to set \`apiBaseUrl\` in the integration for ${
                 granted.url.host
-              } with its \`apiBaseUrl\`.`,
+              }.`,
             };
       });
     },
@@ -170,7 +179,7 @@ export function permissionsFor(
         : lacks(`reach the ${shownPlace(place)}`, 'clusters'),
     topicRefusal: topic => {
       if (isOwnTopic(topic)) {
-        return `Pipelines may not publish to the topic ${topic}: it belongs to promotions themselves. Use another one.`;
+        return `Pipelines may not publish to the topic ${topic}: it is reserved for this plugin. Use another topic.`;
       }
       const topics = grants.flatMap(grant => grant.topics ?? []);
       return topics.some(granted => coversTopic(granted, topic))

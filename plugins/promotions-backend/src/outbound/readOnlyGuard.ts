@@ -8,7 +8,7 @@ import { Permissions } from './permissions';
 import { parseRepositoryUrl, shownUrl } from './urls';
 
 type Change = Parameters<EnvironmentReach['change']>[0] & {
-  /** Those of the grant that opened the repository. */
+  /** The credentials of the grant that allowed the repository. */
   credentials?: RepositoryCredentials;
 };
 

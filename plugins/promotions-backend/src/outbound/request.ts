@@ -6,23 +6,23 @@ import http, { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { LookupFunction } from 'node:net';
 
-/** One request; everything in it has been checked. */
+/** A request that has passed all checks. */
 export interface CheckedRequest {
   url: URL;
-  /** Gives only addresses that may be reached. */
+  /** Returns only allowed addresses. */
   lookup: LookupFunction;
-  /** False: a connection of its own. */
+  /** `false` opens a new connection. */
   agent: http.Agent | false;
   method: string;
   headers: Record<string, string>;
   body?: string;
   signal: AbortSignal;
   maxBytes: number;
-  /** Certificates of authorities in PEM, in place of those that are known. */
+  /** PEM-encoded CA certificates that replace the default ones. */
   ca?: string;
 }
 
-/** Sends one request, and follows nothing. */
+/** Sends one request, without following redirects. */
 export function send(request: CheckedRequest): Promise<OutboundResponse> {
   const { url, lookup, agent, method, headers, body, signal, maxBytes, ca } =
     request;
@@ -39,14 +39,14 @@ export function send(request: CheckedRequest): Promise<OutboundResponse> {
       },
     );
     outgoing.on('error', error => {
-      // The server closed the connection, which was open from before.
+      // The server closed a reused connection, so retry on a new one.
       if (outgoing.reusedSocket && isClosed(error) && !signal.aborted) {
         send({ ...request, agent: false }).then(resolve, reject);
       } else {
         reject(error);
       }
     });
-    // Not left to the client, which listens to much more for it.
+    // Cheaper than the client's `signal` option, which adds many listeners.
     signal.addEventListener('abort', () => outgoing.destroy(signal.reason), {
       once: true,
     });
@@ -75,7 +75,7 @@ async function read(
   };
 }
 
-/** By events: to go through a stream takes longer than a short answer. */
+/** Uses events, because async iteration is slow for short responses. */
 function bodyOf(incoming: IncomingMessage, maxBytes: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -86,13 +86,13 @@ function bodyOf(incoming: IncomingMessage, maxBytes: number): Promise<Buffer> {
       if (length > maxBytes) {
         reject(
           new TerminalError(
-            `The other system answers with more than ${maxBytes} bytes, which is the limit.`,
+            `The response exceeds the limit of ${maxBytes} bytes.`,
           ),
         );
       }
     });
     incoming.on('end', () => resolve(Buffer.concat(chunks)));
-    // Also where the connection ends in the middle.
+    // Also emitted if the connection closes mid-response.
     incoming.on('error', reject);
   });
 }

@@ -1,22 +1,24 @@
-/** Topics of the events service, as they are granted and published to. */
+/** Valid topic names of the events service. */
 export const TOPIC_PATTERN =
   /^[A-Za-z0-9](?:[A-Za-z0-9._-]{0,252}[A-Za-z0-9])?$/;
 export const TOPIC_HELP =
-  'must be a topic, of letters, digits, dots, dashes and underscores';
+  'must be a topic name (letters, digits, dots, dashes and underscores)';
 
-/** A topic, or with `.*` at its end all below it. */
+/** A topic, or a prefix followed by `.*`. */
 export const GRANTED_TOPIC_PATTERN =
   /^[A-Za-z0-9](?:[A-Za-z0-9._-]{0,250}[A-Za-z0-9])?(?:\.\*)?$/;
 
-/** What this plugin says and hears itself, which nobody else may say for it. */
+/**
+ * Reserved for the plugin's own events, so that pipelines cannot forge them.
+ */
 const OWN = 'promotions';
 
-/** Whether nobody may be granted the topic. */
+/** Whether the topic is reserved and cannot be granted. */
 export function isOwnTopic(topic: string): boolean {
   return topic === OWN || topic.startsWith(`${OWN}.`);
 }
 
-/** @param granted - as a grant lists it */
+/** @param granted - a topic or pattern from a grant */
 export function coversTopic(granted: string, topic: string): boolean {
   return granted.endsWith('.*')
     ? topic.startsWith(granted.slice(0, -1))

@@ -4,15 +4,14 @@ import { isIP } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';
 
 /**
- * An address as a document writes it. What could be read in two ways is
- * refused rather than guessed.
+ * Parses a URL from a document, and rejects ambiguous ones.
  *
- * @throws TerminalError with a sentence
+ * @throws TerminalError if the URL is invalid
  */
 export function parseHttpUrl(text: string): URL {
   const refuse = (why: string) =>
     new TerminalError(`The address ${shownUrl(text)} ${why}`);
-  // The URL parser drops or turns these without a word.
+  // The URL parser silently drops or converts these characters.
   if (/[\s\\]|\p{Cc}/u.test(text)) {
     throw refuse('has spaces, backslashes or control characters. Remove them.');
   }
@@ -20,16 +19,14 @@ export function parseHttpUrl(text: string): URL {
   try {
     url = new URL(text);
   } catch {
-    throw refuse('is not one. Write it as `https://host/path`.');
+    throw refuse('is not a valid URL. Use the format `https://host/path`.');
   }
   if (url.protocol !== 'http:' && url.protocol !== 'https:') {
-    throw refuse(
-      'is not reached. Use one that begins with https:// or http://.',
-    );
+    throw refuse('has an unsupported scheme. Use https:// or http://.');
   }
   if (url.username || url.password || /^[^/]*\/\/[^/?#]*@/.test(text)) {
     throw refuse(
-      'has a name or password in it. Remove it; credentials belong into a grant.',
+      'contains a username or password. Move the credentials to a grant.',
     );
   }
   url.hash = '';
@@ -37,10 +34,10 @@ export function parseHttpUrl(text: string): URL {
 }
 
 /**
- * Returns the canonical address of a repository. Steps and sources receive it,
- * so their caches and locks do not depend on the spelling in the document.
+ * Returns the canonical URL of a repository. Steps and sources receive it, so
+ * their caches and locks do not depend on the spelling in the document.
  *
- * @throws TerminalError with a sentence
+ * @throws TerminalError if the URL is invalid
  */
 export function parseRepositoryUrl(text: string): URL {
   const url = parseHttpUrl(text);
@@ -48,23 +45,25 @@ export function parseRepositoryUrl(text: string): URL {
     new TerminalError(`The repository ${shownUrl(text)} ${why}`);
   const written = text.replace(/^[^/]*\/\/[^/?#]*/, '').split(/[?#]/)[0];
   if (url.search || /[?#]/.test(text)) {
-    throw refuse('has a query. Remove everything from `?` or `#` on.');
+    throw refuse('has a query or fragment. Remove it.');
   }
   // Some servers drop what follows a `;`, and only then resolve the dots.
   if (/(^|\/)\.{1,2}([/;]|$)/.test(written)) {
-    throw refuse('has `.` or `..` in its path. Write the path out.');
+    throw refuse('has `.` or `..` in its path. Use the resolved path.');
   }
   if (/%(2e|2f|3b|5c|25|0)/i.test(written)) {
-    throw refuse('hides signs in its path by encoding. Write the path out.');
+    throw refuse(
+      'has percent-encoded characters in its path. Use the plain path.',
+    );
   }
   if (written.replace(/\/$/, '').includes('//')) {
-    throw refuse('has an empty part in its path. Remove the doubled slash.');
+    throw refuse('has an empty path segment. Remove the double slash.');
   }
   url.pathname = url.pathname.replace(/\/$/, '');
   return canonicalUrl(url);
 }
 
-/** Without what may be secret. */
+/** Redacts the credentials and query of a URL for display. */
 export function shownUrl(url: string | URL): string {
   return String(url)
     .replace(/\/\/[^/@]*@/, '//***@')
@@ -73,14 +72,14 @@ export function shownUrl(url: string | URL): string {
     .slice(0, 300);
 }
 
-/** The name, or address, without brackets and the dot that may end it. */
+/** The hostname, without IPv6 brackets or a trailing dot. */
 export function hostnameOf(url: URL): string {
   return url.hostname.replace(/^\[|\]$/g, '').replace(/\.$/, '');
 }
 
 /**
- * Why the host of the address may not be reached, as far as its name tells;
- * other names are looked up when they are reached.
+ * Returns why an IP address or localhost is blocked. Other hostnames are
+ * checked when they are resolved.
  */
 export function hostProblem(url: URL, rules: AddressRules): string | undefined {
   const name = hostnameOf(url);

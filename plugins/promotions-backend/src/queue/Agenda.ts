@@ -2,18 +2,17 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { WakeRef } from '../database/Store';
 import { DueWork } from './WorkQueue';
 
-/** How much is read at once. */
 const BATCH = 1000;
 
 /**
- * Looks what is due at the exact instant at which the store says that something
- * becomes so, and at every interval: what failed is tried again then, and
- * another process may have written an earlier instant.
+ * Scans the store for due work at the next due time, and at a fixed interval.
+ * The interval retries failures, and finds earlier due times that other
+ * processes wrote.
  */
 export class Agenda {
   #due?: DueWork;
   #timer?: NodeJS.Timeout;
-  /** When the timer goes off; milliseconds. */
+  /** When the timer fires, in epoch milliseconds. */
   #timerAt = Infinity;
   #stopped = true;
   #scanning?: Promise<void>;
@@ -22,14 +21,14 @@ export class Agenda {
 
   constructor(
     private readonly options: {
-      /** Called with what is due. */
+      /** Called with the due work. */
       found(work: WakeRef[]): void | Promise<void>;
       logger: LoggerService;
       now(): Date;
       intervalMs: number;
       /**
-       * Of several processes that wait for the same instant, the one that wrote
-       * it comes first; who has read it comes up to so much later.
+       * Maximum jitter for due times read from the store, so that the process
+       * that wrote one scans first.
        */
       spreadMs?: number;
     },
@@ -41,14 +40,14 @@ export class Agenda {
     this.lookAround();
   }
 
-  /** Resolves when nothing is read any more. */
+  /** Resolves when the current scan has finished. */
   async stop() {
     this.#stopped = true;
     clearTimeout(this.#timer);
     await this.#scanning;
   }
 
-  /** Whether that is earlier than all that was known here. */
+  /** Returns whether the time is earlier than the current timer. */
   schedule(at: string): boolean {
     const { now } = this.options;
     const millis = Math.max(Date.parse(at), now().getTime());
@@ -59,7 +58,10 @@ export class Agenda {
     return true;
   }
 
-  /** Another process wrote so, and looks at that instant, too. */
+  /**
+   * Schedules a scan with jitter, because the process that wrote the time also
+   * scans then.
+   */
   scheduledElsewhere(at: string) {
     this.schedule(new Date(Date.parse(at) + this.#spread()).toISOString());
   }
@@ -75,7 +77,9 @@ export class Agenda {
     }
   }
 
-  /** All that was found is done: there may be more than was read at once. */
+  /**
+   * Call when all found work is done. Scans again if the last batch was full.
+   */
   drained() {
     if (this.#more) {
       this.lookAround();
@@ -87,10 +91,11 @@ export class Agenda {
     const { found, logger, now } = this.options;
     this.#scanAgain = false;
     this.#more = false;
-    // What is scheduled while the store is read sets the timer itself.
+    // A `schedule` call during the scan sets the timer itself.
     clearTimeout(this.#timer);
     this.#timerAt = Infinity;
-    // One for all of it: nothing becomes due between the two questions.
+    // Use one timestamp for both queries, so that nothing becomes due between
+    // them.
     const at = now();
     try {
       const work = (await this.#due?.due(at, BATCH)) ?? [];
@@ -99,10 +104,7 @@ export class Agenda {
         await found(work);
       }
     } catch (error) {
-      logger.warn(
-        'Reading what is due failed; it is tried again',
-        error as Error,
-      );
+      logger.warn('Failed to scan for due work; retrying', error as Error);
     }
     await this.#arm(at);
     this.#scanning = undefined;
@@ -120,7 +122,7 @@ export class Agenda {
         at = Math.min(at, Date.parse(next) + this.#spread());
       }
     } catch {
-      // The scan after the interval tells about it.
+      // The next scan logs the error.
     }
     if (at < this.#timerAt) {
       this.#setTimer(at);

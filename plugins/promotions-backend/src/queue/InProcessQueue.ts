@@ -6,7 +6,7 @@ import { QueueOptions } from './QueueOptions';
 import { runHandler } from './runHandler';
 import { DueWork, WorkHandler, WorkHandlers, WorkQueue } from './WorkQueue';
 
-/** The queue within one process, for a database that serves only one. */
+/** Single-process queue, used with SQLite. */
 export class InProcessQueue implements WorkQueue {
   readonly #agenda: Agenda;
   #pools?: Record<
@@ -30,7 +30,7 @@ export class InProcessQueue implements WorkQueue {
   readonly enqueue = async (tx: Knex.Transaction, due: WakeRef[]) => {
     tx.executionPromise.then(
       () => due.forEach(ref => this.wake(ref)),
-      // It was rolled back, which whoever began it is told.
+      // Rolled back. The owner of the transaction gets the error.
       () => undefined,
     );
   };
@@ -57,7 +57,7 @@ export class InProcessQueue implements WorkQueue {
     ]);
   }
 
-  /** What is woken before the start is found then. */
+  /** Ignored before `start`: the first scan finds the work. */
   wake({ kind, id }: WakeRef) {
     if (!this.#pools) {
       return;

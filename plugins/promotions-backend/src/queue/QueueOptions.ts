@@ -1,16 +1,18 @@
 import { DatabaseService, LoggerService } from '@backstage/backend-plugin-api';
 
-/** What queues need. Durations are milliseconds. */
+/** Durations are in milliseconds. */
 export interface QueueOptions {
   database: DatabaseService;
   logger: LoggerService;
   now(): Date;
-  /** Where pg-boss has its tables; left out: after the schema of the plugin. */
+  /**
+   * The pg-boss schema. Defaults to a name derived from the plugin's schema.
+   */
   schema?: string;
-  /** Whether to hear what other replicas do through LISTEN. */
+  /** Whether to receive notifications from other replicas through LISTEN. */
   listen: boolean;
-  /** How often jobs are asked for while nothing can be heard. */
+  /** How often to poll for jobs while LISTEN is unavailable. */
   pollIntervalMs: number;
-  /** How often what is due is looked for, beside the instants that are known. */
+  /** How often to scan for due work, in addition to known due times. */
   scanIntervalMs: number;
 }

@@ -8,13 +8,13 @@ import { randomUUID } from 'node:crypto';
 import { Store } from '../database/Store';
 import { messageOf } from '../lib/messageOf';
 
-/** How often a replica says that it still runs a job. */
+/** Heartbeat interval of a running job. */
 const BEAT_MS = 3_000;
-/** How often others look whether it has done so. */
+/** How often replicas check the heartbeats. */
 const LOOK_MS = 10_000;
-/** How long the scheduler may take to give back a job that has ended. */
+/** How long the scheduler may take to release a finished job. */
 const ENDING_MS = 3_000;
-/** How the last beat of a run begins. With a UUID it fills the column. */
+/** Prefix of a run's last heartbeat. With a UUID, it fills the column. */
 const ENDED = 'end:';
 
 interface Job extends SchedulerServiceTaskInvocationDefinition {
@@ -24,15 +24,14 @@ interface Job extends SchedulerServiceTaskInvocationDefinition {
   initialDelay?: HumanDuration;
 }
 
-/** What this replica has last seen of a job. */
+/** The last heartbeat that this replica observed for a job. */
 interface Seen {
   everyMs: number;
   beat?: string;
-  /** By the monotonic clock; undefined until a look succeeds. */
+  /** Monotonic time. Undefined until a check succeeds. */
   since?: number;
 }
 
-/** What {@link SharedJobs} need. */
 export interface SharedJobsOptions {
   scheduler: SchedulerService;
   store: Pick<Store, 'noteRunning' | 'listRunning' | 'forgetRunning'>;
@@ -42,13 +41,12 @@ export interface SharedJobsOptions {
 }
 
 /**
- * Jobs that one of several replicas runs.
+ * Scheduled jobs that run on one replica at a time.
  *
- * The scheduler reserves a job for a replica until its timeout, even if the
- * process is gone. So whoever runs one says so every few seconds, and when that
- * stops, another replica, or the same one after its restart, starts it again.
- * A process can also go just before the first beat or just after the last,
- * with the job reserved: that shows when the next run is overdue.
+ * The scheduler reserves a job until its timeout, even if the process dies. A
+ * running job therefore sends heartbeats, and any replica restarts it when they
+ * stop. If a process dies just before the first heartbeat or after the last,
+ * the job is restarted when its next run is overdue.
  */
 export class SharedJobs {
   readonly #seen = new Map<string, Seen>();
@@ -66,14 +64,14 @@ export class SharedJobs {
     });
   }
 
-  /** Runs it now, unless it is running. */
+  /** Starts the job unless it is running. */
   async trigger(id: string): Promise<void> {
     await this.#start(id);
   }
 
   /**
-   * There is new work for a job that looks for more before it ends. A run may
-   * be past its last look, so it is asked once more when that would be over.
+   * Triggers a job that checks for more work before it ends. A run may be past
+   * its last check, so this triggers once more after it should have ended.
    */
   async announceWork(id: string): Promise<void> {
     if (!(await this.#start(id))) {
@@ -81,7 +79,7 @@ export class SharedJobs {
     }
   }
 
-  /** Looks after the jobs of all replicas from now on. */
+  /** Starts monitoring the jobs of all replicas. */
   async watch(): Promise<void> {
     const { scheduler, lookMs = LOOK_MS } = this.options;
     await scheduler.scheduleTask({
@@ -108,7 +106,7 @@ export class SharedJobs {
     const { store, logger, beatMs = BEAT_MS } = this.options;
     const note = (prefix = '') =>
       store.noteRunning({ job, beat: prefix + randomUUID() }).catch(error => {
-        logger.debug(`The state of ${job} could not be noted`, error);
+        logger.debug(`Failed to write the heartbeat of ${job}`, error);
       });
     let noted = note();
     const timer = setInterval(() => {
@@ -119,7 +117,8 @@ export class SharedJobs {
     } finally {
       clearInterval(timer);
       await noted;
-      // What was cut short is started again without waiting for its next turn.
+      // Without a final heartbeat, an aborted job is restarted before its next
+      // scheduled run.
       if (!signal.aborted) {
         await note(ENDED);
       }
@@ -130,7 +129,7 @@ export class SharedJobs {
     const { store, lookMs = LOOK_MS } = this.options;
     const askedAt = performance.now();
     const beats = await store.listRunning().catch(error => {
-      // Nobody could note a beat either, so the wait for one begins anew.
+      // Heartbeats could not be written either, so restart the timeout.
       for (const seen of this.#seen.values()) {
         seen.since = undefined;
       }
@@ -139,7 +138,7 @@ export class SharedJobs {
     for (const [job, seen] of this.#seen) {
       const beat = beats.find(one => one.job === job)?.beat;
       const isRunning = beat !== undefined && !beat.startsWith(ENDED);
-      // Looks are not evenly spaced; the next one is to count if a little early.
+      // Checks are unevenly spaced, so allow the next one to be slightly early.
       const patienceMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
       if (seen.since === undefined || beat !== seen.beat) {
         seen.beat = beat;
@@ -154,10 +153,10 @@ export class SharedJobs {
   async #restart(job: string, beat: string | undefined): Promise<void> {
     const { store, scheduler, logger } = this.options;
     if (beat !== undefined && !(await store.forgetRunning({ job, beat }))) {
-      // It has gone on, or another replica restarts it.
+      // The job is alive, or another replica is restarting it.
       return;
     }
-    logger.warn(`No process reports that it runs ${job}. Starting it again.`);
+    logger.warn(`No heartbeat from job ${job}. Restarting it.`);
     // Before Backstage 1.49, a job cannot be cancelled, and is free again after
     // its timeout.
     await scheduler.cancelTask?.(job).catch(error => {

@@ -1,51 +1,48 @@
 import { Enqueue, WakeRef } from '../database/Store';
 
-/** What is done about one kind of work when its turn has come. */
+/** Processes one kind of work. */
 export interface WorkHandler {
-  /** How many at a time in this process. */
+  /** Maximum concurrent runs in this process. */
   concurrency: number;
   /**
-   * Looks at it; never twice at once for the same id. What is to be looked at
-   * later has written so to the store, and returns the instant. What throws is
-   * found again in the store.
+   * Never runs concurrently for the same ID. To run again later, store the due
+   * time and return it. If it throws, the next scan finds the work again.
    */
   run(id: string): Promise<string | undefined>;
-  /** It was woken while it runs here. It is looked at once more afterwards. */
+  /**
+   * Called if the work is woken while it runs here. It runs once more
+   * afterwards.
+   */
   woken?(id: string): void;
 }
 
-/** One handler for each kind of work. */
 export type WorkHandlers = Record<WakeRef['kind'], WorkHandler>;
 
-/** What is due: the truth, of which the queue only says *look again*. */
+/** The source of truth for due work. The queue only triggers checks. */
 export interface DueWork {
-  /** Who has waited longest comes first. */
+  /** Longest waiting first. */
   due(now: Date, limit: number): Promise<WakeRef[]>;
-  /** The next instant after `now` at which something becomes due. */
+  /** The next due time after `now`. */
   nextDueAt(now: Date): Promise<string | undefined>;
 }
 
 /**
- * Says when to look at what again: passes over pipelines, promotions and tasks.
- * What is due is in the store, so that losing the queue loses nothing: it is
- * found again within the interval of the scan.
+ * Schedules engine passes, promotions and tasks. Due times are in the store, so
+ * the next scan recovers any work that the queue loses.
  */
 export interface WorkQueue {
-  /**
-   * Wakes as part of a transaction: after its commit, and only then. For the
-   * store.
-   */
+  /** Enqueues work if and when the transaction commits. Used by the store. */
   readonly enqueue: Enqueue;
-  /** Something happened to it: look as soon as possible. Looking is always safe. */
+  /** Runs the work as soon as possible. Redundant calls are safe. */
   wake(work: WakeRef): void;
-  /** Something becomes due at that instant, as has been written to the store. */
+  /** Schedules a scan for a due time that is already stored. */
   schedule(at: string): void;
-  /** Look what is due: something else may have changed that. */
+  /** Scans for due work immediately. */
   lookAround(): void;
   start(options: { due: DueWork; handlers: WorkHandlers }): void;
   /**
-   * Hands over: takes nothing new, waits for what is under way, and leaves the
-   * rest for others. Whoever runs the work is to end it meanwhile.
+   * Stops taking work, waits for running work, and leaves the rest to other
+   * replicas. The caller must abort the running work.
    */
   stop(): Promise<void>;
 }

@@ -5,8 +5,8 @@ import { QueueOptions } from './QueueOptions';
 import { WorkQueue } from './WorkQueue';
 
 /**
- * The queue that goes with the database: on PostgreSQL any number of replicas
- * share the work, SQLite serves one process.
+ * Creates the queue for the database: shared between replicas on PostgreSQL,
+ * in-process on SQLite.
  */
 export async function createQueue(options: QueueOptions): Promise<WorkQueue> {
   const knex = await options.database.getClient();

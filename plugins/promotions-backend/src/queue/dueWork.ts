@@ -1,7 +1,7 @@
 import { Store } from '../database/Store';
 import { DueWork } from './WorkQueue';
 
-/** What is due by what the store says of pipelines, promotions and tasks. */
+/** Reads due pipelines, promotions and tasks from the store. */
 export function dueWork(
   store: Pick<
     Store,

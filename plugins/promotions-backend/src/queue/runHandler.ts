@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { WorkHandler } from './WorkQueue';
 
-/** When it is to be looked at again, if it says so. Never throws. */
+/** Returns the next due time, if any. Never throws. */
 export async function runHandler(
   options: { kind: string; handler: WorkHandler; logger: LoggerService },
   id: string,
@@ -9,9 +9,9 @@ export async function runHandler(
   try {
     return await options.handler.run(id);
   } catch (error) {
-    // It stays due in the store, so that the next scan finds it again.
+    // The work stays due in the store, so the next scan retries it.
     options.logger.error(
-      `Looking at ${options.kind} ${id} failed; it is tried again`,
+      `Failed to process ${options.kind} ${id}; retrying`,
       error as Error,
     );
     return undefined;

@@ -26,36 +26,39 @@ type DiscoveringPipeline = Pick<
   'pipelineId' | 'pipeline' | 'entityRef' | 'entity'
 >;
 
-/** What looking for freight needs of its surroundings. */
 export interface DiscoveryContext {
   access: PipelineAccess;
   source(uses: string): FreightSource | undefined;
   histories?: readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
   logger: LoggerService;
-  /** Milliseconds for one look. */
+  /** Timeout for polling one subscription. */
   timeoutMs: number;
 }
 
-/** Of what one look finds, so much becomes freight: the newest. */
+/**
+ * Maximum number of artifacts per poll that become freight. The newest are
+ * used.
+ */
 const MAX_FOUND = 200;
 
-/** What is known of a subscription after a look, and what is new since. */
+/** The state of a subscription after a poll, and its new artifacts. */
 interface Look {
   state: SubscriptionState;
-  /** The newest before the look. */
+  /** The newest artifact before the poll. */
   before?: Artifact;
   /** Oldest first. */
   fresh: Artifact[];
-  /** Sentences for the timeline. */
+  /** Messages for the timeline. */
   notes: string[];
 }
 
 /**
- * Looks at all subscriptions of one origin, and makes freight of each artifact
- * that is new, with the newest of the other subscriptions, when none is missing.
+ * Polls all subscriptions of an origin. Creates freight from each new artifact
+ * and the newest artifacts of the other subscriptions, provided that each has
+ * one.
  *
- * @returns whether all subscriptions answered
+ * @returns whether all polls succeeded
  */
 export async function discoverOnce(
   context: DiscoveryContext,
@@ -96,7 +99,8 @@ export async function discoverOnce(
       notes.map(message => ({ kind: 'origin.noted', actor: ref, message })),
     );
   }
-  // Written after the freight, so that a crash in between finds it again.
+  // Saved after the freight, so that the artifacts are rediscovered after a
+  // crash.
   for (const { state } of looks) {
     await access.store.saveSubscription(state);
   }
@@ -104,9 +108,9 @@ export async function discoverOnce(
 }
 
 /**
- * What the origin had, one after the other: one artifact of each subscription,
- * anew with each that came. Of several subscriptions they come in the order in
- * which they were made, as far as they say so.
+ * Builds one artifact set per new artifact, with one entry for each
+ * subscription. Artifacts of different subscriptions are ordered by creation
+ * time, if known.
  */
 function combine(looks: Look[]): Artifact[][] {
   const newest = looks.map(({ before }) => before);
@@ -114,7 +118,7 @@ function combine(looks: Look[]): Artifact[][] {
     .flatMap(({ fresh }, index) => {
       let madeAt = 0;
       return fresh.map(artifact => {
-        // What one subscription finds stays in its order.
+        // Preserve the order within a subscription.
         madeAt = Math.max(madeAt, Date.parse(artifact.createdAt ?? '') || 0);
         return { index, artifact, madeAt };
       });
@@ -143,13 +147,13 @@ async function look(
   const source = context.source(subscription.uses);
   if (!source) {
     return failed(
-      `No installed module provides the source ${subscription.uses}.`,
+      `Unknown freight source ${subscription.uses}. Install the module that provides it.`,
     );
   }
   const { timeoutMs } = context;
-  const late = `The search did not end within ${
+  const late = `Discovery timed out after ${
     timeoutMs / 1000
-  } s. If it needs longer, ask an administrator to raise promotions.discovery.timeout.`;
+  } s. To allow more time, ask an administrator to raise promotions.discovery.timeout.`;
   const mask = new Mask([]);
   try {
     const found = await inTime(timeoutMs, late, signal =>
@@ -170,7 +174,7 @@ async function look(
         ),
       }),
     );
-    // Not masked: an artifact with other text would be another version.
+    // Not masked: changing an artifact's text would change its version.
     const { artifacts, cursor } = found;
     const message = mask.json(found.message);
     const notes = mask.json(found.notes ?? []);
@@ -201,7 +205,7 @@ async function look(
         left > 0
           ? [
               ...notes,
-              `Only the newest ${MAX_FOUND} were taken; ${left} older ones were skipped.`,
+              `Used the newest ${MAX_FOUND} artifacts and skipped ${left} older ones.`,
             ]
           : notes,
     };
@@ -209,19 +213,19 @@ async function look(
     const message = withoutMarks(mask.error(error).message);
     if (message !== before.error) {
       context.logger.warn(
-        `The search for freight of origin ${before.origin} of ${snapshot.entityRef} failed: ${message}`,
+        `Freight discovery failed for origin ${before.origin} of ${snapshot.entityRef}: ${message}`,
       );
     }
     return failed(message);
   }
 }
 
-/** The newest first. */
+/** Newest first. */
 function knownArtifacts({ artifacts }: SubscriptionState): Artifact[] {
   return Array.isArray(artifacts) ? artifacts : [];
 }
 
-/** The same for the same version, whatever else is said about it. */
+/** Identifies the version of an artifact, ignoring its metadata. */
 function identity(artifact: Artifact): string {
   return freightId('', [artifact]);
 }

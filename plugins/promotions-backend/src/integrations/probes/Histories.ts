@@ -9,18 +9,20 @@ import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { inTime } from '../../lib/inTime';
 
-/** Pipelines whose answers are remembered; who is forgotten is asked anew. */
+/** Maximum number of pipelines with cached results. */
 const MOST_PIPELINES = 10_000;
-/** Reports of one pipeline that are waited for, and then some. */
+/**
+ * Maximum number of cached commits per pipeline. Well above the usual number of
+ * pending reports.
+ */
 const MOST_COMMITS = 100;
 
-/** What {@link Histories} needs. */
 export interface HistoriesOptions {
   store: Pick<Store, 'readSnapshot'>;
-  /** Those that modules bring. */
+  /** The commit histories that modules provide. */
   known(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
-  /** There is an answer for the pipeline. */
+  /** Called when a result is available for the pipeline. */
   answered(pipelineId: string): void;
   timeoutMs: number;
   logger: LoggerService;
@@ -29,9 +31,9 @@ export interface HistoriesOptions {
 type Answers = Record<string, string[]>;
 
 /**
- * Finds out whether a commit that was reported holds what was promoted. Answers
- * never change, and what came of them is stored by the pass that uses them; so
- * they are only kept in memory, and each replica finds out for itself.
+ * Checks whether a reported commit contains a promoted one. Results never
+ * change, and the engine pass that uses them stores the outcome, so each
+ * replica only caches them in memory.
  */
 export class Histories {
   readonly #answers = new LRUCache<string, Answers>({ max: MOST_PIPELINES });
@@ -43,7 +45,7 @@ export class Histories {
     return this.#answers.get(pipelineId);
   }
 
-  /** Asks what is not being asked already. Never throws. */
+  /** Starts the searches that are not already running. Never throws. */
   ask(pipelineId: string, questions: readonly HistoryQuestion[]): void {
     for (const question of questions) {
       const key = `${pipelineId} ${question.commit}`;
@@ -70,22 +72,25 @@ export class Histories {
     try {
       const held = await inTime(
         timeoutMs,
-        `No answer within ${timeoutMs} ms.`,
+        `Timed out after ${timeoutMs} ms.`,
         signal => this.#find(pipelineId, question, signal),
         stopped,
       );
       this.#remember(pipelineId, question.commit, held);
       answered(pipelineId);
     } catch (error) {
-      // The pass that finds it unanswered asks again.
+      // The next engine pass retries the search.
       logger.warn(
-        `The history of the reported commit ${question.commit} could not be searched`,
+        `Failed to search the history of reported commit ${question.commit}`,
         error as Error,
       );
     }
   }
 
-  /** By repository: what cannot be had of one says nothing about the others. */
+  /**
+   * Searches each repository separately, so that an inaccessible one does not
+   * affect the others.
+   */
   async #find(
     pipelineId: string,
     { commit, among }: HistoryQuestion,
@@ -126,7 +131,7 @@ export class Histories {
   }
 }
 
-/** What is not granted, or not there, holds nothing. */
+/** Treats a repository that is missing or not granted as having no matches. */
 function unlessTerminal(error: unknown): string[] {
   if (isTerminal(error)) {
     return [];

@@ -118,7 +118,7 @@ export class ProbeInputs {
     if (byStep && !stepWatches.some(isSame)) {
       return 'over';
     }
-    // What a step registers is data, and may contain text from anywhere.
+    // A step's config is data, not a template, and may contain untrusted text.
     const isTemplate = !byStep && JSON.stringify(watch.config).includes('${{');
     const { freight: _requests, ...described } = stage;
     return {

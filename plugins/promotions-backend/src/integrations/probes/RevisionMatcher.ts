@@ -86,7 +86,7 @@ export class RevisionMatcher {
     const [found] = await this.options.pipelines.find([event]);
     const judged = judge(event, sender, found);
     if (judged.refused) {
-      // The intake refuses it with the reason.
+      // The event receiver rejects it and gives the reason.
       return event;
     }
     const { stage, target } = event;

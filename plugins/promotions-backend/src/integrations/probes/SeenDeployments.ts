@@ -20,8 +20,9 @@ interface Answer {
 type Place = Parameters<Store['readReported']>[0][number];
 
 /**
- * Says which watch reports for which target. One for each: two would
- * contradict each other without end. The document stands before steps.
+ * Assigns at most one reporting watch to each target, because two could keep
+ * contradicting each other. Watches in the document take precedence over those
+ * of steps.
  */
 export function withReporters(
   { stages }: Pipeline,
@@ -61,7 +62,9 @@ export function withReporters(
   });
 }
 
-/** The status stands: events may report for the targets. */
+/**
+ * Adds a hint but keeps the status, because events may report for the targets.
+ */
 function withTargetHint(
   answer: Answer,
   { couldReportFor = [] }: Probe,
@@ -82,12 +85,15 @@ function withTargetHint(
 }
 
 /**
- * Makes deployment events of what condition sources see. It is compared with
- * what is stored, so nothing depends on having seen a change happen.
+ * Creates deployment events from the results of condition sources. Compares
+ * them with the stored state, so a missed change does no harm.
  */
 export class SeenDeployments {
   readonly #known: DataLoader<Place, Reported | undefined>;
-  /** A target keeps one unknown revision only: others must not be news for ever. */
+  /**
+   * The last report per target. Only one unknown revision is stored per target,
+   * so the others would otherwise be reported on every probe.
+   */
   readonly #told = new Map<string, Record<string, string>>();
 
   constructor(
@@ -104,7 +110,10 @@ export class SeenDeployments {
     });
   }
 
-  /** Asks, and reports what is new. A report that is refused is the answer's error. */
+  /**
+   * Queries the source and reports changes. A rejected report becomes the error
+   * of the result.
+   */
   async take(
     probe: Probe,
     ask: (fresh: boolean) => Promise<Answer>,
@@ -126,11 +135,12 @@ export class SeenDeployments {
       if (!(await this.#news(probe, place, first))) {
         return first;
       }
-      // The cache of this replica may be behind what another has reported.
+      // Bypass this replica's cache, which may be older than another replica's
+      // report.
       const confirmed = await ask(true);
       const news = await this.#news(probe, place, confirmed);
       if (news) {
-        // The grants of the pipeline have let the source look there.
+        // The source has already passed the pipeline's grant checks.
         const sender = {
           name: `${probe.watch.uses}:${news.from}`,
           maySpeakFor: () => true,
@@ -145,14 +155,14 @@ export class SeenDeployments {
       }
       return confirmed;
     } catch (error) {
-      // The environment accepts other senders only, which then report instead.
+      // The environment only accepts other senders, which report instead.
       if (probe.askedBy === 'step' && error instanceof NotAllowedError) {
         return first;
       }
       return {
         ...first,
         asked: {
-          error: `The deployment cannot be reported. ${messageOf(error)}`,
+          error: `Failed to report the deployment. ${messageOf(error)}`,
         },
       };
     }
@@ -234,7 +244,7 @@ export class SeenDeployments {
         ),
     );
     const key = `${stage}/${target}`;
-    // What another replica has reported since makes the same words news again.
+    // Report the same state again if another replica has contradicted it since.
     const contrary = known?.reports?.filter(
       report => !events.some(event => repeats(event, report)),
     );

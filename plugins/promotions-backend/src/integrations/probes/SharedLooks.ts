@@ -9,29 +9,28 @@ import {
 } from '../../database/Store';
 import { Gathering } from '../watcher/Gathering';
 
-/** Something outside that every replica knows how to look at. */
+/** A poll that any replica can run. */
 export interface SharedLook extends Omit<ProbeAsk, 'definition'> {
-  /** What is asked: when that changes, it is asked at once. */
+  /** The definition of the poll. A change makes it due immediately. */
   asks: unknown;
   /**
-   * Until the next one, where nothing comes in between: of who has taken it and
-   * does not end it, others take it over after that.
+   * Lease duration. Another replica takes over when it expires. Also the
+   * default delay until the next poll.
    */
   holdMs: number;
 }
 
-/** A look that was taken. */
 export type TakenLook = Extract<ProbeClaim, { hold: number }>;
 
-/** Wait so long when the store cannot be asked. */
+/** Retry delay after a store error. */
 const RETRY_MS = 10_000;
-/** Statements grow with what they are about. */
+/** Limits the size of SQL statements. */
 const MOST_TOGETHER = 1_000;
 
 /**
- * Looks that several replicas would make, made by one of them. When the next
- * one is due, and how many have failed in a row, is known to all. What is asked
- * at the same time is taken together, by one statement.
+ * Ensures that only one replica runs each poll. The due time and the number of
+ * consecutive failures are shared through the store. Concurrent claims are
+ * batched.
  */
 export class SharedLooks {
   readonly #claims: DataLoader<ProbeAsk, ProbeClaim>;
@@ -69,11 +68,12 @@ export class SharedLooks {
   }
 
   /**
-   * Looks, if it is due and nobody else does. Never throws.
+   * Runs the poll if it is due and no other replica has the lease. Never
+   * throws.
    *
-   * @param make - gets how many looks have failed in a row; undefined when there
-   * is nothing to look at any more
-   * @returns when to try again; undefined when there is nothing to look at
+   * @param run - gets the number of consecutive failures, and returns undefined
+   * to stop polling
+   * @returns the delay until the next attempt, or undefined to stop polling
    */
   async look(
     { asks, ...ref }: SharedLook,
@@ -90,7 +90,7 @@ export class SharedLooks {
     }
     const begun = performance.now();
     const next = await make(claim).catch(error => {
-      this.options.logger.warn(`Checking ${ref.key} failed`, error);
+      this.options.logger.warn(`Failed to poll ${ref.key}`, error);
       return { failures: claim.failures + 1, inMs: RETRY_MS };
     });
     if (!next) {
@@ -105,20 +105,20 @@ export class SharedLooks {
     return { nextInMs: inMs };
   }
 
-  /** All looks of the stage are due at once. Never throws. */
+  /** Makes all polls of the stage due immediately. Never throws. */
   async wake(pipelineId: string, stage: string): Promise<void> {
     const { access, logger } = this.options;
     try {
       await access.store.makeProbesDue(pipelineId, stage, access.now());
     } catch (error) {
       logger.warn(
-        `The conditions of stage ${stage} are checked later`,
+        `Failed to trigger the probes of stage ${stage}; they will run on schedule`,
         error as Error,
       );
     }
   }
 
-  /** Where the store does not answer, all of it is due again in a while. */
+  /** If the store fails, reschedules all polls after the retry delay. */
   async #orRetried(
     asked: readonly unknown[],
     work: () => Promise<ProbeClaim[]>,
@@ -127,7 +127,7 @@ export class SharedLooks {
       return await work();
     } catch (error) {
       this.options.logger.warn(
-        'The replicas could not agree who checks what; it is tried again',
+        'Failed to update poll leases; retrying',
         error as Error,
       );
       return asked.map(() => ({ dueInMs: RETRY_MS }));

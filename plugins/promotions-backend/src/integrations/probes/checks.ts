@@ -22,19 +22,17 @@ import { stagesOf } from '../../outbound';
 import { messageOf } from '../../lib/messageOf';
 import { AskContext, askSource } from '../watcher/askSource';
 
-/** What asking checks needs of its surroundings. */
 export interface CheckContext extends AskContext {
   access: PipelineAccess;
 }
 
-/** What is kept of an answer, in characters of JSON. */
+/** Maximum size of a stored response, in characters of JSON. */
 const MAX_RESPONSE = 64 * 1024;
 
 /**
- * Asks an external system what a `check` gate wants to know, and writes what
- * it said, or that it did not. What has been answered, or is asked anew, in
- * the meantime is not asked; nor is what was answered for a gate that has
- * changed since kept.
+ * Queries the source of a `check` gate, and stores the response or the error.
+ * Skips a check that has since been answered or requested again, and discards
+ * the response if the gate has changed.
  */
 export async function askCheck(
   context: CheckContext,
@@ -48,7 +46,8 @@ export async function askCheck(
     !question ||
     access.now().getTime() + question.check.timeout > Date.parse(ask.askAgainAt)
   ) {
-    // It came too late: somebody else may ask before it is answered.
+    // Too late: another replica may repeat the request before this one
+    // finishes.
     return;
   }
   const heard = await hear(context, snapshot, question);
@@ -97,7 +96,7 @@ async function hear(
   }
 }
 
-/** @throws Error for an answer that cannot be kept */
+/** @throws Error if the response is too large to store */
 function replyOf({
   response,
   deployment: _deployment,
@@ -110,9 +109,9 @@ function replyOf({
   const json = JSON.stringify(response);
   if (json.length > MAX_RESPONSE) {
     throw new Error(
-      `The answer is larger than ${
+      `The response exceeds the limit of ${
         MAX_RESPONSE / 1024
-      } KiB, which is the limit. Request less data.`,
+      } KiB. Request less data.`,
     );
   }
   return { ...words, response: JSON.parse(json) };

@@ -5,8 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * Of revisions that may have failed, the one whose freight the target is
- * expected to deploy. A suspicion never makes drift or new freight.
+ * Selects, from the revisions that may have failed, the one whose freight the
+ * target is expected to deploy. A suspected revision never causes drift or
+ * creates freight.
  */
 export function failedAmong(
   snapshot: PipelineSnapshot,
@@ -41,7 +42,7 @@ export function failedAmong(
         ]
       : [];
   });
-  // The failure is explained, and no fault of what is rolled back to.
+  // A known failure explains this one, so do not blame the rollback's freight.
   if (named.some(({ phase }) => phase === 'Failed')) {
     return undefined;
   }

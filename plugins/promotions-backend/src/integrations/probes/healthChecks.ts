@@ -6,18 +6,20 @@ import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common
 import { keyOf } from '../../engine/healthChecks';
 import { StageHealthChecks } from '../../database/Store';
 
-/** One condition that is watched in a stage, and who asked for that. */
+/** A condition that is watched in a stage. */
 export interface StageWatch {
   stage: string;
   watch: ConditionWatch;
-  /** The document, or a step for as long as its freight is in the stage. */
+  /**
+   * `probe` if the document declares it. `step` if a step registered it, which
+   * lasts while its freight is in the stage.
+   */
   askedBy: 'probe' | 'step';
 }
 
 /**
- * All that is watched in the stages of a pipeline. A condition is watched in
- * one way: what the document declares stands before what steps ask for, and of
- * those what came last.
+ * The watches of all stages of a pipeline, one per condition. The document
+ * takes precedence over steps, and later steps over earlier ones.
  */
 export function stageWatches(
   pipeline: Pipeline,
@@ -52,7 +54,10 @@ export function currentWatches({
   return stageWatches(pipeline, checks);
 }
 
-/** Whether the condition is watched for the same reason, in whatever way. */
+/**
+ * Whether the condition is still watched with the same `askedBy`, even if its
+ * settings have changed.
+ */
 export function isStillWatched(
   snapshot: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
   asked: StageWatch,

@@ -20,34 +20,37 @@ import { ProbeInput } from './ProbeInputs';
 import { SeenDeployments } from './SeenDeployments';
 import { WriteContext, writeResult } from './writeResult';
 
-/** One condition that is watched. */
 export interface Probe extends StageWatch {
   pipelineId: string;
   /** The target whose deployments it reports. */
   reportsFor?: string;
-  /** Targets without a reporter, where it would be one if it named any. */
+  /**
+   * Targets without a reporter that this probe could report for if it set
+   * `target`.
+   */
   couldReportFor?: string[];
 }
 
-/** What a probe needs of its surroundings. */
 export interface ProbeContext extends AskContext, WriteContext {
   deployments?: SeenDeployments;
-  /** Asks when there is a place for it. */
+  /** Runs a request within the concurrency limit. */
   inTurn<T>(ask: () => Promise<T>): Promise<T>;
-  /** Whether the condition was extended, and nobody else has to know: see the store. */
+  /**
+   * Extends the stored condition without an engine pass, and returns whether it
+   * did. See `Store.extendConditions`.
+   */
   extend(found: Observation): Promise<boolean>;
 }
 
-/** Failing probes are asked less and less often, up to this. */
+/** Maximum delay between failing probes. */
 const MAX_BACKOFF_MS = 5 * 60_000;
 
 /**
- * Asks the condition source once and writes what it said, which counts as long
- * as its time to live. An error makes the condition `Unknown`, with the last
- * value in its message. Most of the time it says what it said before: then all
- * but the condition is left alone.
+ * Queries the condition source once and stores the result, which is valid for
+ * its TTL. An error makes the condition `Unknown`, with the last status in its
+ * message. An unchanged result only extends the stored condition.
  *
- * @returns whether the source answered
+ * @returns whether the source responded
  */
 export async function probeOnce(
   context: ProbeContext,
@@ -68,7 +71,7 @@ export async function probeOnce(
   }
   const { left } = asked.report;
   if (left?.length) {
-    // First, so that the pass below understands who has reported it already.
+    // Save this first, so that the engine pass below can match earlier reports.
     await context.access.store.saveLeftOutside({
       pipelineId,
       stage,
@@ -83,7 +86,7 @@ export async function probeOnce(
     );
     return true;
   }
-  // Whether it counts depends on what the stage runs.
+  // The effect of `False` depends on the stage's current freight.
   const mayExtend = condition.status !== 'False';
   if (
     !mayExtend ||
@@ -116,8 +119,8 @@ async function request(
     : undefined;
   const ask = (fresh: boolean) =>
     context.inTurn(async () => ({
-      // When it was asked, not when it answered: what is deployed in between is
-      // not what the answer is about.
+      // Use the request time: the response may not reflect a deployment that
+      // happens in between.
       askedAt: now(),
       asked: await askSource(context, {
         ...watch,
@@ -147,7 +150,7 @@ function conditionOf(
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,
     lastTransitionAt: at,
-    // That nothing is known does not become less true, nor what is over.
+    // `Unknown` and final statuses never expire.
     expiresAt:
       status === 'Unknown' || status === watch.until
         ? undefined
@@ -169,8 +172,8 @@ function unknown(error: string, known: Condition | undefined): ConditionReport {
 }
 
 /**
- * Milliseconds until the next probe after `failures` failed ones in a row. One
- * that answers is asked again early enough that its answer never expires.
+ * Milliseconds until the next probe after `failures` consecutive failures. A
+ * successful probe is repeated before its result expires.
  */
 export function nextProbeIn(
   { every, ttl }: Pick<ConditionWatch, 'every' | 'ttl'>,

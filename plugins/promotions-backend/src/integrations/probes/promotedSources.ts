@@ -48,8 +48,8 @@ export function promotedSources(
   }
   const meaning = (kind: string) =>
     sources.find(one => meaningOf(snapshot, place, one.revision).kind === kind);
-  // Older notifications name no repository, and nothing is left before the
-  // first push.
+  // Older notifications name no repository, and no revision is recorded before
+  // the first push.
   const pushes = place.stage.promotion.steps.some(
     ({ uses }) => uses === 'git-push',
   );
@@ -64,7 +64,7 @@ export function promotedSources(
   return [(source ?? sources[0]).revision];
 }
 
-/** A pushed commit may only ask a parent application for this chart version. */
+/** A pushed commit may only set this chart version in a parent application. */
 function isChartOfOne(freight: Freight[], { revision }: DeployedSource) {
   const having = freight.filter(({ artifacts }) =>
     freightMatchesRevision(

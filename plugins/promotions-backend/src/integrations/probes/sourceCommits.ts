@@ -17,10 +17,11 @@ type Source = NonNullable<DiscoveredArtifact['builtFrom']>;
 type Details = Pick<CommitArtifact, 'subject' | 'author' | 'createdAt'>;
 
 /**
- * Adds the commits that artifacts were built from. One that cannot be read is
- * added all the same: the id of freight must not depend on a forge being up.
+ * Adds the commits that artifacts were built from. Unreadable commits are added
+ * too, because the freight ID must not depend on the availability of the Git
+ * host.
  *
- * @returns `unread`: sentences for the timeline
+ * @returns `unread`: messages for the timeline
  */
 export async function withSourceCommits(
   found: DiscoveredArtifact[][],
@@ -55,16 +56,16 @@ export async function withSourceCommits(
             createdAt: commit.at,
           };
         }
-        why = 'The repository does not have it.';
+        why = 'Commit not found in the repository.';
       } catch (error) {
         why = withoutMarks(mask.error(error).message);
       }
     }
     unread.push(
-      `The commit ${source.commit.slice(
+      `Failed to read commit ${source.commit.slice(
         0,
         8,
-      )} could not be read, so it does not count in the lead time. ${why}`,
+      )}, so it is excluded from the lead time. ${why}`,
     );
     return {};
   }

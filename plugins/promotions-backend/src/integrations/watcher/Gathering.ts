@@ -1,16 +1,16 @@
-/** What has come of a look waits so long for that of others. */
+/** Maximum time that a write waits for other polls to finish. */
 const LONGEST_MS = 200;
 
 /**
- * Gathers what is to be written, as long as there is more to come: what came of
- * the last look is written at once, with all that waits.
+ * Batches writes while polls are in flight, and flushes when the last one
+ * finishes.
  */
 export class Gathering {
   #underWay = 0;
   #timer?: NodeJS.Timeout;
   #waiting: Array<() => void> = [];
 
-  /** Something may come of it. */
+  /** Runs work that may schedule a write. */
   async during<T>(work: () => Promise<T>): Promise<T> {
     this.#underWay++;
     try {
@@ -23,7 +23,7 @@ export class Gathering {
     }
   }
 
-  /** For a `DataLoader`. */
+  /** The `batchScheduleFn` of a `DataLoader`. */
   readonly schedule = (write: () => void) => {
     this.#waiting.push(write);
     if (this.#underWay === 0) {

@@ -1,13 +1,16 @@
 import pLimit, { Limit } from 'p-limit';
 import { Gathering } from './Gathering';
 
-/** What is asked within this is taken together. */
+/** Polls that can start within this time are claimed in one batch. */
 const SOON_MS = 500;
 const MOST_TOGETHER = 500;
-/** Of what is asked, as far as it counts for how long that takes. */
+/** Weight of the latest request in the moving average of durations. */
 const NEWEST = 0.1;
 
-/** Lets so much outside be asked at a time, and knows how long that takes. */
+/**
+ * Limits the number of concurrent outbound requests, and tracks their average
+ * duration.
+ */
 export class Turns {
   readonly #limit: Limit;
   #takesMs = SOON_MS;
@@ -19,7 +22,6 @@ export class Turns {
     this.#limit = pLimit(concurrency);
   }
 
-  /** Asks when it is its turn. */
   async take<T>(ask: () => Promise<T>): Promise<T> {
     return this.gathering.during(() =>
       this.#limit(async () => {
@@ -34,7 +36,9 @@ export class Turns {
     );
   }
 
-  /** How much may wait for its turn that is asked within a moment. */
+  /**
+   * Number of requests that can be expected to start within the batch window.
+   */
   get soon(): number {
     return Math.min(
       MOST_TOGETHER,

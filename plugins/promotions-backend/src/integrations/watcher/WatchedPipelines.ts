@@ -9,22 +9,20 @@ import { Watcher } from './Watcher';
 const PAGE = 500;
 const TOGETHER_MS = 100;
 
-/** What is watched of a pipeline. */
 interface Watched {
-  /** When its document came into force. */
+  /** When the pipeline's document took effect. */
   inForce: string;
-  /** What steps asked for, as JSON. */
+  /** The health checks that steps registered, as JSON. */
   checks: string;
 }
 
 /**
- * Has the watcher watch what the documents in force ask for, and what steps
- * have asked to be watched for what is current, also where another process has
- * read or run them.
+ * Syncs the watcher with the active documents and the health checks that steps
+ * registered for the current freight, including changes made by other replicas.
  */
 export class WatchedPipelines {
   readonly #watched = new Map<string, Watched>();
-  /** Of pipelines in which something happens at about the same time, together. */
+  /** Batches the reads of pipelines that change at about the same time. */
   readonly #checks = new DataLoader<string, StageHealthChecks[]>(
     async ids => {
       const all = await this.#allChecks([...new Set(ids)]);
@@ -46,9 +44,9 @@ export class WatchedPipelines {
     >,
     private readonly watcher: Pick<Watcher, 'watch' | 'forget'>,
     /**
-     * Called once with each pipeline whose document is older than the process,
-     * as the rules of the configuration change only at a start. Whoever writes
-     * a later document says when the engine looks, which in a wave is not now.
+     * Called once for each pipeline whose document is older than the process,
+     * because configured rules only change on startup. The writer of a newer
+     * document schedules the engine pass itself, and delays it during a wave.
      */
     private readonly wake: (pipelineId: string) => void,
     private readonly startedAt = new Date(),
@@ -76,13 +74,19 @@ export class WatchedPipelines {
     }
   }
 
-  /** Watches what the pipeline's document asks for; `written` saves reading it. */
+  /**
+   * Updates the watches of a pipeline. Pass `written` to avoid reading its
+   * document.
+   */
   async follow(summary: PipelineSummary, written?: Pipeline): Promise<void> {
     const checks = await this.#checksOf(summary.id);
     await this.#follow(summary, checks, written);
   }
 
-  /** Something has happened in a stage: steps may ask for something else now. */
+  /**
+   * Updates the watches after a change in a stage, if its health checks have
+   * changed.
+   */
   async refresh(pipelineId: string): Promise<void> {
     const checks = await this.#checksOf(pipelineId);
     if (this.#watched.get(pipelineId)?.checks === JSON.stringify(checks)) {
@@ -123,7 +127,7 @@ export class WatchedPipelines {
     return this.#checks.load(pipelineId);
   }
 
-  /** By pipeline. */
+  /** Keyed by pipeline ID. */
   async #allChecks(
     pipelineIds?: string[],
   ): Promise<Map<string, StageHealthChecks[]>> {

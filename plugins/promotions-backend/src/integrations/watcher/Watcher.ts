@@ -16,15 +16,19 @@ import { SharedLooks } from '../probes/SharedLooks';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
 import { Turns } from './Turns';
 
-/** Beside the time for an answer, for what is read before and written after. */
+/**
+ * Added to the request timeout, for the reads before and the writes after it.
+ */
 const SPARE_MS = 15_000;
-/** Others may take a look over at the end of its interval, unless that is longer. */
+/**
+ * Up to this interval, a lease lasts until the next poll. Above it, the lease
+ * only covers the request.
+ */
 const LONGEST_HOLD_MS = 60_000;
 
 /**
- * Keeps an eye on what lies outside: the conditions that stages watch, and the
- * places that origins subscribe to. Every replica runs one; each look is made
- * by one of them.
+ * Polls the conditions of stages and the subscriptions of origins. Every
+ * replica runs a watcher, but only one of them runs each poll.
  */
 export class Watcher {
   readonly #origins = new Map<string, Origin[]>();
@@ -36,10 +40,9 @@ export class Watcher {
 
   constructor(
     private readonly options: {
-      /** For the conditions that are watched, and for checks. */
+      /** Used for both probes and `check` gates. */
       probes: CheckContext & Pick<ProbeContext, 'deployments'>;
       discovery: DiscoveryContext;
-      /** Milliseconds between two looks at the subscriptions of an origin. */
       discoveryIntervalMs: number;
       concurrency: number;
     },
@@ -64,8 +67,8 @@ export class Watcher {
   }
 
   /**
-   * Watches what the pipeline's document asks for, and what steps asked to be
-   * watched for what is current, and nothing else of it.
+   * Replaces the pipeline's watches with those of its document and the given
+   * health checks.
    */
   watch(
     pipelineId: string,
@@ -91,7 +94,7 @@ export class Watcher {
     this.#scheduler.keepOnly(`${pipelineId}/`, keys);
   }
 
-  /** Stops watching anything of the pipeline. */
+  /** Removes all watches of the pipeline. */
   forget(pipelineId: string) {
     this.#origins.delete(pipelineId);
     this.#scheduler.keepOnly(`${pipelineId}/`, new Set());
@@ -99,10 +102,10 @@ export class Watcher {
     this.#probes.deployments?.forget(pipelineId);
   }
 
-  /** Looks at the conditions of a stage at once: something happened there. */
+  /** Probes the conditions of a stage immediately. */
   async probeStage(pipelineId: string, stage: string): Promise<void> {
     const prefix = `${pipelineId}/stage/${stage}/`;
-    // Every replica watches the same: where nothing is, nobody has to know.
+    // All replicas have the same watches, so skip the write if there are none.
     if (this.#scheduler.has(prefix)) {
       await this.#shared.wake(pipelineId, stage);
       this.#scheduler.kick(prefix);
@@ -110,8 +113,7 @@ export class Watcher {
   }
 
   /**
-   * Asks what checks want to know, each question once. Should it get lost, the
-   * pass that finds it unanswered asks again.
+   * Runs checks, without duplicates. The next engine pass retries a lost check.
    */
   ask(pipelineId: string, asks: readonly CheckAsk[]) {
     for (const ask of asks) {
@@ -126,7 +128,7 @@ export class Watcher {
     }
   }
 
-  /** Looks at the origins of all pipelines that have such a subscription. */
+  /** Polls the origins of all pipelines with a matching subscription. */
   async discoverWhere(
     matches: (subscription: Origin['subscriptions'][number]) => boolean,
   ): Promise<void> {
@@ -137,7 +139,7 @@ export class Watcher {
     }
   }
 
-  /** Looks at all origins of a pipeline at once. */
+  /** Polls all origins of a pipeline immediately. */
   async discover(pipelineId: string): Promise<void> {
     await this.#shared.wake(pipelineId, '');
     this.#scheduler.kick(`${pipelineId}/origin/`);
@@ -147,7 +149,10 @@ export class Watcher {
     await this.#scheduler.stop();
   }
 
-  /** What is taken is asked soon: the quicker that is, the more is taken together. */
+  /**
+   * Adapts the batch size to the request duration, so that claimed polls start
+   * soon.
+   */
   async #inTurn<T>(ask: () => Promise<T>): Promise<T> {
     const result = await this.#turns.take(ask);
     const { soon } = this.#turns;
@@ -185,7 +190,7 @@ export class Watcher {
           }
         } catch (error) {
           this.#probes.logger.warn(
-            `Checking ${watch.type} of stage ${stage} failed`,
+            `Failed to probe ${watch.type} of stage ${stage}`,
             error as Error,
           );
         }
@@ -200,7 +205,7 @@ export class Watcher {
       await this.#inTurn(() => askCheck(probes, pipelineId, ask));
     } catch (error) {
       probes.logger.warn(
-        `The check ${ask.gate} of stage ${ask.stage} failed`,
+        `Failed to run check ${ask.gate} of stage ${ask.stage}`,
         error as Error,
       );
     }
@@ -231,7 +236,7 @@ export class Watcher {
           }
         } catch (error) {
           discovery.logger.warn(
-            `The search for freight of origin ${origin.name} failed`,
+            `Freight discovery failed for origin ${origin.name}`,
             error as Error,
           );
         }

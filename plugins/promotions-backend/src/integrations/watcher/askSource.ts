@@ -20,7 +20,6 @@ import { inTime } from '../../lib/inTime';
 import { secretSafeFetch } from '../../lib/secretSafeFetch';
 import { masking } from './masking';
 
-/** What asking a condition source needs of its surroundings. */
 export interface AskContext {
   source(uses: string): ConditionSource | undefined;
   outboundFor: Outbounds['outboundFor'];
@@ -28,20 +27,19 @@ export interface AskContext {
   logger: LoggerService;
 }
 
-/** What is asked, for which pipeline. */
 export interface Question {
   uses: string;
   /** Validated with the schema of the source, after rendering. */
   config: unknown;
   /** For `${{ }}` in `config`, besides `secrets`. If absent, it is not rendered. */
   variables?: Record<string, unknown>;
-  /** Milliseconds for the answer. */
+  /** In milliseconds. */
   timeout: number;
   asker: Asker;
   watch?: WatchedCondition;
 }
 
-/** The pipeline that something is asked for, and what may be reached for it. */
+/** The pipeline on whose behalf a source is queried. */
 export interface Asker
   extends Pick<
     SourceContext<unknown>,
@@ -54,9 +52,9 @@ export interface Asker
 }
 
 /**
- * Asks a condition source once, within its time and within what the pipeline's
- * entity is granted. Whatever goes wrong is an error in words, and never thrown.
- * Neither holds credentials.
+ * Queries a condition source once, within the timeout and the grants of the
+ * pipeline's entity. Returns errors instead of throwing them. Masks credentials
+ * in both the report and the error.
  */
 export async function askSource(
   context: AskContext,
@@ -66,7 +64,7 @@ export async function askSource(
   const source = context.source(uses);
   if (!source) {
     return {
-      error: `No installed module provides the condition source ${uses}.`,
+      error: `Unknown condition source ${uses}. Install the module that provides it.`,
     };
   }
   const mask = new Mask([]);
@@ -78,7 +76,8 @@ export async function askSource(
       source,
       mask,
     );
-    // Not the credentials that the mask learns later: a source may need those.
+    // Excludes credentials that are added to the mask later: a source may need
+    // those.
     const named = new Mask(secrets).sparingWords();
     const outbound = context.outboundFor(asker.entity, { for: reachedBy });
     const fetch = secretSafeFetch(outbound, value => named.json(value));
@@ -91,9 +90,9 @@ export async function askSource(
     });
   };
   try {
-    const late = `There was no answer within ${timeout} ms.`;
+    const late = `Timed out after ${timeout} ms.`;
     const said = await inTime(timeout, late, probe);
-    // As JSON first, which refuses what contains itself.
+    // Serialize first, which rejects circular references.
     const report = mask
       .sparingWords()
       .json<ConditionReport | null>(JSON.parse(JSON.stringify(said ?? null)));
@@ -155,7 +154,7 @@ async function renderConfig(
   };
 }
 
-/** What is kept of anything that was said, in characters. */
+/** Maximum length of each stored text field, in characters. */
 const MAX_WORDS = 2_000;
 
 function words({
@@ -172,12 +171,12 @@ function words({
   };
 }
 
-/** No database keeps a NUL character in a text. */
+/** Also removes NUL characters, which databases reject in text. */
 function kept(text: string): string {
   return String(text).replaceAll('\0', '').slice(0, MAX_WORDS);
 }
 
-/** @throws Error that names the field */
+/** @throws Error that names the invalid field */
 function checked(source: ConditionSource, config: unknown): unknown {
   const result = source.schema.safeParse(config);
   if (!result.success) {
@@ -187,7 +186,7 @@ function checked(source: ConditionSource, config: unknown): unknown {
       )
       .join('; ');
     throw new Error(
-      `The condition source ${source.uses} cannot use this configuration: ${wrong}`,
+      `Invalid config for condition source ${source.uses}: ${wrong}`,
     );
   }
   return result.data;

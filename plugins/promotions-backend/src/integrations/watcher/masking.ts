@@ -2,12 +2,15 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { Outbound } from '@promotions/backstage-plugin-promotions-node';
 import { Mask } from '../../execution/secrets/Mask';
 
-/** Not all that may hold one, such as `X-Project-Key`: gates decide on the masked answer. */
+/**
+ * Deliberately excludes headers such as `X-Project-Key`, because gates evaluate
+ * the masked response.
+ */
 const CREDENTIAL_HEADER = /(authorization|api-?key|password|secret|token)$/i;
 
 /**
- * The outbound client and logger of a source. The mask learns the credentials
- * that the source receives from grants, and those that it sends.
+ * Wraps the outbound client and logger of a source. Adds the credentials that
+ * the source receives from grants or sends in headers to the mask.
  */
 export function masking(
   mask: Mask,
@@ -37,7 +40,7 @@ export function masking(
   };
 }
 
-/** Servers repeat a token without its scheme, and a password decoded. */
+/** Servers may echo a token without its scheme, or a decoded password. */
 function secretsIn(header: string): string[] {
   const token = header.replace(/^\w+ +/, '');
   return /^basic /i.test(header)

@@ -30,32 +30,32 @@ export interface PipelineIdentity {
   entityRef: string;
 }
 
-/** To which environment a stage belongs, and why. */
+/** A stage's environment, and why it belongs to it. */
 export interface Membership {
   environment: Environment;
-  /** A sentence; absent where the document asks for it. */
+  /** Undefined if the document declares the environment. */
   reason?: string;
 }
 
-/** A pipeline whose stages are told where they belong, and why. */
+/** A pipeline whose stages have been assigned to environments. */
 export interface AssignedPipeline {
   pipeline: Pipeline;
-  /** By the name of the stage. */
+  /** Keyed by stage name. */
   memberships: ReadonlyMap<string, Membership>;
 }
 
-/** Files of a repository that are to be changed, on a branch or by a tag. */
+/** A change to the files of a branch or tag. */
 interface RepositoryChange {
   url: URL;
   branch: string;
-  /** Absent: whatever there is. */
+  /** If omitted, any file may change. */
   paths?: readonly string[];
 }
 
-/** What of an environment others may not reach, and what to do about it. */
+/** An error message, or undefined if access is allowed. */
 type Refusal = string | undefined;
 
-/** What stages may reach of what belongs to environments. */
+/** Access checks for the resources that environments own. */
 export interface EnvironmentReach {
   url(url: URL): Refusal;
   repository(url: URL): Refusal;
@@ -70,13 +70,16 @@ const MAX_CACHED_STAGES = 50_000;
 
 /** The environments that administrators have declared. */
 export class Environments {
-  /** Finding it takes longer than many a pass; stages seldom change. */
+  /**
+   * Cached, because computing it is slower than many engine passes and stages
+   * rarely change.
+   */
   /** Bounded by `maxSize`, because `max` preallocates for every instance. */
   readonly #found = new LRUCache<string, { membership?: Membership }>({
     maxSize: MAX_CACHED_STAGES,
     sizeCalculation: () => 1,
   });
-  /** Those of the configuration come first, whatever the positions. */
+  /** Configured environments come first, regardless of position. */
   readonly #strictestFirst: readonly Environment[];
 
   /** @param all - In the order of their positions. */
@@ -117,8 +120,8 @@ export class Environments {
   }
 
   /**
-   * Returns the strictest among the environments whose places the stage reaches
-   * and the one that it declares.
+   * Returns the strictest of the stage's declared environment and those whose
+   * resources it uses.
    */
   of(stage: Stage, pipeline: PipelineIdentity): Membership | undefined {
     if (this.all.length === 0) {
@@ -150,7 +153,7 @@ export class Environments {
     return undefined;
   }
 
-  /** The pipeline with the environment that each of its stages belongs to. */
+  /** Assigns each stage of the pipeline to its environment. */
   assign(
     pipeline: Pipeline,
     { id, entityRef }: Pick<PipelineIdentity, 'id' | 'entityRef'>,
@@ -168,10 +171,11 @@ export class Environments {
   }
 
   /**
-   * What may be reached by stages that belong to some of the environments. Where
-   * several own a place, it belongs to the strictest.
+   * Returns the access checks for stages of the given environments. A resource
+   * with several owners belongs to the strictest.
    *
-   * @param advice - what to do where it is none of theirs
+   * @param advice - the fix to suggest when another environment owns the
+   * resource
    */
   reachOf(
     names: ReadonlySet<string | undefined>,
@@ -224,11 +228,10 @@ export class Environments {
   }
 }
 
-/** Where administrators have declared none. */
 export const NO_ENVIRONMENTS = new Environments([]);
 export const noEnvironments = async () => NO_ENVIRONMENTS;
 
-/** To which environment a stage belongs, and who releases there. */
+/** Describes a stage's environment and its owners. */
 export function membershipOf(environment: Environment): string {
   const owners = listed(environment.owners.map(entityName));
   return `The stage belongs to the environment ${titleOf(environment)}.${
@@ -241,7 +244,9 @@ function titleOf({ name, title = name }: Environment): string {
 }
 
 function adviceFor(environment: Environment): string {
-  return `This stage does not. If it should, write \`environment: ${
+  return `To use it, set \`environment: ${
     environment.name
-  }\` in the stage, which is then under the rules of ${titleOf(environment)}.`;
+  }\` on this stage. The rules of ${titleOf(
+    environment,
+  )} then apply to the stage.`;
 }

@@ -3,15 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Environments } from './Environments';
 
-/** For so long a replica may not know what another one has changed. */
+/** Cache TTL: how long a replica may miss another replica's changes. */
 const AGE_MS = 5_000;
-/** Longer than any lease: who is to stop waiting is told so before. */
+/** Longer than any lease, so that a waiting worker is aborted first. */
 const PATIENCE_MS = 300_000;
 const RETRY_MS = 500;
 
 /**
- * The environments of the configuration and of the database. As long as nothing
- * changes, they are the same object.
+ * Cache of the configured and stored environments. Returns the same object
+ * until they change.
  */
 export class KnownEnvironments {
   #known = new Environments([]);
@@ -23,13 +23,13 @@ export class KnownEnvironments {
     private readonly ageMs = AGE_MS,
   ) {}
 
-  /** What is asked at the same time is read once. */
+  /** Concurrent calls share one read. */
   readonly current = async (): Promise<Environments> => {
     const now = performance.now();
     if (!this.#read || now - this.#read.at >= this.ageMs) {
       const read = { at: now, done: this.#refresh() };
       this.#read = read;
-      // What failed is tried again by whoever asks next.
+      // Do not cache a failed read.
       read.done.catch(() => this.forget());
     }
     await this.#read.done;
@@ -39,7 +39,10 @@ export class KnownEnvironments {
   /** The last result of `current`, for callers that cannot wait. */
   readonly cached = (): Environments => this.#known;
 
-  /** As `current`, for steps: they have not failed when the database is away. */
+  /**
+   * Like `current`, but retries, so that a database outage does not fail a
+   * step.
+   */
   readonly whenRead = async (): Promise<Environments> => {
     const end = performance.now() + PATIENCE_MS;
     for (;;) {
@@ -54,7 +57,9 @@ export class KnownEnvironments {
     }
   };
 
-  /** Those of the database as somebody has just read them. */
+  /**
+   * Updates the cache with stored environments that the caller has just read.
+   */
   from(stored: readonly Environment[]): Environments {
     const all = [...this.configured(), ...stored].sort(
       (a, b) => a.position - b.position,
@@ -65,7 +70,7 @@ export class KnownEnvironments {
     return this.#known;
   }
 
-  /** Has them read again at once. */
+  /** Invalidates the cache. */
   forget() {
     this.#read = undefined;
   }

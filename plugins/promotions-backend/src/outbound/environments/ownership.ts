@@ -17,7 +17,7 @@ import { coversTopic } from '../topics';
 
 type Owner = Pick<Environment, 'owns'>;
 
-/** A file on a branch; without a path, the branch or tag as a whole. */
+/** A file on a branch, or without a path, the whole branch or tag. */
 export interface RepositoryPart {
   url: URL;
   branch: string;
@@ -25,8 +25,8 @@ export interface RepositoryPart {
 }
 
 /**
- * What of an environment's places a stage names, in words; undefined: nothing.
- * Steps may learn more when they run: what they do then is checked again.
+ * Describes a resource of the environment that the stage references, if any.
+ * Resources that steps resolve at run time are checked then.
  */
 export function placeNamed(
   { owns }: Owner,
@@ -66,7 +66,6 @@ export function placeNamed(
   return undefined;
 }
 
-/** Whether an address belongs to the environment. */
 export function ownsUrl({ owns }: Owner, url: URL): boolean {
   return owns.hosts.some(
     ({ host, paths }) =>
@@ -84,7 +83,7 @@ export function ownsTopic({ owns }: Owner, topic: string): boolean {
   return owns.topics.some(pattern => coversTopic(pattern, topic));
 }
 
-/** Whether a repository belongs to the environment: all of it, or any part. */
+/** Whether the environment owns the whole repository, or any part of it. */
 export function ownsRepository(
   { owns }: Owner,
   url: URL,
@@ -98,7 +97,6 @@ export function ownsRepository(
   );
 }
 
-/** Whether a part of a repository belongs to the environment. */
 export function ownsPart(
   { owns }: Owner,
   { url, branch, path }: RepositoryPart,
@@ -113,7 +111,7 @@ export function ownsPart(
   );
 }
 
-/** Whether anything that is changed on the branch may belong to the environment. */
+/** Whether the environment may own any file on the branch. */
 export function ownsAnythingOn(
   { owns }: Owner,
   { url, branch }: RepositoryPart,
@@ -124,12 +122,15 @@ export function ownsAnythingOn(
   );
 }
 
-/** What of an owned part a stage names; empty: the whole repository. */
+/**
+ * The owned path or branch that a stage references. Empty for the whole
+ * repository.
+ */
 function partNamed(
   owned: OwnedRepository,
   { paths, branches }: NamedPlaces,
 ): string | undefined {
-  // Without a branch it is the usual one, which only the repository knows.
+  // No branch means the default branch, whose name is unknown here.
   const branch = [...branches].find(name => coversBranch(owned, name));
   if (owned.branches && branches.size > 0 && branch === undefined) {
     return undefined;
@@ -137,7 +138,7 @@ function partNamed(
   if (!owned.paths) {
     return owned.branches ? branch ?? owned.branches[0] : '';
   }
-  // Paths may begin with the folder of the clone, which is named as well.
+  // Paths may start with the clone directory, which is also among the paths.
   const folders = new Set([...paths].map(resolvedPath));
   return [...paths].find(text =>
     [...below(resolvedPath(text), folders)].some(path =>
@@ -159,7 +160,7 @@ function coversBranch({ branches }: OwnedRepository, branch: string): boolean {
   return branches?.some(pattern => matchesGlob(pattern, branch)) ?? true;
 }
 
-/** Without a port, on whichever. */
+/** A pattern without a port matches any port. */
 function ownsHost(pattern: string, url: URL): boolean {
   if (/:\d+$/.test(pattern)) {
     return coversHost(pattern, url);
@@ -169,14 +170,14 @@ function ownsHost(pattern: string, url: URL): boolean {
   return coversHost(pattern, plain);
 }
 
-/** Servers differ in what they decode, so either reading counts. */
+/** Servers differ in what they decode, so match both interpretations. */
 function coversUrlPath(pattern: string, url: URL): boolean {
   return [canonicalUrl(url).pathname, lenientPath(url)].some(path =>
     coversPath(pattern, path),
   );
 }
 
-/** A folder stands for everything in it, and `/` for all there is. */
+/** A directory covers its contents, and `/` covers everything. */
 function coversPath(pattern: string, path: string): boolean {
   const [owned, asked] = [resolvedPath(pattern), resolvedPath(path)];
   const options = { dot: true, nocase: true };

@@ -2,9 +2,9 @@ import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { ownsPart, placeNamed } from './ownership';
 
 /**
- * Warns about the names and places of an environment of the API that an
- * environment of the configuration takes from it. Patterns are compared as if
- * they were literal, so a partial overlap of two patterns is not found.
+ * Warns if a configured environment shadows the names or resources of an
+ * environment created through the API. Patterns are compared as literals, so
+ * partial overlaps are not detected.
  */
 export function shadowWarnings(
   environment: Environment,
@@ -14,12 +14,12 @@ export function shadowWarnings(
   return configured.flatMap(other => [
     ...([name, ...formerNames].includes(other.name)
       ? [
-          `The name \`${other.name}\` refers to an environment of the configuration. Rules that use it do not apply to this one.`,
+          `The name \`${other.name}\` refers to a configured environment. Rules that use it do not apply to this one.`,
         ]
       : []),
     ...(sharesPlace(environment, other)
       ? [
-          `Overlaps with \`${other.name}\`. Environments of the configuration take precedence, so the shared places belong to \`${other.name}\`.`,
+          `Overlaps with \`${other.name}\`. Configured environments take precedence, so the shared resources belong to \`${other.name}\`.`,
         ]
       : []),
   ]);

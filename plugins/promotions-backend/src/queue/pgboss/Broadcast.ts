@@ -2,15 +2,15 @@ import { createHash, randomUUID } from 'node:crypto';
 import { Knex } from 'knex';
 import { WorkRef } from '../../database/Store';
 
-/** What replicas tell each other. */
+/** A message between replicas. */
 export interface Message {
-  /** Something becomes due at that instant. */
+  /** A new due time. */
   at?: string;
-  /** Something else became due, too much to name it. */
+  /** Requests a scan, because too much work became due to list it. */
   look?: true;
-  /** There may be jobs to take. */
+  /** Jobs may be available. */
   pull?: true;
-  /** Something happened to the work, which may be running. */
+  /** Work that was woken and may be running. */
   woken?: WorkRef[];
 }
 
@@ -20,12 +20,12 @@ export class Broadcast {
   readonly #from = randomUUID();
 
   constructor(private readonly options: { knex: Knex; schema: string }) {
-    // Channels belong to the whole database, and their names are short.
+    // Channel names are database-wide and limited in length.
     const hash = createHash('sha256').update(options.schema).digest('hex');
     this.channel = `promotions_${hash.slice(0, 24)}`;
   }
 
-  /** Within a transaction it is sent after its commit. */
+  /** In a transaction, the message is sent on commit. */
   async send(message: Message, knex: Knex = this.options.knex): Promise<void> {
     await knex.raw('select pg_notify(?, ?)', [
       this.channel,
@@ -33,7 +33,7 @@ export class Broadcast {
     ]);
   }
 
-  /** Undefined where it is its own, or not one at all. */
+  /** Returns undefined for this replica's own messages and for invalid ones. */
   read(payload: string): Message | undefined {
     try {
       const { from, ...message } = JSON.parse(payload);

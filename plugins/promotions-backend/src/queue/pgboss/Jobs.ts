@@ -6,11 +6,11 @@ import { QUEUES } from './boss';
 
 const KINDS = Object.keys(QUEUES) as Array<WakeRef['kind']>;
 
-/** Puts into pg-boss what is to be looked at. */
+/** Inserts due work into pg-boss. */
 export class Jobs {
   constructor(private readonly boss: Pick<PgBoss, 'insert'>) {}
 
-  /** What is committed already: a job that waits will see it. */
+  /** For committed changes, which an already queued job will see. */
   async insert(due: WakeRef[]): Promise<void> {
     for (const kind of KINDS) {
       const jobs = jobsOf(due, kind);
@@ -21,10 +21,10 @@ export class Jobs {
   }
 
   /**
-   * What is not committed yet. A job that waits already may be taken before it
-   * is, and see nothing of it.
+   * For uncommitted changes. An already queued job may start before the commit
+   * and miss them.
    *
-   * @returns the work of such jobs, to be put in again after the commit
+   * @returns the work of such jobs, to insert again after the commit
    */
   async insertWithin(tx: Knex.Transaction, due: WakeRef[]): Promise<WakeRef[]> {
     const db = fromKnex(tx);
@@ -46,7 +46,7 @@ export class Jobs {
   }
 }
 
-/** In the order of their ids, so that of two that put in the same neither waits for the other. */
+/** Sorted by ID, so that concurrent inserts cannot deadlock. */
 function jobsOf(due: WakeRef[], kind: WakeRef['kind']) {
   return due
     .filter(ref => ref.kind === kind)

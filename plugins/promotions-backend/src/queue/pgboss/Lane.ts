@@ -5,22 +5,24 @@ import { WakeRef } from '../../database/Store';
 import { runHandler } from '../runHandler';
 import { WorkHandler } from '../WorkQueue';
 
-/** An instant that has passed. */
+/** A due time in the past. */
 const AT_ONCE = new Date(0).toISOString();
-/** After an error of the database. */
+/** Retry delay after a database error. */
 const RETRY_MS = 1_000;
-/** How often it is tried to give jobs back before others have to wait for them. */
+/**
+ * Attempts to release jobs on stop. After that, other replicas wait for them to
+ * expire.
+ */
 const STOP_TRIES = 3;
 
 /**
- * Takes jobs of one kind from pg-boss, as many as there are places for, and
- * runs them. A job is one *look again*; while it is being worked on nobody
- * else gets one of the same id.
+ * Fetches jobs of one kind from pg-boss and runs them, up to the handler's
+ * concurrency. Only one job per work ID runs at a time, across all replicas.
  */
 export class Lane {
-  /** Id of the job to id of the work. */
+  /** Maps job IDs to work IDs. */
   readonly #running = new Map<string, string>();
-  /** Jobs that are done, to be taken out. */
+  /** Finished jobs that have yet to be deleted. */
   readonly #done = new Map<string, { id: string; at?: string }>();
   #wanted = false;
   #loop?: Promise<void>;
@@ -31,16 +33,16 @@ export class Lane {
   constructor(
     private readonly options: {
       boss: Pick<PgBoss, 'fetch' | 'deleteJob' | 'touch'>;
-      /** Name of the queue within pg-boss. */
+      /** The pg-boss queue name. */
       queue: string;
       kind: WakeRef['kind'];
       handler: WorkHandler;
       logger: LoggerService;
-      /** It is to be looked at again at that instant. */
+      /** Called with the next due time of finished work. */
       rests(at: string): void;
-      /** It was given back, and is to be looked at at that instant. */
+      /** Called for work that is released on stop, with its due time. */
       handedOver(work: WakeRef, at: string): Promise<void>;
-      /** Nothing waits any more. */
+      /** Called when no job is queued or running. */
       drained(): void;
     },
   ) {}
@@ -50,7 +52,7 @@ export class Lane {
     this.pull();
   }
 
-  /** There may be something to take. */
+  /** Fetches jobs if there are free slots. */
   pull() {
     if (!this.#stopped) {
       this.#wanted = true;
@@ -58,14 +60,14 @@ export class Lane {
     }
   }
 
-  /** It was woken, here or elsewhere, and may be running here. */
+  /** Notifies the handler if the woken work is running here. */
   woken(id: string) {
     if ([...this.#running.values()].includes(id)) {
       this.options.handler.woken?.(id);
     }
   }
 
-  /** Tells the queue that what is under way is being worked on. Never throws. */
+  /** Sends a heartbeat for the running jobs. Never throws. */
   async beat() {
     const { boss, queue, logger } = this.options;
     if (this.#running.size === 0) {
@@ -78,7 +80,7 @@ export class Lane {
     }
   }
 
-  /** Resolves when what is under way has ended and was given back. */
+  /** Resolves when the running jobs have finished and been released. */
   async stop() {
     this.#stopped = true;
     if (this.#running.size > 0) {
@@ -115,7 +117,7 @@ export class Lane {
     }
     const jobs = await boss.fetch<{ id: string }>(queue, {
       batchSize: places,
-      // What is running, here or elsewhere, stays where it is.
+      // Skip work that is already running on any replica.
       groupConcurrency: 1,
     });
     for (const job of jobs) {
@@ -142,7 +144,7 @@ export class Lane {
     if (this.#running.size === 0) {
       this.#idle.splice(0).forEach(resolve => resolve());
     }
-    // There is a place now, and the same work may wait for its next turn.
+    // A slot is free, and another job for the same work may be queued.
     this.pull();
   }
 
@@ -165,7 +167,7 @@ export class Lane {
     if (!this.#failing) {
       this.#failing = true;
       this.options.logger.warn(
-        `The queue ${this.options.queue} does not answer; it is tried again`,
+        `Failed to read queue ${this.options.queue}; retrying`,
         error as Error,
       );
     }

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { abortable } from '../../lib/abortable';
 
-/** A connection to PostgreSQL as its driver has it. */
+/** A raw connection of the PostgreSQL driver. */
 export interface ListenConnection {
   query(sql: string, values?: unknown[]): Promise<unknown>;
   on(
@@ -17,17 +17,20 @@ export interface ListenConnection {
 interface Subscription {
   channel: string;
   heard(payload: string): void;
-  /** Called when what was sent until now may have been missed. */
+  /**
+   * Called after each connect, because earlier notifications may have been
+   * missed.
+   */
   connected(): void;
 }
 
-/** How long it is waited before a connection is tried again; the last one holds on. */
+/** Reconnect delays. The last one repeats. */
 const RETRY_MS = [500, 1_000, 2_000, 5_000, 15_000, 30_000];
 
 /**
- * Hears what is sent with NOTIFY, on a connection of its own, which is made
- * anew whenever it breaks. That notifications really arrive is tried at every
- * heartbeat: behind some poolers, LISTEN succeeds and nothing is ever heard.
+ * Receives NOTIFY messages on a dedicated connection, and reconnects when it
+ * breaks. Each heartbeat sends a test notification, because behind some
+ * connection poolers LISTEN succeeds but nothing arrives.
  */
 export class Listener {
   readonly #subscriptions = new Set<Subscription>();
@@ -88,14 +91,14 @@ export class Listener {
     }
   }
 
-  /** Listens until the connection breaks, which throws, or it is stopped. */
+  /** Listens until stopped. Throws if the connection breaks. */
   async #hold(established: () => void) {
     const { heartbeatMs = 10_000 } = this.options;
     const { signal } = this.#stop;
     const connection = await this.#connect();
     const broken = new AbortController();
     const gone = (error?: Error) =>
-      broken.abort(error ?? new Error('The connection has ended.'));
+      broken.abort(error ?? new Error('Connection closed.'));
     connection.on('error', gone);
     connection.on('end', () => gone());
     connection.on('notification', message => this.#hear(message));
@@ -120,18 +123,18 @@ export class Listener {
       throw broken.signal.aborted ? broken.signal.reason : error;
     } finally {
       this.#listening = false;
-      // A connection that does not answer does not end either.
+      // Not awaited: an unresponsive connection never finishes closing.
       void connection.end().catch(() => undefined);
     }
   }
 
-  /** Where nobody answers, a connection may be tried for minutes. */
+  /** Connects with a timeout, because an attempt can hang for minutes. */
   async #connect(): Promise<ListenConnection> {
     const connecting = this.options.connect();
     try {
       return await this.#inTime(connecting, this.#stop.signal);
     } catch (error) {
-      // It may still come, when nobody waits for it any more.
+      // Close the connection if it is established after the timeout.
       connecting.then(late => late.end()).catch(() => undefined);
       throw error;
     }
@@ -165,12 +168,12 @@ export class Listener {
     return abortable(work, over);
   }
 
-  /** Once for each time that it does not work. */
+  /** Logs once per outage. */
   #tell(error: Error) {
     if (!this.#told) {
       this.#told = true;
       this.options.logger.warn(
-        'Notifications from other replicas do not arrive through LISTEN, so the queue is polled at short intervals until they do',
+        'LISTEN is not receiving notifications from other replicas; polling the queue until it recovers',
         error,
       );
     }

@@ -10,18 +10,19 @@ import { Jobs } from './Jobs';
 import { Lane } from './Lane';
 import { Listener } from './Listener';
 
-/** How often it is told that what runs here is being worked on. */
 const HEARTBEAT_MS = 3_000;
-/** Of replicas that wait for the same instant, who has not written it waits so much longer at the most. */
+/** Maximum jitter for replicas that did not write the due time themselves. */
 const SPREAD_MS = 50;
-/** So much at once is not put into the queue one by one, but found by looking. */
+/**
+ * Above this many items, trigger a scan instead of inserting jobs one by one.
+ */
 const MANY = 100;
 
 /**
- * The queue of any number of replicas, in pg-boss on the plugin's database. A
- * job is put in by the transaction that makes the work due, or after it where one
- * of the same work waits already. Its tables may be emptied at any time: what is
- * due is found again in the store, at the next search at the latest.
+ * A queue shared between replicas, backed by pg-boss in the plugin's database.
+ * A job is inserted in the transaction that makes the work due, or after the
+ * commit if one is already queued. The tables can be emptied at any time: the
+ * next scan recovers due work from the store.
  */
 export class PgBossQueue implements WorkQueue {
   readonly #agenda: Agenda;
@@ -64,11 +65,11 @@ export class PgBossQueue implements WorkQueue {
     });
   }
 
-  /** Makes pg-boss ready; nothing is taken from it before the start. */
+  /** Initializes pg-boss. No jobs are fetched until `start`. */
   static async create(options: QueueOptions): Promise<PgBossQueue> {
     const { database, logger } = options;
     const knex = await database.getClient();
-    // Made as the connections of the pool are, but nobody else's.
+    // A dedicated connection with the same settings as the pool.
     const connect = () => knex.client.acquireRawConnection();
     const notify = (channel: string) =>
       knex.raw("select pg_notify(?, '')", [channel]);
@@ -105,7 +106,7 @@ export class PgBossQueue implements WorkQueue {
           this.#pull();
         }
       },
-      // It was rolled back, which whoever began it is told.
+      // Rolled back. The owner of the transaction gets the error.
       () => undefined,
     );
   };
@@ -148,10 +149,10 @@ export class PgBossQueue implements WorkQueue {
     await Promise.all([this.#agenda.stop(), ...lanes.map(lane => lane.stop())]);
     this.#timers.forEach(timer => clearInterval(timer));
     try {
-      // What waited for its turn behind work that ran here has its turn now.
+      // Jobs that were blocked by work on this replica can run now.
       await this.#broadcast.send({ pull: true });
     } catch (error) {
-      logger.debug('Notifying the other replicas failed', error as Error);
+      logger.debug('Failed to notify other replicas', error as Error);
     }
     await this.options.listener?.stop();
     await this.options.boss.stop({ graceful: false, close: false });
@@ -172,7 +173,7 @@ export class PgBossQueue implements WorkQueue {
   }
 
   schedule(at: string) {
-    // Others may wait for something later, and this process may end before.
+    // Other replicas may have later timers, and this process may exit first.
     if (this.#agenda.schedule(at)) {
       void this.#tell({ at });
     }
@@ -198,16 +199,16 @@ export class PgBossQueue implements WorkQueue {
   /** Never throws. */
   async #upkeep() {
     try {
-      // Somebody may have emptied the tables.
+      // The tables may have been emptied.
       await ensureQueues(this.options.boss);
     } catch (error) {
-      this.options.logger.debug('The queues were not seen', error as Error);
+      this.options.logger.debug('Failed to check the queues', error as Error);
     }
-    // A replica that has gone tells nobody that its jobs are free again.
+    // A crashed replica sends no notification when its jobs are released.
     this.#pull();
   }
 
-  /** There may be jobs in that queue of pg-boss, or in any. */
+  /** Fetches jobs from the given pg-boss queue, or from all of them. */
   #pull(queue?: string) {
     for (const [kind, lane] of Object.entries(this.#lanes ?? {})) {
       if (queue === undefined || queue === QUEUES[kind as WakeRef['kind']]) {
@@ -227,7 +228,7 @@ export class PgBossQueue implements WorkQueue {
       );
     } catch (error) {
       this.options.logger.warn(
-        'Due work could not be added to the queue; the next search finds it',
+        'Failed to enqueue due work; the next scan will retry',
         error as Error,
       );
     }
@@ -237,13 +238,13 @@ export class PgBossQueue implements WorkQueue {
     }
   }
 
-  /** Never throws: messages only make others quicker. */
+  /** Never throws: notifications are only an optimization. */
   async #tell(message: Message) {
     try {
       await this.#broadcast.send(message);
     } catch (error) {
       this.options.logger.debug(
-        'Notifying the other replicas failed',
+        'Failed to notify other replicas',
         error as Error,
       );
     }

@@ -3,7 +3,7 @@ import { Knex } from 'knex';
 import { fromKnex, PgBoss } from 'pg-boss';
 import { WakeRef } from '../../database/Store';
 
-/** Names of the queues within pg-boss. */
+/** The pg-boss queue names. */
 export const QUEUES: Record<WakeRef['kind'], string> = {
   pipeline: 'passes',
   promotion: 'promotions',
@@ -11,35 +11,35 @@ export const QUEUES: Record<WakeRef['kind'], string> = {
 };
 
 const SETTINGS = {
-  // What failed, and what somebody held who has gone, is found in the store.
+  // The scan recovers failed and abandoned work from the store.
   retryLimit: 0,
-  // The least that pg-boss allows.
+  // The minimum that pg-boss allows.
   heartbeatSeconds: 10,
-  // The longest that it allows: work ends by its own limits.
+  // The maximum that pg-boss allows. Work has its own timeouts.
   expireInSeconds: 24 * 60 * 60,
   deleteAfterSeconds: 60 * 60,
   retentionSeconds: 24 * 60 * 60,
   notify: true,
 };
 
-/** How often it is looked for jobs whose heartbeat has ended. */
+/** How often to check for jobs with an expired heartbeat. */
 const SUPERVISE_SECONDS = 5;
 
 /**
- * Starts pg-boss over the connections of the plugin, with its tables in a
- * schema of their own, and one queue for each kind of work.
+ * Starts pg-boss on the plugin's connection pool, with a separate schema and
+ * one queue for each kind of work.
  */
 export async function startBoss(options: {
   knex: Knex;
-  /** Left out: after the schema of the plugin. */
+  /** Defaults to a name derived from the plugin's schema. */
   schema?: string;
-  /** Whether tables are made and brought up to date. */
+  /** Whether to create and migrate the tables. */
   migrate: boolean;
   logger: LoggerService;
 }): Promise<{
   boss: PgBoss;
   schema: string;
-  /** On which pg-boss tells of new jobs, by the name of their queue. */
+  /** The NOTIFY channel for new jobs. The payload is the queue name. */
   channel: string;
 }> {
   const { knex, migrate, logger } = options;
@@ -52,7 +52,7 @@ export async function startBoss(options: {
   const boss = new PgBoss({
     db: {
       ...fromKnex(knex),
-      // Whoever asks for the channel listens to it.
+      // Only capture the channel name; the caller listens to it.
       listen: async name => {
         channel = name;
         return { close: async () => undefined };
@@ -68,10 +68,10 @@ export async function startBoss(options: {
     maintenanceIntervalSeconds: 10 * 60,
   });
   boss.on('error', error =>
-    logger.warn('pg-boss could not do its upkeep; it is tried again', error),
+    logger.warn('pg-boss maintenance failed; retrying', error),
   );
   boss.on('warning', ({ message }) => logger.warn(`pg-boss: ${message}`));
-  // Replicas that start at the same moment take turns.
+  // Serialize replicas that start at the same time.
   await knex.transaction(async tx => {
     await tx.raw("select pg_advisory_xact_lock(hashtext('promotions-queue'))");
     await boss.start();
@@ -80,21 +80,21 @@ export async function startBoss(options: {
   return { boss, schema, channel };
 }
 
-/** Makes the queues that are not there. */
+/** Creates missing queues. */
 export async function ensureQueues(
   boss: Pick<PgBoss, 'getQueues' | 'createQueue'>,
 ): Promise<void> {
   const names = Object.values(QUEUES);
   const known = new Set((await boss.getQueues(names)).map(({ name }) => name));
   for (const name of names.filter(n => !known.has(n))) {
-    // At most one job of an id waits; that only one of them is worked on at a
-    // time is asked for where they are fetched. The policy `stately`, which
-    // says both, lets one that waits for its turn hold up all the others.
+    // `short` queues at most one job per ID, and the fetch ensures that only
+    // one runs. The `stately` policy does both, but lets one blocked job delay
+    // all others.
     await boss.createQueue(name, { policy: 'short', ...SETTINGS });
   }
 }
 
-/** A database of the plugin's own has the schema `public`. */
+/** A database that is dedicated to the plugin uses the schema `public`. */
 async function defaultSchema(knex: Knex): Promise<string> {
   const { rows } = await knex.raw('select current_schema() as name');
   const name: string | null = rows[0].name;
