@@ -94,7 +94,7 @@ describeSqlite('listenForDeployments', databases => {
     ]);
     expect(logger.warn).toHaveBeenCalledTimes(7);
     expect(logger.warn).toHaveBeenCalledWith(
-      expect.stringContaining('no stage moon'),
+      expect.stringContaining('Unknown stage moon'),
     );
   });
 

@@ -21,27 +21,27 @@ afterEach(async () => {
 
 describeEachDatabase('outbox delivery', databases => {
   async function setUp(stage: Omit<StageDocument, 'name'>) {
-    const here = await startStage(databases, {
+    const fixture = await startStage(databases, {
       stage,
       people: {
         owners: ['group:default/team'],
         members: { 'group:default/team': [RITA.ref, ADA.ref] },
       },
     });
-    setup = here;
-    const told = new OutboxRecorder(here.access);
+    setup = fixture;
+    const told = new OutboxRecorder(fixture.access);
     recorder = told;
-    return { here, told };
+    return { fixture, told };
   }
 
   it('notifies approvers of a request, and the requester of its result', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       gates: [{ name: 'team', approval: { from: ['owner', 'user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    const freight = await here.freight('1.0.0');
-    const { promotion } = await here.engine.createPromotion(
-      here.id,
+    const freight = await fixture.freight('1.0.0');
+    const { promotion } = await fixture.engine.createPromotion(
+      fixture.id,
       { stage: 'dev', freight, request: true, reason: 'It is urgent.' },
       ADA,
     );
@@ -54,16 +54,16 @@ describeEachDatabase('outbox delivery', databases => {
         },
         payload: {
           description: expect.stringContaining('It is urgent.'),
-          link: `/promotions/approvals?pipeline=${here.id}&stage=dev&freight=${freight}`,
+          link: `/promotions/approvals?pipeline=${fixture.id}&stage=dev&freight=${freight}`,
         },
       },
     ]);
-    await here.engine.approve(
-      here.id,
+    await fixture.engine.approve(
+      fixture.id,
       { stage: 'dev', freight, gate: 'team', decision: 'approve' },
       RITA,
     );
-    await here.waitForEnd(promotion!);
+    await fixture.waitForEnd(promotion!);
     await until(async () => told.of('promotion-ended').length > 0);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -77,7 +77,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester if a promotion fails or another user aborts it', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       promotion: {
         steps: [
           { uses: 'fail', if: "freight.version == '1.0.0'" },
@@ -85,12 +85,12 @@ describeEachDatabase('outbox delivery', databases => {
         ],
       },
     });
-    await here.waitForEnd(await here.promote('1.0.0'));
+    await fixture.waitForEnd(await fixture.promote('1.0.0'));
     await until(async () => told.of('promotion-ended').length > 0);
-    const promotion = await here.promote('2.0.0');
-    await here.waitForMessage(promotion, /./);
-    await here.engine.abortPromotion(promotion.id, RITA);
-    await here.waitForEnd(promotion);
+    const promotion = await fixture.promote('2.0.0');
+    await fixture.waitForMessage(promotion, /./);
+    await fixture.engine.abortPromotion(promotion.id, RITA);
+    await fixture.waitForEnd(promotion);
     await until(async () => told.of('promotion-ended').length > 1);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -108,22 +108,22 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester if another user aborts a pending promotion', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       gates: [{ name: 'team', approval: { from: ['user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    const freight = await here.freight('1.0.0');
-    const { promotion } = await here.engine.createPromotion(
-      here.id,
+    const freight = await fixture.freight('1.0.0');
+    const { promotion } = await fixture.engine.createPromotion(
+      fixture.id,
       { stage: 'dev', freight, request: true },
       ADA,
     );
-    await here.engine.abortPromotion(promotion!.id, RITA);
-    expect(await here.details(promotion!)).toMatchObject({
+    await fixture.engine.abortPromotion(promotion!.id, RITA);
+    expect(await fixture.details(promotion!)).toMatchObject({
       phase: 'Aborted',
       message: 'Aborted by rita.',
     });
-    expect(await here.timelineEntries('promotion.aborted')).toMatchObject([
+    expect(await fixture.timelineEntries('promotion.aborted')).toMatchObject([
       {
         actor: RITA.ref,
         promotionId: promotion!.id,
@@ -142,16 +142,16 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies owners and requester of a stage failure, and owners of drift', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
       verification: {
         tasks: [{ uses: 'fail', with: { message: 'It smokes.' } }],
       },
     });
-    await here.freight('0.9.0');
-    await here.waitForEnd(await here.promote('1.0.0'));
-    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
+    await fixture.freight('0.9.0');
+    await fixture.waitForEnd(await fixture.promote('1.0.0'));
+    await fixture.reportDeployment('eu', '1.0.0', 'Succeeded');
     await until(async () => told.of('stage-failed').length > 0);
     expect(told.of('stage-failed')).toMatchObject([
       {
@@ -159,7 +159,7 @@ describeEachDatabase('outbox delivery', databases => {
         payload: { description: expect.stringContaining('It smokes') },
       },
     ]);
-    await here.reportDeployment('eu', '0.9.0', 'Succeeded');
+    await fixture.reportDeployment('eu', '0.9.0', 'Succeeded');
     await until(async () => told.of('drift').length > 0);
     expect(told.of('drift')).toMatchObject([
       { recipients: { entityRef: [OWNERS] } },
@@ -168,12 +168,12 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester of success only after verification', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    const promotion = await here.promote('1.0.0');
-    await here.waitForEnd(promotion);
+    const promotion = await fixture.promote('1.0.0');
+    await fixture.waitForEnd(promotion);
     await until(async () =>
       told.events.some(
         ({ eventPayload }) =>
@@ -181,7 +181,7 @@ describeEachDatabase('outbox delivery', databases => {
       ),
     );
     expect(told.of('promotion-ended')).toEqual([]);
-    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
+    await fixture.reportDeployment('eu', '1.0.0', 'Succeeded');
     await until(async () => told.of('promotion-ended').length > 0);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -195,12 +195,14 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('publishes every timeline entry in order and signals the frontend', async () => {
-    const { here, told } = await setUp({
+    const { fixture, told } = await setUp({
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    await here.waitForEnd(await here.promote('1.0.0'));
+    await fixture.waitForEnd(await fixture.promote('1.0.0'));
     const entries = async () => {
-      const { items } = await here.store.listTimeline(here.id, { limit: 100 });
+      const { items } = await fixture.store.listTimeline(fixture.id, {
+        limit: 100,
+      });
       return items.reverse();
     };
     await until(async () => told.events.length >= (await entries()).length);
@@ -214,6 +216,6 @@ describeEachDatabase('outbox delivery', databases => {
       (await entries()).map(({ kind, id }) => ['promotions', kind, id]),
     );
     await until(async () => told.signals.length > 0);
-    expect(new Set(told.signals)).toEqual(new Set([here.id]));
+    expect(new Set(told.signals)).toEqual(new Set([fixture.id]));
   });
 });
