@@ -233,7 +233,6 @@ it('explains why commits cannot be compared', async () => {
     direction: 'unknown',
     commits: [],
     compareUrl: expect.stringContaining('/compare/'),
-    message:
-      'The repository does not have both commits any more, so they cannot be compared.',
+    message: 'Cannot compare: the repository no longer has both commits.',
   });
 });

@@ -335,7 +335,7 @@ describeEachDatabase('a sender', databases => {
     expect((await post(body, headers)).status).toBe(202);
     expect((await post(body, headers)).status).toBe(202);
     expect((await post({ ...body, reason: 'Other' }, headers)).body).toEqual({
-      message: 'Other of Flux does not report a deployment.',
+      message: 'Flux event Other does not report a deployment.',
     });
     const unknown = await post(helmRelease({ timestamp: at }), headers);
     expect([unknown.status, unknown.body.error.message]).toEqual([
