@@ -7,8 +7,8 @@ function outboundTo({ host }: TestServer) {
   return outbounds([{ name: 'a', hosts }]).outboundFor(entity);
 }
 
-describe('a request', () => {
-  it('waits while as many run against the host as may', async () => {
+describe('HostLimits', () => {
+  it('limits concurrent requests per host', async () => {
     let running = 0;
     let most = 0;
     const busy = await TestServer.start(async () => {
@@ -29,7 +29,7 @@ describe('a request', () => {
     expect(most).toBe(8);
   });
 
-  it('waits no longer for its turn than the caller says', async () => {
+  it('aborts a queued request with its signal', async () => {
     const hung = await TestServer.start(() => undefined);
     const outbound = outboundTo(hung);
     const others = Array.from({ length: 8 }, () =>

@@ -1,6 +1,6 @@
 import { addressProblem } from './addresses';
 
-describe('an address', () => {
+describe('addressProblem', () => {
   it.each([
     '127.0.0.1',
     '127.8.8.8',
@@ -15,7 +15,7 @@ describe('an address', () => {
     '::ffff:169.254.169.254',
     'fe80::1',
     'fe80::1%eth0',
-  ])('%s is reached only where loopback is granted', address => {
+  ])('allows %s only with allowLoopback', address => {
     expect(addressProblem(address, { allowLoopback: false })).toMatch(
       /^the (loopback|link-local) address .* `allowLoopback: true`$/,
     );
@@ -36,9 +36,9 @@ describe('an address', () => {
     'fec0::1',
     '2001::1',
     'not an address',
-  ])('%s is never reached', address => {
+  ])('always blocks %s', address => {
     expect(addressProblem(address, { allowLoopback: true })).toMatch(
-      /which is never reached$/,
+      /which is always blocked$/,
     );
   });
 
@@ -51,7 +51,7 @@ describe('an address', () => {
     'fd12:3456::1',
     '::ffff:93.184.216.34',
     '64:ff9b::93.184.216.34',
-  ])('%s is reached', address => {
+  ])('allows %s', address => {
     expect(addressProblem(address, { allowLoopback: false })).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { entity, outbounds } from './__testUtils__/outbounds';
 import { touchesCluster } from './clusters';
 
-describe('a grant of clusters', () => {
+describe('a cluster grant', () => {
   const clusters = [
     { cluster: 'eu-*', namespaces: ['shop'] },
     { cluster: 'hub', namespaces: ['argocd'], names: ['shop-*'] },
@@ -31,7 +31,7 @@ describe('a grant of clusters', () => {
     },
   );
 
-  it('lets a selector list the namespace, which an owner of names does not own', () => {
+  it('allows a selector in the namespace, without implying ownership', () => {
     const place = { cluster: 'hub', namespace: 'argocd', selector: 'a=b' };
     const refusal = granting.reachFor(entity).cluster!;
     expect(refusal(place)).toBeUndefined();
@@ -41,7 +41,7 @@ describe('a grant of clusters', () => {
     expect(touchesCluster({ cluster: 'hub' }, place)).toBe(true);
   });
 
-  it('has to name its namespaces', () => {
+  it('requires namespaces', () => {
     expect(() =>
       outbounds([{ name: 'all', clusters: [{ cluster: 'hub' }] }]),
     ).toThrow('namespaces');

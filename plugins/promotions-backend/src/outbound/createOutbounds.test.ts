@@ -13,7 +13,7 @@ describe('a repository', () => {
       resolvingTo('93.184.216.34'),
     ).outboundFor(entity);
 
-  it('is reached where it is granted, with the credentials of the grant', async () => {
+  it('uses the credentials of its grant', async () => {
     const credentials = { username: 'bot', password: 'pw' };
     const outbound = repositories({
       url: 'https://git.example.com/team/*',
@@ -29,7 +29,7 @@ describe('a repository', () => {
     });
   });
 
-  it('is reached with what the integration of its host has, where the grant has nothing', async () => {
+  it("falls back to the integration's credentials", async () => {
     const outbound = repositories(
       { url: 'https://github.com/acme/deploy' },
       { url: 'https://gitlab.com/acme/*' },
@@ -50,7 +50,7 @@ describe('a repository', () => {
     expect(await credentials('http://github.com/acme/plain')).toBeUndefined();
   });
 
-  it('of the entity itself needs no grant; what its author says of it does not count', async () => {
+  it("needs no grant if it is the entity's own, ignoring the source-location annotation", async () => {
     const outbound = repositories();
     expect(
       await outbound.repository('https://github.com/acme/podinfo.git'),
@@ -58,7 +58,7 @@ describe('a repository', () => {
     expect(
       await refusal(outbound.repository('https://github.com/acme/secrets')),
     ).toBe(
-      'The pipelines of component:default/podinfo may not reach the repository https://github.com/acme/secrets. They lack a grant that lists it: ask an administrator to add it to `repositories` in a grant of `promotions.grants` that selects this entity (selected by "deploy").',
+      'The pipelines of component:default/podinfo may not reach the repository https://github.com/acme/secrets. Ask an administrator to add it to `repositories` in a grant of `promotions.grants` that selects this entity (selected by "deploy").',
     );
   });
 
@@ -66,26 +66,26 @@ describe('a repository', () => {
     ['https://git.example.com/team/../other/app', /`\.\.` in its path/],
     ['https://git.example.com/team/..;/other/app', /`\.\.` in its path/],
     ['https://git.example.com/team/..;a=b/other/app', /`\.\.` in its path/],
-    ['https://git.example.com/team/..%3b/other/app', /hides signs/],
-    ['https://git.example.com/team/%2e%2e/other', /hides signs/],
-    ['https://git.example.com/team%2F..%2Fother', /hides signs/],
-    ['https://git.example.com/team/%252e%252e/other', /hides signs/],
-    ['https://git.example.com/team//other', /doubled slash/],
+    ['https://git.example.com/team/..%3b/other/app', /percent-encoded/],
+    ['https://git.example.com/team/%2e%2e/other', /percent-encoded/],
+    ['https://git.example.com/team%2F..%2Fother', /percent-encoded/],
+    ['https://git.example.com/team/%252e%252e/other', /percent-encoded/],
+    ['https://git.example.com/team//other', /double slash/],
     ['https://git.example.com/team/a?b', /query/],
     ['https://git.example.com/team/a#b', /query/],
-    ['https://git.example.com@evil.example.com/team/a', /name or password/],
+    ['https://git.example.com@evil.example.com/team/a', /username or password/],
     ['https://git.example.com\\.evil.example.com/team/a', /backslashes/],
-    ['ssh://git@git.example.com/team/a', /begins with https/],
-    ['git@git.example.com:team/a', /is not one/],
+    ['ssh://git@git.example.com/team/a', /unsupported scheme/],
+    ['git@git.example.com:team/a', /is not a valid URL/],
     ['ext::sh -c id', /spaces/],
-    ['file:///srv/git/a', /begins with https/],
-    ['--upload-pack=id', /is not one/],
-  ])('is not reached as %s', async (url, message) => {
+    ['file:///srv/git/a', /unsupported scheme/],
+    ['--upload-pack=id', /is not a valid URL/],
+  ])('is refused as %s', async (url, message) => {
     const outbound = repositories({ url: 'https://git.example.com/team/*' });
     expect(await refusal(outbound.repository(url))).toMatch(message);
   });
 
-  it('is not reached where its host stands for loopback', async () => {
+  it('is refused if its host resolves to loopback', async () => {
     const grants = [
       { name: 'a', repositories: [{ url: 'https://git.example.com/*' }] },
     ];
@@ -94,11 +94,11 @@ describe('a repository', () => {
       await refusal(
         outbound.outboundFor(entity).repository('https://git.example.com/a'),
       ),
-    ).toMatch(/stands for the loopback address/);
+    ).toMatch(/resolves to the loopback address/);
   });
 });
 
-it('documents are told the same, without asking the network', () => {
+it('checks documents without network access', () => {
   const lookup: LookupAll = async () => {
     throw new Error('asked');
   };
@@ -130,7 +130,7 @@ const nobody = {
   stages: [],
 };
 
-it('secrets are those that the grants of the entity name', async () => {
+it('provides only the secrets that the entity is granted', async () => {
   const { secretsFor, reachFor } = outbounds([
     { name: 'mine', secrets: ['token'] },
     {
@@ -150,15 +150,15 @@ it('secrets are those that the grants of the entity name', async () => {
   );
   const reach = reachFor(entity);
   expect(reach.secret('token')).toBeUndefined();
-  // Whether there is one that they may not use is not told either.
+  // The message does not reveal whether the secret exists.
   for (const name of ['other', 'nothing']) {
     expect(reach.secret(name)).toBe(
-      `The pipelines of component:default/podinfo may not use the secret ${name}. They lack a grant that lists it: ask an administrator to add it to \`secrets\` in a grant of \`promotions.grants\` that selects this entity (selected by "mine").`,
+      `The pipelines of component:default/podinfo may not use the secret ${name}. Ask an administrator to add it to \`secrets\` in a grant of \`promotions.grants\` that selects this entity (selected by "mine").`,
     );
   }
 });
 
-it('topics are those that the grants of the entity list, and never our own', () => {
+it('allows only granted topics, and never reserved ones', () => {
   const { reachFor } = outbounds([
     { name: 'mine', topics: ['deployments.*', 'chat'] },
     { name: 'other', topics: ['secret'], entities: { kind: 'api' } },
@@ -175,6 +175,6 @@ it('topics are those that the grants of the entity list, and never our own', () 
     expect(topic!(refused)).toContain('add it to `topics` in a grant');
   }
   for (const own of ['promotions', 'promotions.deployments']) {
-    expect(topic!(own)).toContain('belongs to promotions themselves');
+    expect(topic!(own)).toContain('is reserved for this plugin');
   }
 });

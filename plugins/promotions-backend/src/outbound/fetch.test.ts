@@ -103,8 +103,8 @@ function local(grant: object = {}) {
   return outbounds([{ name: 'local', hosts, ...grant }]).outboundFor(entity);
 }
 
-describe('a request', () => {
-  it('reaches a host that is granted', async () => {
+describe('fetch', () => {
+  it('sends a request to a granted host', async () => {
     const response = await local().fetch(`${base}/echo?x=1#part`, {
       method: 'post',
       headers: { 'X-Token': 'abc' },
@@ -123,17 +123,17 @@ describe('a request', () => {
     expect(requests[0].url).toBe('/echo?x=1');
   });
 
-  it('does not reach a host that is not, and is told which grant it lacks', async () => {
+  it('refuses a host that is not granted, and names the missing grant', async () => {
     const message = await refusal(
       outbounds([]).outboundFor(entity).fetch(`${base}/echo`, {}),
     );
     expect(message).toBe(
-      `The pipelines of component:default/podinfo may not reach the host 127.0.0.1:${port}. They lack a grant that lists it: ask an administrator to add it to \`hosts\` in a grant of \`promotions.grants\` that selects this entity (selected by none).`,
+      `The pipelines of component:default/podinfo may not reach the host 127.0.0.1:${port}. Ask an administrator to add it to \`hosts\` in a grant of \`promotions.grants\` that selects this entity (selected by none).`,
     );
     expect(requests).toEqual([]);
   });
 
-  it('has only the grants that select its entity', async () => {
+  it('uses only the grants that select the entity', async () => {
     expect(
       await refusal(
         local({ entities: { 'spec.owner': 'team-b' } }).fetch(
@@ -148,7 +148,7 @@ describe('a request', () => {
     expect(status).toBe(201);
   });
 
-  it('does not reach loopback that the grant does not open', async () => {
+  it('refuses loopback without allowLoopback', async () => {
     const grants = [
       {
         name: 'a',
@@ -169,12 +169,12 @@ describe('a request', () => {
   });
 
   it.each([
-    ['127.0.0.1', /stands for the loopback address 127\.0\.0\.1/],
-    ['::ffff:127.0.0.1', /stands for the loopback address/],
-    ['fe80::1', /stands for the link-local address/],
-    ['0.0.0.0', /is never reached|which is never reached/],
+    ['127.0.0.1', /resolves to the loopback address 127\.0\.0\.1/],
+    ['::ffff:127.0.0.1', /resolves to the loopback address/],
+    ['fe80::1', /resolves to the link-local address/],
+    ['0.0.0.0', /which is always blocked/],
   ])(
-    'does not reach a granted name that stands for %s',
+    'refuses a granted hostname that resolves to %s',
     async (address, message) => {
       const outbound = outbounds(
         [{ name: 'a', hosts: [{ host: `api.example.com:${port}` }] }],
@@ -189,7 +189,7 @@ describe('a request', () => {
     },
   );
 
-  it('connects to the address that was checked, whatever the name stands for next', async () => {
+  it('connects to the checked address, even if DNS changes', async () => {
     const answers = [['127.0.0.1'], ['fe80::1']];
     let looked = 0;
     const lookup: LookupAll = async name => {
@@ -214,9 +214,9 @@ describe('a request', () => {
     expect(requests[0].headers.host).toBe(`rebind.example.com:${port}`);
   });
 
-  describe('by a connection that is open', () => {
+  describe('with an open connection', () => {
     const name = 'kept.example.com';
-    /** Of two pipelines, only one may reach loopback by that name. */
+    /** Only one of two pipelines may reach loopback through this hostname. */
     const setUp = () => {
       let looked = 0;
       const lookup: LookupAll = async () => {
@@ -241,28 +241,28 @@ describe('a request', () => {
     };
     const ports = () => requests.map(({ socket }) => socket.remotePort);
 
-    it('asks again, without looking the name up anew', async () => {
+    it('reuses it without another DNS lookup', async () => {
       const { fetch, looked } = setUp();
       await fetch('/echo');
       await fetch('/none');
       expect(looked()).toBe(1);
       expect(new Set(ports()).size).toBe(1);
-      // What may change something is never sent twice.
+      // Writes use a new connection, so that they are never sent twice.
       await fetch('/echo', { method: 'POST' });
       expect(looked()).toBe(2);
       expect(new Set(ports()).size).toBe(2);
     });
 
-    it('reaches nothing that is not allowed to who asks', async () => {
+    it('does not share it with a caller that has stricter rules', async () => {
       const { fetch } = setUp();
       await fetch('/echo');
       expect(await refusal(fetch('/echo', {}, 'System'))).toMatch(
-        /stands for the loopback address 127\.0\.0\.1/,
+        /resolves to the loopback address 127\.0\.0\.1/,
       );
       expect(requests).toHaveLength(1);
     });
 
-    it('asks by a new one where the server has closed it', async () => {
+    it('retries on a new connection if the server closed it', async () => {
       const { fetch } = setUp();
       await fetch('/echo');
       const { status } = await fetch('/closed-once');
@@ -271,7 +271,7 @@ describe('a request', () => {
     });
   });
 
-  it('asks right before each request that may change something', async () => {
+  it('calls beforeEffect before each write request', async () => {
     const asked: number[] = [];
     const { outboundFor } = outbounds([
       {
@@ -289,15 +289,15 @@ describe('a request', () => {
     expect(asked).toEqual([]);
     await outbound.fetch(`${base}/echo`, { method: 'POST' });
     expect(asked).toEqual([2]);
-    // Sent again where the first one leads to.
+    // A 308 repeats the write.
     await outbound.fetch(`${base}/kept`, { method: 'PUT' });
     expect(asked).toEqual([2, 3, 4]);
-    // From there on it only looks.
+    // A 302 continues with GET.
     await outbound.fetch(`${base}/moved`, { method: 'DELETE' });
     expect(asked).toEqual([2, 3, 4, 5]);
   });
 
-  it('sends nothing when the answer is no', async () => {
+  it('sends nothing if beforeEffect throws', async () => {
     const { outboundFor } = outbounds([
       {
         name: 'local',
@@ -306,16 +306,16 @@ describe('a request', () => {
     ]);
     const outbound = outboundFor(entity, {
       beforeEffect: async () => {
-        throw new Error('Somebody else has it.');
+        throw new Error('Lease lost.');
       },
     });
     await expect(
       outbound.fetch(`${base}/echo`, { method: 'POST' }),
-    ).rejects.toThrow('Somebody else has it.');
+    ).rejects.toThrow('Lease lost.');
     expect(requests).toEqual([]);
   });
 
-  it('follows redirects within its host, as browsers do', async () => {
+  it('follows same-origin redirects like a browser', async () => {
     const send = (path: string) =>
       local().fetch(`${base}${path}`, { method: 'POST', body: 'hello' });
     expect((await send('/moved')).body).toBe('{"method":"GET","body":""}');
@@ -323,16 +323,16 @@ describe('a request', () => {
   });
 
   it.each([
-    ['/elsewhere', /redirects to another address, which is not followed/],
-    ['/link-local', /redirects to another address, which is not followed/],
-    ['/round', /redirects more than 5 times/],
+    ['/elsewhere', /Redirect to another origin was not followed/],
+    ['/link-local', /Redirect to another origin was not followed/],
+    ['/round', /Too many redirects \(maximum 5\)/],
   ])('does not follow %s', async (path, message) => {
     expect(await refusal(local().fetch(`${base}${path}`, {}))).toMatch(message);
   });
 
-  it('ends at its limits of size and time', async () => {
+  it('enforces the size limit and the timeout', async () => {
     expect(await refusal(local().fetch(`${base}/large`, {}))).toMatch(
-      /answers with more than 1048576 bytes/,
+      /exceeds the limit of 1048576 bytes/,
     );
     const { body } = await local().fetch(`${base}/large`, {
       maxBytes: 3 * 1024 * 1024,
@@ -340,17 +340,17 @@ describe('a request', () => {
     expect(body).toHaveLength(2 * 1024 * 1024);
     await expect(
       local().fetch(`${base}/drip`, { timeoutMs: 100 }),
-    ).rejects.toThrow(/^The other system did not answer within 0\.1 s\./);
+    ).rejects.toThrow(/^Request timed out after 0\.1 s\./);
   });
 
-  it('ends when the caller says so, with the reason', async () => {
+  it('rejects with the abort reason', async () => {
     const controller = new AbortController();
     const call = local().fetch(`${base}/drip`, { signal: controller.signal });
     setTimeout(() => controller.abort(new Error('aborted by ada')), 50);
     await expect(call).rejects.toThrow('aborted by ada');
   });
 
-  it('says when a host does not exist, which may pass', async () => {
+  it('reports an unknown host as a transient error', async () => {
     const lookup: LookupAll = async () => {
       throw Object.assign(new Error('no'), { code: 'ENOTFOUND' });
     };
@@ -362,7 +362,7 @@ describe('a request', () => {
       .fetch('https://gone.example.com/', {})
       .catch(reason => reason);
     expect(error.message).toBe(
-      'The other system cannot be found. Check the host in its address.',
+      'Host not found. Check the hostname in the URL.',
     );
     expect(isTerminal(error)).toBe(false);
   });
@@ -370,12 +370,12 @@ describe('a request', () => {
   it.each<[string, OutboundRequest, RegExp]>([
     ['/echo', { headers: { Host: 'internal' } }, /header Host cannot be set/],
     ['/echo', { headers: { 'Transfer-Encoding': 'x' } }, /cannot be set/],
-    ['/echo', { headers: { a: 'b\r\nc: d' } }, /cannot be sent/],
-    ['/echo', { headers: { 'a b': 'c' } }, /cannot be sent/],
-    ['/echo', { method: 'CONNECT' }, /method CONNECT is not sent/],
-    ['/echo', { method: 'GET / HTTP/1.1\r\n' }, /is not sent/],
+    ['/echo', { headers: { a: 'b\r\nc: d' } }, /Invalid header/],
+    ['/echo', { headers: { 'a b': 'c' } }, /Invalid header/],
+    ['/echo', { method: 'CONNECT' }, /Unsupported method CONNECT/],
+    ['/echo', { method: 'GET / HTTP/1.1\r\n' }, /Unsupported method/],
   ])(
-    'is refused where it would say how it travels: %s %j',
+    'refuses reserved or invalid headers and methods: %s %j',
     async (path, request, message) => {
       expect(await refusal(local().fetch(`${base}${path}`, request))).toMatch(
         message,
@@ -385,15 +385,15 @@ describe('a request', () => {
   );
 
   it.each([
-    ['file:///etc/passwd', /begins with https/],
-    ['ftp://127.0.0.1/', /begins with https/],
-    ['nothing', /is not one/],
-    ['http://127.0.0.1@[fe80::1]/', /name or password/],
-    ['http://user:secret@127.0.0.1/', /name or password/],
-    ['http://@127.0.0.1/', /name or password/],
+    ['file:///etc/passwd', /unsupported scheme/],
+    ['ftp://127.0.0.1/', /unsupported scheme/],
+    ['nothing', /is not a valid URL/],
+    ['http://127.0.0.1@[fe80::1]/', /username or password/],
+    ['http://user:secret@127.0.0.1/', /username or password/],
+    ['http://@127.0.0.1/', /username or password/],
     ['http://127.0.0.1\\@evil.example.com/', /backslashes/],
     ['http://127.0.0.1/\n', /control characters/],
-  ])('is not sent to %j', async (url, message) => {
+  ])('refuses the URL %j', async (url, message) => {
     const text = await refusal(local().fetch(url, {}));
     expect(text).toMatch(message);
     expect(text).not.toContain('secret');

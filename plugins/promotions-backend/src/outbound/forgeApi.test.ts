@@ -46,18 +46,18 @@ function outbound(
   }).outboundFor(entity, { beforeEffect });
 }
 
-describe('the API of a forge', () => {
+describe('a forge API', () => {
   const base = () => `http://${server.host}/api/v3`;
   const forge = { repository };
 
-  it('is reached by the grant of a repository, as its integration says', async () => {
+  it("is allowed by a repository grant, at the integration's base URL", async () => {
     const { status } = await outbound(base()).fetch(`${base()}/repos/team`, {
       forge,
     });
     expect(status).toBe(200);
   });
 
-  it('may have names with encoded slashes', async () => {
+  it('allows names with encoded slashes', async () => {
     const url = `${base()}/projects/team%2F.config/commits/release%2F1.2`;
     expect(await outbound(base()).fetch(url, { forge })).toMatchObject({
       status: 200,
@@ -68,24 +68,26 @@ describe('the API of a forge', () => {
     ['elsewhere', () => `http://${server.host}/api/v4/repos`],
     ['beside it', () => `http://${server.host}/api/v33`],
     ['above it', () => `${base()}/../v4`],
-    ['above it, hidden', () => `${base()}/%2e%2e%2fv4`],
-    ['above it, by a hidden slash', () => `${base()}/..%2Fv4`],
+    ['above it, with encoded dots', () => `${base()}/%2e%2e%2fv4`],
+    ['above it, with an encoded slash', () => `${base()}/..%2Fv4`],
     ['above it, within a name', () => `${base()}/a%2f..%2f..`],
     ['on another host', () => 'https://example.com/api/v3/repos'],
-  ])('is nothing that lies %s', async (_where, url) => {
+  ])('excludes a URL %s', async (_where, url) => {
     await expect(outbound(base()).fetch(url(), { forge })).rejects.toThrow(
-      'does not belong to the API of the forge of https://git.example.com/team/deploy.git',
+      'is not part of the forge API of https://git.example.com/team/deploy.git',
     );
     expect(server.asked).toEqual([]);
   });
 
-  it('is not known without an integration that names it', async () => {
+  it('requires an integration with an API base URL', async () => {
     await expect(
       outbound(undefined).fetch(`${base()}/repos`, { forge }),
-    ).rejects.toThrow('configure the integration of git.example.com');
+    ).rejects.toThrow(
+      'set `apiBaseUrl` in the integration for git.example.com',
+    );
   });
 
-  it('is not reached for a repository without a grant', async () => {
+  it('is refused for a repository without a grant', async () => {
     await expect(
       outbound(base(), { url: 'https://git.example.com/others/*' }).fetch(
         `${base()}/repos`,
@@ -94,13 +96,13 @@ describe('the API of a forge', () => {
     ).rejects.toThrow('may not reach the repository');
   });
 
-  it('is not reached by the grant of a repository that is not named', async () => {
+  it('is refused if the request names no repository', async () => {
     await expect(outbound(base()).fetch(`${base()}/repos`, {})).rejects.toThrow(
       'may not reach the host',
     );
   });
 
-  it('is not on this machine, unless the grant says that it may be', async () => {
+  it('is refused on loopback without allowLoopback', async () => {
     await expect(
       outbound(base(), { allowLoopback: false }).fetch(`${base()}/repos`, {
         forge,
@@ -108,14 +110,14 @@ describe('the API of a forge', () => {
     ).rejects.toThrow('loopback');
   });
 
-  it('is told nothing by who has lost the work', async () => {
+  it('receives no writes after the lease is lost', async () => {
     const beforeEffect = async () => {
-      throw new Error('It is the work of somebody else.');
+      throw new Error('Lease lost.');
     };
     const fenced = outbound(base(), { beforeEffect });
     await expect(
       fenced.fetch(`${base()}/repos`, { forge, method: 'POST' }),
-    ).rejects.toThrow('somebody else');
+    ).rejects.toThrow('Lease lost');
     expect(server.asked).toEqual([]);
     await fenced.fetch(`${base()}/repos`, { forge });
   });

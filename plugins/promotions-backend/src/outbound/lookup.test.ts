@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { loggedLookup } from './lookup';
 
-it('the log names a host that is not found, once until it is', async () => {
+it('logs a failed lookup once until the host resolves', async () => {
   const logger = mockServices.logger.mock();
   let isThere = false;
   const lookup = loggedLookup(logger, async () => {
@@ -15,7 +15,7 @@ it('the log names a host that is not found, once until it is', async () => {
   await expect(lookup('deploy.internal')).rejects.toThrow('ENOTFOUND');
   expect(logger.warn).toHaveBeenCalledTimes(1);
   expect(logger.warn).toHaveBeenCalledWith(
-    'The host deploy.internal cannot be found',
+    'Failed to resolve host deploy.internal',
     expect.any(Error),
   );
 

@@ -1,7 +1,7 @@
 import { coversHost, coversRepository } from './patterns';
 import { parseRepositoryUrl } from './urls';
 
-describe('a grant for repositories', () => {
+describe('a repository grant', () => {
   it.each([
     ['https://git.example.com/team/app', 'https://git.example.com/team/app'],
     [
@@ -50,7 +50,7 @@ describe('a grant for repositories', () => {
   });
 });
 
-describe('a grant for hosts', () => {
+describe('a host grant', () => {
   it.each([
     ['api.example.com', 'https://api.example.com/x'],
     ['api.example.com', 'http://api.example.com'],
@@ -76,7 +76,7 @@ describe('a grant for hosts', () => {
   });
 });
 
-it('gives steps and their caches one address for all spellings', () => {
+it('normalizes repository URLs', () => {
   expect(
     parseRepositoryUrl('https://GIT.example.com.:443/a/b%2Dc.git/').href,
   ).toBe('https://git.example.com/a/b-c.git');

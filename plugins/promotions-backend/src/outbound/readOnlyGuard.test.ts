@@ -51,7 +51,7 @@ const outbound = outbounds.outboundFor(entity, { for: task });
 
 describe('a read-only task', () => {
   it.each(['eu', 'us'])(
-    'reads the namespace of its environment in %s, but changes nothing there',
+    'can read but not write the namespace of its environment in %s',
     async cluster => {
       const place = { cluster, namespace: 'shop' };
       await outbound.cluster!(place);
@@ -61,7 +61,7 @@ describe('a read-only task', () => {
     },
   );
 
-  it('changes what every stage may change', async () => {
+  it('can write to resources that are granted to all stages', async () => {
     const place = { cluster: 'eu', namespace: 'tests' };
     await outbound.cluster!(place, { write: true });
     const reports = await outbound.repository(

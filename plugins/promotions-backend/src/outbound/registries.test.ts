@@ -1,10 +1,10 @@
 import { entity, outbounds, refusal } from './__testUtils__/outbounds';
 import { servesRegistry } from './registries';
 
-it("does not take the entity's own git repository for the grant of a registry", async () => {
+it("does not treat the entity's own repository as a registry grant", async () => {
   const repository = 'https://github.com/acme/podinfo';
   const outbound = outbounds([], async () => {
-    throw new Error('Nothing is to be looked up.');
+    throw new Error('Unexpected lookup.');
   }).outboundFor(entity);
   expect(
     await refusal(

@@ -55,7 +55,7 @@ function readerIn(address: string) {
     });
 }
 
-describe('the redirect of a registry', () => {
+describe('a registry redirect', () => {
   it.each([
     ['203.0.113.7', 'other'],
     ['10.1.2.3', 'trusted'],
@@ -79,7 +79,7 @@ describe('the redirect of a registry', () => {
     expect(received).toEqual([]);
   });
 
-  it('does not use the connection of somebody who has the grant', async () => {
+  it('does not reuse the connection of a caller that has the grant', async () => {
     const read = readerIn('10.1.2.3');
     await read('trusted');
     expect(await refusal(read('other'))).toContain('`hosts`');

@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { Agenda } from './Agenda';
 
-describe('the agenda', () => {
-  it('misses nothing that becomes due between its questions', async () => {
-    // A clock that goes on with every look at it, as all do.
+describe('the due work scanner', () => {
+  it('finds work that becomes due between its two queries', async () => {
+    // The clock advances on every read.
     let clock = 1_000;
     const dueAt = 1_002;
     let found = () => {};

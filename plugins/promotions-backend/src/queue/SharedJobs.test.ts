@@ -13,7 +13,7 @@ type Moment = 'reserved' | 'done';
 
 const LOOK_MS = 1000;
 
-describeEachDatabase('a job that one of several replicas runs', databases => {
+describeEachDatabase('a shared job', databases => {
   const cleanups: Array<() => void> = [];
 
   async function setUp(frequency: HumanDuration) {
@@ -24,7 +24,9 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     const store = await Store.create({ database });
     const knex = await database.getClient();
 
-    /** A replica. Once it is gone, nothing of it reaches the database. */
+    /**
+     * Starts a replica. Once it is gone, it can no longer reach the database.
+     */
     async function start(options: { goesAt?: Moment; runsOn?: boolean } = {}) {
       const logger = mockServices.logger.mock();
       const replica = { runs: 0, isGone: false, warn: logger.warn };
@@ -95,7 +97,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     afterAll(() => cleanups.forEach(cleanup => cleanup()));
 
     it.concurrent(
-      'is started again when its process is gone, long before its timeout',
+      'restarts before its timeout when its process dies',
       async () => {
         const { start } = await setUp({ hours: 1 });
         const first = await start({ runsOn: true });
@@ -112,7 +114,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     );
 
     it.concurrent(
-      'is started again when its process stopped before it gave the job back',
+      'restarts when its process stops before releasing it',
       async () => {
         const { start, stopAll } = await setUp({ hours: 1 });
         const first = await start({ runsOn: true, goesAt: 'done' });
@@ -126,7 +128,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     );
 
     it.concurrent.each<Moment>(['reserved', 'done'])(
-      'has its next run when its process was killed as soon as it was %s',
+      'runs again when its process is killed as soon as it is %s',
       async goesAt => {
         const { start } = await setUp({ seconds: 1 });
         const first = await start({ goesAt });
@@ -138,7 +140,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
       },
     );
 
-    it.concurrent('is left alone between two runs', async () => {
+    it.concurrent('is not restarted between runs', async () => {
       const { start } = await setUp({ hours: 1 });
       const only = await start();
       await only.watch();
@@ -151,7 +153,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
   });
 });
 
-describe('jobs get the time for their next beat', () => {
+describe('the heartbeat timeout', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
@@ -181,7 +183,7 @@ describe('jobs get the time for their next beat', () => {
     return { store, lookAfter };
   }
 
-  it('after a look that the database held up', async () => {
+  it('excludes the time of a slow database read', async () => {
     const { store, lookAfter } = await setUp();
     store.listRunning.mockImplementation(async () => {
       jest.advanceTimersByTime(10_000);
@@ -196,7 +198,7 @@ describe('jobs get the time for their next beat', () => {
     expect(store.forgetRunning).toHaveBeenCalledTimes(1);
   });
 
-  it('after the database was away', async () => {
+  it('restarts after a database outage', async () => {
     const { store, lookAfter } = await setUp();
     await lookAfter(0);
     store.listRunning.mockRejectedValueOnce(new Error('Away'));
@@ -210,7 +212,7 @@ describe('jobs get the time for their next beat', () => {
   });
 });
 
-describe('work that is announced while its job ends', () => {
+describe('work announced while its job is ending', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 

@@ -7,8 +7,6 @@ const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });
 const promotion = (id: string) => ({ kind: 'promotion' as const, id });
 const task = (id: string) => ({ kind: 'task' as const, id });
 
-/** The machine may have a lot to do. */
-
 describeEachDatabase('the work queue', databases => {
   let bench: QueueBench;
   beforeEach(async () => {
@@ -16,7 +14,7 @@ describeEachDatabase('the work queue', databases => {
   });
   afterEach(() => bench.stop());
 
-  it('looks at start at all that is due', async () => {
+  it('runs all due work on start', async () => {
     await bench.due(pipeline('a'), 0);
     await bench.due(promotion('b'), 0);
     await bench.due(task('c'), 0);
@@ -29,7 +27,7 @@ describeEachDatabase('the work queue', databases => {
     );
   });
 
-  it('looks at once at what a transaction makes due, after its commit', async () => {
+  it('runs enqueued work right after the commit', async () => {
     const queue = await bench.started();
     let seen: unknown;
     bench.look = async ref => {
@@ -51,7 +49,7 @@ describeEachDatabase('the work queue', databases => {
     expect(seen).toEqual({ id: 'a' });
   });
 
-  it('does not look at what was rolled back', async () => {
+  it('does not run work from a rolled-back transaction', async () => {
     const queue = await bench.started();
     const rolledBack = bench.database.knex.transaction(async tx => {
       await bench.due(pipeline('a'), Date.now(), tx);
@@ -65,7 +63,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.ids()).toEqual(['c']);
   });
 
-  it('wakes at the exact instant that the store names', async () => {
+  it('runs work at its stored due time', async () => {
     const at = Date.now() + 1_000;
     await bench.due(pipeline('a'), at);
     await bench.started();
@@ -74,7 +72,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.runs[0].at).toBeLessThan(at + 30_000);
   });
 
-  it('heeds an instant that is earlier than the one it waits for', async () => {
+  it('reschedules for an earlier due time', async () => {
     await bench.due(pipeline('later'), Date.now() + 50_000);
     const queue = await bench.started();
     const at = Date.now() + 300;
@@ -85,7 +83,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.runs[0].at).toBeGreaterThanOrEqual(at);
   });
 
-  it('never looks twice at once at the same, and forgets no wake', async () => {
+  it('never runs the same work concurrently, and loses no wake', async () => {
     const queue = await bench.started({ concurrency: 4 });
     const gate = bench.gate();
     queue.wake(pipeline('a'));
@@ -102,7 +100,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.ids()).toEqual(['a', 'a']);
   });
 
-  it('tells work that runs that something happened to it', async () => {
+  it('notifies running work when it is woken', async () => {
     const queue = await bench.started();
     bench.look = async () => {
       await until(() => bench.woken.length > 0);
@@ -114,7 +112,7 @@ describeEachDatabase('the work queue', databases => {
     expect(new Set(bench.woken)).toEqual(new Set(['0 promotion p']));
   });
 
-  it('runs as many of a kind at a time as there are places, whatever the other kinds do', async () => {
+  it('limits concurrency separately for each kind', async () => {
     const queue = await bench.started({ concurrency: 2 });
     const gate = bench.gate('promotion');
     await bench.enqueue(queue, ...['p', 'q', 'r', 's'].map(promotion));
@@ -128,7 +126,7 @@ describeEachDatabase('the work queue', databases => {
     await until(() => new Set(bench.ids()).size === 6);
   });
 
-  it('looks again at the instant that a look names', async () => {
+  it('runs again at the time that the handler returns', async () => {
     const queue = await bench.started();
     const at = Date.now() + 400;
     bench.look = async ref => {
@@ -143,7 +141,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.runs[1].at).toBeGreaterThanOrEqual(at);
   });
 
-  it('goes on after a look that failed, and tries it again', async () => {
+  it('continues after a failed run, and retries it', async () => {
     const queue = await bench.started({ scanIntervalMs: 500 });
     bench.look = async ({ id }) => {
       if (id === 'bad' && bench.ids().filter(i => i === 'bad').length === 1) {
@@ -155,12 +153,12 @@ describeEachDatabase('the work queue', databases => {
     await until(() => bench.ids().filter(id => id === 'bad').length > 1);
     await until(() => bench.ids().includes('good'));
     expect(bench.logger.error).toHaveBeenCalledWith(
-      'Looking at pipeline bad failed; it is tried again',
+      'Failed to process pipeline bad; retrying',
       expect.any(Error),
     );
   });
 
-  it('finds at once what became due by something else', async () => {
+  it('finds due work on an explicit scan', async () => {
     const queue = await bench.started();
     await bench.due(pipeline('a'), 0);
     queue.lookAround();
@@ -168,7 +166,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.ids()).toEqual(['a']);
   });
 
-  it('works off more than is read at once', async () => {
+  it('processes more than one batch', async () => {
     await bench.database.knex.batchInsert(
       'due_things',
       Array.from({ length: 2_500 }, (_, n) => ({
@@ -183,7 +181,7 @@ describeEachDatabase('the work queue', databases => {
     expect(bench.overlaps).toBe(0);
   });
 
-  it('waits at a stop for what is under way, and takes nothing new', async () => {
+  it('waits for running work on stop, and takes no new work', async () => {
     const queue = await bench.started({ concurrency: 1 });
     let ended = false;
     bench.look = async () => {

@@ -88,14 +88,14 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
     list,
     id,
     store,
-    /** One minute later, with what is found then. */
+    /** Advances the clock one minute and polls with the given results. */
     look: async (next: Record<string, Discovery | Error>) => {
       advanceSeconds(60);
       Object.assign(found, next);
       const snapshot = await readSnapshot(access, id);
       await discoverOnce(context, snapshot, snapshot.pipeline.origins[0]);
     },
-    /** Versions, the newest first. */
+    /** Newest first. */
     versions: async () =>
       (await store.listFreight(id, { limit: 500 })).items.map(({ artifacts }) =>
         artifacts
@@ -116,8 +116,8 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
   };
 }
 
-describeEachDatabase('an origin that looks for freight', databases => {
-  it('makes freight of the newest at first, then of all that come, and a policy takes the newest', async () => {
+describeEachDatabase('freight discovery', databases => {
+  it('starts with the newest artifact, then uses all new ones, and promotes the newest', async () => {
     const { look, versions, promoted } = await setUp(databases);
     await look({ images: { artifacts: [] } });
     await look({
@@ -130,12 +130,12 @@ describeEachDatabase('an origin that looks for freight', databases => {
     const tags = ['1.1.0', '1.2.0', '1.10.0'].map(t => image(t));
     await other.look({ images: { artifacts: tags } });
     expect(await other.versions()).toEqual(['1.10.0']);
-    // What was returned before may come again.
+    // A source may return known artifacts again.
     await other.look({ images: { artifacts: [...tags, image('1.11.0')] } });
     expect(await other.versions()).toEqual(['1.11.0', '1.10.0']);
   });
 
-  it('keeps the newer one where the build of an older commit ends later', async () => {
+  it('keeps the newer freight when an older build finishes later', async () => {
     const { look, versions, promoted } = await setUp(databases);
     const newer = image('b', '2026-11-21T11:30:00Z');
     await look({ images: { artifacts: [newer] } });
@@ -146,7 +146,7 @@ describeEachDatabase('an origin that looks for freight', databases => {
     expect(await promoted()).toEqual([newer]);
   });
 
-  it('has every version in some freight where there are several subscriptions, in the order in which they were made', async () => {
+  it('combines the versions of several subscriptions in creation order', async () => {
     const { look, versions } = await setUp(databases, ['images', 'charts']);
     const at = (minute: number) => `2026-11-21T11:0${minute}:00Z`;
     await look({
@@ -158,7 +158,7 @@ describeEachDatabase('an origin that looks for freight', databases => {
       charts: { artifacts: [chart('2', at(3))] },
     });
     expect(await versions()).toEqual(['3 2', '2 2', '2 1', '1 1']);
-    // An older one that comes late is not the newest from then on.
+    // A late older artifact does not become the newest.
     await look({
       images: { artifacts: [image('0', at(0)), image('3', at(4))] },
       charts: { artifacts: [] },
@@ -170,7 +170,7 @@ describeEachDatabase('an origin that looks for freight', databases => {
     expect((await versions())[0]).toBe('3 3');
   });
 
-  it('tells what is left out, and takes no more than 200 at once', async () => {
+  it('records notes and limits a poll to 200 artifacts', async () => {
     const { look, versions, told } = await setUp(databases);
     await look({
       images: { artifacts: [], notes: ['The tag v1 was moved.'] },
@@ -181,11 +181,11 @@ describeEachDatabase('an origin that looks for freight', databases => {
     expect(await versions()).toHaveLength(200);
     expect((await versions()).at(-1)).toBe('1.3.0');
     expect((await told())[0]).toBe(
-      'Only the newest 200 were taken; 3 older ones were skipped.',
+      'Used the newest 200 artifacts and skipped 3 older ones.',
     );
   });
 
-  it('shows no credentials that a source or a history repeats', async () => {
+  it('masks credentials that a source or a history echoes', async () => {
     const { context, look, notes, told } = await setUp(databases);
     await look({ images: new Error(`Bad: ${SECRET}`) });
     expect(await notes()).toMatchObject([{ message: 'Bad: ***' }]);
@@ -208,7 +208,7 @@ describeEachDatabase('an origin that looks for freight', databases => {
     ]);
   });
 
-  it('does not wait for a history or a source that ignores its signal', async () => {
+  it('times out a history or source that ignores its signal', async () => {
     const { context, list, look, notes, told, versions } = await setUp(
       databases,
     );
@@ -217,7 +217,9 @@ describeEachDatabase('an origin that looks for freight', databases => {
     context.histories = [{ held: never, describe: never }];
     await look({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
     expect(await versions()).toHaveLength(1);
-    expect(await told()).toEqual([expect.stringContaining('not be read')]);
+    expect(await told()).toEqual([
+      expect.stringContaining('Failed to read commit'),
+    ]);
 
     list.discover = never;
     await look({});
@@ -227,11 +229,11 @@ describeEachDatabase('an origin that looks for freight', databases => {
     expect(never.mock.lastCall[0].signal.aborted).toBe(true);
   });
 
-  it('says on the board why nothing counts, or why it cannot look', async () => {
+  it('shows source messages and errors on the board', async () => {
     const { look, notes } = await setUp(databases);
-    await look({ images: { artifacts: [], message: 'There are no tags.' } });
+    await look({ images: { artifacts: [], message: 'Found no tags.' } });
     expect(await notes()).toEqual([
-      { origin: 'app', message: 'There are no tags.', failed: false },
+      { origin: 'app', message: 'Found no tags.', failed: false },
     ]);
     await look({ images: new Error('No route to host.') });
     expect(await notes()).toEqual([
@@ -242,8 +244,8 @@ describeEachDatabase('an origin that looks for freight', databases => {
   });
 });
 
-describeEachDatabase('freight that is pushed', databases => {
-  it('is listed and promoted by version where nobody says when it was made', async () => {
+describeEachDatabase('pushed freight', databases => {
+  it('is ordered by version if it has no creation time', async () => {
     const { access, id, versions, promoted } = await setUp(databases);
     for (const tag of ['1.9.0', '1.10.0', '1.9.1']) {
       await createFreight(

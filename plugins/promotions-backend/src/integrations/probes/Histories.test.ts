@@ -3,7 +3,7 @@ import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
 import { Histories } from './Histories';
 
-/** The first question is never answered. */
+/** The first search never finishes. */
 async function setUp() {
   const held = jest
     .fn()
@@ -30,11 +30,11 @@ async function setUp() {
   return { histories, ask, logger, signal: held.mock.calls[0][0].signal };
 }
 
-describe('a module that ignores its signal while it searches a history', () => {
+describe('a history search that ignores its signal', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
-  it('is asked again once the time is over', async () => {
+  it('is retried after the timeout', async () => {
     const { histories, ask, logger, signal } = await setUp();
     await ask();
     expect(histories.answersFor('p')).toBeUndefined();
@@ -42,13 +42,13 @@ describe('a module that ignores its signal while it searches a history', () => {
     expect(signal.aborted).toBe(true);
     expect(logger.warn).toHaveBeenCalledWith(
       expect.any(String),
-      new Error('No answer within 1000 ms.'),
+      new Error('Timed out after 1000 ms.'),
     );
     await ask();
     expect(histories.answersFor('p')).toEqual({ new: ['old'] });
   });
 
-  it('leaves no timer behind after a stop', async () => {
+  it('clears its timer on stop', async () => {
     const { histories, signal } = await setUp();
     histories.stop();
     await jest.advanceTimersByTimeAsync(0);

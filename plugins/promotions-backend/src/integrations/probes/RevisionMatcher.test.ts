@@ -28,7 +28,7 @@ const pushed = (revision: string, { id }: { id: string }) => ({
   repository,
 });
 
-describeSqlite('a revision matcher', databases => {
+describeSqlite('RevisionMatcher', databases => {
   /** The stage runs 1.0.0. The promotion of 2.0.0 pushed a commit and failed. */
   async function setUp(more: Partial<PipelineSnapshot> = {}, minutes = 0) {
     const { store, id } = await storeWithPipeline(databases);
@@ -73,11 +73,11 @@ describeSqlite('a revision matcher', databases => {
   });
 
   it.each([
-    ['has been silent for long', '2.0.0', -5, 10, true],
-    ['still has time', '2.0.0', -5, 9, false],
+    ['has missed the grace period', '2.0.0', -5, 10, true],
+    ['is within the grace period', '2.0.0', -5, 9, false],
     ['reported during the promotion', OURS, -1, 60, false],
     ['has reported drift since', '2.0.0', 1, 60, false],
-  ])('knows if a sender that %s is overdue', async (...row) => {
+  ])('checks whether a sender that %s is overdue', async (...row) => {
     const [, revision, reported, now, expected] = row;
     const { isOverdue } = await setUp({}, now);
     expect(await isOverdue(revision, minute(reported))).toBe(expected);
@@ -104,7 +104,7 @@ describeSqlite('a revision matcher', databases => {
     expect(await select(sources('2.0.0', OTHER))).toEqual([OTHER]);
   });
 
-  it('prefers a promoted chart to the commit that asks for it', async () => {
+  it('prefers a promoted chart to the commit that references it', async () => {
     const chart = { kind: 'chart', name: 'shop', repository } as const;
     const { select } = await setUp({
       freight: [second, first].map((one, index) => ({
@@ -121,7 +121,7 @@ describeSqlite('a revision matcher', databases => {
     expect(await select(sources('9.0.0', OTHER))).toEqual(['9.0.0']);
   });
 
-  it('reports a hydrated commit only if a promotion left it', async () => {
+  it('reports a hydrated commit only if a promotion recorded it', async () => {
     const { select } = await setUp();
     expect(await select(sources(OTHER), [])).toEqual([]);
     expect(await select(sources(OURS), [])).toEqual([OURS]);
@@ -131,10 +131,13 @@ describeSqlite('a revision matcher', databases => {
     ['contains the promoted one', [OURS], true],
     ['contains a later promotion', [NEXT, OURS], false],
     ['reverts the promoted one', [], false],
-  ])('takes a commit that %s as current: %j %s', async (_, held, expected) => {
-    const { isCurrent } = await setUp({ histories: { [LATER]: held } });
-    expect(await isCurrent(LATER)).toBe(expected);
-  });
+  ])(
+    'checks whether a commit that %s is current: %j %s',
+    async (_, held, expected) => {
+      const { isCurrent } = await setUp({ histories: { [LATER]: held } });
+      expect(await isCurrent(LATER)).toBe(expected);
+    },
+  );
 
   it('searches the history of an unknown commit', async () => {
     const { isCurrent, searched } = await setUp();

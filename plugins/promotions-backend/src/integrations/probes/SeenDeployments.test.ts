@@ -61,22 +61,22 @@ function setUp(refusal?: Error) {
   return { see, told, deployments };
 }
 
-describe('a deployment that a condition sees', () => {
-  it('is not undone by a cache that is behind', async () => {
+describe('an observed deployment', () => {
+  it('is not reverted by a stale cache', async () => {
     const { see } = setUp();
     await see(['2']);
     expect(await see(['1'], ['2'])).toEqual(['2']);
     expect(await see(['1'])).toEqual(['2', '1']);
   });
 
-  it('is told once, though the target keeps only one of its revisions', async () => {
+  it('is reported once, although the target stores only one revision', async () => {
     const { see } = setUp();
     await see(['a', 'b']);
     expect(await see(['a', 'b'])).toEqual(['a', 'b']);
     expect(await see(['c', 'b'])).toContain('c');
   });
 
-  it('is told again after another replica has reported something else of one origin', async () => {
+  it('is reported again after another replica contradicts it', async () => {
     const { see, told } = setUp();
     await see(['a', 'b']);
     told[1].reports = [
@@ -91,7 +91,7 @@ describe('a deployment that a condition sees', () => {
     expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
   });
 
-  it('asks for a target where the stage has several', async () => {
+  it('suggests setting a target if the stage has several', async () => {
     const { deployments, told } = setUp();
     const [probe] = withReporters(twoTargets, [asked], { source });
     const answer = await deployments.take(
@@ -107,7 +107,7 @@ describe('a deployment that a condition sees', () => {
     expect(told).toEqual([]);
   });
 
-  it('is reported by the condition of the document, and not by that of a step', () => {
+  it("is reported by the document's condition rather than a step's", () => {
     const declared = { ...asked, watch: { ...watch, target: 'eu' } };
     expect(
       withReporters(twoTargets, [{ ...declared, askedBy: 'step' }, declared], {

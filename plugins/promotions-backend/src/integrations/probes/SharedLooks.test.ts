@@ -99,8 +99,8 @@ async function setUp(first: TestDatabase) {
   };
 }
 
-describeEachDatabase('what lies outside', databases => {
-  it('is asked once, however many replicas watch it', async () => {
+describeEachDatabase('a shared poll', databases => {
+  it('runs once across replicas', async () => {
     const setup = await setUp(await databases.create());
     const { watchers, document, id, asked, looked } = setup;
     watchers.forEach(watcher => watcher.watch(id, document, []));
@@ -110,7 +110,7 @@ describeEachDatabase('what lies outside', databases => {
     await Promise.all(watchers.map(watcher => watcher.stop()));
   });
 
-  it('is asked once more when something happens in the stage', async () => {
+  it('runs again when triggered', async () => {
     const setup = await setUp(await databases.create());
     const { watchers, document, id, asked, looked } = setup;
     watchers.forEach(watcher => watcher.watch(id, document, []));
@@ -123,7 +123,7 @@ describeEachDatabase('what lies outside', databases => {
     await Promise.all(watchers.map(watcher => watcher.stop()));
   });
 
-  it('is not spoken of where nothing of the stage is watched', async () => {
+  it('is not triggered for a stage without watches', async () => {
     const setup = await setUp(await databases.create());
     const { watchers, document, id, asked, looked, store } = setup;
     watchers[0].watch(id, document, []);
@@ -136,7 +136,7 @@ describeEachDatabase('what lies outside', databases => {
     await Promise.all(watchers.map(watcher => watcher.stop()));
   });
 
-  it('is asked later where the store does not answer', async () => {
+  it('is retried later if the store fails', async () => {
     const shared = new SharedLooks({
       access: {
         store: {

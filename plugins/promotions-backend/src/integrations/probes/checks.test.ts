@@ -56,9 +56,9 @@ const check = (options: Partial<CheckGate> = {}): CheckGate => ({
 });
 
 interface Checked extends TestEngine {
-  /** Questions that passes have put down and nobody has asked yet. */
+  /** Pending check requests from engine passes. */
   asks: CheckAsk[];
-  /** Asks all of them, as the watcher does. */
+  /** Runs all pending checks, as the watcher does. */
   askAll(): Promise<void>;
   context: Parameters<typeof askCheck>[0];
 }
@@ -111,7 +111,7 @@ const decisionOf = async ({ engine, id }: Checked, freight: string) => {
 };
 
 describeSqlite('a check gate', databases => {
-  it('is asked by the pass, and opens when the system says so', async () => {
+  it('is requested by the engine pass and opens on success', async () => {
     const setup = await checked(databases);
     const freight = await setup.freight('1.0.0');
     const { id } = await request(setup, freight);
@@ -140,7 +140,7 @@ describeSqlite('a check gate', databases => {
     ]);
   });
 
-  it('stays shut when the system says no, and is asked again when that is too old', async () => {
+  it('stays closed on failure and is rechecked after its TTL', async () => {
     const setup = await checked(databases);
     answer = () => calendar(false);
     const freight = await setup.freight('1.0.0');
@@ -159,7 +159,7 @@ describeSqlite('a check gate', databases => {
     expect(await decisionOf(setup, freight)).toMatchObject({ status: 'Met' });
   });
 
-  it('is never asked by a read', async () => {
+  it('is not triggered by a read', async () => {
     const setup = await checked(databases);
     const freight = await setup.freight('1.0.0');
     setup.asks.length = 0;
@@ -168,7 +168,7 @@ describeSqlite('a check gate', databases => {
     expect(server.asked).toEqual([]);
   });
 
-  it('is not asked before the people have spoken', async () => {
+  it('waits for approvals before it runs', async () => {
     const setup = await checked(databases, [approvalGate('release'), check()]);
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
@@ -183,39 +183,44 @@ describeSqlite('a check gate', databases => {
   });
 
   it.each<[string, Partial<CheckGate>, Answer | undefined, RegExp]>([
-    ['there is no answer in time', { timeout: 50 }, undefined, /within 50 ms/],
     [
-      'it may not reach the system',
+      'the request times out',
+      { timeout: 50 },
+      undefined,
+      /Timed out after 50 ms/,
+    ],
+    [
+      'the host is not granted',
       { config: { url: 'http://elsewhere.example.com' } },
       {},
       /may not reach the host elsewhere/,
     ],
     [
-      'its configuration makes no sense once it is filled in',
+      'the rendered config is invalid',
       { config: { url: '${{ freight.alias }}' } },
       {},
       /url: Write an address/,
     ],
     [
-      'its configuration cannot be filled in',
+      'the config cannot be rendered',
       { config: { url: '${{ freight.metadata.url }}' } },
       {},
       /url/,
     ],
     [
-      'nobody provides its source',
+      'the source is unknown',
       { uses: 'telepathy' },
       {},
-      /No installed module provides the condition source telepathy/,
+      /Unknown condition source telepathy/,
     ],
     [
-      'the answer is too large to be kept',
+      'the response is too large',
       {},
       { body: 'x'.repeat(70 * 1024) },
-      /larger than 64 KiB/,
+      /exceeds the limit of 64 KiB/,
     ],
   ])(
-    'says why when %s, and is asked again later',
+    'reports the error and retries when %s',
     async (_, options, given, error) => {
       const setup = await checked(databases, [check(options)]);
       answer = () => given;
@@ -235,7 +240,7 @@ describeSqlite('a check gate', databases => {
     },
   );
 
-  it('is asked again by another replica when the one that asked has gone', async () => {
+  it('is retried when the requesting replica is gone', async () => {
     const setup = await checked(databases);
     const freight = await setup.freight('1.0.0');
     setup.asks.length = 0;
@@ -248,7 +253,7 @@ describeSqlite('a check gate', databases => {
     expect(await decisionOf(setup, freight)).toMatchObject({ status: 'Met' });
   });
 
-  it('heeds what another replica was answered meanwhile', async () => {
+  it('is skipped if another replica has stored a result', async () => {
     const setup = await checked(databases);
     await setup.freight('1.0.0');
     const [ask] = setup.asks;
@@ -257,7 +262,7 @@ describeSqlite('a check gate', databases => {
     expect(server.asked).toHaveLength(1);
   });
 
-  it('is not asked when it comes too late to be answered before others ask', async () => {
+  it('is skipped if it cannot finish before the retry time', async () => {
     const setup = await checked(databases);
     await setup.freight('1.0.0');
     setup.advanceSeconds(31);
@@ -265,7 +270,7 @@ describeSqlite('a check gate', databases => {
     expect(server.asked).toEqual([]);
   });
 
-  it('does not keep what was answered for a gate that has changed since', async () => {
+  it('discards the result if the gate has changed', async () => {
     const setup = await checked(databases);
     await setup.freight('1.0.0');
     const { store, id, clock } = setup;
@@ -297,7 +302,7 @@ describeSqlite('a check gate', databases => {
     expect((await kept(setup))[0]).not.toHaveProperty('answer');
   });
 
-  it('is asked once at a time, however often it is told', async () => {
+  it('deduplicates concurrent requests', async () => {
     const setup = await checked(databases);
     await setup.freight('1.0.0');
     const watcher = new Watcher({

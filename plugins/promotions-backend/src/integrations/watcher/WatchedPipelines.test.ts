@@ -12,8 +12,8 @@ import { WatchedPipelines } from './WatchedPipelines';
 const NOW = new Date('2026-11-21T12:00:00.000Z');
 const LATER = new Date('2026-11-21T12:01:00.000Z');
 
-describeSqlite('the watched pipelines', databases => {
-  it('are looked at once when the process starts, and left to the writer of any later document', async () => {
+describeSqlite('WatchedPipelines', databases => {
+  it('wakes pipelines once on startup, but not for later documents', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const { id } = await store.savePipelineDocument(
@@ -32,7 +32,7 @@ describeSqlite('the watched pipelines', databases => {
     await watched.sync();
     expect(woken).toEqual([id]);
 
-    // As another replica would.
+    // Simulate a write by another replica.
     await store.savePipelineDocument(
       goodDocument({
         pipeline: pipeline({ stages: [stage('dev'), stage('prod')] }),
@@ -44,7 +44,7 @@ describeSqlite('the watched pipelines', databases => {
     expect(watch).toHaveBeenCalledTimes(2);
   });
 
-  it('are watched anew when freight comes back that steps want watched as before', async () => {
+  it('renews watches when freight returns with the same health checks', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1), freight(2)] });
     const check = {
@@ -88,7 +88,7 @@ describeSqlite('the watched pipelines', databases => {
     expect(seen).toEqual([[[check]], [[check]]]);
   });
 
-  it('are asked about together where something happens in many at once', async () => {
+  it('batches concurrent refreshes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const listHealthChecks = jest.spyOn(store, 'listHealthChecks');
     const watched = new WatchedPipelines(

@@ -37,8 +37,8 @@ function ask(probe: ConditionSource['probe'], config?: object) {
   );
 }
 
-describe('a condition source shows no credentials', () => {
-  it('in its report and its log, also where the text is cut', async () => {
+describe('credential masking in a condition source', () => {
+  it('masks the report and the log, even in truncated text', async () => {
     const long = 'x'.repeat(1990);
     const asked = await ask(async context => {
       await context.outbound.repository(url);
@@ -61,7 +61,7 @@ describe('a condition source shows no credentials', () => {
     expect(logger.info).toHaveBeenCalledWith('***', undefined);
   });
 
-  it('in its error', async () => {
+  it('masks the error', async () => {
     const asked = await ask(async ({ outbound }) => {
       await outbound.repository(url);
       throw new Error('Refused', { cause: new Error(SECRET) });
@@ -73,14 +73,14 @@ describe('a condition source shows no credentials', () => {
     { Authorization: `Bearer ${SECRET}` },
     { authorization: `Basic ${btoa(`bot:${SECRET}`)}` },
     { 'Private-Token': SECRET },
-  ])('in the answer of a server that repeats %j', async headers => {
+  ])('masks a response that echoes %j', async headers => {
     expect(
       await ask(httpConditionSource.probe, { url, headers }),
     ).toMatchObject({ report: { response: { body: 'Bad: ***' } } });
   });
 });
 
-it('a condition source keeps what it sends in other headers', async () => {
+it('does not mask the values of other headers', async () => {
   const headers = { 'X-Project-Key': SECRET };
   expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({
     report: { response: { body: `Bad: ${SECRET}` } },
@@ -88,9 +88,9 @@ it('a condition source keeps what it sends in other headers', async () => {
 });
 
 it.each([
-  ['keeps a word that a secret begins with', SECRET.slice(0, 10), SECRET],
-  ['hides most of a secret', SECRET, '***'],
-])('the answer that gates decide on %s', async (_, beginning, shown) => {
+  ['keeps a word that is a prefix of a secret', SECRET.slice(0, 10), SECRET],
+  ['masks a long prefix of a secret', SECRET, '***'],
+])('masking of the response for gates %s', async (_, beginning, shown) => {
   const headers = { 'X-Api-Key': `${beginning}.key` };
   expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({
     report: { response: { body: `Bad: ${shown}` } },

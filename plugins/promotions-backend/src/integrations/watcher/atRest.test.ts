@@ -113,7 +113,7 @@ async function setUp(databases: TestDatabases) {
   }
   const settled = async (count: number) => {
     await until(() => server.asked.length >= count);
-    // What comes of the last answers is written.
+    // Wait for the last results to be written.
     await Promise.all(looks.mock.results.map(({ value }) => value));
   };
   return {
@@ -121,7 +121,7 @@ async function setUp(databases: TestDatabases) {
     knex,
     store,
     watcher,
-    /** Everything is due once more. */
+    /** Makes all probes due again. */
     again: async () => {
       server.asked.length = 0;
       await knex('probes').update({ due_at: 0 });
@@ -134,12 +134,12 @@ async function setUp(databases: TestDatabases) {
   };
 }
 
-describeEachDatabase('conditions that stay as they are', databases => {
-  it('are looked at by two statements for all, none of which reads a pipeline', async () => {
+describeEachDatabase('unchanged conditions', databases => {
+  it('are probed with two statements in total, without reading a pipeline', async () => {
     server.asked.length = 0;
     const { again, settled, watcher, store, ids } = await setUp(databases);
     await settled(ALL);
-    // How long an answer takes is known by now, and who asks.
+    // Warm up the average duration and the input cache.
     await again();
     const before = await store.getPipeline(ids[0]);
     const begun = Date.now();

@@ -50,7 +50,7 @@ describeSqlite('the version of a watched condition', databases => {
     return { ...here, v1 };
   }
 
-  it('is none in an empty stage, which is not requested if it needs one', async () => {
+  it('is undefined in an empty stage, where a probe that needs one is skipped', async () => {
     const { probe } = await versionedStage(databases, server, {
       conditions: [versionCheck()],
     });
@@ -85,7 +85,7 @@ describeSqlite('the version of a watched condition', databases => {
     expect(await probe()).toMatchObject({ status: 'True', freight: v2 });
   });
 
-  it('discards an answer if the version changed during the request', async () => {
+  it('discards a result if the version changed during the request', async () => {
     const { enter, probe, condition } = await runningV1(versionCheck());
     const before = await condition('Healthy');
     running = '2.0.0';
@@ -93,7 +93,7 @@ describeSqlite('the version of a watched condition', databases => {
     expect(await probe()).toEqual(before);
   });
 
-  it('discards an answer if a pending event changes the version', async () => {
+  it('discards a result if a pending event changes the version', async () => {
     const { enter, probe, reportDeployment, v1 } = await runningV1(health());
     const v2 = await enter('2.0.0');
     await reportDeployment('dev', '2.0.0', 'Succeeded');

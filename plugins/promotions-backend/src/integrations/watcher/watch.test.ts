@@ -143,7 +143,7 @@ const chart = (version: string): Artifact => ({
 });
 
 describeSqlite('a watched condition', databases => {
-  it('stands while answers are provisional, until it expires', async () => {
+  it('ignores provisional results until it expires', async () => {
     const { probe, answers, condition, later } = await setUp(databases);
     await probe();
     const before = await condition();
@@ -163,7 +163,7 @@ describeSqlite('a watched condition', databases => {
     });
   });
 
-  it('is what its source says, since it says so', async () => {
+  it('stores the status and its transition time', async () => {
     const { probe, answers, condition, later, clock } = await setUp(databases);
     await probe();
     const first = clock.now.toISOString();
@@ -188,7 +188,7 @@ describeSqlite('a watched condition', databases => {
     });
   });
 
-  it('is Unknown where its stage runs nothing that could be ill, and False once it does', async () => {
+  it('is Unknown instead of False while the stage is empty', async () => {
     const { answers, condition, document, id, later, probe, store, clock } =
       await setUp(databases);
     answers(async () => ({ status: 'False', message: 'HTTP 503' }));
@@ -235,7 +235,7 @@ describeSqlite('a watched condition', databases => {
     });
   });
 
-  it('leaves the pipeline alone while it stays as it is', async () => {
+  it('does not read or write the pipeline while unchanged', async () => {
     const { probe, store, later, answers, condition } = await setUp(databases);
     await probe();
     const written = jest.spyOn(store, 'applyChanges');
@@ -248,7 +248,7 @@ describeSqlite('a watched condition', databases => {
     expect((await condition())?.status).toBe('False');
   });
 
-  it('is Unknown with the error when its source fails, and tells what it was', async () => {
+  it('is Unknown with the error and the last status when its source fails', async () => {
     const { probe, answers, condition } = await setUp(databases);
     await probe();
     answers(async () => {
@@ -263,18 +263,18 @@ describeSqlite('a watched condition', databases => {
     });
   });
 
-  it('is Unknown when there is no answer in time, or no such source', async () => {
+  it('is Unknown on a timeout or an unknown source', async () => {
     const { probe, answers, condition } = await setUp(databases);
     answers(() => new Promise(() => {}));
     await probe();
-    expect((await condition())?.message).toContain('within 50 ms');
+    expect((await condition())?.message).toContain('Timed out after 50 ms');
     await probe({ ...WATCH, uses: 'nobody' });
     expect((await condition())?.message).toContain(
-      'No installed module provides the condition source nobody',
+      'Unknown condition source nobody',
     );
   });
 
-  it('is of the instant at which it was asked for, not of the answer', async () => {
+  it('uses the request time, not the response time', async () => {
     const { probe, answers, condition, later, clock } = await setUp(databases);
     const asked = clock.now.toISOString();
     answers(async () => {
@@ -285,7 +285,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({ observedAt: asked });
   });
 
-  it('stays as it is when an older answer comes late', async () => {
+  it('ignores an older result that arrives late', async () => {
     const { probe, answers, condition, later } = await setUp(databases);
     let answerLate = () => {};
     answers(
@@ -304,7 +304,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({ status: 'False' });
   });
 
-  it('is not told of any more once the document does not have it', async () => {
+  it('discards a result after the condition is removed from the document', async () => {
     const { probe, answers, condition, store, document, later, clock } =
       await setUp(databases);
     await probe();
@@ -337,7 +337,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toBeUndefined();
   });
 
-  it('has as long to answer as it was given, be it for months', async () => {
+  it('supports very long timeouts', async () => {
     const { probe, answers, condition } = await setUp(databases);
     answers(async () => {
       await new Promise(resolve => setTimeout(resolve, 20));
@@ -347,7 +347,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({ status: 'True' });
   });
 
-  it('is not written again while nothing is new', async () => {
+  it('is not rewritten while unchanged', async () => {
     const { probe, probes, id, later } = await setUp(databases);
     await probe();
     const before = (await readSnapshot(probes.access, id)).revision;
@@ -356,7 +356,7 @@ describeSqlite('a watched condition', databases => {
     expect((await readSnapshot(probes.access, id)).revision).toBe(before);
   });
 
-  it('counts as long as its time to live, and never longer than it is known', async () => {
+  it('expires after its TTL, unless it is Unknown', async () => {
     const { probe, answers, condition, later, clock } = await setUp(databases);
     await probe();
     const expiresAt = new Date(clock.now.getTime() + WATCH.ttl).toISOString();
@@ -369,7 +369,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).not.toHaveProperty('expiresAt');
   });
 
-  it('expires when nobody looks at it any more, and comes back when somebody does', async () => {
+  it('expires when probing stops and recovers when it resumes', async () => {
     const { probe, probes, id, condition, later, clock } = await setUp(
       databases,
     );
@@ -400,7 +400,7 @@ describeSqlite('a watched condition', databases => {
     ]);
   });
 
-  it('has expired in between, also where no pass was there to write it', async () => {
+  it('records an expiry that no engine pass observed', async () => {
     const { probe, probes, id, condition, later, clock } = await setUp(
       databases,
     );
@@ -428,7 +428,7 @@ describeSqlite('a watched condition', databases => {
     ['a long', 300_000, 30_000],
     ['a short', 12_000, 10_000],
   ])(
-    'never expires while it is healthy and looked at, with %s time to live',
+    'never expires while it is healthy and probed, with %s TTL',
     async (_, ttl, every) => {
       const { probe, condition, later, clock } = await setUp(databases);
       const watch = { ...WATCH, ttl, every };
@@ -443,7 +443,7 @@ describeSqlite('a watched condition', databases => {
     },
   );
 
-  it('is kept whatever its source says', async () => {
+  it('sanitizes malformed reports', async () => {
     const { probe, answers, condition } = await setUp(databases);
     answers(async () => ({ status: 'a\0b', message: 'x'.repeat(100_000) }));
     await probe();
@@ -454,14 +454,14 @@ describeSqlite('a watched condition', databases => {
     expect((await condition())?.message).toContain('returned no status');
   });
 
-  it('keeps nothing of an answer but what a condition has', async () => {
+  it('does not store the response', async () => {
     const { probe, answers, condition } = await setUp(databases);
     answers(async () => ({ status: 'True', response: { secret: 1 } }));
     await probe();
     expect(await condition()).not.toHaveProperty('response');
   });
 
-  it('is asked less and less often while its source fails', () => {
+  it('backs off while its source fails', () => {
     expect(nextProbeIn(WATCH, 0)).toBe(10_000);
     expect(nextProbeIn(WATCH, 1)).toBe(10_000);
     expect(nextProbeIn(WATCH, 3)).toBe(40_000);
@@ -471,7 +471,7 @@ describeSqlite('a watched condition', databases => {
 });
 
 describeSqlite('an origin with several subscriptions', databases => {
-  it('makes freight of the newest of each whenever one of them changes', async () => {
+  it('creates freight from the newest artifacts when any subscription changes', async () => {
     const { discover, found, freight, later } = await setUp(databases);
     found.images = [image('1.0.0'), image('1.1.0')];
     await discover();
@@ -495,7 +495,7 @@ describeSqlite('an origin with several subscriptions', databases => {
     ]);
   });
 
-  it('tells which of them does not answer, and goes on when it does', async () => {
+  it('records a failing subscription and resumes when it recovers', async () => {
     const { discover, found, freight, store, id } = await setUp(databases);
     found.images = [image('1.0.0')];
     found.charts = new Error('no route to host');
@@ -511,8 +511,8 @@ describeSqlite('an origin with several subscriptions', databases => {
   });
 });
 
-describeSqlite('the watcher', databases => {
-  it('probes and discovers what the document asks for, and stops when it is forgotten', async () => {
+describeSqlite('Watcher', databases => {
+  it('polls conditions and origins until the pipeline is removed', async () => {
     const { id, probes, discovery, document, found, condition, freight } =
       await setUp(databases);
     found.images = [image('1.0.0')];

@@ -35,17 +35,17 @@ export function outbounds(grants: object[], lookup?: LookupAll): Outbounds {
   return createOutbounds({ config, integrations, lookup });
 }
 
-/** What it says; only what is never done is refused. */
+/** Expects a terminal error and returns its message. */
 export async function refusal(call: Promise<unknown>): Promise<string> {
   const error = await call.then(
-    () => new Error('It was not refused.'),
+    () => new Error('Expected the call to be refused.'),
     reason => reason,
   );
   expect(isTerminal(error)).toBe(true);
   return error.message;
 }
 
-/** Every name stands for these addresses. */
+/** Resolves every hostname to these addresses. */
 export const resolvingTo =
   (...addresses: string[]): LookupAll =>
   async () =>

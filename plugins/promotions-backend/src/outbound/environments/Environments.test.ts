@@ -27,7 +27,7 @@ const inRepository = (paths?: string[], branches?: string[]) => ({
   ],
 });
 
-/** A stage with steps that have these configurations. */
+/** A stage whose steps have these configs. */
 function doing(...configs: Array<Record<string, unknown>>): Stage {
   const steps = configs.map((config, index) => ({
     id: `${index}`,
@@ -53,17 +53,17 @@ describe('a stage belongs to the environment', () => {
 
   it.each<[string, string | undefined, Stage]>([
     [
-      'whose folder it writes to',
+      'whose directory it writes to',
       'dev',
       doing(clone(), { path: 'dev/a.yaml' }),
     ],
     [
-      'whatever else its files say',
+      'regardless of the file contents',
       'dev',
       doing(clone(), { path: 'dev/a.yaml', set: { region: 'eu' } }),
     ],
     [
-      'whatever it copies from',
+      'regardless of what it copies from',
       'dev',
       doing(clone(), { from: 'prod/a.yaml', to: 'dev/a.yaml' }),
     ],
@@ -72,12 +72,16 @@ describe('a stage belongs to the environment', () => {
       'production',
       doing(clone(), { path: 'prod/a.yaml' }, { path: 'dev/a.yaml' }),
     ],
-    ['of its own repository only', undefined, doing({ path: 'prod/a.yaml' })],
+    [
+      'only if it uses that repository',
+      undefined,
+      doing({ path: 'prod/a.yaml' }),
+    ],
   ])('%s', (_, name, of) => {
     expect(environmentOf(folders, of)).toBe(name);
   });
 
-  it('whose branch it works on, the usual one where it names none', () => {
+  it('whose branch it uses, or the strictest if it names none', () => {
     const branches = environments(
       ['staging', inRepository(['app'], ['staging'])],
       ['production', inRepository(['app'], ['main'])],
@@ -94,7 +98,7 @@ describe('a stage belongs to the environment', () => {
     ]);
   });
 
-  it('whose host it calls, on whatever port and however the path is written', () => {
+  it('whose host it calls, on any port and with any path encoding', () => {
     const cluster = environments([
       'production',
       {
@@ -111,7 +115,7 @@ describe('a stage belongs to the environment', () => {
   });
 });
 
-describe('what several environments own', () => {
+describe('a resource with several owners', () => {
   const known = environments(
     ['production', inRepository(['prod'])],
     ['payments', inRepository(['prod'])],
@@ -122,7 +126,7 @@ describe('what several environments own', () => {
     known.reachOf(new Set([name])).change({ ...change, paths: [path] }) ===
     undefined;
 
-  it('is the last one’s', () => {
+  it('belongs to the last environment', () => {
     const two = new Environments(known.all.slice(0, 2) as Environment[]);
     const reach = (name: string) =>
       two.reachOf(new Set([name])).change({ ...change, paths: ['prod/a'] });
@@ -132,7 +136,7 @@ describe('what several environments own', () => {
     );
   });
 
-  it('may be read by those who own a part of it', () => {
+  it('can be read by an environment that owns a part of it', () => {
     const read = (name: string) =>
       known.reachOf(new Set([name])).repository(new URL(REPOSITORY));
     expect(read('production')).toBeUndefined();
@@ -144,7 +148,7 @@ describe('what several environments own', () => {
   });
 });
 
-describe('a place in a cluster', () => {
+describe('a cluster resource', () => {
   const known = environments([
     'production',
     {
@@ -171,7 +175,7 @@ describe('a place in a cluster', () => {
   });
 });
 
-describe('the spelling of an address', () => {
+describe('URL normalization', () => {
   const known = environments([
     'production',
     {
@@ -219,7 +223,7 @@ describe('the stricter environment', () => {
     expect(environmentOf(known, declaring)).toBe('production');
   });
 
-  it('is that of the configuration, whatever is declared through the API', () => {
+  it('is the configured one, even if the API declares a later one', () => {
     const rival: Environment = {
       ...known.all[1],
       name: 'mine',

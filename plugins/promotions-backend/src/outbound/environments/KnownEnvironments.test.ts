@@ -3,7 +3,7 @@ import { KnownEnvironments } from './KnownEnvironments';
 
 const production = { name: 'production', position: 1 } as Environment;
 
-it('has steps wait while the database is away, and nobody else', async () => {
+it('retries a database error only for steps', async () => {
   const list = jest
     .fn<Promise<Environment[]>, []>()
     .mockRejectedValueOnce(new Error('Connection terminated'))

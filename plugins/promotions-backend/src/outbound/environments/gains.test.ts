@@ -87,7 +87,7 @@ const prod: StageDocument = {
   promotion: writesTo('prod/app.yaml'),
 };
 
-/** Whatever somebody may write who may edit the document. */
+/** Edits that anyone with write access to the document can make. */
 const CHANGES: Record<string, Document> = {
   nothing: { stages: [dev, prod] },
   'another name': { stages: [dev, { ...prod, name: 'live' }] },
@@ -204,7 +204,7 @@ const CHANGES: Record<string, Document> = {
 /** In a second pipeline of the entity, and in one of another entity. */
 const PLACES = ['the document', 'a second pipeline', 'another entity'] as const;
 
-describeSqlite('who edits a document', databases => {
+describeSqlite('a document editor', databases => {
   async function worldOf(spec: Document, place: (typeof PLACES)[number]) {
     const ours = component('podinfo', TEAM);
     const other = component('other', TEAM);
@@ -271,7 +271,7 @@ describeSqlite('who edits a document', databases => {
       name: pipeline.name,
       entityRef: 'component:default/x',
     };
-    /** Whether the steps of the stage get at anything of production. */
+    /** Whether the stage's steps can access production resources. */
     const reaches = async (name: string) => {
       const stages = pipeline.stages.filter(stage => stage.name === name);
       const of = { pipeline: identity, stages };
@@ -299,7 +299,7 @@ describeSqlite('who edits a document', databases => {
 
   describe.each(PLACES)('in %s', place => {
     it.each(Object.keys(CHANGES))(
-      'gains nothing with %s: no stage reaches production without its rules',
+      'cannot bypass the rules of production with %s',
       async change => {
         const world = await worldOf(CHANGES[change], place);
         const { api, id, board, reaches, freight } = world;
@@ -337,7 +337,7 @@ describeSqlite('who edits a document', databases => {
     );
   });
 
-  it('may go on promoting to what nobody owns', async () => {
+  it('can still promote to unowned resources', async () => {
     const { api, id, board, reaches, freight } = await worldOf(
       CHANGES.nothing,
       'the document',

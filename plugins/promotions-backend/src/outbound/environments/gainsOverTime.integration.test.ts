@@ -5,7 +5,7 @@ import {
   startEditedPipelines,
 } from './__testUtils__/editedPipelines';
 
-/* The third axis of `gains.test.ts`: when the edit happens. */
+/* Extends `gains.test.ts` with the timing of the edit. */
 
 type Change = (editable: Editable) => void;
 

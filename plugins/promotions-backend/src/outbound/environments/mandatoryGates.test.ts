@@ -68,7 +68,7 @@ describeEachDatabase('a mandatory gate', databases => {
       });
     });
 
-    it('does not keep the stage from going back', async () => {
+    it('does not block a rollback', async () => {
       const { team, requirement } = await start(route);
       for (const version of ['1.0.0', '1.1.0']) {
         await team.release(version, 'dev', 'staging');
@@ -128,34 +128,37 @@ describeEachDatabase('a mandatory gate', databases => {
   it.each([
     ['Met', staging],
     ['Unmet', { ...staging, targets: [{ name: 'sandbox', labels: {} }] }],
-  ])('condition is %s by where its stage deploys', async (status, stage) => {
-    const { setup, team, edit, requirement } = await start({
-      condition: {
-        stage: 'staging',
-        environment: 'staging',
-        type: 'Healthy',
-        equals: 'True',
-      },
-    });
-    await edit(dev, { ...stage, environment: 'staging' }, direct);
-    await team.release('1.0.0', 'dev');
-    await team.request('1.0.0', 'staging');
-    await setup.finish('staging');
-    await setup.engine.acceptEvent(
-      {
-        id: 'deployed',
-        at: setup.access.now().toISOString(),
-        pipeline: setup.id,
-        stage: 'staging',
-        target: stage.targets[0].name,
-        revision: '1.0.0',
-        phase: 'Succeeded',
-      },
-      CLUSTER,
-    );
-    await team.health('staging', 'True');
-    expect((await requirement('1.0.0', 'prod', 'condition'))?.status).toBe(
-      status,
-    );
-  });
+  ])(
+    'condition is %s depending on where its stage deploys',
+    async (status, stage) => {
+      const { setup, team, edit, requirement } = await start({
+        condition: {
+          stage: 'staging',
+          environment: 'staging',
+          type: 'Healthy',
+          equals: 'True',
+        },
+      });
+      await edit(dev, { ...stage, environment: 'staging' }, direct);
+      await team.release('1.0.0', 'dev');
+      await team.request('1.0.0', 'staging');
+      await setup.finish('staging');
+      await setup.engine.acceptEvent(
+        {
+          id: 'deployed',
+          at: setup.access.now().toISOString(),
+          pipeline: setup.id,
+          stage: 'staging',
+          target: stage.targets[0].name,
+          revision: '1.0.0',
+          phase: 'Succeeded',
+        },
+        CLUSTER,
+      );
+      await team.health('staging', 'True');
+      expect((await requirement('1.0.0', 'prod', 'condition'))?.status).toBe(
+        status,
+      );
+    },
+  );
 });

@@ -85,7 +85,7 @@ describeEachDatabase('a renamed environment', databases => {
     expect(await status('approval')).toBe('Met');
   });
 
-  it('keeps what was verified in it', async () => {
+  it('keeps its verifications', async () => {
     const { team, renameAll, requireGate, status } = await start();
     await requireGate({ verifiedIn: { environment: 'staging' } });
     await team.release('1.0.0', 'dev', 'staging');

@@ -106,7 +106,7 @@ export class QueueBench {
       .merge();
   }
 
-  /** As the store does: in one transaction with what makes it due. */
+  /** Stores the due time and enqueues in one transaction, like the store. */
   async enqueue(queue: WorkQueue, ...refs: WakeRef[]) {
     await this.database.knex.transaction(async tx => {
       for (const ref of refs) {

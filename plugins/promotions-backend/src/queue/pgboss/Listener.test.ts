@@ -2,7 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { until } from '@promotions/testkit/engine';
 import { ListenConnection, Listener } from './Listener';
 
-/** A connection that nobody answers on. */
+/** A connection that never delivers notifications. */
 class Silent implements ListenConnection {
   ended = false;
   async query() {}
@@ -12,11 +12,11 @@ class Silent implements ListenConnection {
   }
 }
 
-describe('hearing of what other replicas do', () => {
+describe('Listener', () => {
   const logger = mockServices.logger.mock();
   const notify = async () => {};
 
-  it('ends at once while a connection is being made, which is then not kept', async () => {
+  it('stops immediately while connecting, and closes the late connection', async () => {
     let connected = (_: ListenConnection) => {};
     const listener = new Listener({
       connect: () =>
@@ -34,7 +34,7 @@ describe('hearing of what other replicas do', () => {
     expect(listener.listening).toBe(false);
   });
 
-  it('tries another connection where one is not made in time', async () => {
+  it('retries after a connect timeout', async () => {
     let tries = 0;
     const listener = new Listener({
       connect: () => {

@@ -8,13 +8,11 @@ import { QUEUES } from './boss';
 const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });
 const promotion = (id: string) => ({ kind: 'promotion' as const, id });
 
-/** The machine may have a lot to do. */
-
-/** It never has a place for anything. */
+/** A handler that never takes a job. */
 const never = { concurrency: 0, run: async () => undefined };
 const NEVER = { pipeline: never, promotion: never, task: never };
 
-describePostgres('the queue of several replicas', databases => {
+describePostgres('PgBossQueue', databases => {
   let database: TestDatabase;
   let bench: QueueBench;
   const gates: Array<{ open(): void }> = [];
@@ -41,12 +39,12 @@ describePostgres('the queue of several replicas', databases => {
   const jobs = async () =>
     database.knex(`${await schemaName()}.job`).select('singleton_key', 'state');
 
-  it('may be made by all of them at the same moment', async () => {
+  it('can be created by several replicas concurrently', async () => {
     await Promise.all([bench.replica(), bench.replica(), bench.replica()]);
     expect(await jobs()).toEqual([]);
   });
 
-  it('shares the work, and looks at nothing twice at once', async () => {
+  it('distributes work without concurrent duplicates', async () => {
     const first = await bench.started();
     await bench.started();
     bench.look = async () => sleep(20);
@@ -61,7 +59,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(new Set(bench.runs.map(({ replica }) => replica)).size).toBe(2);
   });
 
-  it('has at most one of a pipeline waiting and one running', async () => {
+  it('has at most one queued and one running job per pipeline', async () => {
     const queue = await bench.started();
     await bench.started();
     const gate = gated();
@@ -79,7 +77,7 @@ describePostgres('the queue of several replicas', databases => {
     await until(async () => (await jobs()).length === 0);
   });
 
-  it('lets one that waits for its turn hold up nobody else', async () => {
+  it('does not let a blocked job delay others', async () => {
     const queue = await bench.started({ concurrency: 3 });
     const gate = gated('promotion');
     await bench.enqueue(queue, promotion('slow'));
@@ -94,13 +92,13 @@ describePostgres('the queue of several replicas', databases => {
     await until(() => bench.runs.length >= 4);
   });
 
-  it('looks again at what was taken before what has happened to it is committed', async () => {
+  it('reruns a job that was fetched before the commit', async () => {
     const other = await bench.started({ concurrency: 1 });
     const gate = gated();
     await bench.enqueue(other, pipeline('busy'));
     await until(() => bench.runs.length >= 1);
     await bench.enqueue(other, pipeline('a'));
-    // It waits already when something happens to it.
+    // A job is already queued when the transaction enqueues it.
     let committedAt = 0;
     await database.knex.transaction(async tx => {
       await other.enqueue(tx, [pipeline('a')]);
@@ -113,7 +111,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(await until(ranAfterCommit)).toBe(true);
   });
 
-  it('loses nothing when its tables are emptied by hand', async () => {
+  it('recovers all work after its tables are truncated', async () => {
     const queue = await bench.started({ concurrency: 1, scanIntervalMs: 500 });
     const gate = gated();
     await bench.enqueue(queue, ...['a', 'b', 'c'].map(pipeline));
@@ -132,7 +130,7 @@ describePostgres('the queue of several replicas', databases => {
   });
 
   it.each([true, false])(
-    'notices an earlier instant that another replica has written (LISTEN: %s)',
+    'notices an earlier due time from another replica (LISTEN: %s)',
     async listen => {
       const scanIntervalMs = listen ? 60_000 : 500;
       await bench.due(pipeline('later'), Date.now() + 50_000);
@@ -152,7 +150,7 @@ describePostgres('the queue of several replicas', databases => {
     },
   );
 
-  it('is asked every half second where nothing can be heard', async () => {
+  it('polls when LISTEN is disabled', async () => {
     const { queue: writer } = await bench.replica();
     await bench.started({ listen: false });
     await bench.enqueue(writer, pipeline('a'));
@@ -160,7 +158,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.runs[0]).toMatchObject({ replica: 1, id: 'a' });
   });
 
-  it('finds what became due at once in great number', async () => {
+  it('finds a large batch of due work', async () => {
     const queue = await bench.started({ concurrency: 10 });
     await bench.started({ concurrency: 10 });
     const ids = Array.from({ length: 300 }, (_, n) => `p${n}`);
@@ -169,7 +167,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.overlaps).toBe(0);
   });
 
-  it('tells the replica that runs work what another one did to it', async () => {
+  it('notifies the running replica when another one wakes the work', async () => {
     const { queue: another } = await bench.replica();
     await bench.started();
     bench.look = async () => {
@@ -182,7 +180,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.woken).toEqual(['1 promotion p']);
   });
 
-  it('hands over at a stop: others begin at once', async () => {
+  it('hands queued work to other replicas on stop', async () => {
     const leaving = await bench.started({ concurrency: 1 });
     const gate = gated();
     await bench.enqueue(leaving, promotion('p'));
@@ -190,7 +188,7 @@ describePostgres('the queue of several replicas', databases => {
     await bench.enqueue(leaving, promotion('p'), promotion('q'));
     await bench.started({ concurrency: 4 });
     await until(() => bench.ids().includes('q'));
-    // What is given back wants to go on at once.
+    // The released work is due immediately.
     bench.look = async () => undefined;
     const stopped = leaving.stop();
     gate.open();
@@ -199,7 +197,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.runs.filter(({ replica }) => replica === 0)).toHaveLength(1);
   });
 
-  it('gives work back that wants to go on when its replica stops', async () => {
+  it('releases unfinished work on stop', async () => {
     const leaving = await bench.started({ concurrency: 1 });
     let open = () => {};
     const opened = new Promise<void>(resolve => {
@@ -223,14 +221,14 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.runs[1]).toMatchObject({ replica: 1, id: 'p' });
   });
 
-  it('takes over within 30 seconds what a replica held that was killed', async () => {
+  it('takes over from a killed replica within 30 seconds', async () => {
     const replica = await database.replica();
     const killed = await bench.started({ database: replica, concurrency: 1 });
     gated();
     await bench.enqueue(killed, pipeline('a'));
     await until(() => bench.runs.length >= 1);
     const since = Date.now();
-    // Nothing of it reaches the database any more.
+    // Cut the replica off from the database.
     await replica.knex.destroy();
     bench.look = async () => undefined;
     await bench.started({ scanIntervalMs: 5_000 });
@@ -240,7 +238,7 @@ describePostgres('the queue of several replicas', databases => {
     expect(bench.runs[1].replica).toBe(1);
   });
 
-  it('goes on by itself when its connections were cut', async () => {
+  it('recovers after its connections are terminated', async () => {
     const queue = await bench.started({ scanIntervalMs: 1_000 });
     await bench.started({ scanIntervalMs: 1_000 });
     const gate = gated();
@@ -255,7 +253,7 @@ describePostgres('the queue of several replicas', databases => {
     await bench.enqueue(queue, pipeline('b'));
     const before = Date.now();
     await until(() => bench.ids().includes('b'));
-    // It can be heard again, or it would have been asked for later.
+    // Give LISTEN time to reconnect.
     await sleep(3_000);
     await bench.enqueue(queue, pipeline('c'));
     await until(() => bench.ids().includes('c'));
@@ -263,7 +261,7 @@ describePostgres('the queue of several replicas', databases => {
     await until(async () => (await jobs()).length === 0);
   });
 
-  it('keeps its tables where configuration says', async () => {
+  it('uses the configured schema', async () => {
     const schema = `${await schemaName()}_2`;
     const queue = await createQueue({
       database: database.database,
@@ -280,7 +278,7 @@ describePostgres('the queue of several replicas', databases => {
     await database.knex.raw('drop schema ?? cascade', [schema]);
   });
 
-  it('leaves no job behind that is done', async () => {
+  it('deletes finished jobs', async () => {
     const queue = await bench.started();
     for (let n = 0; n < 20; n++) {
       await bench.enqueue(queue, pipeline(`p${n}`));

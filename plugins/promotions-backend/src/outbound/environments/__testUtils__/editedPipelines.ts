@@ -150,7 +150,7 @@ export async function startEditedPipelines(names: string[]) {
     });
     const about = () => ({ stage: state.prod.name, freight });
     const latestRun = async () => (await client.listRuns(id)).items[0];
-    /** A refusal is a good outcome here; any other error is not. */
+    /** Refusals are expected here; other errors are not. */
     const mayBeRefused = (call: Promise<unknown>) =>
       call.catch(error => {
         if (![409, 422].includes(error.statusCode)) {
