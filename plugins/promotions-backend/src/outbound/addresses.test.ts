@@ -17,7 +17,7 @@ describe('addressProblem', () => {
     'fe80::1%eth0',
   ])('allows %s only with allowLoopback', address => {
     expect(addressProblem(address, { allowLoopback: false })).toMatch(
-      /^the (loopback|link-local) address .* `allowLoopback: true`$/,
+      /^the (loopback|link-local) address .* `allowLoopback: true` in the grant$/,
     );
     expect(addressProblem(address, { allowLoopback: true })).toBeUndefined();
   });

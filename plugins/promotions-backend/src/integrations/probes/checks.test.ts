@@ -199,7 +199,7 @@ describeSqlite('a check gate', databases => {
       'the rendered config is invalid',
       { config: { url: '${{ freight.alias }}' } },
       {},
-      /url: Write an address/,
+      /url: Use a URL/,
     ],
     [
       'the config cannot be rendered',
