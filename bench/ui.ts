@@ -12,8 +12,8 @@ import {
   Browser,
   Demo,
   importScript,
-  MadePipeline,
-  makeLarge,
+  TestPipeline,
+  createLargePipeline,
   Person,
 } from '@promotions/tests/e2e';
 import { line } from './lib/measure';
@@ -89,7 +89,7 @@ async function scrollAndSelect({ page }: Person) {
 }
 
 /** Promotes new versions while the page is open, and returns their number. */
-async function updateLive(person: Person, pipeline: MadePipeline) {
+async function updateLive(person: Person, pipeline: TestPipeline) {
   const end = Date.now() + minutes * 60_000;
   let updates = 0;
   while (Date.now() < end) {
@@ -108,7 +108,10 @@ async function main() {
     logFile: path.resolve(__dirname, '../.test-results/bench-ui.log'),
   });
   try {
-    const pipeline = await makeLarge(demo, COMPONENT, { stages, versions });
+    const pipeline = await createLargePipeline(demo, COMPONENT, {
+      stages,
+      versions,
+    });
     const browser = await Browser.launch(demo);
     const rita = await browser.person('rita');
     const overview = await timeTo(rita, `${demo.url}${PAGE}`, 'main h3');

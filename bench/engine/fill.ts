@@ -5,7 +5,7 @@ import {
 import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Store } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { openStore, write } from '@promotions/testkit/fixtures';
+import { openStore, writeChanges } from '@promotions/testkit/fixtures';
 
 export const SOAK_MS = 60 * 60 * 1000;
 
@@ -95,7 +95,7 @@ async function createPipeline(store: Store): Promise<string> {
     now,
   );
   const snapshot = await store.readSnapshot(id);
-  await write(
+  await writeChanges(
     store,
     id,
     snapshot!.revision,

@@ -10,7 +10,7 @@ import {
   goodDocument,
   pipeline,
   run,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 
 const STAGES = ['dev', 'test', 'staging', 'prod'];
@@ -110,7 +110,7 @@ async function modelRows(knex: Knex): Promise<Tables> {
   );
   const versions = STAGES.map((_, n) => freight(STAGES.length - n));
   const places = STAGES.map((stage, n) => ({ stage, freight: versions[n].id }));
-  await write(
+  await writeChanges(
     store,
     id,
     revision,

@@ -15,7 +15,7 @@ type Command = (component: string, target?: string) => Promise<string>;
 
 const { git, cluster } = addresses(readSettings(process.env));
 
-async function health(component: string, healthy: boolean, target?: string) {
+async function setHealth(component: string, healthy: boolean, target?: string) {
   const response = await fetch(`${cluster}/admin/health`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
@@ -27,7 +27,7 @@ async function health(component: string, healthy: boolean, target?: string) {
   return ((await response.json()) as { message: string }).message;
 }
 
-async function document(name: string, change: 'break' | 'mend') {
+async function editDocument(name: string, change: 'break' | 'mend') {
   const commit = await changeDocument(git, findComponent(name), change);
   return commit
     ? `Pushed ${commit.slice(0, 8)}, see ${git}/view/${name}.`
@@ -42,10 +42,10 @@ const commands: Record<string, Command> = {
       8,
     )}, see ${git}/view/${name}.`;
   },
-  'break-document': name => document(name, 'break'),
-  'mend-document': name => document(name, 'mend'),
-  break: (name, target) => health(name, false, target),
-  mend: (name, target) => health(name, true, target),
+  'break-document': name => editDocument(name, 'break'),
+  'mend-document': name => editDocument(name, 'mend'),
+  break: (name, target) => setHealth(name, false, target),
+  mend: (name, target) => setHealth(name, true, target),
 };
 
 async function main([command, component, target]: string[]): Promise<void> {

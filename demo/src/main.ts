@@ -32,7 +32,7 @@ async function main(): Promise<void> {
   // Not awaited, because only one component needs the registry.
   const registry = startRegistry(join(dataDir, 'registry'));
   registry.catch(error =>
-    say(`receipts will get no releases: ${error.message}`),
+    log(`receipts will get no releases: ${error.message}`),
   );
   const github = new SimulatedGithub({
     repositories,
@@ -44,7 +44,7 @@ async function main(): Promise<void> {
     host,
     port: gitPort,
     pushLog: join(dataDir, 'pushes.jsonl'),
-    administer,
+    administer: handleAdminAction,
     forge: (req, res) => github.serve(req, res),
     registry: (req, res) =>
       registry.then(
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
         () => pushNewestImage(git, gitServer.repositories, name),
         () => {},
       )
-      .catch(error => say(`release failed: ${error.message}`));
+      .catch(error => log(`release failed: ${error.message}`));
   }
   const simulatedCluster = new SimulatedCluster({
     stateFile: join(dataDir, 'cluster.json'),
@@ -74,16 +74,16 @@ async function main(): Promise<void> {
     gitUrl: git,
     every: settings.releaseEvery,
     onRelease: ({ component, version }) =>
-      say(`${component} ${version} was pushed`),
-    onError: error => say(`release failed: ${error.message}`),
+      log(`${component} ${version} was pushed`),
+    onError: error => log(`release failed: ${error.message}`),
   });
   releases.start();
   if (settings.releaseEvery > 0) {
     releaseFleet(backend).catch(error =>
-      say(`release failed: ${error.message}`),
+      log(`release failed: ${error.message}`),
     );
   }
-  say(`git repositories at ${git}, simulated cluster at ${cluster}`);
+  log(`git repositories at ${git}, simulated cluster at ${cluster}`);
 
   const stop = async () => {
     releases.stop();
@@ -100,7 +100,7 @@ async function main(): Promise<void> {
 }
 
 /** Handles release requests that are sent to the git server. */
-async function administer(
+async function handleAdminAction(
   action: string,
   { component }: Record<string, unknown>,
 ): Promise<string> {
@@ -112,7 +112,7 @@ async function administer(
   return `${component} ${version} was pushed (${commit.slice(0, 8)}).`;
 }
 
-function say(text: string): void {
+function log(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 

@@ -9,7 +9,11 @@ import {
   configuredSenders,
   readConfig,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { automatic, createTestApi, withSteps } from '@promotions/testkit/api';
+import {
+  autoPromotionPolicy,
+  createTestApi,
+  threeStagePipeline,
+} from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ArgoCdNotifications } from './lib/argocd';
 import {
@@ -59,9 +63,9 @@ const sendersNamed = (name: string) =>
 
 /** Creates a pipeline with one stage that waits for the events of one target. */
 function oneStage(name: string, target: string): Pipeline {
-  const [first] = withSteps().stages;
+  const [first] = threeStagePipeline().stages;
   const targets = [{ name: target, labels: {} }];
-  return { ...withSteps(), stages: [{ ...first, name, targets }] };
+  return { ...threeStagePipeline(), stages: [{ ...first, name, targets }] };
 }
 
 describeSqlite('the documented cluster setup', databases => {
@@ -75,7 +79,7 @@ describeSqlite('the documented cluster setup', databases => {
       pipeline: oneStage(stage, target),
       senders: { [sender.name]: sender },
     });
-    api.state.configured.policies.push(automatic('all'));
+    api.state.configured.policies.push(autoPromotionPolicy('all'));
     await api.engine.createFreight(
       api.id,
       { artifacts: [artifact] },

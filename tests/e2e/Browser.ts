@@ -77,7 +77,7 @@ export class Person {
 
   /** Navigates to a path of the app. */
   async open(address: string): Promise<void> {
-    await this.input.expectPlace();
+    await this.input.expectFocus();
     await this.page.goto(`${this.demo.url}${address}`);
   }
 

@@ -221,9 +221,9 @@ export class Demo {
   }
 
   async #token(user: string): Promise<string> {
-    const known = this.#tokens.get(user);
-    if (known) {
-      return known;
+    const cached = this.#tokens.get(user);
+    if (cached) {
+      return cached;
     }
     const response = await fetch(`${this.url}/api/auth/demo/refresh`, {
       headers: { 'X-Demo-User': `user:default/${user}` },
@@ -244,26 +244,26 @@ export class Demo {
 
 /** Polls until the result is truthy, and returns it. */
 export async function until<T>(
-  what: string,
-  ask: () => Promise<T | undefined | null | false>,
+  description: string,
+  poll: () => Promise<T | undefined | null | false>,
   timeoutMs = 60_000,
 ): Promise<T> {
   const end = Date.now() + timeoutMs;
-  let last: unknown;
+  let lastError: unknown;
   for (;;) {
     try {
-      const answer = await ask();
-      if (answer) {
-        return answer;
+      const result = await poll();
+      if (result) {
+        return result;
       }
-      last = undefined;
+      lastError = undefined;
     } catch (error) {
-      last = error;
+      lastError = error;
     }
     if (Date.now() > end) {
       throw new Error(
-        `Timed out after ${timeoutMs / 1000} s waiting for: ${what}`,
-        last ? { cause: last } : undefined,
+        `Timed out after ${timeoutMs / 1000} s waiting for: ${description}`,
+        lastError ? { cause: lastError } : undefined,
       );
     }
     await new Promise(resolve => setTimeout(resolve, 150));

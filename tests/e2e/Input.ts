@@ -9,7 +9,7 @@ export interface Input {
   type(field: Locator, text: string): Promise<void>;
   close(dialog: Locator): Promise<void>;
   /** Fails if the last action lost the keyboard focus. */
-  expectPlace(): Promise<void>;
+  expectFocus(): Promise<void>;
 }
 
 class Mouse implements Input {
@@ -28,11 +28,11 @@ class Mouse implements Input {
   }
 
   /** A mouse does not depend on focus. */
-  async expectPlace() {}
+  async expectFocus() {}
 }
 
 /** More key presses than any user would accept to reach a control. */
-const MOST_KEYS = 80;
+const MAX_KEY_PRESSES = 80;
 
 /** Uses only key presses: no mouse, and no scripted focus changes. */
 class Keyboard implements Input {
@@ -42,8 +42,8 @@ class Keyboard implements Input {
 
   async press(control: Locator) {
     await this.#moveFocusTo(control);
-    const isBox = (await control.getAttribute('type')) === 'checkbox';
-    await this.page.keyboard.press(isBox ? 'Space' : 'Enter');
+    const isCheckbox = (await control.getAttribute('type')) === 'checkbox';
+    await this.page.keyboard.press(isCheckbox ? 'Space' : 'Enter');
   }
 
   async type(field: Locator, text: string) {
@@ -53,11 +53,11 @@ class Keyboard implements Input {
   }
 
   async close() {
-    await this.expectPlace();
+    await this.expectFocus();
     await this.page.keyboard.press('Escape');
   }
 
-  async expectPlace() {
+  async expectFocus() {
     // A newly loaded page starts without focus.
     if (this.#last?.visit === (await this.#pageLoadId())) {
       await until(
@@ -71,9 +71,9 @@ class Keyboard implements Input {
 
   async #moveFocusTo(control: Locator) {
     await control.waitFor();
-    await this.expectPlace();
+    await this.expectFocus();
     const element = (await control.elementHandle())!;
-    for (let keys = 0; keys < MOST_KEYS; keys++) {
+    for (let keys = 0; keys < MAX_KEY_PRESSES; keys++) {
       const key = await element.evaluate(keyTowards);
       if (!key) {
         this.#last = { visit: await this.#pageLoadId(), control };
@@ -82,7 +82,7 @@ class Keyboard implements Input {
       await this.page.keyboard.press(key);
     }
     throw new Error(
-      `${control} is not reachable within ${MOST_KEYS} key presses.`,
+      `${control} is not reachable within ${MAX_KEY_PRESSES} key presses.`,
     );
   }
 

@@ -21,7 +21,7 @@ export interface Story {
 }
 
 /** Runs the stories with the mouse, and then again with only the keyboard. */
-export function byEitherInput(...stories: Story[]): Scenario[] {
+export function withEachInput(...stories: Story[]): Scenario[] {
   return (['mouse', 'keyboard'] as const).flatMap(input =>
     stories.map(({ name, run }) => ({
       name: `${name}, by ${input}`,

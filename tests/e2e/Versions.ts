@@ -20,13 +20,13 @@ export class Versions {
    * Returns the newest version, or releases a new one if it was already
    * promoted to the stage.
    */
-  async newTo(stage: string): Promise<FreightWithStatus> {
+  async notYetIn(stage: string): Promise<FreightWithStatus> {
     const newest = await this.#newest();
-    const story = await this.demo.timeline(this.component, {
+    const timeline = await this.demo.timeline(this.component, {
       stage,
       freight: newest.id,
     });
-    if (!story.some(({ kind }) => kind === 'promotion.created')) {
+    if (!timeline.some(({ kind }) => kind === 'promotion.created')) {
       return newest;
     }
     await this.demo.release(this.component);
@@ -38,7 +38,10 @@ export class Versions {
    * Takes the version through the stages in order, promoting manually where no
    * policy does.
    */
-  async bring({ id }: { id: string }, ...stages: string[]): Promise<void> {
+  async promoteThrough(
+    { id }: { id: string },
+    ...stages: string[]
+  ): Promise<void> {
     for (const stage of stages) {
       const { current, autoPromotion } = await this.stage(stage);
       if (current[0]?.freight !== id && !autoPromotion.enabled) {
@@ -70,12 +73,12 @@ export class Versions {
   /** Posts to a pipeline route as a release manager, and expects success. */
   async post<T>(route: string, body?: object): Promise<T> {
     const { id } = await this.demo.pipeline(this.component);
-    const answer = await this.demo.api('rita', `/pipelines/${id}/${route}`, {
+    const response = await this.demo.api('rita', `/pipelines/${id}/${route}`, {
       method: 'POST',
       body,
     });
-    expectTrue(answer.status < 300, `${route}: ${JSON.stringify(answer)}`);
-    return answer.body;
+    expectTrue(response.status < 300, `${route}: ${JSON.stringify(response)}`);
+    return response.body;
   }
 
   #newest(after?: string): Promise<FreightWithStatus> {

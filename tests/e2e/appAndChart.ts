@@ -1,5 +1,5 @@
 import { Demo } from './Demo';
-import { MadePipeline, stageAfter } from './MadePipeline';
+import { TestPipeline, stageAfter } from './TestPipeline';
 
 const ORIGINS = ['app', 'chart'];
 
@@ -22,7 +22,7 @@ export async function appAndChart(demo: Demo, name: string) {
       promotion: { ...stage.promotion, together: true },
     };
   });
-  const pipeline = await MadePipeline.create(demo, name, stages, ORIGINS);
+  const pipeline = await TestPipeline.create(demo, name, stages, ORIGINS);
   const app = await pipeline.addVersionOf('app', '3.1.0');
   const chart = await pipeline.addVersionOf('chart', '0.9.2');
   return { pipeline, app, chart };

@@ -1,4 +1,4 @@
 export { Browser, Person } from './Browser';
 export { Demo, importScript } from './Demo';
-export { MadePipeline } from './MadePipeline';
-export { makeLarge } from './largePipeline';
+export { TestPipeline } from './TestPipeline';
+export { createLargePipeline } from './largePipeline';

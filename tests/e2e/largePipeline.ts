@@ -5,9 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import knexFactory from 'knex';
 import path from 'node:path';
-import { openStore, write } from '@promotions/testkit/fixtures';
+import { openStore, writeChanges } from '@promotions/testkit/fixtures';
 import { Demo } from './Demo';
-import { MadePipeline, stageAfter } from './MadePipeline';
+import { TestPipeline, stageAfter } from './TestPipeline';
 
 /** Versions are spread over a period shorter than the archiving age. */
 const PAST_MS = 60 * 24 * 60 * 60 * 1000;
@@ -17,22 +17,22 @@ const TESTS = ['test-a', 'test-b', 'test-c'];
  * Adds a component with the given number of stages and versions: dev, a few
  * test stages, and many production regions. Two versions are in flight.
  */
-export async function makeLarge(
+export async function createLargePipeline(
   demo: Demo,
   component: string,
   { stages, versions }: { stages: number; versions: number },
-): Promise<MadePipeline> {
+): Promise<TestPipeline> {
   const regions = Array.from(
     { length: stages - TESTS.length - 1 },
     (_, index) => `prod-${String(index + 1).padStart(2, '0')}`,
   );
-  const pipeline = await MadePipeline.create(demo, component, [
+  const pipeline = await TestPipeline.create(demo, component, [
     stageAfter([], 'dev'),
     ...TESTS.map(name => stageAfter(['dev'], name)),
     ...regions.map(name => stageAfter(TESTS, name)),
   ]);
   if (versions > 2) {
-    await store(demo, pipeline.id, oldVersions(versions - 2));
+    await insertFreight(demo, pipeline.id, oldVersions(versions - 2));
   }
   const older = await pipeline.addVersion('2.0.0');
   for (const stage of ['dev', ...TESTS, ...regions.slice(0, 3)]) {
@@ -69,7 +69,11 @@ function oldVersions(count: number): Freight[] {
  * Inserts the freight in one write, because the API would replan all stages for
  * each version.
  */
-async function store(demo: Demo, id: string, freightCreated: Freight[]) {
+async function insertFreight(
+  demo: Demo,
+  id: string,
+  freightCreated: Freight[],
+) {
   // SQLite supports only one process at a time.
   await demo.kill('backend', 'SIGTERM');
   const knex = knexFactory({
@@ -80,7 +84,13 @@ async function store(demo: Demo, id: string, freightCreated: Freight[]) {
   try {
     const opened = await openStore(knex);
     const snapshot = await opened.readSnapshot(id);
-    await write(opened, id, snapshot!.revision, { freightCreated }, new Date());
+    await writeChanges(
+      opened,
+      id,
+      snapshot!.revision,
+      { freightCreated },
+      new Date(),
+    );
   } finally {
     await knex.destroy();
     await demo.restart('backend');

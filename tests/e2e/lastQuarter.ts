@@ -1,32 +1,32 @@
 import knex from 'knex';
 import path from 'node:path';
 import { Demo } from './Demo';
-import { accepted, MadePipeline, stageAfter } from './MadePipeline';
+import { callOrThrow, TestPipeline, stageAfter } from './TestPipeline';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
 /** Age of each version's commit in hours. The last has no commit time. */
-const COMMITTED = [50, 30, 20, 9, 2, undefined];
+const COMMIT_AGES_HOURS = [50, 30, 20, 9, 2, undefined];
 
-let made: Promise<void> | undefined;
+let delivered: Promise<void> | undefined;
 
 /**
  * Creates a component that deployed every other week last quarter, with one
  * rollback.
  */
 export function deliverLastQuarter(demo: Demo): Promise<void> {
-  made ??= deliver(demo);
-  return made;
+  delivered ??= deliver(demo);
+  return delivered;
 }
 
 async function deliver(demo: Demo): Promise<void> {
-  const pipeline = await MadePipeline.create(demo, 'catalogue', [
+  const pipeline = await TestPipeline.create(demo, 'catalogue', [
     stageAfter([], 'live'),
   ]);
   const versions: string[] = [];
   const promotions: string[] = [];
-  for (const [n, hours] of COMMITTED.entries()) {
+  for (const [n, hours] of COMMIT_AGES_HOURS.entries()) {
     const commit = {
       kind: 'commit',
       name: 'app',
@@ -35,7 +35,7 @@ async function deliver(demo: Demo): Promise<void> {
       tag: `2.${n}.0`,
       createdAt: hours && new Date(Date.now() - hours * HOUR).toISOString(),
     };
-    const { id } = await accepted<{ id: string }>(
+    const { id } = await callOrThrow<{ id: string }>(
       demo,
       'rita',
       `/pipelines/${pipeline.id}/freight`,

@@ -53,7 +53,7 @@ async function runOne(
         return person;
       },
     });
-    await Promise.all(people.map(({ input }) => input.expectPlace()));
+    await Promise.all(people.map(({ input }) => input.expectFocus()));
     console.log(`✓ ${scenario.name} (${seconds(start)} s)`);
     return true;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { Demo } from './Demo';
-import { MadePipeline, stageAfter } from './MadePipeline';
+import { TestPipeline, stageAfter } from './TestPipeline';
 
 /**
  * Creates two components that run tag 2.0 of an image in `live`. The first has
@@ -12,9 +12,9 @@ export async function shareImage(
   names: [string, string],
 ) {
   const stages = [stageAfter([], 'live', { targets: [] })];
-  const made: MadePipeline[] = [];
+  const pipelines: TestPipeline[] = [];
   for (const [index, tags] of [['1.9', '2.0', '2.0'], ['2.0']].entries()) {
-    const pipeline = await MadePipeline.create(demo, names[index], stages);
+    const pipeline = await TestPipeline.create(demo, names[index], stages);
     for (const [minor, tag] of tags.entries()) {
       const image = { kind: 'image', repository, tag };
       await pipeline.ship(
@@ -22,16 +22,16 @@ export async function shareImage(
         'live',
       );
     }
-    made.push(pipeline);
+    pipelines.push(pipeline);
   }
-  return made;
+  return pipelines;
 }
 
-let shown: Promise<unknown> | undefined;
+let created: Promise<unknown> | undefined;
 
 /** Returns the path of a search that finds an image in two components. */
 export async function foundImage(demo: Demo): Promise<string> {
-  await (shown ??= shareImage(demo, 'ghcr.io/acme/agent', [
+  await (created ??= shareImage(demo, 'ghcr.io/acme/agent', [
     'discounts',
     'vouchers',
   ]));

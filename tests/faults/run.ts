@@ -16,7 +16,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { Case } from './lib/Case';
-import { Lane } from './lib/Lane';
+import { TestCluster } from './lib/TestCluster';
 import { Report } from './lib/Report';
 import { faultsAt, listPoints } from './scenarios/atPoints';
 import { clockCases } from './scenarios/clocks';
@@ -52,7 +52,7 @@ const { values: options } = parseArgs({
   },
 });
 
-const clusters: Lane[] = [];
+const clusters: TestCluster[] = [];
 
 async function main(): Promise<boolean> {
   await fs.rm(results, { recursive: true, force: true });
@@ -61,7 +61,9 @@ async function main(): Promise<boolean> {
   try {
     clusters.push(
       ...(await Promise.all(
-        Array.from({ length: Number(options.lanes) }, (_, n) => startLane(n)),
+        Array.from({ length: Number(options.lanes) }, (_, n) =>
+          startCluster(n),
+        ),
       )),
     );
     const points = await listPoints(clusters[0]);
@@ -78,13 +80,13 @@ async function main(): Promise<boolean> {
     }
     await Promise.all(clusters.map((_, n) => work(n, cases, report)));
   } finally {
-    await Promise.all(clusters.map(lane => lane.stop()));
+    await Promise.all(clusters.map(cluster => cluster.stop()));
   }
   return report.print();
 }
 
-function startLane(n: number): Promise<Lane> {
-  return Lane.start({
+function startCluster(n: number): Promise<TestCluster> {
+  return TestCluster.start({
     name: `lane-${n}`,
     pipelines: options.short ? PIPELINES.short : PIPELINES.whole,
     leaseMs: LEASE_MS,
@@ -93,16 +95,16 @@ function startLane(n: number): Promise<Lane> {
 }
 
 function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
-  const whole = !options.short;
+  const full = !options.short;
   return [
     ...eventCases,
-    ...databaseCases.filter(({ name }) => whole || SHORT.test(name)),
-    ...faultsAt(points, whole),
+    ...databaseCases.filter(({ name }) => full || SHORT.test(name)),
+    ...faultsAt(points, full),
     // These need other settings. Grouping them saves restarts.
     ...jobCases,
-    ...shutdownCases.filter(({ name }) => whole || SHORT.test(name)),
+    ...shutdownCases.filter(({ name }) => full || SHORT.test(name)),
     // Last, because they leave records with future timestamps.
-    ...clockCases.filter(({ name }) => whole || SHORT.test(name)),
+    ...clockCases.filter(({ name }) => full || SHORT.test(name)),
   ];
 }
 
@@ -110,13 +112,13 @@ function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
 async function work(n: number, cases: Case[], report: Report): Promise<void> {
   for (let next = cases.shift(); next; next = cases.shift()) {
     const { name, run } = next;
-    const lane = clusters[n];
-    if (!(await report.case(name, () => run(lane, report)))) {
-      console.log(`    Trace: ${await lane.explain(name)}`);
+    const cluster = clusters[n];
+    if (!(await report.case(name, () => run(cluster, report)))) {
+      console.log(`    Trace: ${await cluster.saveTrace(name)}`);
       // Replace the cluster, because a failed case's leftovers would fail later
       // cases.
-      await lane.stop();
-      clusters[n] = await startLane(n);
+      await cluster.stop();
+      clusters[n] = await startCluster(n);
     }
   }
 }

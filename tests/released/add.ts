@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib';
 import { ROOT } from '../docs/lib/pages';
 import { documentedRegistry } from '../docs/lib/registry';
 import { readDocuments } from './lib/documents';
-import { inLines } from './lib/inLines';
+import { toDiffableJson } from './lib/diffableJson';
 import { readSurface } from './lib/surface';
 import { recordStored } from './record/recordStored';
 
@@ -33,8 +33,8 @@ async function add(version?: string) {
   const registry = await documentedRegistry();
   const stored = await recordStored(database, registry);
   const files = {
-    'surface.json': `${inLines(await readSurface())}\n`,
-    'documents.json': `${inLines(readDocuments(registry))}\n`,
+    'surface.json': `${toDiffableJson(await readSurface())}\n`,
+    'documents.json': `${toDiffableJson(readDocuments(registry))}\n`,
     'stored.json.gz': gzipSync(JSON.stringify(stored), { level: 9 }),
   };
   fs.mkdirSync(folder);

@@ -5,7 +5,7 @@ import {
   pipelineOf,
 } from '../docs/lib/yaml';
 import { Documents } from './lib/documents';
-import { lost } from './lib/lost';
+import { findLostData } from './lib/lostData';
 import { readReleased, releases } from './lib/stored';
 
 jest.setTimeout(120_000);
@@ -19,7 +19,7 @@ describe.each(releases())('documents written for %s', release => {
     const registry = await documentedRegistry();
 
     const changed = pipelines.flatMap(({ name, text, pipeline }) =>
-      lost(pipeline, toJson(pipelineOf(text, registry)), name),
+      findLostData(pipeline, toJson(pipelineOf(text, registry)), name),
     );
 
     expect(pipelines.length).toBeGreaterThan(0);

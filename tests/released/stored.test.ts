@@ -1,5 +1,5 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { lost } from './lib/lost';
+import { findLostData } from './lib/lostData';
 import { openStored, readStored, releases } from './lib/stored';
 
 describe.each(releases())('data stored by %s', release => {
@@ -14,7 +14,7 @@ describe.each(releases())('data stored by %s', release => {
         const { status, body } = await api.call('get', path);
         missing.push(
           ...(status === 200
-            ? lost(answer, body)
+            ? findLostData(answer, body)
             : [`${status} ${JSON.stringify(body)}`]
           ).map(what => `GET ${path} ${what}`),
         );

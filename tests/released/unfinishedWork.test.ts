@@ -1,4 +1,4 @@
-import { automatic, TestApi } from '@promotions/testkit/api';
+import { autoPromotionPolicy, TestApi } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -114,7 +114,7 @@ describe.each(releases())('unfinished work of %s', release => {
 
     it('a hold', async () => {
       const [hold] = holds;
-      api.state.configured.policies.push(automatic('follow'));
+      api.state.configured.policies.push(autoPromotionPolicy('follow'));
 
       const { autoPromotion } = await stageOf(hold.pipeline_id, hold.stage);
 

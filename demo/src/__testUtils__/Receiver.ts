@@ -1,8 +1,8 @@
-import { listen, Listening, readBody } from '@promotions/testkit/http';
+import { listen, RunningServer, readBody } from '@promotions/testkit/http';
 import { createHmac } from 'node:crypto';
 
 /** A received event and the result of its signature check. */
-export interface Received {
+export interface ReceivedEvent {
   body: Record<string, string>;
   signed: boolean;
   sender: unknown;
@@ -10,10 +10,10 @@ export interface Received {
 
 /** Stands in for the backend's events endpoint, and verifies signatures. */
 export class Receiver {
-  readonly received: Received[] = [];
+  readonly received: ReceivedEvent[] = [];
   /** Queued responses. Defaults to 202 when empty. */
-  readonly answers: Array<{ status: number; retryAfter?: number }> = [];
-  private listening?: Listening;
+  readonly responses: Array<{ status: number; retryAfter?: number }> = [];
+  private listening?: RunningServer;
 
   constructor(private readonly secret: string) {}
 
@@ -29,7 +29,9 @@ export class Receiver {
             req.url === '/api/promotions/events/deployments',
           sender: req.headers['x-promotions-sender'],
         });
-        const { status, retryAfter } = this.answers.shift() ?? { status: 202 };
+        const { status, retryAfter } = this.responses.shift() ?? {
+          status: 202,
+        };
         res
           .writeHead(status, retryAfter ? { 'Retry-After': retryAfter } : {})
           .end('response body');
@@ -47,7 +49,7 @@ export class Receiver {
   }
 
   /** The phases reported for one target, in order of arrival. */
-  told(component: string, target: string): string[] {
+  phases(component: string, target: string): string[] {
     return this.received
       .filter(
         ({ body }) =>

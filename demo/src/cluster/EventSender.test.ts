@@ -76,7 +76,7 @@ describe('a deployment event', () => {
   });
 
   it('honors Retry-After', async () => {
-    backend.answers.push({ status: 429, retryAfter: 1 });
+    backend.responses.push({ status: 429, retryAfter: 1 });
     add('one');
     const before = Date.now();
     sender.wake();
@@ -85,7 +85,7 @@ describe('a deployment event', () => {
   });
 
   it('does not block the events of other targets', async () => {
-    backend.answers.push({ status: 429, retryAfter: 100 });
+    backend.responses.push({ status: 429, retryAfter: 100 });
     add('one', 'dev');
     sender.wake();
     await eventually(() => expect(ids()).toEqual(['one']));

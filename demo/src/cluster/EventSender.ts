@@ -6,12 +6,12 @@ export const SENDER = 'demo-cluster';
 
 /** The backend rejects older events as possible replays. */
 const MAX_AGE_MS = 4 * 60 * 1000;
-const FIRST_PAUSE_MS = 500;
-const LONGEST_PAUSE_MS = 15_000;
+const INITIAL_BACKOFF_MS = 500;
+const MAX_BACKOFF_MS = 15_000;
 const TIMEOUT_MS = 10_000;
 
 // HTTP statuses that are not retried.
-const FINAL = [400, 403, 413, 422];
+const NON_RETRYABLE_STATUSES = [400, 403, 413, 422];
 
 /**
  * Sends signed deployment events to the backend, in order per target, and
@@ -38,7 +38,7 @@ export class EventSender {
   wake(): void {
     for (const event of this.options.state.events) {
       if (event.state === 'waiting') {
-        this.sendNext(placeOf(event));
+        this.sendNext(targetKey(event));
       }
     }
   }
@@ -50,28 +50,28 @@ export class EventSender {
     await Promise.all(this.attempts);
   }
 
-  private sendNext(place: string): void {
+  private sendNext(key: string): void {
     const next = this.options.state.events.find(
-      event => event.state === 'waiting' && placeOf(event) === place,
+      event => event.state === 'waiting' && targetKey(event) === key,
     );
-    if (!next || this.busy.has(place) || this.stopping.signal.aborted) {
+    if (!next || this.busy.has(key) || this.stopping.signal.aborted) {
       return;
     }
-    this.busy.add(place);
+    this.busy.add(key);
     const attempt = this.attempt(next).then(pause => {
       this.attempts.delete(attempt);
       if (!this.stopping.signal.aborted) {
-        this.sendLater(place, pause);
+        this.sendLater(key, pause);
       }
     });
     this.attempts.add(attempt);
   }
 
-  private sendLater(place: string, pause: number): void {
+  private sendLater(key: string, pause: number): void {
     const timer = setTimeout(() => {
       this.timers.delete(timer);
-      this.busy.delete(place);
-      this.sendNext(place);
+      this.busy.delete(key);
+      this.sendNext(key);
     }, pause);
     this.timers.add(timer);
   }
@@ -88,7 +88,7 @@ export class EventSender {
         : `${response.status} ${text}`;
       if (response.ok) {
         event.state = 'sent';
-      } else if (FINAL.includes(response.status)) {
+      } else if (NON_RETRYABLE_STATUSES.includes(response.status)) {
         event.state = 'refused';
       }
       retryAfter = Number(response.headers.get('retry-after')) * 1000;
@@ -99,10 +99,10 @@ export class EventSender {
     if (event.state !== 'waiting') {
       return 0;
     }
-    const { firstPauseMs = FIRST_PAUSE_MS } = this.options;
+    const { firstPauseMs = INITIAL_BACKOFF_MS } = this.options;
     return (
       retryAfter ||
-      Math.min(firstPauseMs * 2 ** (event.attempts - 1), LONGEST_PAUSE_MS)
+      Math.min(firstPauseMs * 2 ** (event.attempts - 1), MAX_BACKOFF_MS)
     );
   }
 
@@ -131,6 +131,6 @@ export class EventSender {
   }
 }
 
-function placeOf({ component, body }: ClusterEvent): string {
+function targetKey({ component, body }: ClusterEvent): string {
   return `${component}/${body.target}`;
 }

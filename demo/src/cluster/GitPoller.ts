@@ -1,7 +1,7 @@
 import { DemoComponent, deployRepository } from '../components';
 
 /** The values file of one target at the head commit. */
-export interface Described {
+export interface ValuesFile {
   target: string;
   /** Undefined if the file does not exist. */
   content?: string;
@@ -18,13 +18,13 @@ export class GitPoller {
   constructor(private readonly gitUrl: string) {}
 
   /** Returns an empty list if the branch has not moved. */
-  async look(component: DemoComponent): Promise<Described[]> {
+  async poll(component: DemoComponent): Promise<ValuesFile[]> {
     const repository = deployRepository(component);
     const head = await this.headOf(repository);
     if (!head || head === this.heads.get(repository)) {
       return [];
     }
-    const described = await Promise.all(
+    const files = await Promise.all(
       component.targets.map(async ({ name }) => ({
         target: name,
         commit: head,
@@ -32,7 +32,7 @@ export class GitPoller {
       })),
     );
     this.heads.set(repository, head);
-    return described;
+    return files;
   }
 
   private async headOf(repository: string): Promise<string | undefined> {

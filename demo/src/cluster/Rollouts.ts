@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { DemoComponent, DemoTarget } from '../components';
-import { Described } from './GitPoller';
+import { ValuesFile } from './GitPoller';
 import { ClusterEvent, ClusterState, TargetState } from './state';
 
 const valuesSchema = z.object({
@@ -33,12 +33,12 @@ export class Rollouts {
    *
    * @returns whether the state changed
    */
-  describe(component: DemoComponent, described: Described[]): boolean {
+  applyValues(component: DemoComponent, files: ValuesFile[]): boolean {
     return component.targets
       .map(target => {
-        const file = described.find(({ target: name }) => name === target.name);
+        const file = files.find(({ target: name }) => name === target.name);
         return file?.content !== undefined
-          ? this.begin(component, target, file.content, file.commit)
+          ? this.startRollout(component, target, file.content, file.commit)
           : false;
       })
       .includes(true);
@@ -49,7 +49,7 @@ export class Rollouts {
    *
    * @returns whether there were any
    */
-  proceed(component: DemoComponent): boolean {
+  completeDueRollouts(component: DemoComponent): boolean {
     const now = this.options.now();
     return component.targets
       .map(target => {
@@ -74,7 +74,7 @@ export class Rollouts {
       .includes(true);
   }
 
-  private begin(
+  private startRollout(
     component: DemoComponent,
     target: DemoTarget,
     content: string,
@@ -86,11 +86,11 @@ export class Rollouts {
     }
     const before = readValues(state.seen ?? '');
     state.seen = content;
-    const wanted = readValues(content);
+    const desired = readValues(content);
     // Report a rollback after a failed rollout, even though the old version is
     // still running.
-    const isOther = before && before.revision !== wanted?.revision;
-    if (!wanted || (!isOther && isThere(state, wanted))) {
+    const revisionChanged = before && before.revision !== desired?.revision;
+    if (!desired || (!revisionChanged && isUpToDate(state, desired))) {
       return true;
     }
     const until = new Date(
@@ -98,16 +98,16 @@ export class Rollouts {
     );
     const reported = `main@sha1:${commit}`;
     state.rollout = {
-      ...wanted,
+      ...desired,
       reported,
       problem:
-        wanted.problem ??
+        desired.problem ??
         (state.failing
           ? 'Deployments to this target are set to fail in the simulated cluster.'
           : undefined),
       until: until.toISOString(),
     };
-    this.report(component, target, { ...wanted, reported }, 'Started');
+    this.report(component, target, { ...desired, reported }, 'Started');
     return true;
   }
 
@@ -119,7 +119,7 @@ export class Rollouts {
     problem?: string,
   ): void {
     const { reported, version } = release;
-    const what = {
+    const message = {
       Started: `The simulated cluster is deploying ${version} to ${target.name}.`,
       Succeeded: `${version} is running in ${target.name} of the simulated cluster.`,
       Failed: `The simulated cluster could not deploy ${version} to ${target.name}: ${problem}`,
@@ -135,7 +135,7 @@ export class Rollouts {
         revision: reported,
         phase,
         url: `${this.options.pageUrl}/#${component.name}`,
-        message: what,
+        message: message,
       },
       attempts: 0,
       state: 'waiting',
@@ -143,14 +143,14 @@ export class Rollouts {
   }
 }
 
-interface Wanted {
+interface DesiredRelease {
   revision: string;
   version: string;
   problem?: string;
 }
 
 /** Returns undefined if the file names no release to deploy. */
-function readValues(content: string): Wanted | undefined {
+function readValues(content: string): DesiredRelease | undefined {
   let values: unknown;
   try {
     values = parse(content);
@@ -171,7 +171,10 @@ function readValues(content: string): Wanted | undefined {
   };
 }
 
-function isThere({ running, rollout }: TargetState, wanted: Wanted): boolean {
+function isUpToDate(
+  { running, rollout }: TargetState,
+  desired: DesiredRelease,
+): boolean {
   const last = rollout ?? running;
-  return last?.revision === wanted.revision && !wanted.problem;
+  return last?.revision === desired.revision && !desired.problem;
 }

@@ -100,7 +100,7 @@ describe('the simulated cluster', () => {
     return { status: response.status, ...(await response.json()) };
   }
 
-  async function administer(action: string, fields: object, headers = {}) {
+  async function callAdmin(action: string, fields: object, headers = {}) {
     const response = await fetch(`${cluster.baseUrl}/admin/${action}`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json', ...headers },
@@ -112,7 +112,10 @@ describe('the simulated cluster', () => {
   it('deploys what lands in git, and reports it with signed events', async () => {
     await promote('podinfo', 'dev', release);
     await eventually(() =>
-      expect(backend.told('podinfo', 'dev')).toEqual(['Started', 'Succeeded']),
+      expect(backend.phases('podinfo', 'dev')).toEqual([
+        'Started',
+        'Succeeded',
+      ]),
     );
     for (const { signed, sender, body } of backend.received) {
       expect({ signed, sender }).toEqual({
@@ -138,12 +141,12 @@ describe('the simulated cluster', () => {
   it('deploys only the targets whose file has changed', async () => {
     await promote('search', 'eu', release);
     await eventually(() =>
-      expect(backend.told('search', 'eu')).toEqual(['Started', 'Succeeded']),
+      expect(backend.phases('search', 'eu')).toEqual(['Started', 'Succeeded']),
     );
     await promote('search', 'eu', { replicas: '2' });
     await promote('search', 'us', release);
     await eventually(() =>
-      expect(backend.told('search', 'us')).toEqual(['Started', 'Succeeded']),
+      expect(backend.phases('search', 'us')).toEqual(['Started', 'Succeeded']),
     );
     expect(backend.received).toHaveLength(4);
     expect(backend.received[2].body).toMatchObject({
@@ -173,16 +176,16 @@ describe('the simulated cluster', () => {
   it('fails the health check of checkout in staging-b until it is fixed', async () => {
     await promote('checkout', 'staging-b', release);
     await eventually(() =>
-      expect(backend.told('checkout', 'staging-b')).toEqual([
+      expect(backend.phases('checkout', 'staging-b')).toEqual([
         'Started',
         'Succeeded',
       ]),
     );
     const place = { component: 'checkout', target: 'staging-b' };
     expect((await health('checkout', 'staging-b')).status).toBe('failing');
-    await administer('health', { ...place, healthy: true });
+    await callAdmin('health', { ...place, healthy: true });
     expect((await health('checkout', 'staging-b')).status).toBe('ok');
-    await administer('health', { ...place, healthy: false });
+    await callAdmin('health', { ...place, healthy: false });
     expect((await health('checkout', 'staging-b')).status).toBe('failing');
   });
 
@@ -194,7 +197,7 @@ describe('the simulated cluster', () => {
       stopped: false,
       simulated: true,
     });
-    const { text } = await administer('changes', {
+    const { text } = await callAdmin('changes', {
       component: 'billing',
       allowed: false,
     });
@@ -203,13 +206,13 @@ describe('the simulated cluster', () => {
     cluster = await startCluster();
     expect(await calendar()).toMatchObject({ stopped: true });
     expect(await (await fetch(cluster.baseUrl)).text()).toContain('no changes');
-    await administer('changes', { component: 'billing', allowed: true });
+    await callAdmin('changes', { component: 'billing', allowed: true });
     expect(await calendar()).toMatchObject({ stopped: false });
     expect((await fetch(`${cluster.baseUrl}/changes/moon`)).status).toBe(400);
   });
 
   it('runs one smoke test per idempotency key', async () => {
-    const ask = async (key: string) =>
+    const poll = async (key: string) =>
       (
         await fetch(`${cluster.baseUrl}/smoke/search/dev`, {
           headers: { 'Idempotency-Key': key },
@@ -219,26 +222,26 @@ describe('the simulated cluster', () => {
     await eventually(async () =>
       expect((await health('search', 'dev')).status).toBe('ok'),
     );
-    expect(await ask('one')).toMatchObject({
+    expect(await poll('one')).toMatchObject({
       requests: 20,
       passed: false,
       failed: false,
       simulated: true,
     });
     await eventually(async () =>
-      expect(await ask('one')).toMatchObject({ answered: 20, passed: true }),
+      expect(await poll('one')).toMatchObject({ answered: 20, passed: true }),
     );
     const place = { component: 'search', target: 'dev' };
-    const { text } = await administer('smoke', { ...place, passes: false });
+    const { text } = await callAdmin('smoke', { ...place, passes: false });
     expect(text).toContain('Smoke tests of search in dev now fail');
-    expect(await ask('two')).toMatchObject({ failed: false });
+    expect(await poll('two')).toMatchObject({ failed: false });
     await eventually(async () =>
-      expect(await ask('two')).toMatchObject({ answered: 14, failed: true }),
+      expect(await poll('two')).toMatchObject({ answered: 14, failed: true }),
     );
   });
 
   it('deduplicates chat messages, and accepts them only while the chat is open', async () => {
-    const tell = (key: string) =>
+    const announce = (key: string) =>
       fetch(`${cluster.baseUrl}/announcements/search`, {
         method: 'POST',
         headers: {
@@ -247,10 +250,10 @@ describe('the simulated cluster', () => {
         },
         body: JSON.stringify({ text: 'search <1.0> is out' }),
       });
-    expect((await tell('one')).status).toBe(503);
-    await administer('chat', { component: 'search', open: true });
-    expect((await tell('one')).status).toBe(201);
-    expect((await tell('one')).status).toBe(201);
+    expect((await announce('one')).status).toBe(503);
+    await callAdmin('chat', { component: 'search', open: true });
+    expect((await announce('one')).status).toBe(201);
+    expect((await announce('one')).status).toBe(201);
     await cluster.stop();
     cluster = await startCluster();
     const page = await (await fetch(cluster.baseUrl)).text();
@@ -260,37 +263,40 @@ describe('the simulated cluster', () => {
   it('reports a deployment that fails', async () => {
     await promote('podinfo', 'dev', { ...release, replicas: '0' });
     await eventually(() =>
-      expect(backend.told('podinfo', 'dev')).toEqual(['Started', 'Failed']),
+      expect(backend.phases('podinfo', 'dev')).toEqual(['Started', 'Failed']),
     );
     expect(backend.received[1].body.message).toContain(
       'replicas must be 1 or more',
     );
 
     const place = { component: 'podinfo', target: 'staging' };
-    await administer('deployments', { ...place, succeed: false });
+    await callAdmin('deployments', { ...place, succeed: false });
     await promote('podinfo', 'staging', release);
     await eventually(() =>
-      expect(backend.told('podinfo', 'staging')).toEqual(['Started', 'Failed']),
+      expect(backend.phases('podinfo', 'staging')).toEqual([
+        'Started',
+        'Failed',
+      ]),
     );
     expect((await health('podinfo', 'staging')).status).toBe('failing');
   });
 
   it('reports the rollback of a failed deployment', async () => {
-    const told = (count: number) =>
+    const waitForEvents = (count: number) =>
       eventually(() =>
-        expect(backend.told('podinfo', 'dev')).toHaveLength(count),
+        expect(backend.phases('podinfo', 'dev')).toHaveLength(count),
       );
     await promote('podinfo', 'dev', release);
-    await told(2);
+    await waitForEvents(2);
     await promote('podinfo', 'dev', {
       ...release,
       commit: 'fa'.repeat(20),
       replicas: '0',
     });
-    await told(4);
+    await waitForEvents(4);
     await promote('podinfo', 'dev', { ...release, replicas: '1' });
-    await told(6);
-    expect(backend.told('podinfo', 'dev').slice(3)).toEqual([
+    await waitForEvents(6);
+    expect(backend.phases('podinfo', 'dev').slice(3)).toEqual([
       'Failed',
       'Started',
       'Succeeded',
@@ -298,10 +304,10 @@ describe('the simulated cluster', () => {
   });
 
   it('retries an event until it is accepted, before sending the next one', async () => {
-    backend.answers.push({ status: 503 }, { status: 404 }, { status: 202 });
+    backend.responses.push({ status: 503 }, { status: 404 }, { status: 202 });
     await promote('podinfo', 'dev', release);
     await eventually(() =>
-      expect(backend.told('podinfo', 'dev')).toEqual([
+      expect(backend.phases('podinfo', 'dev')).toEqual([
         'Started',
         'Started',
         'Started',
@@ -313,10 +319,13 @@ describe('the simulated cluster', () => {
   });
 
   it('does not retry a permanent rejection', async () => {
-    backend.answers.push({ status: 422 });
+    backend.responses.push({ status: 422 });
     await promote('podinfo', 'dev', release);
     await eventually(() =>
-      expect(backend.told('podinfo', 'dev')).toEqual(['Started', 'Succeeded']),
+      expect(backend.phases('podinfo', 'dev')).toEqual([
+        'Started',
+        'Succeeded',
+      ]),
     );
     await eventually(async () =>
       expect(await (await fetch(cluster.baseUrl)).text()).toContain(
@@ -335,7 +344,10 @@ describe('the simulated cluster', () => {
     await backend.start();
     cluster = await startCluster();
     await eventually(() =>
-      expect(backend.told('podinfo', 'dev')).toEqual(['Started', 'Succeeded']),
+      expect(backend.phases('podinfo', 'dev')).toEqual([
+        'Started',
+        'Succeeded',
+      ]),
     );
     expect((await health('podinfo', 'dev')).version).toBe('1.2.3');
   });
@@ -382,13 +394,13 @@ describe('the simulated cluster', () => {
       'Unknown action "explode"',
     ],
   ])('rejects %s %j', async (action, fields, message) => {
-    const { status, text } = await administer(action, fields);
+    const { status, text } = await callAdmin(action, fields);
     expect(status).toBe(400);
     expect(text).toContain(message);
   });
 
   it('rejects cross-origin requests', async () => {
-    const { status } = await administer(
+    const { status } = await callAdmin(
       'health',
       { component: 'podinfo', target: 'dev', healthy: false },
       { Origin: 'http://evil.example.com' },

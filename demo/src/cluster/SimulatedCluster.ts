@@ -1,7 +1,7 @@
 import {
-  answerAdmin,
+  handleAdmin,
   listen,
-  Listening,
+  RunningServer,
   sendJson,
   sendText,
 } from '@promotions/testkit/http';
@@ -10,7 +10,7 @@ import { deployed, DemoTarget, findComponent } from '../components';
 import { release } from '../releases/release';
 import { EventSender } from './EventSender';
 import { GitPoller } from './GitPoller';
-import { takeAnnouncement } from './chat';
+import { handleAnnouncement } from './chat';
 import { sendClusterPage } from './page';
 import { Rollouts } from './Rollouts';
 import { SmokeTests } from './SmokeTests';
@@ -44,7 +44,7 @@ export class SimulatedCluster {
   private readonly sender: EventSender;
   private readonly smokeTests: SmokeTests;
   private rollouts?: Rollouts;
-  private listening?: Listening;
+  private listening?: RunningServer;
   private timer?: NodeJS.Timeout;
   private polling?: Promise<void>;
   private stopped = false;
@@ -70,7 +70,7 @@ export class SimulatedCluster {
 
   async start(): Promise<void> {
     const { port = 0, host = '127.0.0.1', deployMs } = this.options;
-    const [least, most] = deployMs ?? [2_000, 4_000];
+    const [minMs, maxMs] = deployMs ?? [2_000, 4_000];
     this.listening = await listen(
       (req, res) => {
         this.handle(req, res).catch(error =>
@@ -83,7 +83,7 @@ export class SimulatedCluster {
       state: this.state,
       pageUrl: this.baseUrl,
       now: () => new Date(),
-      duration: () => least + Math.random() * (most - least),
+      duration: () => minMs + Math.random() * (maxMs - minMs),
     });
     this.sender.wake();
     this.polling = this.poll();
@@ -101,10 +101,10 @@ export class SimulatedCluster {
   private async poll(): Promise<void> {
     for (const component of deployed) {
       // An unreachable repository is retried on the next poll.
-      const described = await this.poller.look(component).catch(() => []);
-      const began = this.rollouts?.describe(component, described);
-      const ended = this.rollouts?.proceed(component);
-      if (began || ended) {
+      const files = await this.poller.poll(component).catch(() => []);
+      const started = this.rollouts?.applyValues(component, files);
+      const ended = this.rollouts?.completeDueRollouts(component);
+      if (started || ended) {
         await this.state.save();
         this.sender.wake();
       }
@@ -123,15 +123,15 @@ export class SimulatedCluster {
     const path = (req.url ?? '/').split('?')[0];
     const [, kind, first, second] = path.split('/').map(decodeURIComponent);
     if (req.method === 'POST' && kind === 'admin') {
-      await answerAdmin(req, res, first, {
+      await handleAdmin(req, res, first, {
         administer: async (action, fields) => {
-          this.notice = await this.change(action, fields);
+          this.notice = await this.applyAction(action, fields);
           return this.notice;
         },
         pageOf: ({ component }) => `/#${component}`,
       });
     } else if (req.method === 'POST' && kind === 'announcements') {
-      await takeAnnouncement(req, res, {
+      await handleAnnouncement(req, res, {
         state: this.state,
         component: findComponent(first).name,
       });
@@ -142,9 +142,9 @@ export class SimulatedCluster {
       const { state, notice } = this;
       sendClusterPage(res, { state, gitUrl, backendUrl, notice });
     } else if (kind === 'health') {
-      this.answerHealth(res, first, second);
+      this.handleHealthCheck(res, first, second);
     } else if (kind === 'smoke') {
-      this.answerSmokeTest(req, res, first, second);
+      this.handleSmokeTest(req, res, first, second);
     } else if (kind === 'changes') {
       const { name } = findComponent(first);
       const stopped = this.state.isStopped(name);
@@ -154,7 +154,7 @@ export class SimulatedCluster {
     }
   }
 
-  private answerHealth(
+  private handleHealthCheck(
     res: ServerResponse,
     component: string,
     name: string,
@@ -175,7 +175,7 @@ export class SimulatedCluster {
     }
   }
 
-  private answerSmokeTest(
+  private handleSmokeTest(
     req: IncomingMessage,
     res: ServerResponse,
     component: string,
@@ -183,7 +183,7 @@ export class SimulatedCluster {
   ): void {
     const target = findTarget(component, name);
     const { running, smokeFailing } = this.state.target(component, target);
-    const progress = this.smokeTests.ask({
+    const progress = this.smokeTests.poll({
       // Without an idempotency key, there is one test per revision.
       key: `${component}/${name}/${
         req.headers['idempotency-key'] ?? running?.revision
@@ -194,7 +194,7 @@ export class SimulatedCluster {
   }
 
   /** @returns a message that describes the change */
-  private async change(
+  private async applyAction(
     action: string,
     fields: Record<string, unknown>,
   ): Promise<string> {
@@ -213,7 +213,7 @@ export class SimulatedCluster {
     }
     if (action === 'chat') {
       const open = isTrue(fields.open);
-      this.state.setChatting(component.name, open);
+      this.state.setChatAvailable(component.name, open);
       await this.state.save();
       return `The simulated chat is now ${
         open ? 'available' : 'unavailable'
@@ -221,25 +221,25 @@ export class SimulatedCluster {
     }
     const target = findTarget(component.name, fields.target);
     const state = this.state.target(component.name, target);
-    const place = `${component.name} in ${target.name}`;
+    const label = `${component.name} in ${target.name}`;
     if (action === 'health') {
       state.broken = !isTrue(fields.healthy);
       await this.state.save();
-      return `The health check of ${place} now ${
+      return `The health check of ${label} now ${
         state.broken ? 'fails' : 'passes'
       }.`;
     }
     if (action === 'smoke') {
       state.smokeFailing = !isTrue(fields.passes);
       await this.state.save();
-      return `Smoke tests of ${place} now ${
+      return `Smoke tests of ${label} now ${
         state.smokeFailing ? 'fail' : 'pass'
       }.`;
     }
     if (action === 'deployments') {
       state.failing = !isTrue(fields.succeed);
       await this.state.save();
-      return `Deployments of ${place} now ${
+      return `Deployments of ${label} now ${
         state.failing ? 'fail' : 'succeed'
       }.`;
     }

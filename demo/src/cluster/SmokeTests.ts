@@ -7,38 +7,38 @@ export interface SmokeTest {
 }
 
 const REQUESTS = 20;
-const KEPT = 200;
+const MAX_TESTS = 200;
 
 /** Simulates long-running smoke tests. */
 export class SmokeTests {
-  private readonly began = new Map<string, number>();
+  private readonly startedAt = new Map<string, number>();
 
   constructor(
-    private readonly takesMs: number,
+    private readonly durationMs: number,
     private readonly now: () => number = Date.now,
   ) {}
 
   /** Starts the test with this key if needed, and returns its progress. */
-  ask({ key, fails }: { key: string; fails: boolean }): SmokeTest {
-    const began = this.began.get(key) ?? this.begin(key);
-    const share = Math.min(1, (this.now() - began) / this.takesMs);
+  poll({ key, fails }: { key: string; fails: boolean }): SmokeTest {
+    const startedAt = this.startedAt.get(key) ?? this.start(key);
+    const progress = Math.min(1, (this.now() - startedAt) / this.durationMs);
     // A failing test stops part of the way through.
-    const answered = Math.floor(REQUESTS * Math.min(share, fails ? 0.7 : 1));
-    const over = share === 1;
+    const answered = Math.floor(REQUESTS * Math.min(progress, fails ? 0.7 : 1));
+    const finished = progress === 1;
     return {
       requests: REQUESTS,
       answered,
-      passed: over && !fails,
-      failed: over && fails,
+      passed: finished && !fails,
+      failed: finished && fails,
     };
   }
 
-  private begin(key: string): number {
+  private start(key: string): number {
     const now = this.now();
-    this.began.set(key, now);
-    const [oldest] = this.began.keys();
-    if (this.began.size > KEPT) {
-      this.began.delete(oldest);
+    this.startedAt.set(key, now);
+    const [oldest] = this.startedAt.keys();
+    if (this.startedAt.size > MAX_TESTS) {
+      this.startedAt.delete(oldest);
     }
     return now;
   }

@@ -7,13 +7,13 @@ import { ClusterState } from './state';
  * Receives a message for the simulated chat, or responds with 503 while the
  * chat is unavailable.
  */
-export async function takeAnnouncement(
+export async function handleAnnouncement(
   req: IncomingMessage,
   res: ServerResponse,
   { state, component }: { state: ClusterState; component: string },
 ): Promise<void> {
   const { text } = await readFields(req);
-  if (!state.isChatting(component)) {
+  if (!state.isChatAvailable(component)) {
     sendJson(res, 503, {
       simulated: true,
       message:

@@ -8,7 +8,7 @@ import {
 } from '../components';
 import { ClusterEvent, ClusterState, Running, TargetState } from './state';
 
-const SHOWN_EVENTS = 25;
+const MAX_VISIBLE_EVENTS = 25;
 
 export interface PageContent {
   state: ClusterState;
@@ -62,7 +62,10 @@ export function sendClusterPage(
             </tr>
           </thead>
           <tbody>
-            ${[...state.events].reverse().slice(0, SHOWN_EVENTS).map(eventRow)}
+            ${[...state.events]
+              .reverse()
+              .slice(0, MAX_VISIBLE_EVENTS)
+              .map(eventRow)}
           </tbody>
         </table>
       </div>
@@ -77,7 +80,7 @@ function componentTable(
 ): Html {
   const { name } = component;
   const stopped = state.isStopped(name);
-  const chatting = state.isChatting(name);
+  const chatting = state.isChatAvailable(name);
   return html`
     <h2 id="${name}">
       ${name}
@@ -147,11 +150,13 @@ function targetRow(
   const runs = running
     ? html`${versionOf(running)} since ${running.since.slice(11, 19)}`
     : html`nothing yet`;
-  const coming = rollout ? html`<br />deploying ${rollout.version} …` : html``;
+  const deploying = rollout
+    ? html`<br />deploying ${rollout.version} …`
+    : html``;
   const place = { component, target: name };
   return html`<tr>
     <td>${name}</td>
-    <td>${runs}${coming}</td>
+    <td>${runs}${deploying}</td>
     <td>
       ${health(broken, running !== undefined)}
       ${button(
@@ -224,12 +229,12 @@ function button(
   action: string,
   fields: Record<string, string>,
   label: string,
-  of: string,
+  subject: string,
 ): Html {
   return html`<form method="post" action="${action}">
     ${Object.entries(fields).map(
       ([name, value]) =>
         html`<input type="hidden" name="${name}" value="${value}" />`,
-    )}<button aria-label="${label}: ${of}">${label}</button>
+    )}<button aria-label="${label}: ${subject}">${label}</button>
   </form>`;
 }

@@ -87,8 +87,8 @@ const stateSchema = z.object({
   events: z.array(eventSchema),
 });
 
-const KEPT_EVENTS = 60;
-const KEPT_ANNOUNCEMENTS = 20;
+const MAX_EVENTS = 60;
+const MAX_ANNOUNCEMENTS = 20;
 
 /** State of the simulated cluster, persisted in a file. */
 export class ClusterState {
@@ -121,11 +121,11 @@ export class ClusterState {
     this.state.stopped = toggled(this.state.stopped, component, stopped);
   }
 
-  isChatting(component: string): boolean {
+  isChatAvailable(component: string): boolean {
     return this.state.chatting.includes(component);
   }
 
-  setChatting(component: string, chatting: boolean): void {
+  setChatAvailable(component: string, chatting: boolean): void {
     this.state.chatting = toggled(this.state.chatting, component, chatting);
   }
 
@@ -138,7 +138,7 @@ export class ClusterState {
     const { announcements } = this.state;
     if (!announcements.some(({ key }) => key === announcement.key)) {
       announcements.push(announcement);
-      announcements.splice(0, announcements.length - KEPT_ANNOUNCEMENTS);
+      announcements.splice(0, announcements.length - MAX_ANNOUNCEMENTS);
     }
   }
 
@@ -150,7 +150,7 @@ export class ClusterState {
     const { events } = this.state;
     events.push(event);
     const done = events.filter(({ state }) => state !== 'waiting');
-    if (done.length > KEPT_EVENTS) {
+    if (done.length > MAX_EVENTS) {
       events.splice(events.indexOf(done[0]), 1);
     }
   }
@@ -171,7 +171,7 @@ function read(file: string): z.infer<typeof stateSchema> {
   }
 }
 
-function toggled(names: string[], name: string, is: boolean): string[] {
+function toggled(names: string[], name: string, included: boolean): string[] {
   const others = names.filter(other => other !== name);
-  return is ? [...others, name] : others;
+  return included ? [...others, name] : others;
 }

@@ -4,7 +4,7 @@ import { Release, release } from './release';
 /** Periodically pushes a new version, cycling through the components. */
 export class Releases {
   private timer?: NodeJS.Timeout;
-  private turn = 0;
+  private count = 0;
 
   constructor(
     private readonly options: {
@@ -27,8 +27,8 @@ export class Releases {
   }
 
   private next(): void {
-    const component = deployed[this.turn % deployed.length];
-    this.turn += 1;
+    const component = deployed[this.count % deployed.length];
+    this.count += 1;
     release(this.options.gitUrl, component).then(
       this.options.onRelease,
       this.options.onError,

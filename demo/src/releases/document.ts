@@ -7,7 +7,7 @@ import { commitAndPush } from '../shared/commit';
 const author = { name: 'Ben Builder', email: 'ben@example.com' };
 
 // Two typical errors: an unknown key and an unknown stage.
-const MISTAKES = `    - name: canary
+const INVALID_STAGE = `    - name: canary
       colour: blue
       freight: [{ origin: app, sources: { stages: [nowhere] } }]
 `;
@@ -24,8 +24,8 @@ export async function changeDocument(
 ): Promise<string | undefined> {
   return commitAndPush(`${gitUrl}/git/${name}.git`, author, async directory => {
     const file = documentOf(directory);
-    const good = (await readFile(file, 'utf8')).replace(MISTAKES, '');
-    await writeFile(file, change === 'break' ? good + MISTAKES : good);
+    const good = (await readFile(file, 'utf8')).replace(INVALID_STAGE, '');
+    await writeFile(file, change === 'break' ? good + INVALID_STAGE : good);
     return {
       message:
         change === 'break' ? 'Add a canary stage' : 'Remove the canary stage',

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAllDocuments } from 'yaml';
 
 const CATALOG = require.resolve('../../catalog/fleet.yaml');
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 /** A policy promotes to `dev`. */
-const BY_HAND = ['staging', 'prod'];
+const MANUAL_STAGES = ['staging', 'prod'];
 
 /**
  * Creates and promotes two versions of each templated component, as its CI and
@@ -28,8 +28,8 @@ export async function releaseFleet(backendUrl: string): Promise<void> {
       );
       if ((await api.listFreight(id)).items.length === 0) {
         const minor = `${1 + (n % 4)}.${n}`;
-        await ship(api, id, `${minor}.0`, BY_HAND);
-        await ship(api, id, `${minor}.1`, BY_HAND.slice(0, n % 3));
+        await ship(api, id, `${minor}.0`, MANUAL_STAGES);
+        await ship(api, id, `${minor}.1`, MANUAL_STAGES.slice(0, n % 3));
       }
     }),
   );
@@ -44,16 +44,16 @@ async function ship(
   const { id: freight } = await api.createFreight(id, {
     artifacts: [{ kind: 'generic', name: 'app', version }],
   });
-  const arrival = (stage: string) =>
+  const waitForPromotion = (stage: string) =>
     eventually(`Version ${version} in ${stage}`, async () => {
       const board = await api.getBoard(id);
       const run = board.stages.find(({ name }) => name === stage)?.run;
       return run?.freight === freight && run.state === 'Succeeded';
     });
-  await arrival('dev');
+  await waitForPromotion('dev');
   for (const stage of stages) {
     await api.createPromotion(id, { stage, freight });
-    await arrival(stage);
+    await waitForPromotion(stage);
   }
 }
 
@@ -65,14 +65,17 @@ async function signIn(backendUrl: string): Promise<string> {
 }
 
 /** Retries, because calls fail while the backend is starting. */
-async function eventually<T>(what: string, ask: () => Promise<T>): Promise<T> {
-  const end = Date.now() + PATIENCE_MS;
+async function eventually<T>(
+  description: string,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  const end = Date.now() + TIMEOUT_MS;
   while (Date.now() < end) {
-    const answer = await ask().catch(() => undefined);
-    if (answer) {
-      return answer;
+    const result = await attempt().catch(() => undefined);
+    if (result) {
+      return result;
     }
     await sleep(1000);
   }
-  throw new Error(`${what} was not ready in time.`);
+  throw new Error(`${description} was not ready in time.`);
 }

@@ -25,7 +25,7 @@ export async function seed(
   repositories: Repositories,
   ports: Ports,
 ): Promise<void> {
-  const wanted = components.flatMap(({ name, targets }) => [
+  const seeds = components.flatMap(({ name, targets }) => [
     { repository: name, files: filesOf(name, 'source') },
     ...(targets.length > 0
       ? [
@@ -38,19 +38,25 @@ export async function seed(
   ]);
   const before = await readPorts(repositories);
   await Promise.all(
-    wanted.map(({ repository, files }) =>
-      repositories.create(repository, bare => fill(bare, files, ports)),
+    seeds.map(({ repository, files }) =>
+      repositories.create(repository, bare =>
+        commitSeedFiles(bare, files, ports),
+      ),
     ),
   );
   if (before && !isSame(before, ports)) {
-    for (const { repository } of wanted) {
-      await move(repositories.directory(repository), before, ports);
+    for (const { repository } of seeds) {
+      await updatePorts(repositories.directory(repository), before, ports);
     }
   }
   await writeFile(join(repositories.root, PORTS_FILE), JSON.stringify(ports));
 }
 
-async function fill(bare: string, folder: string, ports: Ports): Promise<void> {
+async function commitSeedFiles(
+  bare: string,
+  folder: string,
+  ports: Ports,
+): Promise<void> {
   const files = await readWithPorts(folder, PORTS, ports);
   const commit = await commitIn(bare, {
     branch: 'main',
@@ -64,7 +70,11 @@ async function fill(bare: string, folder: string, ports: Ports): Promise<void> {
   }
 }
 
-async function move(bare: string, from: Ports, to: Ports): Promise<void> {
+async function updatePorts(
+  bare: string,
+  from: Ports,
+  to: Ports,
+): Promise<void> {
   await commitAndPush(bare, author, async directory => {
     const files = await readWithPorts(directory, from, to);
     for (const [path, text] of Object.entries(files)) {

@@ -34,7 +34,7 @@ export async function commitAndPush(
       if (tag) {
         refs.push(`HEAD:refs/tags/${tag}`);
       }
-      const said = await git(
+      const output = await git(
         ['push', '--porcelain', '--atomic', 'origin', ...refs],
         {
           cwd: directory,
@@ -42,7 +42,7 @@ export async function commitAndPush(
       );
       // The same change by the same author within one second produces the same
       // hash.
-      if (said.includes('[up to date]')) {
+      if (output.includes('[up to date]')) {
         throw new Error('The push is rejected: this commit already exists.');
       }
       return commit;

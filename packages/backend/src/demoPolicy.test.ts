@@ -89,14 +89,14 @@ async function decide(claims: string[] | undefined, permission: Permission) {
 }
 
 /** Returns the stages in which the permission is granted. */
-async function stagesOf(claims: string[], permission: Permission) {
+async function allowedStages(claims: string[], permission: Permission) {
   const decision = await decide(claims, permission);
   return Object.values(stages)
     .filter(stage => inStage(decision, stage))
     .map(stage => stage.name);
 }
 
-async function inTheirs(claims: string[], permission: Permission) {
+async function isAllowedInPipeline(claims: string[], permission: Permission) {
   return inPipeline(await decide(claims, permission), pipeline);
 }
 
@@ -112,8 +112,12 @@ describe('DemoPolicy', () => {
   it.each([guest, owner, stranger, manager, sre, platform])(
     'lets %s read all pipelines',
     async (...claims) => {
-      expect(await inTheirs(claims, pipelineReadPermission)).toBe(true);
-      expect(await stagesOf(claims, stageReadPermission)).toEqual(everywhere);
+      expect(await isAllowedInPipeline(claims, pipelineReadPermission)).toBe(
+        true,
+      );
+      expect(await allowedStages(claims, stageReadPermission)).toEqual(
+        everywhere,
+      );
     },
   );
 
@@ -124,8 +128,10 @@ describe('DemoPolicy', () => {
       resourceType: 'catalog-entity',
     });
 
-    expect(await stagesOf(guest, promotionCreatePermission)).toEqual([]);
-    expect(await inTheirs(guest, freightCreatePermission)).toBe(false);
+    expect(await allowedStages(guest, promotionCreatePermission)).toEqual([]);
+    expect(await isAllowedInPipeline(guest, freightCreatePermission)).toBe(
+      false,
+    );
     expect(await decide(guest, refreshEntity)).toEqual({
       result: AuthorizeResult.DENY,
     });
@@ -135,26 +141,34 @@ describe('DemoPolicy', () => {
   });
 
   it('lets owners create freight and promote outside of production', async () => {
-    expect(await inTheirs(owner, freightCreatePermission)).toBe(true);
-    expect(await inTheirs(owner, pipelineRefreshPermission)).toBe(true);
+    expect(await isAllowedInPipeline(owner, freightCreatePermission)).toBe(
+      true,
+    );
+    expect(await isAllowedInPipeline(owner, pipelineRefreshPermission)).toBe(
+      true,
+    );
     for (const permission of [
       promotionCreatePermission,
       promotionAbortPermission,
       holdManagePermission,
     ]) {
-      expect(await stagesOf(owner, permission)).toEqual([
+      expect(await allowedStages(owner, permission)).toEqual([
         'dev',
         'staging',
         'pay',
       ]);
     }
-    expect(await stagesOf(owner, freightApprovePermission)).toEqual([]);
-    expect(await stagesOf(owner, freightRejectPermission)).toEqual([]);
+    expect(await allowedStages(owner, freightApprovePermission)).toEqual([]);
+    expect(await allowedStages(owner, freightRejectPermission)).toEqual([]);
   });
 
   it('denies promoting components of other owners', async () => {
-    expect(await inTheirs(stranger, freightCreatePermission)).toBe(false);
-    expect(await stagesOf(stranger, promotionCreatePermission)).toEqual([]);
+    expect(await isAllowedInPipeline(stranger, freightCreatePermission)).toBe(
+      false,
+    );
+    expect(await allowedStages(stranger, promotionCreatePermission)).toEqual(
+      [],
+    );
   });
 
   it.each([
@@ -165,7 +179,7 @@ describe('DemoPolicy', () => {
     holdManagePermission,
     gateApprovePermission,
   ])('grants release managers $name in all stages', async permission => {
-    expect(await stagesOf(manager, permission)).toEqual(everywhere);
+    expect(await allowedStages(manager, permission)).toEqual(everywhere);
   });
 
   it.each([
@@ -176,28 +190,30 @@ describe('DemoPolicy', () => {
     gateOverridePermission,
     conditionReportPermission,
   ])('grants SREs $name in all stages', async permission => {
-    expect(await stagesOf(sre, permission)).toEqual(everywhere);
+    expect(await allowedStages(sre, permission)).toEqual(everywhere);
   });
 
   it('denies SREs approving and clearing', async () => {
-    expect(await stagesOf(sre, gateApprovePermission)).toEqual([]);
-    expect(await stagesOf(sre, freightApprovePermission)).toEqual([]);
+    expect(await allowedStages(sre, gateApprovePermission)).toEqual([]);
+    expect(await allowedStages(sre, freightApprovePermission)).toEqual([]);
   });
 
   it('denies overrides to everyone else', async () => {
     for (const claims of [guest, owner, stranger, manager, platform]) {
-      expect(await stagesOf(claims, gateOverridePermission)).toEqual([]);
+      expect(await allowedStages(claims, gateOverridePermission)).toEqual([]);
     }
   });
 
   it('lets owners approve in their own pipelines', async () => {
-    expect(await stagesOf(owner, gateApprovePermission)).toEqual(everywhere);
-    expect(await stagesOf(stranger, gateApprovePermission)).toEqual([]);
-    expect(await stagesOf(guest, gateApprovePermission)).toEqual([]);
+    expect(await allowedStages(owner, gateApprovePermission)).toEqual(
+      everywhere,
+    );
+    expect(await allowedStages(stranger, gateApprovePermission)).toEqual([]);
+    expect(await allowedStages(guest, gateApprovePermission)).toEqual([]);
   });
 
   it('restricts freezes to release managers and SREs, and policies to the platform team', async () => {
-    const who = async (permission: Permission) => {
+    const allowedRoles = async (permission: Permission) => {
       const people = { guest, owner, manager, sre, platform };
       const allowed: string[] = [];
       for (const [name, claims] of Object.entries(people)) {
@@ -208,18 +224,27 @@ describe('DemoPolicy', () => {
       }
       return allowed;
     };
-    expect(await who(freezeManagePermission)).toEqual(['manager', 'sre']);
-    expect(await who(policyManagePermission)).toEqual(['platform']);
-    expect(await who(environmentManagePermission)).toEqual(['platform']);
+    expect(await allowedRoles(freezeManagePermission)).toEqual([
+      'manager',
+      'sre',
+    ]);
+    expect(await allowedRoles(policyManagePermission)).toEqual(['platform']);
+    expect(await allowedRoles(environmentManagePermission)).toEqual([
+      'platform',
+    ]);
     const unlisted = createPermission({
       name: 'promotions.new',
       attributes: {},
     });
-    expect(await who(unlisted)).toEqual([]);
+    expect(await allowedRoles(unlisted)).toEqual([]);
   });
 
   it('lets the platform team refresh pipelines', async () => {
-    expect(await inTheirs(platform, pipelineRefreshPermission)).toBe(true);
-    expect(await inTheirs(platform, freightCreatePermission)).toBe(false);
+    expect(await isAllowedInPipeline(platform, pipelineRefreshPermission)).toBe(
+      true,
+    );
+    expect(await isAllowedInPipeline(platform, freightCreatePermission)).toBe(
+      false,
+    );
   });
 });

@@ -42,14 +42,14 @@ const SRE = 'group:default/sre';
 const PLATFORM = 'group:default/platform-team';
 
 /** Granted to owners for their non-production stages. */
-const OF_OWNERS = [
+const OWNER_PERMISSIONS = [
   promotionCreatePermission,
   promotionAbortPermission,
   holdManagePermission,
 ];
 
 /** Production operations, including break-glass overrides. */
-const OF_SRE = [
+const SRE_PERMISSIONS = [
   promotionCreatePermission,
   promotionAbortPermission,
   freightRejectPermission,
@@ -59,13 +59,13 @@ const OF_SRE = [
 ];
 
 /** Withheld so that a release manager cannot bypass gates alone. */
-const NOT_OF_RELEASE_MANAGERS = [
+const DENIED_TO_RELEASE_MANAGERS = [
   gateOverridePermission,
   conditionReportPermission,
 ];
 
 /** Prefixes of the permissions granted to everyone except visitors. */
-const OTHER_PLUGINS = ['catalog.', 'scaffolder.'];
+const OTHER_PLUGIN_PREFIXES = ['catalog.', 'scaffolder.'];
 
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
@@ -110,7 +110,9 @@ export class DemoPolicy implements PermissionPolicy {
     ) {
       return claims.includes(PLATFORM) ? ALLOW : DENY;
     }
-    return OTHER_PLUGINS.some(prefix => permission.name.startsWith(prefix))
+    return OTHER_PLUGIN_PREFIXES.some(prefix =>
+      permission.name.startsWith(prefix),
+    )
       ? ALLOW
       : DENY;
   }
@@ -122,10 +124,13 @@ function decideStage(
 ): PolicyDecision {
   const isOneOf = (permissions: ResourcePermission[]) =>
     permissions.some(candidate => isPermission(permission, candidate));
-  if (claims.includes(RELEASE_MANAGERS) && !isOneOf(NOT_OF_RELEASE_MANAGERS)) {
+  if (
+    claims.includes(RELEASE_MANAGERS) &&
+    !isOneOf(DENIED_TO_RELEASE_MANAGERS)
+  ) {
     return ALLOW;
   }
-  if (claims.includes(SRE) && isOneOf(OF_SRE)) {
+  if (claims.includes(SRE) && isOneOf(SRE_PERMISSIONS)) {
     return ALLOW;
   }
   const { isEntityOwner, isInEnvironment } = promotionsStageConditions;
@@ -135,7 +140,7 @@ function decideStage(
       isEntityOwner({ claims }),
     );
   }
-  if (!isOneOf(OF_OWNERS)) {
+  if (!isOneOf(OWNER_PERMISSIONS)) {
     return DENY;
   }
   return createPromotionsStageConditionalDecision(permission, {

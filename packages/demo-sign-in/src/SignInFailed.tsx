@@ -1,10 +1,10 @@
 import { ErrorPanel } from '@backstage/core-components';
 import { Button, Container, Flex } from '@backstage/ui';
-import { remembered } from './remembered';
+import { storedUser } from './storedUser';
 
 export function SignInFailed({ error }: { error?: Error }) {
   const startOver = () => {
-    remembered.forget();
+    storedUser.forget();
     window.location.reload();
   };
   return (

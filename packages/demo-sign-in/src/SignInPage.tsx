@@ -3,14 +3,14 @@ import { configApiRef, useApi } from '@backstage/frontend-plugin-api';
 import { SignInPageProps } from '@backstage/plugin-app-react';
 import { useState } from 'react';
 import { readDemoUsers } from './DemoUser';
-import { forgetOnSignOut, remembered } from './remembered';
+import { clearOnSignOut, storedUser } from './storedUser';
 import { SignInFailed } from './SignInFailed';
 import { UserChoice } from './UserChoice';
 
 /** Signs in as a demo user. The selection persists until sign-out. */
 export function SignInPage({ onSignInSuccess }: SignInPageProps) {
   const users = readDemoUsers(useApi(configApiRef));
-  const [chosen, setChosen] = useState(remembered.get);
+  const [chosen, setChosen] = useState(storedUser.get);
 
   if (!users.some(user => user.ref === chosen)) {
     return <UserChoice users={users} onChoose={setChosen} />;
@@ -21,8 +21,8 @@ export function SignInPage({ onSignInSuccess }: SignInPageProps) {
       headers={{ 'X-Demo-User': chosen! }}
       ErrorComponent={SignInFailed}
       onSignInSuccess={identity => {
-        remembered.set(chosen!);
-        onSignInSuccess(forgetOnSignOut(identity));
+        storedUser.set(chosen!);
+        onSignInSuccess(clearOnSignOut(identity));
       }}
     />
   );

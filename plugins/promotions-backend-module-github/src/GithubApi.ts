@@ -5,7 +5,7 @@ import {
   ForgeDialect,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Purpose, refusalOf, refusalText } from './refusals';
+import { Purpose, refusalOf, errorTextOf } from './errors';
 
 const GITHUB: Omit<ForgeDialect, 'refusalOf'> = {
   name: 'GitHub',
@@ -20,7 +20,7 @@ const GITHUB: Omit<ForgeDialect, 'refusalOf'> = {
       (headers['retry-after'] !== undefined ||
         headers['x-ratelimit-remaining'] === '0' ||
         /secondary rate limit|abuse detection/i.test(body))),
-  textOf: refusalText,
+  textOf: errorTextOf,
 };
 
 /** GitHub REST API client for one repository. */

@@ -97,15 +97,15 @@ describe('pull requests on GitHub', () => {
     async method => {
       await open();
       await repo.commit({ 'b.txt': 'other\n' });
-      const answer = await merge(method);
+      const outcome = await merge(method);
       const head = await repo.head('main');
-      expect(answer).toEqual({ state: 'merged', mergeCommit: head });
+      expect(outcome).toEqual({ state: 'merged', mergeCommit: head });
       expect(await repo.file('a.txt')).toContain('a: 2');
       expect(await repo.file('b.txt')).toContain('other');
       const merged = await provider.get(forgeCall(github), 1);
       expect(merged).toMatchObject({ state: 'merged', mergeCommit: head });
       // Retry, as after a crash.
-      expect(await merge(method)).toEqual(answer);
+      expect(await merge(method)).toEqual(outcome);
       expect(await repo.head('main')).toBe(head);
     },
   );
@@ -198,8 +198,8 @@ describe('a pull request is not merged', () => {
   it('with both possible causes if the rules are unreadable', async () => {
     failed();
     repo.mergeableState = 'blocked';
-    github.intercept = (_moment, asked) =>
-      asked.includes('/branches/') ? { status: 403 } : undefined;
+    github.intercept = (_moment, route) =>
+      route.includes('/branches/') ? { status: 403 } : undefined;
     expect(await merge()).toMatchObject({
       state: 'waiting',
       message: expect.stringContaining(
@@ -219,8 +219,8 @@ describe('a pull request is not merged', () => {
 
   describe('with a fine-grained token that cannot read checks', () => {
     beforeEach(() => {
-      github.intercept = (_moment, asked) =>
-        asked.includes('/check-runs') ? { status: 403 } : undefined;
+      github.intercept = (_moment, route) =>
+        route.includes('/check-runs') ? { status: 403 } : undefined;
     });
 
     it('while it is blocked, or a status is pending', async () => {
@@ -264,7 +264,7 @@ describe('superseding', () => {
 
 describe('unexpected responses', () => {
   const get = () => provider.get(forgeCall(github), 1);
-  const answering = (status: number, headers = {}, body: unknown = {}) => {
+  const respondWith = (status: number, headers = {}, body: unknown = {}) => {
     github.intercept = () => ({ status, headers, body });
   };
 
@@ -284,7 +284,7 @@ describe('unexpected responses', () => {
   ])(
     'detects a rate limit: %i %j %j',
     async (status, headers, body, retryAfterMs) => {
-      answering(status, headers, body);
+      respondWith(status, headers, body);
       await expect(get()).rejects.toMatchObject({
         name: 'ForgeBusyError',
         retryAfterMs,
@@ -293,7 +293,7 @@ describe('unexpected responses', () => {
   );
 
   it('treats a list in response to a creation as a moved repository', async () => {
-    answering(200, {}, []);
+    respondWith(200, {}, []);
     await expect(open()).rejects.toThrow('has moved');
   });
 

@@ -14,12 +14,12 @@ import {
   listSchema,
   pullRequestSchema,
   toPullRequest,
-} from './answers';
+} from './responses';
 import { GithubApi } from './GithubApi';
 import { merge } from './merge';
 
 /** Pagination limit for listing the open pull requests of a branch. */
-const OPEN = { pages: 10, perPage: 50 };
+const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
 
 /** Pull request provider for the GitHub REST API. */
 export class GithubPullRequests implements PullRequestProvider {
@@ -95,12 +95,12 @@ export class GithubPullRequests implements PullRequestProvider {
       return request;
     }
     const comments = `/issues/${number}/comments`;
-    const said = await api.ask(
+    const existing = await api.ask(
       { path: comments, query: { per_page: '100' } },
       { status: 200, schema: commentsSchema },
     );
     // An earlier attempt may have posted the comment.
-    if (!said.some(({ body }) => body === comment)) {
+    if (!existing.some(({ body }) => body === comment)) {
       await api.ask(
         { method: 'POST', path: comments, body: { body: comment } },
         { status: 201, schema: commentSchema },
@@ -128,7 +128,11 @@ export class GithubPullRequests implements PullRequestProvider {
       sort: 'created',
       direction: 'desc',
     };
-    const found = await api.pages({ path: '/pulls', query }, listSchema, OPEN);
+    const found = await api.pages(
+      { path: '/pulls', query },
+      listSchema,
+      OPEN_PAGE_LIMIT,
+    );
     return found.map(toPullRequest);
   }
 

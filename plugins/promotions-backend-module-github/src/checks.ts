@@ -1,4 +1,4 @@
-import { branchRulesSchema, branchSchema } from './answers';
+import { branchRulesSchema, branchSchema } from './responses';
 import { GithubApi } from './GithubApi';
 import { readableStatuses } from './statuses';
 

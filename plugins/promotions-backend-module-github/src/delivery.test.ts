@@ -166,8 +166,8 @@ it('drives a push through checks and a pull request with webhooks only, and repo
 });
 
 it('polls again if a check finishes during the first request', async () => {
-  github.delay = async asked => {
-    const sha = /commits\/(\w{40})\/status$/.exec(asked)?.[1];
+  github.delay = async route => {
+    const sha = /commits\/(\w{40})\/status$/.exec(route)?.[1];
     if (sha) {
       github.delay = undefined;
       repo.statuses = [{ context: 'build', state: 'success' }];
@@ -186,8 +186,8 @@ it('merges on a status event while deployments are rate limited, and reports the
     { context: 'lint', state: 'pending' },
   ];
   repo.mergeableState = 'unstable';
-  github.intercept = (moment, asked) =>
-    moment === 'after' && asked.includes('/deployments')
+  github.intercept = (moment, route) =>
+    moment === 'after' && route.includes('/deployments')
       ? { ...refuse(429, TOKEN), headers: { 'retry-after': '1' } }
       : undefined;
   const { id, first, request, condition } = await open(text =>

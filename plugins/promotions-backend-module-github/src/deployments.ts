@@ -4,7 +4,7 @@ import {
   ForgeDeploymentState,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { deploymentSchema, deploymentStatusSchema } from './answers';
+import { deploymentSchema, deploymentStatusSchema } from './responses';
 import { GithubApi } from './GithubApi';
 
 /**

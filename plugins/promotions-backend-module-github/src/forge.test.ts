@@ -12,7 +12,7 @@ import {
 import { forgeCall } from './__testUtils__/forgeCall';
 import { githubDeployments } from './deployments';
 import { GithubApi } from './GithubApi';
-import { DEPLOYMENTS } from './refusals';
+import { DEPLOYMENTS } from './errors';
 import { readStatuses } from './statuses';
 import { webhooks } from './webhooks';
 
@@ -80,8 +80,8 @@ describe('the statuses of a commit', () => {
   });
 
   it('are incomplete if the token cannot read checks', async () => {
-    github.intercept = (_, asked) =>
-      asked.endsWith('check-runs') ? refuse(403, 'No') : undefined;
+    github.intercept = (_, route) =>
+      route.endsWith('check-runs') ? refuse(403, 'No') : undefined;
     expect((await read()).incomplete).toContain('cannot read checks');
   });
 
@@ -186,11 +186,11 @@ describe('a webhook', () => {
       { check_run: { head_sha: commit } },
       { kind: 'status', commit },
     ],
-  ])('is parsed, or ignored if malformed: %s', (event, body, news) => {
+  ])('is parsed, or ignored if malformed: %s', (event, body, expected) => {
     const read = (eventPayload: unknown) =>
       webhooks.read({ topic: `github.${event}`, eventPayload });
     expect(read({ ...body, repository: { html_url: repository } })).toEqual({
-      ...news,
+      ...expected,
       repository,
     });
     expect([body, null, 'text'].filter(read)).toEqual([]);

@@ -143,7 +143,7 @@ describe('when production owns a directory on every branch', () => {
     const conditions = [{ type: 'Healthy', uses: 'http', with: config }];
     await world.edit([{ name: 'dev', targets: [{ name: 'eu' }], conditions }]);
 
-    const { headers } = await until(() => world.server.asked[0]);
+    const { headers } = await until(() => world.server.recorded[0]);
     expect(headers.authorization).toBe(PROD_TOKEN);
     const { stages } = await world.client.getBoard(world.id);
     expect(stages[0].environment?.name).toBe('production');

@@ -7,12 +7,12 @@ import {
   mergedSchema,
   pullRequestSchema,
   toPullRequest,
-} from './answers';
+} from './responses';
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';
 
 /** Retry delay while GitHub computes mergeability. */
-const SOON_MS = 3_000;
+const MERGEABILITY_RETRY_MS = 3_000;
 
 /** Merges a pull request unless GitHub or its checks block it. */
 export async function merge(
@@ -24,16 +24,16 @@ export async function merge(
     { path },
     { status: 200, schema: pullRequestSchema },
   );
-  const obstacle = await obstacleOf(api, pull, request);
-  if (obstacle) {
-    return obstacle;
+  const blocker = await findBlocker(api, pull, request);
+  if (blocker) {
+    return blocker;
   }
   const response = await api.send({
     method: 'PUT',
     path: `${path}/merge`,
     body: { merge_method: request.method, sha: request.head },
   });
-  const told = api.told(response);
+  const errorText = api.told(response);
   switch (response.status) {
     case 200:
       return {
@@ -41,23 +41,23 @@ export async function merge(
         mergeCommit: mergedSchema.parse(JSON.parse(response.body)).sha,
       };
     case 405:
-      if (/merge queue/i.test(told)) {
+      if (/merge queue/i.test(errorText)) {
         return waiting(
           pull,
           `must go through the merge queue of branch "${pull.base.ref}". Add it to the queue.`,
         );
       }
-      return /not allowed/i.test(told)
-        ? impossible(pull, `cannot be merged with this method: ${told}`)
-        : waiting(pull, `cannot be merged yet: ${told}`);
+      return /not allowed/i.test(errorText)
+        ? impossible(pull, `cannot be merged with this method: ${errorText}`)
+        : waiting(pull, `cannot be merged yet: ${errorText}`);
     case 409:
-      return waiting(pull, `changed during the merge: ${told}`);
+      return waiting(pull, `changed during the merge: ${errorText}`);
     default:
       throw api.refusal(response);
   }
 }
 
-async function obstacleOf(
+async function findBlocker(
   api: GithubApi,
   pull: GithubPullRequest,
   { head }: MergeRequest,
@@ -70,7 +70,7 @@ async function obstacleOf(
     return impossible(pull, 'was closed without being merged.');
   }
   if (pull.head.sha !== head) {
-    return soon(pull, 'has just changed.');
+    return retrySoon(pull, 'has just changed.');
   }
   if (pull.mergeable === false || pull.mergeable_state === 'dirty') {
     return impossible(
@@ -79,7 +79,7 @@ async function obstacleOf(
     );
   }
   if (pull.mergeable === null || pull.mergeable_state === 'unknown') {
-    return soon(pull, 'is still being checked by GitHub.');
+    return retrySoon(pull, 'is still being checked by GitHub.');
   }
   switch (pull.mergeable_state) {
     case 'draft':
@@ -112,11 +112,14 @@ async function blocked(
   const required = failed.length
     ? await requiredChecks(api, pull.base.ref)
     : undefined;
-  const decisive = failed.filter(name => required?.includes(name));
-  if (decisive.length > 0) {
-    return impossible(pull, `cannot be merged: ${list(decisive)} failed.`);
+  const failedRequired = failed.filter(name => required?.includes(name));
+  if (failedRequired.length > 0) {
+    return impossible(
+      pull,
+      `cannot be merged: ${list(failedRequired)} failed.`,
+    );
   }
-  const maybe =
+  const hint =
     failed.length > 0 && !required
       ? ` Another possible cause: ${list(failed)} failed.`
       : '';
@@ -124,7 +127,7 @@ async function blocked(
     pending(pull, running) ??
     waiting(
       pull,
-      `is waiting for a requirement of branch "${pull.base.ref}", such as a review.${maybe}`,
+      `is waiting for a requirement of branch "${pull.base.ref}", such as a review.${hint}`,
     )
   );
 }
@@ -142,24 +145,24 @@ function list(names: string[]): string {
   return names.slice(0, 10).join(', ');
 }
 
-function waiting({ number }: GithubPullRequest, what: string) {
+function waiting({ number }: GithubPullRequest, detail: string) {
   return {
     state: 'waiting' as const,
-    message: `Pull request #${number} ${what}`,
+    message: `Pull request #${number} ${detail}`,
   };
 }
 
-function soon(pull: GithubPullRequest, what: string): MergeAnswer {
+function retrySoon(pull: GithubPullRequest, detail: string): MergeAnswer {
   return {
-    ...waiting(pull, what),
-    retryAfterMs: SOON_MS,
+    ...waiting(pull, detail),
+    retryAfterMs: MERGEABILITY_RETRY_MS,
     unattended: true,
   };
 }
 
-function impossible({ number }: GithubPullRequest, what: string) {
+function impossible({ number }: GithubPullRequest, detail: string) {
   return {
     state: 'impossible' as const,
-    message: `Pull request #${number} ${what}`,
+    message: `Pull request #${number} ${detail}`,
   };
 }

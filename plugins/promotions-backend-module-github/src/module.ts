@@ -10,7 +10,7 @@ import {
 import { githubDeployments } from './deployments';
 import { GithubApi } from './GithubApi';
 import { GithubPullRequests } from './GithubPullRequests';
-import { DEPLOYMENTS, STATUSES } from './refusals';
+import { DEPLOYMENTS, STATUSES } from './errors';
 import { readStatuses } from './statuses';
 import { webhooks } from './webhooks';
 

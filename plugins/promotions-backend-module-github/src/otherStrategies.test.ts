@@ -30,9 +30,11 @@ describe('the commit strategy', () => {
     'commits to the branch for an automatic promotion',
     withScenario(async s => {
       await s.open(commit(s), AUTOMATIC);
-      const made = await s.freight('2.0.0');
+      const freight = await s.freight('2.0.0');
       await until(async () => (await s.stage()).current[0]);
-      expect((await s.stage()).current).toMatchObject([{ freight: made.id }]);
+      expect((await s.stage()).current).toMatchObject([
+        { freight: freight.id },
+      ]);
       expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
     }),
   );
@@ -53,17 +55,19 @@ describe('the notification strategy', () => {
     ['a policy', AUTOMATIC],
   ])(
     'sends a notification and makes the freight current, for %s',
-    withScenario(async (s, who: string, policies: object) => {
+    withScenario(async (s, trigger: string, policies: object) => {
       await s.open(
         "{ strategy: notification, message: 'Deploy ${{ freight.alias }}', to: 'group:default/ops' }",
         policies,
       );
-      const made = await s.freight('2.0.0');
-      if (who === 'a person') {
-        await s.request(made.alias);
+      const freight = await s.freight('2.0.0');
+      if (trigger === 'a person') {
+        await s.request(freight.alias);
       }
       await until(async () => (await s.stage()).current[0]);
-      expect((await s.stage()).current).toMatchObject([{ freight: made.id }]);
+      expect((await s.stage()).current).toMatchObject([
+        { freight: freight.id },
+      ]);
       const { items } = await s.timeline();
       expect(items).toContainEqual(
         expect.objectContaining({

@@ -42,9 +42,9 @@ describe('the lifecycle of a pull request', () => {
           branch: 'main',
         },
       ]);
-      const asked = s.github.requests.length;
+      const requestCount = s.github.requests.length;
       await sleep(LONGER_THAN_POLL_MS);
-      expect(s.github.requests).toHaveLength(asked);
+      expect(s.github.requests).toHaveLength(requestCount);
     }),
   );
 

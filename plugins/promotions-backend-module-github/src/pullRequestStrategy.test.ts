@@ -115,9 +115,11 @@ describeSqlite('the pull-request strategy', databases => {
     'works with automatic promotion',
     withScenario(async s => {
       await s.open(s.strategy(', merge: true'), AUTOMATIC);
-      const made = await s.freight('2.0.0');
+      const freight = await s.freight('2.0.0');
       await until(async () => (await s.stage()).current[0]);
-      expect((await s.stage()).current).toMatchObject([{ freight: made.id }]);
+      expect((await s.stage()).current).toMatchObject([
+        { freight: freight.id },
+      ]);
       expect(s.repo.pulls).toHaveLength(1);
     }),
   );
@@ -126,8 +128,8 @@ describeSqlite('the pull-request strategy', databases => {
     'opens only one pull request if the backend stops before recording it',
     withScenario(async s => {
       const { database } = await databases.create();
-      s.github.intercept = (moment, asked) =>
-        moment === 'after' && asked.startsWith('POST') ? 'hang' : undefined;
+      s.github.intercept = (moment, route) =>
+        moment === 'after' && route.startsWith('POST') ? 'hang' : undefined;
       await s.open(s.strategy(), {}, database);
       const promotionId = await s.promote('2.0.0');
       await until(async () => s.repo.pulls[0]);

@@ -105,7 +105,7 @@ it('lists the commits and pull requests of a promotion and of a rollback', async
     },
     true,
   ))!;
-  const [old, young] = [await freightOf(first), await freightOf(merge)];
+  const [old, newer] = [await freightOf(first), await freightOf(merge)];
   const repository = github.cloneUrl;
   const page = repository.replace(/\.git$/, '');
   const changes = (freight: string) =>
@@ -147,9 +147,9 @@ it('lists the commits and pull requests of a promotion and of a rollback', async
       changeRequest,
     },
   ];
-  expect(await changes(young)).toEqual({
+  expect(await changes(newer)).toEqual({
     from: old,
-    to: young,
+    to: newer,
     repositories: [
       {
         artifact: 'app',
@@ -165,7 +165,7 @@ it('lists the commits and pull requests of a promotion and of a rollback', async
     ],
   });
 
-  await promote(young);
+  await promote(newer);
   expect((await changes(old)).repositories[0]).toMatchObject({
     from: merge,
     to: first,
@@ -173,7 +173,7 @@ it('lists the commits and pull requests of a promotion and of a rollback', async
     direction: 'back',
     commits,
   });
-  expect((await changes(young)).repositories[0]).toMatchObject({
+  expect((await changes(newer)).repositories[0]).toMatchObject({
     direction: 'forward',
     commits: [],
   });

@@ -4,12 +4,12 @@ import {
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { checkRunsSchema, combinedStatusSchema } from './answers';
+import { checkRunsSchema, combinedStatusSchema } from './responses';
 import { GithubApi } from './GithubApi';
-import { STATUSES } from './refusals';
+import { STATUSES } from './errors';
 
 const PER_PAGE = 100;
-const PAGES = 10;
+const MAX_PAGES = 10;
 
 /** Any other conclusion or state counts as a failure. */
 const STATES = new Map<string | null, CommitStatus['state']>([
@@ -28,8 +28,8 @@ const KINDS: Array<{
   {
     name: 'checks',
     path: 'check-runs',
-    schema: checkRunsSchema.transform(answer =>
-      answer.check_runs.map(run => ({
+    schema: checkRunsSchema.transform(response =>
+      response.check_runs.map(run => ({
         name: run.name,
         state:
           run.status === 'completed'
@@ -42,8 +42,8 @@ const KINDS: Array<{
   {
     name: 'commit statuses',
     path: 'status',
-    schema: combinedStatusSchema.transform(answer =>
-      answer.statuses.map(status => ({
+    schema: combinedStatusSchema.transform(response =>
+      response.statuses.map(status => ({
         name: status.context,
         state: STATES.get(status.state) ?? 'failed',
         url: status.target_url ?? undefined,
@@ -81,12 +81,12 @@ export async function readableStatuses(
       const listed = await api.pages(
         { path: `/commits/${commit}/${path}` },
         schema,
-        { pages: PAGES, perPage: PER_PAGE },
+        { pages: MAX_PAGES, perPage: PER_PAGE },
       );
       statuses.push(...listed);
-      if (listed.length === PAGES * PER_PAGE) {
+      if (listed.length === MAX_PAGES * PER_PAGE) {
         incomplete = `Only the first ${
-          PAGES * PER_PAGE
+          MAX_PAGES * PER_PAGE
         } ${name} are read. List the relevant ones in \`required\`.`;
       }
     } catch (error) {

@@ -24,7 +24,7 @@ const open = (config = {}, parts = {}) =>
     parts,
   );
 const posts = () =>
-  github.requests.filter(asked => asked === 'POST /repos/git/deploy/pulls');
+  github.requests.filter(route => route === 'POST /repos/git/deploy/pulls');
 
 describe('git-open-pr', () => {
   it('opens one pull request across retries', async () => {
@@ -50,8 +50,8 @@ describe('git-open-pr', () => {
   });
 
   it('finds it if the response was lost', async () => {
-    github.intercept = (moment, asked) =>
-      moment === 'after' && asked.startsWith('POST') ? 'cut' : undefined;
+    github.intercept = (moment, route) =>
+      moment === 'after' && route.startsWith('POST') ? 'cut' : undefined;
     expect(await open()).toMatchObject({ output: { number: 1 } });
     expect(repo.pulls).toHaveLength(1);
   });
@@ -139,7 +139,7 @@ describe('git-wait-for-pr', () => {
 });
 
 describe('the condition source git-pull-request', () => {
-  const look = async () => {
+  const probe = async () => {
     const [source] = steps.sources;
     const { outbound, ...context } = steps.context('git-wait-for-pr', {
       number: 1,
@@ -155,9 +155,9 @@ describe('the condition source git-pull-request', () => {
   beforeEach(() => open());
 
   it('reports the state and the merge commit', async () => {
-    expect(await look()).toMatchObject({ status: 'True', reason: 'Open' });
+    expect(await probe()).toMatchObject({ status: 'True', reason: 'Open' });
     await repo.merge(1);
-    expect(await look()).toMatchObject({
+    expect(await probe()).toMatchObject({
       status: 'False',
       reason: 'Merged',
       left: [{ revision: await repo.head('main'), branch: 'main' }],
@@ -184,8 +184,8 @@ describe('git-merge-pr', () => {
   });
 
   it('detects the merge if the response was lost', async () => {
-    github.intercept = (moment, asked) =>
-      moment === 'after' && asked.startsWith('PUT') ? 'cut' : undefined;
+    github.intercept = (moment, route) =>
+      moment === 'after' && route.startsWith('PUT') ? 'cut' : undefined;
     await expect(merge()).rejects.toThrow();
     expect(await merge()).toMatchObject({
       status: 'Succeeded',

@@ -74,8 +74,8 @@ describe('a newer version', () => {
 
   it('retries closing without repeating the comment', async () => {
     await propose('1.0.0');
-    github.intercept = (moment, asked) =>
-      moment === 'before' && asked.startsWith('PATCH') ? 'cut' : undefined;
+    github.intercept = (moment, route) =>
+      moment === 'before' && route.startsWith('PATCH') ? 'cut' : undefined;
     await expect(propose('2.0.0')).rejects.toThrow();
     github.intercept = () => undefined;
     await propose('2.0.0');
@@ -113,8 +113,8 @@ describe('a newer version', () => {
 
   it('continues if the credentials cannot close it', async () => {
     await propose('1.0.0');
-    github.intercept = (_moment, asked) =>
-      asked.endsWith('/comments') ? { status: 403 } : undefined;
+    github.intercept = (_moment, route) =>
+      route.endsWith('/comments') ? { status: 403 } : undefined;
     expect(await propose('2.0.0')).toMatchObject({ output: { number: 2 } });
     expect(states()).toBe('open open');
   });

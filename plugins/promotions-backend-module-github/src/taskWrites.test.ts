@@ -58,7 +58,7 @@ describe('the tasks after a promotion', () => {
       state: 'Succeeded',
       tasks: [{ name: 'announce' }],
     });
-    expect(world.server.asked.at(-1)?.body).toBe('old');
+    expect(world.server.recorded.at(-1)?.body).toBe('old');
     expect(await world.repo.file('prod/version')).toBe('0');
   });
 
@@ -74,7 +74,7 @@ describe('the tasks after a promotion', () => {
     expect(await refusalOf(world.rerun('promotionTasks'))).toMatch(
       /409 The task announce writes to the environment/,
     );
-    expect(world.server.asked.map(one => one.body)).toEqual(['', 'eu']);
+    expect(world.server.recorded.map(one => one.body)).toEqual(['', 'eu']);
   });
 
   it('stay those of the first promotion if the version is promoted again during the deployment', async () => {
@@ -92,7 +92,7 @@ describe('the tasks after a promotion', () => {
     expect((await world.promoteAgain('prod', freight)).phase).toBe('Succeeded');
 
     await world.reportDeployment('1.0.0');
-    expect(world.server.asked.at(-1)?.body).toBe('old eu');
+    expect(world.server.recorded.at(-1)?.body).toBe('old eu');
   });
 
   it('gain nothing if the stage joins production during the deployment', async () => {
@@ -126,7 +126,7 @@ describe('the tasks after a promotion', () => {
     await world.promote('prod');
 
     expect((await world.finishedRun()).state).toBe('Succeeded');
-    expect(world.server.asked.at(-1)?.body).toBe('us');
+    expect(world.server.recorded.at(-1)?.body).toBe('us');
   });
 });
 
@@ -136,7 +136,7 @@ describe('a rerun', () => {
     await declare({ ...verifying(smoke()), promotionTasks: [announce()] });
     await world.promote('prod');
     await world.finishedRun();
-    world.server.asked.length = 0;
+    world.server.recorded.length = 0;
   });
 
   it('is rejected during a freeze if a task writes, and writes once it is approved and the freeze is over', async () => {
@@ -235,7 +235,7 @@ describe('a rerun', () => {
     await world.promote('prod', '2.0.0');
     await world.finishedRun();
     await world.freeze();
-    world.server.asked.length = 0;
+    world.server.recorded.length = 0;
 
     const run = await world.rerun();
     expect(run.verification).toBe('Succeeded');
@@ -263,7 +263,7 @@ describe('a rerun', () => {
     await world.approve('prod', (await world.finishedRun()).freight);
 
     expect((await world.rerun()).state).toBe('Succeeded');
-    expect(world.server.asked.at(-1)?.body).toBe('us');
+    expect(world.server.recorded.at(-1)?.body).toBe('us');
   });
 
   it('writes nothing to production once the stage has left it', async () => {
@@ -289,7 +289,7 @@ it('lets the tasks of a reported deployment write from an authorizing rerun unti
       promotion: undefined,
       promotionTasks: [announce({ body })],
     });
-  const bodies = () => world.server.asked.map(({ body }) => body);
+  const bodies = () => world.server.recorded.map(({ body }) => body);
 
   await observe('${{ freight.version }}');
   const first = await world.reportDeployment('1.0.0');

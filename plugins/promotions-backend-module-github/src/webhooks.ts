@@ -4,13 +4,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-const any = z.object({
+const repositoryEvent = z.object({
   repository: z
     .object({ html_url: z.url().max(1_000) })
     .transform(one => one.html_url),
 });
 
-const request = any
+const request = repositoryEvent
   .extend({ pull_request: z.object({ number: z.int() }) })
   .transform(
     ({ repository, pull_request: { number } }): ForgeNews => ({
@@ -21,20 +21,20 @@ const request = any
   );
 
 /** Payload schemas by topic of Backstage's GitHub events module. */
-const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
-  'github.push': any.transform(
+const EVENT_SCHEMAS: Record<string, z.ZodType<ForgeNews> | undefined> = {
+  'github.push': repositoryEvent.transform(
     ({ repository }): ForgeNews => ({ kind: 'push', repository }),
   ),
   'github.pull_request': request,
   'github.pull_request_review': request,
-  'github.status': any.extend({ sha: z.string() }).transform(
+  'github.status': repositoryEvent.extend({ sha: z.string() }).transform(
     ({ repository, sha }): ForgeNews => ({
       kind: 'status',
       repository,
       commit: sha,
     }),
   ),
-  'github.check_run': any
+  'github.check_run': repositoryEvent
     .extend({ check_run: z.object({ head_sha: z.string() }) })
     .transform(
       ({ repository, check_run: run }): ForgeNews => ({
@@ -47,6 +47,7 @@ const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
 
 /** Parses GitHub webhook events. */
 export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
-  topics: Object.keys(NEWS),
-  read: ({ topic, eventPayload }) => NEWS[topic]?.safeParse(eventPayload).data,
+  topics: Object.keys(EVENT_SCHEMAS),
+  read: ({ topic, eventPayload }) =>
+    EVENT_SCHEMAS[topic]?.safeParse(eventPayload).data,
 };

@@ -8,14 +8,14 @@ import {
   ForgeDialect,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { refusalOf, refusalText } from './refusals';
+import { refusalOf, errorTextOf } from './errors';
 
 const GITLAB: ForgeDialect = {
   name: 'GitLab',
   credentials: 'a token',
   headers: { accept: 'application/json' },
   isBusy: ({ status }) => status === 429,
-  textOf: refusalText,
+  textOf: errorTextOf,
   refusalOf,
 };
 

@@ -1,6 +1,6 @@
 import { MergeMethod } from '@promotions/backstage-plugin-promotions-node';
 import { git, pullRequestContract } from '@promotions/testkit/forges';
-import { refuse } from './__testUtils__/answers';
+import { refuse } from './__testUtils__/responses';
 import { FakeGitlab, NOW, TOKEN } from './__testUtils__/FakeGitlab';
 import { GitlabMergeRequests } from './GitlabMergeRequests';
 
@@ -38,7 +38,10 @@ const waiting = (text: string) => ({
   message: expect.stringContaining(text),
 });
 const unattended = (text: string) => ({ ...waiting(text), unattended: true });
-const soon = (text: string) => ({ ...unattended(text), retryAfterMs: 3_000 });
+const retrySoon = (text: string) => ({
+  ...unattended(text),
+  retryAfterMs: 3_000,
+});
 const impossible = (text: string) => ({
   ...waiting(text),
   state: 'impossible',
@@ -127,9 +130,9 @@ describe('a merge request', () => {
     'is merged by %s with project method %s and squash option %s',
     async (method, own, option, count, squashed) => {
       configure({ merge_method: own, squash_option: option });
-      const answer = await merge(method);
+      const outcome = await merge(method);
       const commits = (await git(gitlab.bare, 'rev-list', 'main')).split('\n');
-      expect(answer).toEqual({ state: 'merged', mergeCommit: commits[0] });
+      expect(outcome).toEqual({ state: 'merged', mergeCommit: commits[0] });
       expect(commits).toHaveLength(count);
       expect(commits.includes(head)).toBe(!squashed);
       expect(await gitlab.file('a.txt')).toBe('a: 2');
@@ -172,50 +175,50 @@ describe('a merge request', () => {
     ['success', true, merged],
   ])(
     'respects a pipeline that is %s (required: %s)',
-    async (status, required, answer) => {
+    async (status, required, outcome) => {
       configure({ only_allow_merge_if_pipeline_succeeds: required });
       gitlab.ci.run(head, status);
-      expect(await merge()).toEqual(answer);
+      expect(await merge()).toEqual(outcome);
     },
   );
 
   it('respects its merged results pipeline, but not that of an earlier commit', async () => {
     configure({ only_allow_merge_if_pipeline_succeeds: true });
     const pipeline = gitlab.ci.run('b'.repeat(40), 'failed');
-    gitlab.requests.shown.head_pipeline = pipeline;
+    gitlab.requests.overrides.head_pipeline = pipeline;
     expect(await merge()).toEqual(waiting('requires a successful pipeline'));
     pipeline.ref = 'refs/merge-requests/1/merge';
     expect(await merge()).toEqual(impossible('did not succeed'));
   });
 
   it.each([
-    ['checking', soon('being checked')],
-    ['approvals_syncing', soon('being checked')],
+    ['checking', retrySoon('being checked')],
+    ['approvals_syncing', retrySoon('being checked')],
     ['commits_status', impossible('nothing to merge')],
     ['draft_status', waiting('is a draft')],
     ['not_approved', waiting('is waiting for approval.')],
     ['new_rule', waiting('GitLab merge status "new_rule"')],
     [undefined, waiting('GitLab 15.6')],
-  ])('is not merged with the status %s', async (status, answer) => {
-    gitlab.requests.shown.detailed_merge_status = status;
-    expect(await merge()).toEqual(answer);
+  ])('is not merged with the status %s', async (status, outcome) => {
+    gitlab.requests.overrides.detailed_merge_status = status;
+    expect(await merge()).toEqual(outcome);
   });
 
   it('is not changed while it is being prepared or is locked', async () => {
-    gitlab.requests.shown = { sha: null };
+    gitlab.requests.overrides = { sha: null };
     await expect(get()).rejects.toThrow('has no head commit');
-    gitlab.requests.shown = { prepared_at: null };
-    expect(await merge()).toEqual(soon('being checked'));
-    gitlab.requests.shown = { state: 'locked' };
+    gitlab.requests.overrides = { prepared_at: null };
+    expect(await merge()).toEqual(retrySoon('being checked'));
+    gitlab.requests.overrides = { state: 'locked' };
     expect(await get()).toMatchObject({ state: 'open' });
-    expect(await merge()).toEqual(soon('being merged'));
+    expect(await merge()).toEqual(retrySoon('being merged'));
     await expect(close('Old.')).rejects.toThrow('being merged');
   });
 
   it('waits for a manual merge if the branch is protected', async () => {
     gitlab.requests.mayMerge = false;
     expect(await merge()).toEqual(waiting('protected branch "main"'));
-    gitlab.requests.shown.user = { can_merge: true };
+    gitlab.requests.overrides.user = { can_merge: true };
     expect(await merge()).toEqual(waiting('protected branch "main"'));
   });
 
@@ -226,8 +229,8 @@ describe('a merge request', () => {
 
   it('is not merged after a last-moment push', async () => {
     gitlab.requests.all[0].sha = (await gitlab.head('main'))!;
-    gitlab.requests.shown.sha = head;
-    expect(await merge()).toEqual(soon('has just changed'));
+    gitlab.requests.overrides.sha = head;
+    expect(await merge()).toEqual(retrySoon('has just changed'));
   });
 
   it('reports why a hook rejects it', async () => {
@@ -236,8 +239,8 @@ describe('a merge request', () => {
   });
 
   it('fails if its project has moved', async () => {
-    gitlab.intercept = (_, asked) =>
-      asked.startsWith('GET')
+    gitlab.intercept = (_, route) =>
+      route.startsWith('GET')
         ? undefined
         : refuse(405, 'Non GET methods are not allowed for moved projects');
     await expect(merge()).rejects.toMatchObject({

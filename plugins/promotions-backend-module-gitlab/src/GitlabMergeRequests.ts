@@ -8,14 +8,14 @@ import {
   PullRequestProvider,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { noteSchema, requestSchema, toPullRequest } from './answers';
+import { noteSchema, requestSchema, toPullRequest } from './responses';
 import { findCommit } from './commits';
 import { Gitlab } from './Gitlab';
 import { merge, readRequest } from './merge';
 import { withoutQuickActions } from './quickActions';
 
 /** Pagination limit for listing merge requests. */
-const LISTED = { pages: 10, perPage: 50 };
+const PAGE_LIMIT = { pages: 10, perPage: 50 };
 
 /** Pull request provider for GitLab merge requests. */
 export class GitlabMergeRequests implements PullRequestProvider {
@@ -101,12 +101,12 @@ export class GitlabMergeRequests implements PullRequestProvider {
     }
     const path = `/merge_requests/${number}/notes`;
     const body = withoutQuickActions(comment);
-    const said = await api.ask(
+    const notes = await api.ask(
       { path, query: { sort: 'desc', per_page: '100' } },
       { status: 200, schema: noteSchema.array() },
     );
     // An earlier attempt may have posted the note.
-    if (!said.some(note => note.body === body)) {
+    if (!notes.some(note => note.body === body)) {
       await api.ask(
         { method: 'POST', path, body: { body } },
         { status: 201, schema: noteSchema },
@@ -132,7 +132,7 @@ export class GitlabMergeRequests implements PullRequestProvider {
     const found = await api.pages(
       { path: '/merge_requests', query },
       requestSchema.array(),
-      LISTED,
+      PAGE_LIMIT,
     );
     // Exclude forks, whose branches can have any name.
     return found

@@ -1,6 +1,6 @@
 import { ForgeApi } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { pipelineSchema } from './answers';
+import { pipelineSchema } from './responses';
 
 const commitSchema = z.object({
   id: z.string(),

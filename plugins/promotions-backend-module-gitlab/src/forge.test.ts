@@ -1,6 +1,6 @@
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
 import { git } from '@promotions/testkit/forges';
-import { ok } from './__testUtils__/answers';
+import { ok } from './__testUtils__/responses';
 import { FakeGitlab } from './__testUtils__/FakeGitlab';
 import { GitlabDeployments } from './GitlabDeployments';
 import { readStatuses } from './statuses';
@@ -106,8 +106,8 @@ describe('a deployment', () => {
   it('creates a production environment once', async () => {
     await create({ production: true });
     // Simulates a concurrent creation.
-    gitlab.intercept = (_, asked) =>
-      /^GET .*environments/.test(asked) ? ok([]) : undefined;
+    gitlab.intercept = (_, route) =>
+      /^GET .*environments/.test(route) ? ok([]) : undefined;
     expect(await create({ production: true })).toBe('2');
     expect(gitlab.ci.environments).toEqual([
       { name: 'eu', tier: 'production' },
@@ -181,14 +181,14 @@ describe('a webhook', () => {
     ],
     ['issue', { object_attributes: { iid: 3 } }, undefined],
     ['push', { project: null }, undefined],
-  ])('of kind %s with %j is parsed as %j', (kind, fields, news) => {
+  ])('of kind %s with %j is parsed as %j', (kind, fields, expected) => {
     const eventPayload = {
       object_kind: kind,
       project: { web_url: repository },
       ...fields,
     };
     expect(webhooks.read({ topic: 'gitlab', eventPayload })).toEqual(
-      news && { repository, ...news },
+      expected && { repository, ...expected },
     );
   });
 });

@@ -8,9 +8,15 @@ import {
   GitlabRequest,
   projectSchema,
   requestSchema,
-} from './answers';
-import { byRules, byState, notPermitted, soon, waiting } from './obstacles';
-import { hasMoved } from './refusals';
+} from './responses';
+import {
+  checkRules,
+  checkState,
+  notPermitted,
+  retrySoon,
+  waiting,
+} from './mergeBlockers';
+import { hasMoved } from './errors';
 
 export function readRequest(
   api: ForgeApi,
@@ -32,7 +38,7 @@ export async function merge(
 ): Promise<MergeAnswer> {
   const path = `/merge_requests/${number}`;
   const request = await readRequest(api, number);
-  const settled = byState(request, head);
+  const settled = checkState(request, head);
   if (settled) {
     return settled;
   }
@@ -44,13 +50,13 @@ export async function merge(
     request.detailed_merge_status === 'not_approved'
       ? await api.askIfAllowed({ path: `${path}/approvals` }, approvalsSchema)
       : undefined;
-  const obstacle = byRules(request, {
+  const blocker = checkRules(request, {
     project,
     method,
     approvalsLeft: approvals?.approvals_left,
   });
-  if (obstacle) {
-    return obstacle;
+  if (blocker) {
+    return blocker;
   }
   // If squashing is required, GitLab rejects a merge that does not request it.
   const squash =
@@ -61,25 +67,25 @@ export async function merge(
     path: `${path}/merge`,
     body: { sha: head, squash },
   });
-  const told = api.told(response);
+  const errorText = api.told(response);
   // The token was just accepted, so 401 means no merge permission. The next
   // poll detects an expired token.
   if (response.status === 401) {
     return notPermitted(request);
   }
   if (response.status === 409) {
-    return soon(request, 'has just changed.');
+    return retrySoon(request, 'has just changed.');
   }
   // These responses give no reason, so read it from the merge request.
   const after =
-    [405, 406, 422].includes(response.status) && !hasMoved(told)
+    [405, 406, 422].includes(response.status) && !hasMoved(errorText)
       ? await readRequest(api, number)
       : api.read(response, { status: 200, schema: requestSchema });
   return (
-    byState(after, head) ??
+    checkState(after, head) ??
     waiting(
       after,
-      `cannot be merged yet: ${api.shown(after.merge_error ?? told)}`,
+      `cannot be merged yet: ${api.shown(after.merge_error ?? errorText)}`,
     )
   );
 }

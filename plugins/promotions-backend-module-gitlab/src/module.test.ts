@@ -64,12 +64,12 @@ async function start(
 }
 
 /** Polls until the serialized result contains the text. */
-async function until(look: () => unknown, text: string): Promise<void> {
+async function until(read: () => unknown, text: string): Promise<void> {
   const end = Date.now() + 60_000;
   let seen = '';
   while (!seen.includes(text) && Date.now() < end) {
     await sleep(100);
-    seen = JSON.stringify(await look()) ?? '';
+    seen = JSON.stringify(await read()) ?? '';
   }
   expect(seen).toContain(text);
   expect(seen).not.toContain(TOKEN);
@@ -155,7 +155,7 @@ describe('a backend with GitLab', () => {
       grant: { deployments: true },
     });
     const { client } = backend;
-    const tell = (kind: string, attributes: object) =>
+    const sendWebhook = (kind: string, attributes: object) =>
       events.publish({
         topic: 'gitlab',
         eventPayload: {
@@ -164,8 +164,8 @@ describe('a backend with GitLab', () => {
           object_attributes: attributes,
         },
       });
-    gitlab.intercept = (moment, asked) =>
-      moment === 'after' && /^POST .*deployments/.test(asked)
+    gitlab.intercept = (moment, route) =>
+      moment === 'after' && /^POST .*deployments/.test(route)
         ? 'cut'
         : undefined;
     const sha = (await gitlab.head('change/one'))!;
@@ -180,7 +180,7 @@ describe('a backend with GitLab', () => {
 
     ci.run(sha, 'success');
     await until(
-      () => tell('pipeline', { sha }).then(decision),
+      () => sendWebhook('pipeline', { sha }).then(decision),
       'pipeline passed',
     );
     const promotion = await promote(version);
@@ -189,7 +189,7 @@ describe('a backend with GitLab', () => {
 
     await gitlab.merge(1);
     await until(async () => {
-      await tell('merge_request', { iid: 1 });
+      await sendWebhook('merge_request', { iid: 1 });
       return ci.deployments;
     }, 'success');
     expect(ci.deployments).toMatchObject([{ environment: 'prod', sha }]);

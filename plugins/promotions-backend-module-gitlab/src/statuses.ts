@@ -7,7 +7,7 @@ import {
 import { z } from 'zod';
 import { findCommit } from './commits';
 
-const LISTED = { pages: 10, perPage: 100 };
+const PAGE_LIMIT = { pages: 10, perPage: 100 };
 
 const statusSchema = z.object({
   id: z.number(),
@@ -61,14 +61,14 @@ export async function readStatuses(
       query: { order_by: 'id', sort: 'desc' },
     },
     statusSchema.array(),
-    LISTED,
+    PAGE_LIMIT,
   );
   // A job runs once per pipeline; keep the latest run.
   const latest = new Map(
     jobs.sort((a, b) => a.id - b.id).map(job => [job.name, job]),
   );
   const { last_pipeline: pipeline } = commit;
-  const most = LISTED.pages * LISTED.perPage;
+  const maxJobs = PAGE_LIMIT.pages * PAGE_LIMIT.perPage;
   return {
     statuses: [
       ...(pipeline
@@ -86,8 +86,8 @@ export async function readStatuses(
         ...(job.target_url && { url: job.target_url }),
       })),
     ],
-    ...(jobs.length >= most && {
-      incomplete: `Only the first ${most} jobs of a commit are read.`,
+    ...(jobs.length >= maxJobs && {
+      incomplete: `Only the first ${maxJobs} jobs of a commit are read.`,
     }),
   };
 }

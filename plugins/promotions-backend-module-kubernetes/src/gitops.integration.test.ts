@@ -256,18 +256,19 @@ describe('the argocd condition', () => {
 
   it('follows the matches of a selector without listing them again', async () => {
     const { last, probe } = probing({ selector: 'app=shop,tier!=test' });
-    const says = (text: string) => until(() => last.message?.includes(text));
+    const waitForMessage = (text: string) =>
+      until(() => last.message?.includes(text));
     const labelled = (name: string) =>
       create('Application', name, {
         metadata: { name, labels: { app: 'shop' } },
         status: synced('a'),
       });
     await probe();
-    await says('No Application');
+    await waitForMessage('No Application');
     const [first] = [await labelled('a'), await labelled('b')];
-    await says('All 2 Applications');
+    await waitForMessage('All 2 Applications');
     await first.patch({ metadata: { labels: { tier: 'test' } } });
-    await says('Application b is Healthy');
+    await waitForMessage('Application b is Healthy');
     await probe();
     const list = jest.spyOn(Cluster.prototype, 'list');
     await probe();
@@ -336,9 +337,9 @@ describe('flux-reconcile', () => {
       },
       /grant.*source: false/,
     ],
-  ])('rejects %j', async (object, why) => {
+  ])('rejects %j', async (object, message) => {
     await create('Kustomization', 'shop', object);
-    await expect(step('Kustomization').run()).rejects.toThrow(why);
+    await expect(step('Kustomization').run()).rejects.toThrow(message);
   });
 });
 
@@ -368,11 +369,11 @@ describe('a watch', () => {
   }
 
   it('serves many objects, but only to callers with a grant', async () => {
-    const begun = jest.spyOn(plane.clusters, 'configured');
+    const configured = jest.spyOn(plane.clusters, 'configured');
     const { seen, read } = watching();
     const names = Array.from({ length: 20 }, (_, index) => `app-${index}`);
     await Promise.all(names.map(name => read(name)));
-    expect(begun).toHaveBeenCalledTimes(1);
+    expect(configured).toHaveBeenCalledTimes(1);
     await Promise.all(
       names.map(name => create('Application', name, { status: synced(name) })),
     );

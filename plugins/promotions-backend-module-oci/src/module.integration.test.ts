@@ -1,43 +1,43 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { until } from '@promotions/testkit/engine';
 import { git } from '@promotions/testkit/git';
-import { createWorld } from './__testUtils__/World';
+import { createRegistryFixture } from './__testUtils__/RegistryFixture';
 
-const world = createWorld();
+const fixture = createRegistryFixture();
 
 async function commit(repository: string, subject: string, at: string) {
-  await world.git.repositories.create(repository);
-  world.directory.addContent({
+  await fixture.git.repositories.create(repository);
+  fixture.directory.addContent({
     [repository]: { 'values.yaml': `tag: ''\ndigest: ''\n` },
   });
   const run = (...args: string[]) =>
     git(['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', ...args], {
-      cwd: world.directory.resolve(repository),
+      cwd: fixture.directory.resolve(repository),
       env: { GIT_COMMITTER_DATE: at },
     });
   await run('init');
   await run('add', '.');
   await run('commit', '--allow-empty', '-m', subject);
-  await run('push', world.git.cloneUrl(repository), 'HEAD:refs/heads/main');
+  await run('push', fixture.git.cloneUrl(repository), 'HEAD:refs/heads/main');
   return (await run('rev-parse', 'HEAD')).trim();
 }
 
 it("the manual's example: a push becomes a version with its commits and a lead time", async () => {
-  const { items } = await world.call(
+  const { items } = await fixture.call(
     '/pipelines?entityRef=component:default/shop',
   );
   const pipeline = `/pipelines/${items[0].id}`;
   async function push(tag: string, revision: string) {
-    const { digest } = await world.repository('acme/shop').image(tag, {
+    const { digest } = await fixture.repository('acme/shop').image(tag, {
       labels: {
-        'org.opencontainers.image.source': world.git.cloneUrl('shop'),
+        'org.opencontainers.image.source': fixture.git.cloneUrl('shop'),
         'org.opencontainers.image.revision': revision,
       },
     });
     return until(async () => {
       const {
         freight: [newest],
-      }: Board = await world.call(`${pipeline}/board`);
+      }: Board = await fixture.call(`${pipeline}/board`);
       return (
         JSON.stringify(newest ?? '').includes(digest) && { ...newest, digest }
       );
@@ -57,28 +57,28 @@ it("the manual's example: a push becomes a version with its commits and a lead t
     },
   ]);
 
-  await world.call(`${pipeline}/promotions`, {
+  await fixture.call(`${pipeline}/promotions`, {
     stage: 'prod',
     freight: first.id,
   });
   const leadTimeMs = await until(
     async () =>
       (
-        await world.call('/fleet/deployments?final=true')
+        await fixture.call('/fleet/deployments?final=true')
       ).items[0]?.leadTimeMs,
   );
   expect(leadTimeMs).toBeGreaterThanOrEqual(
     Date.parse(first.createdAt) - Date.parse(at),
   );
   const values = await fetch(
-    `${world.git.baseUrl}/raw/deploy/main/values.yaml`,
+    `${fixture.git.baseUrl}/raw/deploy/main/values.yaml`,
   );
   expect(await values.text()).toContain(first.digest);
 
   await commit('shop', 'Add a basket', at);
   const second = await push('1.1.0', await commit('shop', 'Empty it', at));
   const { repositories } = await until(async () => {
-    const changes = await world.call(
+    const changes = await fixture.call(
       `${pipeline}/changes?stage=prod&freight=${second.id}`,
     );
     return !changes.unfinished && changes;
@@ -90,7 +90,7 @@ it("the manual's example: a push becomes a version with its commits and a lead t
 
   const moved = await push('1.1.0', 'a'.repeat(40));
   expect(moved.id).not.toBe(second.id);
-  const timeline = JSON.stringify(await world.call(`${pipeline}/timeline`));
+  const timeline = JSON.stringify(await fixture.call(`${pipeline}/timeline`));
   expect(timeline).toContain('Tag 1.1.0 moved');
   expect(timeline).toContain('The commit aaaaaaaa could not be read');
 });

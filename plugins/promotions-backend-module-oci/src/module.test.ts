@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
-import { createWorld, SECRET } from './__testUtils__/World';
+import { createRegistryFixture, SECRET } from './__testUtils__/RegistryFixture';
 
-const world = createWorld({ registry: false });
+const fixture = createRegistryFixture({ registry: false });
 
 describe('a webhook', () => {
   const body = '{ "repository": "acme/other" }';
@@ -9,7 +9,7 @@ describe('a webhook', () => {
     createHmac('sha256', SECRET).update(text).digest('hex');
   const send = async (headers: object, query = '', sent = body) =>
     (
-      await fetch(`${world.api}/registries/webhook${query}`, {
+      await fetch(`${fixture.api}/registries/webhook${query}`, {
         method: 'POST',
         headers: { 'content-type': 'application/json', ...headers },
         body: sent,

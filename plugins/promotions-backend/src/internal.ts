@@ -58,7 +58,7 @@ export {
 /** @internal */
 export { type Work, ofPromotion } from './engine/work/work';
 /** @internal */
-export { KnownEnvironments } from './outbound/environments/KnownEnvironments';
+export { EnvironmentCache } from './outbound/environments/EnvironmentCache';
 /** @internal */
 export { Fleet } from './fleet/scope';
 /** @internal */
@@ -83,7 +83,7 @@ export {
 /** @internal */
 export { createRevisionMatcher } from './integrations/probes/RevisionMatcher';
 /** @internal */
-export { type KnownSender } from './integrations/events/Sender';
+export { type ConfiguredSender } from './integrations/events/Sender';
 /** @internal */
 export { configuredSenders } from './integrations/events/configuredSenders';
 /** @internal */
@@ -129,7 +129,7 @@ export {
   type Metric,
 } from './lib/telemetry/metrics';
 /** @internal */
-export { checkedTemplate } from './catalog/templates/checks';
+export { validateTemplate } from './catalog/templates/validation';
 /** @internal */
 export { readTemplates } from './catalog/templates/config';
 /** @internal */
@@ -137,4 +137,4 @@ export { createTemplates } from './catalog/templates/createTemplates';
 /** @internal */
 export { Watcher } from './integrations/watcher/Watcher';
 /** @internal */
-export { askCheck } from './integrations/probes/checks';
+export { runCheck } from './integrations/probes/checks';

@@ -9,7 +9,7 @@ import {
   RunningBackend,
   startBackend,
 } from '@promotions/testkit/backend';
-import { Collector, Measured } from './lib/telemetry/__testUtils__/Collector';
+import { Collector, DataPoint } from './lib/telemetry/__testUtils__/Collector';
 import { COUNTERS, GAUGES, HISTOGRAMS } from './lib/telemetry/metrics';
 
 jest.setTimeout(120_000);
@@ -98,13 +98,13 @@ async function send(event: object, secret = SECRET): Promise<number> {
 class Totals {
   readonly #byKey = new Map<string, number>();
 
-  async look() {
+  async collect() {
     for (const [name, points] of await collector.collected()) {
       points.forEach(point => this.#add(name, point));
     }
   }
 
-  #add(name: string, { attributes, value }: Measured) {
+  #add(name: string, { attributes, value }: DataPoint) {
     const key = [name, ...Object.values(attributes)].join(' ');
     const isGauge = Object.values(GAUGES).some(gauge => gauge.name === name);
     this.#byKey.set(key, isGauge ? value : (this.#byKey.get(key) ?? 0) + value);
@@ -152,7 +152,7 @@ it("records metrics and propagates a promotion's trace to all outbound calls", a
 
   const totals = new Totals();
   await until(async () => {
-    await totals.look();
+    await totals.collect();
     return (
       totals.of('promotions.queue.waiting outbox') === 0 &&
       (totals.of('promotions.probe.duration http ok') ?? 0) > 0
@@ -181,7 +181,7 @@ it("records metrics and propagates a promotion's trace to all outbound calls", a
     );
   }
   // The test server is not Argo CD, so polling fails.
-  expect(server.asked.map(({ path }) => path.split('?')[0])).toContain(
+  expect(server.recorded.map(({ path }) => path.split('?')[0])).toContain(
     '/api/v1/applications',
   );
   expect(totals.of('promotions.sender.unasked argocd')).toBeGreaterThan(0);
@@ -199,9 +199,10 @@ it("records metrics and propagates a promotion's trace to all outbound calls", a
     .filter(name => !name.startsWith('promotions.delivery.'));
   expect([...totals.names(), ...rare]).toEqual(expect.arrayContaining(all));
 
-  const asked = (path: string) => server.asked.find(call => call.path === path);
+  const requestTo = (path: string) =>
+    server.recorded.find(call => call.path === path);
   const traces = ['/deploy', '/smoke', '/notes'].map(
-    path => `${asked(path)?.headers.traceparent}`.split('-')[1],
+    path => `${requestTo(path)?.headers.traceparent}`.split('-')[1],
   );
   expect(traces[0]).toMatch(/^[0-9a-f]{32}$/);
   expect(new Set(traces).size).toBe(1);

@@ -23,8 +23,14 @@ export * from './decision';
 export * from './decision/hideStages';
 export * from './delivery';
 export * from './deployments';
-export { leftFor, meaningOf } from './deployments/meaning';
-export type { Meaning, ReportedPlace } from './deployments/meaning';
+export {
+  promotedRevisionsFor,
+  resolveRevision,
+} from './deployments/resolveRevision';
+export type {
+  ResolvedRevision,
+  ReportedPlace,
+} from './deployments/resolveRevision';
 export * from './document';
 export {
   type ParsedPipelines,
@@ -33,7 +39,7 @@ export {
 export { MAX_STAGES } from './document/schema/pipeline';
 export { didYouMean } from './document/suggest';
 export * from './environments/fleetEnvironment';
-export * from './environments/named';
+export * from './environments/referencedPlaces';
 export * from './expression';
 export * from './expression/comparisons';
 export * from './expression/sourceVariables';
@@ -41,7 +47,7 @@ export { pathsOf } from './expression/uses';
 export * from './forges';
 export * from './freight';
 export { memberName, setName, setNameIn } from './freight/name';
-export { inStageOrder } from './freight/together';
+export { inStageOrder } from './freight/sets';
 export * from './lifecycle';
 export { healthTypes } from './lifecycle/health';
 export type * from './model';
@@ -71,13 +77,13 @@ export * from './steps';
 export { backoffDelay } from './support/backoff';
 export { runToEnd } from './support/budget';
 export * from './support/csv';
-export { keptByText } from './support/kept';
+export { memoize } from './support/memoize';
 export {
   entityName,
   instantName,
-  listed,
+  formatList,
   personName,
-  withoutMarks,
+  withoutBackticks,
 } from './support/sentences';
 export * from './templates';
 export * from './time';

@@ -5,7 +5,7 @@ import { OutboundResponse } from './outbound';
 import { ForgeCall } from './pullRequests';
 
 const MAX_BYTES = 4 * 1024 * 1024;
-const MAX_TEXT = 300;
+const MAX_TEXT_LENGTH = 300;
 
 /**
  * A request to a repository's API.
@@ -182,12 +182,12 @@ export class ForgeApi {
     const body = parse(response.body);
     const parsed = wanted.schema.safeParse(body);
     if (!parsed.success) {
-      const why =
+      const reason =
         body === undefined
           ? "it is not JSON. Ask an administrator to check the integration's `apiBaseUrl` and any proxy."
-          : z.prettifyError(parsed.error).slice(0, MAX_TEXT);
+          : z.prettifyError(parsed.error).slice(0, MAX_TEXT_LENGTH);
       throw new Error(
-        `${this.dialect.name} returned an invalid response for ${this.call.repository.url}: ${why}`,
+        `${this.dialect.name} returned an invalid response for ${this.call.repository.url}: ${reason}`,
       );
     }
     return parsed.data;
@@ -208,7 +208,7 @@ export class ForgeApi {
     return text
       .replaceAll(this.#token, '***')
       .replace(/\p{Cc}/gu, ' ')
-      .slice(0, MAX_TEXT);
+      .slice(0, MAX_TEXT_LENGTH);
   }
 }
 

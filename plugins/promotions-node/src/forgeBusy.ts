@@ -1,9 +1,9 @@
 import { ForgeBusyError } from './pullRequests';
 
-const SHORTEST_MS = 1_000;
-const LONGEST_MS = 60 * 60 * 1000;
+const MIN_DELAY_MS = 1_000;
+const MAX_DELAY_MS = 60 * 60 * 1000;
 /** Used if the forge does not specify a delay. */
-const USUAL_MS = 60_000;
+const DEFAULT_DELAY_MS = 60_000;
 
 /**
  * Creates the error for a rate-limited request, with the delay from the
@@ -16,8 +16,8 @@ export function forgeBusy(
 ): ForgeBusyError {
   const wait = waitOf(headers, now);
   const milliseconds = Math.min(
-    LONGEST_MS,
-    Math.max(SHORTEST_MS, wait ?? USUAL_MS),
+    MAX_DELAY_MS,
+    Math.max(MIN_DELAY_MS, wait ?? DEFAULT_DELAY_MS),
   );
   return new ForgeBusyError(
     `${forge} rate limit exceeded. Retrying in ${Math.ceil(
@@ -36,13 +36,13 @@ function waitOf(
     const wait = /^\d+$/.test(after.trim())
       ? Number(after) * 1000
       : Date.parse(after) - now.getTime();
-    return Number.isNaN(wait) ? USUAL_MS : wait;
+    return Number.isNaN(wait) ? DEFAULT_DELAY_MS : wait;
   }
   const limit = (name: string) =>
     headers[`x-ratelimit-${name}`] ?? headers[`ratelimit-${name}`];
   if (limit('remaining') === '0') {
     const reset = Number(limit('reset')) * 1000;
-    return Number.isNaN(reset) ? USUAL_MS : reset - now.getTime();
+    return Number.isNaN(reset) ? DEFAULT_DELAY_MS : reset - now.getTime();
   }
   return undefined;
 }

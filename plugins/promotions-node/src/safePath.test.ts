@@ -53,8 +53,8 @@ describe('safePath', () => {
     ['repo/.git/config', 'inside a .git directory'],
     ['.GIT/hooks/post-commit', 'inside a .git directory'],
   ])('%j is rejected: %s', async (path, message) => {
-    const refused = safePath(workDir(), path);
-    await expect(refused).rejects.toThrow(message);
-    await expect(refused).rejects.toBeInstanceOf(TerminalError);
+    const result = safePath(workDir(), path);
+    await expect(result).rejects.toThrow(message);
+    await expect(result).rejects.toBeInstanceOf(TerminalError);
   });
 });

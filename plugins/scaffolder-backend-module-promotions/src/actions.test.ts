@@ -46,16 +46,16 @@ const shop = {
   action: 'promotions:list-pipelines',
   input: { entityRef: SHOP },
 };
-const about = {
+const stageInput = {
   pipeline: '${{ steps.pipelines.output.items[0].id }}',
   stage: 'prod',
 };
 const explained = [
   shop,
-  { id: 'why', action: 'promotions:explain-decision', input: about },
+  { id: 'why', action: 'promotions:explain-decision', input: stageInput },
 ];
-const wanted = {
-  ...about,
+const promotionInput = {
+  ...stageInput,
   freight: '${{ steps.why.output.items[0].freight }}',
 };
 
@@ -65,7 +65,7 @@ const templates = [
     {
       id: 'promote',
       action: 'promotions:promote',
-      input: { ...wanted, request: true },
+      input: { ...promotionInput, request: true },
     },
     {
       action: 'promotions:wait',
@@ -79,7 +79,7 @@ const templates = [
     ...explained,
     {
       action: 'promotions:approve',
-      input: { ...wanted, gate: 'release', decision: 'approve' },
+      input: { ...promotionInput, gate: 'release', decision: 'approve' },
     },
   ]),
   template(
@@ -211,8 +211,8 @@ describe('templates and promotions', () => {
   it('waits for a promotion that another user approves', async () => {
     await scaffolder.run('release', { component: SHOP, version: '1.4.2' });
 
-    const impatient = await scaffolder.run('ask', { timeout: '1s' });
-    const [patient, approving] = await Promise.all([
+    const timedOut = await scaffolder.run('ask', { timeout: '1s' });
+    const [waiting, approving] = await Promise.all([
       scaffolder.run('ask', { timeout: '1m' }),
       // Approving earlier could leave nothing to request.
       scaffolder
@@ -220,11 +220,11 @@ describe('templates and promotions', () => {
         .then(() => scaffolder.run('approve', {}, 'user:default/ben')),
     ]);
 
-    expect(impatient.status).toBe('failed');
-    expect(impatient.log).toContain(
+    expect(timedOut.status).toBe('failed');
+    expect(timedOut.log).toContain(
       'The promotion did not finish within 1s. It is still in progress.',
     );
-    expect([patient.status, approving.status]).toEqual([
+    expect([waiting.status, approving.status]).toEqual([
       'completed',
       'completed',
     ]);

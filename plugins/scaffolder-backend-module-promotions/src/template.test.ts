@@ -190,7 +190,7 @@ metadata:
 
   it('escapes user input, and updates its pull request on a rerun', async () => {
     const text = `It's "ours": \${{ 1 + 1 }} # {{ no }}\n- comment`;
-    const asked = {
+    const values = {
       component: SHOP,
       stages: [{ name: 'dev', approval: true }],
       approvers: ['group:default/team'],
@@ -198,9 +198,9 @@ metadata:
       file: '${{ 1 + 1 }}/{stage}.yaml',
       key: 'a: "b"',
     };
-    await scaffolder.run(TEMPLATE, asked);
+    await scaffolder.run(TEMPLATE, values);
     const again = await scaffolder.run(TEMPLATE, {
-      ...asked,
+      ...values,
       description: text,
     });
 

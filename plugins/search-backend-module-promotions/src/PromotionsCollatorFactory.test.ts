@@ -9,7 +9,7 @@ const TEMPLATE = '/catalog/:namespace/:kind/:name/promotions';
 
 /** An API with many pipelines, of which every hundredth has many versions. */
 function largeApi() {
-  const asked = { pipelines: 0, boards: 0 };
+  const requests = { pipelines: 0, boards: 0 };
   const pipeline = (index: number): PipelineSummary => ({
     id: `p${index}`,
     entityRef: `component:default/c${index}`,
@@ -21,10 +21,10 @@ function largeApi() {
     updatedAt: '2026-01-01T00:00:00Z',
   });
   return {
-    asked,
+    asked: requests,
     client: {
       listPipelines: async ({ limit = 0, cursor = '0' } = {}) => {
-        asked.pipelines += 1;
+        requests.pipelines += 1;
         const start = Number(cursor);
         const next = start + limit;
         return {
@@ -36,7 +36,7 @@ function largeApi() {
         id: string,
         { freightCursor }: { freightCursor?: string } = {},
       ) => {
-        asked.boards += 1;
+        requests.boards += 1;
         const hasMore = Number(id.slice(1)) % 100 === 0 && !freightCursor;
         return {
           stages: [{ name: 'dev', current: [] }],
@@ -50,7 +50,7 @@ function largeApi() {
 
 describe('10,000 pipelines', () => {
   it('take one request per 100 pipelines, and one per 500 versions of each', async () => {
-    const { client, asked } = largeApi();
+    const { client, asked: requests } = largeApi();
     const collator = await new PromotionsCollatorFactory(
       client,
       TEMPLATE,
@@ -61,11 +61,11 @@ describe('10,000 pipelines', () => {
     }
 
     expect(documents).toBe(2 * PIPELINES);
-    expect(asked).toEqual({ pipelines: 100, boards: PIPELINES + 100 });
+    expect(requests).toEqual({ pipelines: 100, boards: PIPELINES + 100 });
   });
 
   it('are read with backpressure', async () => {
-    const { client, asked } = largeApi();
+    const { client, asked: requests } = largeApi();
     const collator = await new PromotionsCollatorFactory(
       client,
       TEMPLATE,
@@ -73,8 +73,8 @@ describe('10,000 pipelines', () => {
     await collator[Symbol.asyncIterator]().next();
     await new Promise(resolve => setTimeout(resolve, 50));
 
-    expect(asked.pipelines).toBe(1);
-    expect(asked.boards).toBeLessThan(20);
+    expect(requests.pipelines).toBe(1);
+    expect(requests.boards).toBeLessThan(20);
     collator.destroy();
   });
 });

@@ -56,13 +56,13 @@ export class PromotionsCollatorFactory implements DocumentCollatorFactory {
       }
       if (!freightCursor) {
         yield documents.ofPipeline();
-        const known = new Map(
+        const freightById = new Map(
           [...board.freight, ...(board.namedFreight ?? [])].map(freight => [
             freight.id,
             freight,
           ]),
         );
-        yield* board.stages.map(stage => documents.ofStage(stage, known));
+        yield* board.stages.map(stage => documents.ofStage(stage, freightById));
       }
       yield* board.freight.map(freight => documents.ofVersion(freight));
       freightCursor = board.nextFreightCursor;

@@ -43,9 +43,9 @@ export class PipelineDocuments {
    */
   ofPipeline(): PromotionsDocument {
     const { name, title = name, description = '' } = this.pipeline;
-    const whole = `Promotions of ${this.#entity}`;
+    const baseTitle = `Promotions of ${this.#entity}`;
     return this.#document('pipeline', {
-      title: title === this.#entity ? whole : `${whole}: ${title}`,
+      title: title === this.#entity ? baseTitle : `${baseTitle}: ${title}`,
       text: description,
     });
   }
@@ -79,10 +79,10 @@ export class PipelineDocuments {
 
   #document(
     kind: PromotionsDocument['kind'],
-    about: { title: string; text: string; stage?: string; freight?: string },
+    content: { title: string; text: string; stage?: string; freight?: string },
   ): PromotionsDocument {
     const { id, entityRef } = this.pipeline;
-    const { title, text, stage, freight } = about;
+    const { title, text, stage, freight } = content;
     const query = new URLSearchParams({
       pipeline: id,
       ...(stage && { stage }),

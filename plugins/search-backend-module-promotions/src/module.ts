@@ -6,7 +6,7 @@ import { searchIndexRegistryExtensionPoint } from '@backstage/plugin-search-back
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { PromotionsCollatorFactory } from './PromotionsCollatorFactory';
 import { readOptions } from './options';
-import { decideAboutDocuments } from './visibility';
+import { installDocumentAuthorization } from './visibility';
 
 /**
  * Adds pipelines, stages and versions to the search index.
@@ -35,7 +35,7 @@ export const searchModulePromotions = createBackendModule({
         scheduler,
       }) {
         const { schedule, locationTemplate } = readOptions(config);
-        decideAboutDocuments(permissions);
+        installDocumentAuthorization(permissions);
         const client = new PromotionsClient({
           discoveryApi: discovery,
           token: async () => {

@@ -3,7 +3,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { pipelineReadPermission } from '@promotions/backstage-plugin-promotions-common';
 import {
-  decideAboutDocuments,
+  installDocumentAuthorization,
   documentReadPermission,
   documentResourceRef,
 } from './visibility';
@@ -22,21 +22,21 @@ describe('a batch with document and other permissions', () => {
         })),
     });
     const { authorize } = permissions;
-    decideAboutDocuments(permissions);
+    installDocumentAuthorization(permissions);
     const other = {
       permission: catalogEntityReadPermission,
       resourceRef: 'component:default/other',
     };
-    const about = (pipeline: string) => ({
+    const documentRequest = (pipeline: string) => ({
       permission: documentReadPermission,
       resourceRef: documentResourceRef('component:default/shop', pipeline),
     });
 
     const decisions = await permissions.authorize(
       [
-        about('seen'),
+        documentRequest('seen'),
         { ...other, resourceRef: 'hidden' },
-        about('hidden'),
+        documentRequest('hidden'),
         other,
       ],
       { credentials },

@@ -40,14 +40,16 @@ export function documentResourceRef(
  * permission. A plugin shares one service with its modules, so other plugins
  * are unaffected.
  */
-export function decideAboutDocuments(permissions: PermissionsService): void {
+export function installDocumentAuthorization(
+  permissions: PermissionsService,
+): void {
   const authorize = permissions.authorize.bind(permissions);
   const authorizeConditional =
     permissions.authorizeConditional.bind(permissions);
 
   permissions.authorize = (requests, options) =>
-    decideTogether(requests, {
-      parts: ({ resourceRef }) => neededFor(resourceRef!),
+    authorizeBatched(requests, {
+      parts: ({ resourceRef }) => requiredPermissions(resourceRef!),
       decide: parts => authorize(parts, options),
       join: decisions => ({
         result: decisions.every(isAllowed)
@@ -56,14 +58,14 @@ export function decideAboutDocuments(permissions: PermissionsService): void {
       }),
     });
   permissions.authorizeConditional = (requests, options) =>
-    decideTogether(requests, {
+    authorizeBatched(requests, {
       parts: () => [
         { permission: catalogEntityReadPermission },
         { permission: pipelineReadPermission },
         { permission: stageReadPermission },
       ],
       decide: parts => authorizeConditional(parts, options),
-      join: ofAnyDocument,
+      join: combineConditional,
     });
 }
 
@@ -71,7 +73,7 @@ export function decideAboutDocuments(permissions: PermissionsService): void {
  * The same checks as in the API: the entity, the pipeline, and the stage if
  * there is one.
  */
-function neededFor(resourceRef: string) {
+function requiredPermissions(resourceRef: string) {
   const [entityRef, pipelineId, stage] = resourceRef.split(' ');
   return [
     { permission: catalogEntityReadPermission, resourceRef: entityRef },
@@ -90,7 +92,7 @@ function neededFor(resourceRef: string) {
 /**
  * Decides whether all documents are visible, none are, or each must be checked.
  */
-function ofAnyDocument(decisions: PolicyDecision[]): PolicyDecision {
+function combineConditional(decisions: PolicyDecision[]): PolicyDecision {
   const [entity, pipeline] = decisions;
   if (decisions.every(isAllowed)) {
     return { result: AuthorizeResult.ALLOW };
@@ -116,9 +118,9 @@ function isAllowed({ result }: { result: AuthorizeResult }): boolean {
  * Authorizes all requests in one batch. Requests for other permissions pass
  * through unchanged.
  */
-async function decideTogether<R extends { permission: Permission }, D>(
+async function authorizeBatched<R extends { permission: Permission }, D>(
   requests: R[],
-  how: {
+  strategy: {
     parts(request: R): R[];
     decide(parts: R[]): Promise<D[]>;
     join(decisions: D[]): D;
@@ -126,10 +128,10 @@ async function decideTogether<R extends { permission: Permission }, D>(
 ): Promise<D[]> {
   const groups = requests.map(request =>
     isPermission(request.permission, documentReadPermission)
-      ? { parts: how.parts(request), join: how.join }
+      ? { parts: strategy.parts(request), join: strategy.join }
       : { parts: [request], join: ([decision]: D[]) => decision },
   );
-  const decisions = await how.decide(groups.flatMap(({ parts }) => parts));
+  const decisions = await strategy.decide(groups.flatMap(({ parts }) => parts));
   let next = 0;
   return groups.map(({ parts, join }) =>
     join(decisions.slice(next, (next += parts.length))),

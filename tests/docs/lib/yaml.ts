@@ -20,7 +20,7 @@ import {
 import path from 'node:path';
 import { parse } from 'yaml';
 import {
-  checkedTemplate,
+  validateTemplate,
   readConfig,
   readTemplates,
   Registry,
@@ -116,7 +116,7 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
 
 /** Checks that a template can be published and used without parameters. */
 function checkTemplate(text: string, registry: Registry) {
-  const template = runToEnd(checkedTemplate(text, registry));
+  const template = runToEnd(validateTemplate(text, registry));
   const entity = { kind: 'Component', metadata: { name: 'cart' } };
   const errors = Array.isArray(template)
     ? template

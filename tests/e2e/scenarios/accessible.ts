@@ -1,7 +1,7 @@
 import { expectTrue } from '../expect';
 import { Scenario } from '../Scenario';
 import { screens } from '../screens';
-import { faultsOf } from '../screens/checks';
+import { findProblems } from '../screens/checks';
 import { visit } from '../screens/visit';
 
 export const accessible: Scenario[] = [
@@ -11,7 +11,7 @@ export const accessible: Scenario[] = [
       const faults = await visit(
         context,
         screens.filter(({ isSlow }) => !isSlow),
-        ({ page }, _screen, scheme) => faultsOf(page, scheme),
+        ({ page }, _screen, scheme) => findProblems(page, scheme),
       );
       expectTrue(faults.length === 0, faults.join('\n'));
     },

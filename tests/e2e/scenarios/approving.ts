@@ -9,9 +9,9 @@ export const approving: Story = {
   name: 'a frozen production needs two approvals and an override, and records each step',
   async run({ demo, person, input }) {
     const billing = new Versions(demo, 'billing');
-    const freight = await billing.newTo('prod');
+    const freight = await billing.notYetIn('prod');
     const version = freightVersion(freight);
-    const closing = `closing-${input}`;
+    const freezeName = `closing-${input}`;
     const ada = await person('ada');
     const rita = await person('rita');
     const rolf = await person('rolf');
@@ -29,8 +29,8 @@ export const approving: Story = {
     await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
 
     // Neither the requester nor other non-approvers can approve it.
-    for (const someone of ['ada', 'ben', 'sam', 'guest']) {
-      const refused = await demo.api(someone, `/pipelines/${id}/approvals`, {
+    for (const user of ['ada', 'ben', 'sam', 'guest']) {
+      const refused = await demo.api(user, `/pipelines/${id}/approvals`, {
         body: {
           stage: 'prod',
           freight: freight.id,
@@ -38,7 +38,7 @@ export const approving: Story = {
           decision: 'approve',
         },
       });
-      expectEqual(refused.status, 403, `status for ${someone}`);
+      expectEqual(refused.status, 403, `status for ${user}`);
     }
 
     // Release managers are notified. Wait for the notification first, because
@@ -65,7 +65,7 @@ export const approving: Story = {
     const freeze = sam.page.getByRole('dialog');
     const field = (name: string) =>
       freeze.getByRole('textbox', { name, exact: true });
-    await sam.type(field('Name'), closing);
+    await sam.type(field('Name'), freezeName);
     await sam.type(field('Reason'), 'The books are being closed.');
     await sam.type(field('Stages'), 'prod');
     await sam.type(field('Search components'), 'billing');
@@ -74,13 +74,13 @@ export const approving: Story = {
     );
     await freeze.getByText(/^1 stage of 1 pipeline/).waitFor();
     await sam.press(sam.button('Freeze'));
-    await sam.page.getByText(`The freeze ${closing} was created.`).waitFor();
-    await ada.stage('prod').getByText(`Frozen: ${closing}`).waitFor();
+    await sam.page.getByText(`The freeze ${freezeName} was created.`).waitFor();
+    await ada.stage('prod').getByText(`Frozen: ${freezeName}`).waitFor();
     const refused = await demo.api('rita', `/pipelines/${id}/promotions`, {
       body: { stage: 'prod', freight: freight.id, dryRun: true },
     });
     expectEqual(
-      statusesOf(refused.body.decision)[`freeze/${closing}`],
+      statusesOf(refused.body.decision)[`freeze/${freezeName}`],
       'Unmet',
       'the freeze',
     );
@@ -91,15 +91,19 @@ export const approving: Story = {
     await sam.openPromotions('billing');
     await sam.openStage('prod', 'Why');
     await sam.press(sam.button(`Override rules for ${version} in prod`));
-    const glass = sam.page.getByRole('dialog', { name: /^Override rules/ });
-    const calendar = glass.getByRole('checkbox', { name: /change-calendar/ });
+    const overrideDialog = sam.page.getByRole('dialog', {
+      name: /^Override rules/,
+    });
+    const calendar = overrideDialog.getByRole('checkbox', {
+      name: /change-calendar/,
+    });
     await sam.press(calendar);
     await sam.type(
-      glass.getByRole('textbox', { name: /^Reason/ }),
+      overrideDialog.getByRole('textbox', { name: /^Reason/ }),
       urgency(version),
     );
     await sam.press(sam.button('Override and request'));
-    await glass.waitFor({ state: 'detached' });
+    await overrideDialog.waitFor({ state: 'detached' });
     await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
     // The second release manager follows the link and gives the last missing
@@ -115,19 +119,19 @@ export const approving: Story = {
     const { promotionId } = prod.current[0];
     await ada.open(`/promotions/runs/${promotionId}`);
     await ada.page.getByText(urgency(version)).first().waitFor();
-    await tellsItAll(demo, freight.id, closing);
-    await showsItAll(ada, version, closing);
+    await expectTimeline(demo, freight.id, freezeName);
+    await expectHistoryPanel(ada, version, freezeName);
 
     // The freeze still applies to everything else.
     await sam.open('/promotions/freezes');
-    await sam.press(sam.button(`End the freeze ${closing}`));
+    await sam.press(sam.button(`End the freeze ${freezeName}`));
     await sam.press(sam.button('End the freeze'));
     await until('the freeze is over', async () => {
       const stage = await demo.stage('billing', 'prod');
       return stage.freezes.length === 0;
     });
     await ada.page
-      .getByText(`The freeze ${closing} no longer applies to prod.`)
+      .getByText(`The freeze ${freezeName} no longer applies to prod.`)
       .first()
       .waitFor();
 
@@ -138,7 +142,7 @@ export const approving: Story = {
     );
     await ada.page
       .getByRole('listitem')
-      .filter({ hasText: `Frozen: ${closing}` })
+      .filter({ hasText: `Frozen: ${freezeName}` })
       .getByText('Ended or changed')
       .waitFor();
     await ada.page
@@ -157,9 +161,9 @@ function linkSentTo(
     const { body } = await demo.api(user, '/?topic=approval-wanted', {
       plugin: 'notifications',
     });
-    const told: Array<{ payload: { link: string; description?: string } }> =
+    const items: Array<{ payload: { link: string; description?: string } }> =
       body.notifications;
-    return told.find(
+    return items.find(
       ({ payload }) =>
         payload.link.includes(freight) &&
         payload.description?.includes('Requested by'),
@@ -181,10 +185,10 @@ function statusesOf(decision: any): Record<string, string> {
  * Checks that the timeline has every step with its actor, and the recorded
  * decision.
  */
-async function tellsItAll(demo: Demo, freight: string, closing: string) {
+async function expectTimeline(demo: Demo, freight: string, freezeName: string) {
   const entries = await demo.timeline('billing', { stage: 'prod', freight });
-  const told = entries.reverse();
-  const left = told.map(({ kind, actor }) => `${kind} by ${actor}`);
+  const items = entries.reverse();
+  const remaining = items.map(({ kind, actor }) => `${kind} by ${actor}`);
   const steps = [
     'promotion.created by user:default/ada',
     'gate.approved by user:default/rita',
@@ -195,34 +199,47 @@ async function tellsItAll(demo: Demo, freight: string, closing: string) {
     'stage.verified by promotions',
   ];
   for (const step of steps) {
-    const found = left.indexOf(step);
-    expectTrue(found >= 0, `${step} comes next in ${left.join(', ')}`);
-    left.splice(0, found + 1);
+    const found = remaining.indexOf(step);
+    expectTrue(found >= 0, `${step} comes next in ${remaining.join(', ')}`);
+    remaining.splice(0, found + 1);
   }
-  const started = told.find(({ kind }) => kind === 'promotion.started');
+  const started = items.find(({ kind }) => kind === 'promotion.started');
   const { requirements } = started?.data.decision;
-  const of = (name: string) => requirements.find((r: any) => r.id === name);
-  expectEqual(of(`freeze/${closing}`).status, 'Overridden', 'the freeze');
-  expectMatch(of(`freeze/${closing}`).message, /tax office/);
-  expectEqual(of('payments/release').status, 'Met', 'the approval');
+  const requirement = (name: string) =>
+    requirements.find((r: any) => r.id === name);
   expectEqual(
-    of('payments/release')
+    requirement(`freeze/${freezeName}`).status,
+    'Overridden',
+    'the freeze',
+  );
+  expectMatch(requirement(`freeze/${freezeName}`).message, /tax office/);
+  expectEqual(requirement('payments/release').status, 'Met', 'the approval');
+  expectEqual(
+    requirement('payments/release')
       .approval.approvals.map((a: any) => a.by)
       .sort()
       .join(),
     'user:default/rita,user:default/rolf',
     'the approvers',
   );
-  expectEqual(of('change-calendar').status, 'Overridden', 'the calendar');
-  expectMatch(of('change-calendar').message, /tax office/);
-  expectEqual(of('payments-database').status, 'Met', 'the lock');
+  expectEqual(
+    requirement('change-calendar').status,
+    'Overridden',
+    'the calendar',
+  );
+  expectMatch(requirement('change-calendar').message, /tax office/);
+  expectEqual(requirement('payments-database').status, 'Met', 'the lock');
 }
 
 /**
  * Checks that the stage's history shows every step, and why the promotion was
  * allowed.
  */
-async function showsItAll(person: Person, version: string, closing: string) {
+async function expectHistoryPanel(
+  person: Person,
+  version: string,
+  freezeName: string,
+) {
   await person.openPromotions('billing');
   await person.openStage('prod', 'History');
   const panel = person.page.getByRole('dialog');
@@ -240,7 +257,7 @@ async function showsItAll(person: Person, version: string, closing: string) {
       'Rita Release',
     ],
     [
-      `The freeze ${closing} now applies to prod: The books are being closed.`,
+      `The freeze ${freezeName} now applies to prod: The books are being closed.`,
       'Sam SRE',
     ],
     [urgency(version), 'Sam SRE'],

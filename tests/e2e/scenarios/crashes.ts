@@ -18,14 +18,14 @@ interface Run {
  */
 async function promoteUntil(
   demo: Demo,
-  what: string,
-  wanted: (run: Run) => boolean,
+  description: string,
+  predicate: (run: Run) => boolean,
 ): Promise<Run> {
   const before = await demo.board('podinfo');
   await demo.release('podinfo');
   const { id } = before.pipeline;
   return until(
-    what,
+    description,
     async () => {
       const { body } = await demo.api(
         'rita',
@@ -39,7 +39,7 @@ async function promoteUntil(
         return undefined;
       }
       const run = (await demo.api('rita', `/promotions/${newest.id}`)).body;
-      return wanted(run) && run;
+      return predicate(run) && run;
     },
     90_000,
   );

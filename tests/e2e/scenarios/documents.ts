@@ -29,9 +29,9 @@ export const documents: Scenario[] = [
       await rita.openPromotions('ledger');
       const alert = rita.page.getByRole('alert').first();
       await alert.waitFor();
-      const told = await alert.textContent();
-      expectMatch(told, /spec\.colour/);
-      expectMatch(told, /git-push/);
+      const alertText = await alert.textContent();
+      expectMatch(alertText, /spec\.colour/);
+      expectMatch(alertText, /git-push/);
       const during = await demo.board('ledger');
       expectEqual(
         during.stages.map((s: any) => s.name),

@@ -1,4 +1,4 @@
-import { byEitherInput, Scenario } from '../Scenario';
+import { withEachInput, Scenario } from '../Scenario';
 import { accessible } from './accessible';
 import { approving } from './approving';
 import { badImage } from './badImage';
@@ -6,7 +6,7 @@ import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
 import { environments } from './environments';
-import { goingBack, losingHealth, suspect } from './goingBack';
+import { rollback, losingHealth, suspect } from './rollback';
 import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
 import { metrics } from './metrics';
@@ -26,11 +26,11 @@ export const scenarios: Scenario[] = [
   ...people,
   matrix,
   ...environments,
-  ...byEitherInput(approving),
+  ...withEachInput(approving),
   ...tasks,
   registry,
   // The second story reuses the version that the first one unblocks.
-  ...byEitherInput(refused, goingBack),
+  ...withEachInput(refused, rollback),
   losingHealth,
   suspect,
   badImage,
@@ -38,7 +38,7 @@ export const scenarios: Scenario[] = [
   metrics,
   ...accessible,
   // From here on, newsletter's document is valid.
-  ...byEitherInput(lastMonth),
+  ...withEachInput(lastMonth),
   ...templates,
   together,
   ...crashes,

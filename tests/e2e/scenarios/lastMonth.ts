@@ -6,10 +6,10 @@ import { Story } from '../Scenario';
 import { Versions } from '../Versions';
 
 const COMPONENT = 'newsletter';
-const WANTED = '3.7.1';
+const OLD_VERSION = '3.7.1';
 const DAY = 24 * 60 * 60 * 1000;
 /** More versions than the tab loads. */
-const LATER = 55;
+const NEWER_VERSIONS = 55;
 
 const DOCUMENT = `apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -36,26 +36,28 @@ export const lastMonth: Story = {
     const { page } = guest;
     await guest.openPromotions(COMPONENT);
     const history = page.getByRole('region', { name: 'History' });
-    const releases = history.getByRole('link', { name: `${WANTED} to` });
+    const releases = history.getByRole('link', { name: `${OLD_VERSION} to` });
     await history.getByRole('listitem').first().waitFor();
-    await page.getByText(`50 of ${LATER + 1}`).waitFor();
+    await page.getByText(`50 of ${NEWER_VERSIONS + 1}`).waitFor();
     expectEqual(await releases.count(), 0, 'its releases on the first page');
 
     const search = (name: string) => page.getByRole('searchbox', { name });
-    await guest.type(search('Search versions'), WANTED);
-    await guest.press(guest.version(WANTED));
-    expectMatch(await guest.version(WANTED).innerText(), /(last |1 ?)mo/);
+    await guest.type(search('Search versions'), OLD_VERSION);
+    await guest.press(guest.version(OLD_VERSION));
+    expectMatch(await guest.version(OLD_VERSION).innerText(), /(last |1 ?)mo/);
     await page.getByText('It was verified in dev, staging.').waitFor();
 
-    await guest.type(search('Search the history'), WANTED);
+    await guest.type(search('Search the history'), OLD_VERSION);
     await releases.nth(1).waitFor();
     expectEqual(
       await releases.allInnerTexts(),
-      [`${WANTED} to staging`, `${WANTED} to dev`],
+      [`${OLD_VERSION} to staging`, `${OLD_VERSION} to dev`],
       'its releases',
     );
     await guest.press(releases.first());
-    await page.getByRole('heading', { name: `${WANTED} to staging` }).waitFor();
+    await page
+      .getByRole('heading', { name: `${OLD_VERSION} to staging` })
+      .waitFor();
     await page.getByText('Succeeded').first().waitFor();
   },
 };
@@ -63,7 +65,7 @@ export const lastMonth: Story = {
 /** Creates a version that reached staging, followed by many newer ones. */
 async function makeHistory(demo: Demo): Promise<void> {
   const board = (): Promise<Board> => demo.board(COMPONENT);
-  if ((await board()).freightTotal > LATER) {
+  if ((await board()).freightTotal > NEWER_VERSIONS) {
     return;
   }
   const versions = new Versions(demo, COMPONENT);
@@ -85,14 +87,14 @@ async function makeHistory(demo: Demo): Promise<void> {
       artifacts: [{ kind: 'generic', name: COMPONENT, version, createdAt }],
     });
   };
-  await versions.bring(await build(WANTED, 35), 'dev', 'staging');
+  await versions.promoteThrough(await build(OLD_VERSION, 35), 'dev', 'staging');
   const later: Freight[] = [];
-  for (let minor = 0; minor < LATER; minor++) {
-    later.push(await build(`4.${minor}.0`, (LATER - minor) / 2));
+  for (let minor = 0; minor < NEWER_VERSIONS; minor++) {
+    later.push(await build(`4.${minor}.0`, (NEWER_VERSIONS - minor) / 2));
   }
   // These fill the first page of the history, which loads the freight that it
   // mentions.
   for (const freight of later.slice(-4)) {
-    await versions.bring(freight, 'dev', 'staging', 'prod');
+    await versions.promoteThrough(freight, 'dev', 'staging', 'prod');
   }
 }

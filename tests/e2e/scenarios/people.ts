@@ -8,10 +8,10 @@ import { Versions } from '../Versions';
 /**
  * Opens the dialog. Returns a function that confirms it and reads the notice.
  */
-async function readyToPromote(someone: Person) {
-  await someone.openPromotions('podinfo');
-  await someone.press(someone.promoteButton('staging'));
-  const { page } = someone;
+async function readyToPromote(user: Person) {
+  await user.openPromotions('podinfo');
+  await user.press(user.promoteButton('staging'));
+  const { page } = user;
   const confirm = page
     .getByRole('dialog')
     .getByRole('button', { name: 'Promote', exact: true });
@@ -48,10 +48,10 @@ export const people: Scenario[] = [
           );
         }
       }
-      const answer = await demo.api('guest', `/pipelines/${id}/promotions`, {
+      const response = await demo.api('guest', `/pipelines/${id}/promotions`, {
         body: { stage: 'dev', freight: board.freight[0].id },
       });
-      expectEqual(answer.status, 403, 'status for the guest');
+      expectEqual(response.status, 403, 'status for the guest');
     },
   },
   {
@@ -96,15 +96,15 @@ export const people: Scenario[] = [
       const rita = await readyToPromote(await person('rita'));
       const ada = await readyToPromote(await person('ada'));
       const rolf = await readyToPromote(await person('rolf'));
-      const told = await Promise.all([rita(), ada()]);
+      const notices = await Promise.all([rita(), ada()]);
       await new Versions(demo, 'podinfo').verified(freight, 'staging');
       expectMatch(await rolf(), /was already promoted to staging/);
       expectTrue(
-        told.every(text => text?.includes(freightVersion(freight))),
-        `both notices name ${freightVersion(freight)}: ${told}`,
+        notices.every(text => text?.includes(freightVersion(freight))),
+        `both notices name ${freightVersion(freight)}: ${notices}`,
       );
       expectEqual(
-        told.filter(text => text?.includes('already')).length,
+        notices.filter(text => text?.includes('already')).length,
         1,
         'duplicate requests',
       );

@@ -3,15 +3,15 @@ import { waitUntilEnabled } from '../Browser';
 import { until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue } from '../expect';
 import { commitsOf, pushesOf, withClone } from '../git';
-import { byEitherInput, Scenario } from '../Scenario';
+import { withEachInput, Scenario } from '../Scenario';
 import { Versions } from '../Versions';
 
 export const promoting: Scenario[] = [
-  ...byEitherInput({
+  ...withEachInput({
     name: 'a version is promoted to production from the page, and its commit is in git',
     async run({ demo, person }) {
       const podinfo = new Versions(demo, 'podinfo');
-      const freight = await podinfo.newTo('staging');
+      const freight = await podinfo.notYetIn('staging');
       const version = freightVersion(freight);
       const rita = await person('rita');
       await rita.openPromotions('podinfo');

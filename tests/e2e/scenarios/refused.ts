@@ -8,7 +8,7 @@ export const refused: Story = {
   name: 'production explains why a version is blocked, and both causes are fixed',
   async run({ demo, person }) {
     const podinfo = new Versions(demo, 'podinfo');
-    const freight = await podinfo.newTo('staging');
+    const freight = await podinfo.notYetIn('staging');
     const version = freightVersion(freight);
     const reason = 'Its migration has not been reviewed.';
     await podinfo.post('rejections', {

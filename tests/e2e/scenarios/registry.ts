@@ -12,7 +12,7 @@ export const registry: Scenario = {
       'staging has the first image',
       async () => (await receipts.stage('staging')).current.length > 0,
     );
-    const freight = await receipts.newTo('staging');
+    const freight = await receipts.notYetIn('staging');
     const [image, commit] = freight.artifacts;
     if (
       image.kind !== 'image' ||

@@ -43,7 +43,7 @@ export const tasks: Scenario[] = [
         .getByText('Verification failed')
         .first()
         .waitFor();
-      expectEqual(await told(demo), [], 'the chat messages');
+      expectEqual(await announcements(demo), [], 'the chat messages');
 
       // The promotion's page lists the steps per target, then the tasks.
       const { page } = rita;
@@ -117,7 +117,10 @@ export const tasks: Scenario[] = [
         const stage = await demo.stage('search', 'prod');
         return stage.run?.promotionTasks === 'Succeeded';
       });
-      expectTrue((await told(demo)).length === 1, 'exactly one announcement');
+      expectTrue(
+        (await announcements(demo)).length === 1,
+        'exactly one announcement',
+      );
 
       // Every event is in the timeline.
       const entries = await demo.timeline('search', { stage: 'prod' });
@@ -154,7 +157,7 @@ export const tasks: Scenario[] = [
       const rita = await person('rita');
       await rita.openPromotions('search');
       await rita.promote('prod', 'The next one.');
-      const back: any = await until(
+      const rollback: any = await until(
         'prod is rolled back',
         async () => {
           const stage = await demo.stage('search', 'prod');
@@ -166,7 +169,7 @@ export const tasks: Scenario[] = [
       );
       await demo.setSmokeTests('search', 'eu', true);
       expectEqual(
-        back.requestedBy,
+        rollback.requestedBy,
         'policy:search-heals-itself',
         'the requester',
       );
@@ -182,7 +185,7 @@ export const tasks: Scenario[] = [
       // Both the stage and the promotion explain the rollback.
       const card = rita.stage('prod');
       await card.getByText('Rolled back', { exact: true }).waitFor();
-      await rita.page.goto(`${demo.url}/promotions/runs/${back.id}`);
+      await rita.page.goto(`${demo.url}/promotions/runs/${rollback.id}`);
       await rita.page
         .getByText(`A policy rolls prod back from ${freightVersion(bad)}`)
         .waitFor();
@@ -211,7 +214,7 @@ export const tasks: Scenario[] = [
 ];
 
 /** The announcements shown on the simulated cluster's page. */
-async function told(demo: Demo): Promise<string[]> {
+async function announcements(demo: Demo): Promise<string[]> {
   const text = await (await fetch(demo.clusterUrl)).text();
   return text.match(/search v?[\d.]+ is in production/g) ?? [];
 }

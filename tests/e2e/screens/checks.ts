@@ -8,7 +8,7 @@ import { resize, Scheme, WIDTHS } from './visit';
 declare const axe: typeof Axe;
 
 /** The plugin's part of the page. The rest belongs to Backstage. */
-function ours(page: Page) {
+function pluginRoot(page: Page) {
   const title = page.url().includes('/group/')
     ? 'Delivery metrics'
     : 'Promotions';
@@ -17,19 +17,22 @@ function ours(page: Page) {
 }
 
 /** Returns the accessibility problems of the open screen. */
-export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
-  const faults = await violations(page);
+export async function findProblems(
+  page: Page,
+  scheme: Scheme,
+): Promise<string[]> {
+  const problems = await violations(page);
   // These checks do not depend on the color scheme.
   if (scheme === 'light') {
-    faults.push(...(await motion(page)));
+    problems.push(...(await motion(page)));
     await resize(page, WIDTHS.phone);
-    faults.push(...(await overflow(page)));
+    problems.push(...(await overflow(page)));
     // Menus only run out of space at this width.
     if (await page.locator('.bui-MenuPopover').count()) {
-      faults.push(...(await violations(page)));
+      problems.push(...(await violations(page)));
     }
   }
-  return [...new Set(faults)];
+  return [...new Set(problems)];
 }
 
 async function violations(page: Page): Promise<string[]> {
@@ -38,7 +41,7 @@ async function violations(page: Page): Promise<string[]> {
       await fs.readFile(require.resolve('axe-core/axe.min.js'), 'utf8'),
     );
   }
-  return ours(page).evaluate(async root => {
+  return pluginRoot(page).evaluate(async root => {
     const found = await axe.run(root, {
       resultTypes: ['violations'],
       // Voice control users say a button's visible label.
@@ -55,7 +58,7 @@ async function violations(page: Page): Promise<string[]> {
 
 /** Finds elements that animate despite prefers-reduced-motion. */
 function motion(page: Page): Promise<string[]> {
-  return ours(page).evaluate(root =>
+  return pluginRoot(page).evaluate(root =>
     [root, ...root.querySelectorAll('*')]
       .filter(element => {
         const style = getComputedStyle(element);
@@ -76,7 +79,7 @@ function motion(page: Page): Promise<string[]> {
  * sideways.
  */
 function overflow(page: Page): Promise<string[]> {
-  return ours(page).evaluate(root => {
+  return pluginRoot(page).evaluate(root => {
     const scrolling = [...root.querySelectorAll('*')].filter(
       element =>
         /auto|scroll/.test(getComputedStyle(element).overflowX) &&

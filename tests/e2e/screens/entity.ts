@@ -1,4 +1,4 @@
-import { eventful, everyday } from './scenes';
+import { allStates, everyday } from './scenes';
 import { DIALOG, entityPage, press, Screen, tabOf } from './Screen';
 
 const VIEWS = [
@@ -35,12 +35,12 @@ export const entityScreens: Screen[] = [
   },
   {
     name: 'tab after a failure',
-    path: eventful(({ component }) => tabOf(component)),
+    path: allStates(({ component }) => tabOf(component)),
     ready: 'text=Roll back to',
   },
   {
     name: 'tab rejecting a version',
-    path: eventful(
+    path: allStates(
       ({ component, bad }) => `${tabOf(component)}?freight=${bad}`,
     ),
     act: press(/^Reject .* whole pipeline/),
@@ -62,7 +62,7 @@ export const entityScreens: Screen[] = [
   },
   {
     name: 'dialog request',
-    path: eventful(({ component }) => tabOf(component)),
+    path: allStates(({ component }) => tabOf(component)),
     act: press(/^Request .+ for banks/),
     ready: DIALOG,
   },

@@ -16,8 +16,8 @@ export const extremeScreens: Screen[] = [
   ...['now', 'why', 'history'].map(view => ({
     name: `long names panel ${view}`,
     path: longNames(
-      made =>
-        `${tab(made)}?stage=${made.prod}&view=${view}&freight=${made.bad}`,
+      data =>
+        `${tab(data)}?stage=${data.prod}&view=${view}&freight=${data.bad}`,
     ),
     ready: `${DIALOG} [role=tabpanel]`,
   })),
@@ -29,7 +29,7 @@ export const extremeScreens: Screen[] = [
   },
   {
     name: 'long names promotion',
-    path: longNames(made => `/promotions/runs/${made.failed}`),
+    path: longNames(data => `/promotions/runs/${data.failed}`),
     ready: 'text=Verify again',
   },
   {

@@ -1,11 +1,11 @@
 import { foundImage } from '../sharedImage';
 import { deliverLastQuarter } from '../lastQuarter';
-import { eventful, everyday, scene } from './scenes';
+import { allStates, everyday, scene } from './scenes';
 import { DIALOG, press, Screen } from './Screen';
 
 const STEPS = 'role=region[name="Steps"]';
 const freezes = everyday('/promotions/freezes');
-const running = eventful(made => `/promotions/runs/${made.running}`);
+const running = allStates(data => `/promotions/runs/${data.running}`);
 
 /** The plugin's own pages, with their dialogs. */
 export const pageScreens: Screen[] = [
@@ -78,7 +78,7 @@ export const pageScreens: Screen[] = [
   },
   {
     name: 'metrics of a group',
-    path: eventful('/catalog/default/group/team-web'),
+    path: allStates('/catalog/default/group/team-web'),
     ready: 'text=Change failure rate',
   },
   {
@@ -127,19 +127,19 @@ export const pageScreens: Screen[] = [
   },
   {
     name: 'promotion succeeded',
-    path: everyday(made => `/promotions/runs/${made.succeeded}`),
+    path: everyday(data => `/promotions/runs/${data.succeeded}`),
     act: press(/push/),
     ready: STEPS,
   },
   {
     name: 'promotion waiting',
-    path: everyday(made => `/promotions/runs/${made.waiting}`),
+    path: everyday(data => `/promotions/runs/${data.waiting}`),
     ready: 'text=The new invoices.',
   },
   { name: 'promotion running', path: running, ready: STEPS },
   {
     name: 'promotion failed',
-    path: eventful(made => `/promotions/runs/${made.failed}`),
+    path: allStates(data => `/promotions/runs/${data.failed}`),
     ready: 'text=Verify again',
   },
   {
@@ -155,7 +155,7 @@ export const pageScreens: Screen[] = [
   },
   {
     name: 'dialog abort checks',
-    path: eventful(made => `/promotions/runs/${made.verifying}`),
+    path: allStates(data => `/promotions/runs/${data.verifying}`),
     act: press('Abort'),
     ready: DIALOG,
   },

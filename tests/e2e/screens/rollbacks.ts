@@ -5,7 +5,7 @@ import {
   Condition,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import { MadePipeline, stageAfter } from '../MadePipeline';
+import { TestPipeline, stageAfter } from '../TestPipeline';
 import { scene } from './scenes';
 import { DIALOG, press, Screen, tabOf } from './Screen';
 
@@ -13,7 +13,7 @@ const TAB = tabOf('giftwrap');
 
 /** Every stage runs 1.0.0; staging was rolled back from 1.1.0. */
 const rolledBack = scene(async demo => {
-  const pipeline = await MadePipeline.create(demo, 'giftwrap', [
+  const pipeline = await TestPipeline.create(demo, 'giftwrap', [
     stageAfter([], 'staging'),
     ...['prod', 'eu', 'us'].map(name => stageAfter(['staging'], name)),
   ]);

@@ -1,18 +1,18 @@
 /* Data that screens need. Each scene works in a fresh or a used demo. */
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { makeLarge } from '../largePipeline';
+import { createLargePipeline } from '../largePipeline';
 import { Demo, until } from '../Demo';
-import { accepted, MadePipeline, stageAfter } from '../MadePipeline';
+import { callOrThrow, TestPipeline, stageAfter } from '../TestPipeline';
 
 /**
  * Returns a factory of screen paths. The scene is set up once, when the first
  * path is resolved.
  */
-export function scene<T>(make: (demo: Demo) => Promise<T>) {
-  let made: Promise<T> | undefined;
+export function scene<T>(setUp: (demo: Demo) => Promise<T>) {
+  let data: Promise<T> | undefined;
   return (path: string | ((made: T) => string)) => async (demo: Demo) => {
-    made ??= make(demo);
-    const result = await made;
+    data ??= setUp(demo);
+    const result = await data;
     return typeof path === 'string' ? path : path(result);
   };
 }
@@ -45,7 +45,7 @@ export const everyday = scene(async demo => {
     releaseTo(demo, 'podinfo', 'dev'),
   ]);
   const { id } = await demo.pipeline('billing');
-  const { promotion } = await accepted<{ promotion: { id: string } }>(
+  const { promotion } = await callOrThrow<{ promotion: { id: string } }>(
     demo,
     'ada',
     `/pipelines/${id}/promotions`,
@@ -58,7 +58,7 @@ export const everyday = scene(async demo => {
       },
     },
   );
-  await accepted(demo, 'sam', '/freezes', {
+  await callOrThrow(demo, 'sam', '/freezes', {
     body: {
       name: 'audit',
       reason: 'The auditors are reading the books.',
@@ -74,7 +74,7 @@ export const everyday = scene(async demo => {
 /**
  * A pipeline with a stage in each release state. All names end with `suffix`.
  */
-async function makeEventful(demo: Demo, tail: string) {
+async function createAllStates(demo: Demo, suffix: string) {
   const [component, dev, load, canary, prod, partners, banks] = [
     'delivery',
     'dev',
@@ -83,12 +83,12 @@ async function makeEventful(demo: Demo, tail: string) {
     'prod',
     'partners',
     'banks',
-  ].map(name => name + tail);
+  ].map(name => name + suffix);
   const wait = { id: 'warm-up', uses: 'wait', with: { duration: '1h' } };
   // Uses the smoke tests of ledger, whose own pipeline runs none.
   const smoke = {
     id: 'smoke',
-    name: `Smoke test${tail}`,
+    name: `Smoke test${suffix}`,
     uses: 'http',
     with: {
       url: `${demo.clusterUrl}/smoke/ledger/dev`,
@@ -99,11 +99,11 @@ async function makeEventful(demo: Demo, tail: string) {
   };
   const gates = [
     {
-      name: `release${tail}`,
+      name: `release${suffix}`,
       approval: { from: ['group:default/release-managers'] },
     },
   ];
-  const pipeline = await MadePipeline.create(demo, component, [
+  const pipeline = await TestPipeline.create(demo, component, [
     stageAfter([], dev),
     stageAfter([dev], load, { promotion: { steps: [wait] } }),
     stageAfter([dev], canary, {
@@ -113,7 +113,7 @@ async function makeEventful(demo: Demo, tail: string) {
     stageAfter([prod], partners, { gates }),
     stageAfter([prod], banks, { gates }),
   ]);
-  const good = await pipeline.addVersion(`1.0.0${tail}`);
+  const good = await pipeline.addVersion(`1.0.0${suffix}`);
   await pipeline.ship(good, dev);
   // Smoke tests fail until something is deployed, as in a freshly started demo.
   await until('ledger runs in dev', async () => {
@@ -124,7 +124,7 @@ async function makeEventful(demo: Demo, tail: string) {
   await pipeline.ship(good, prod);
   await demo.setSmokeTests('ledger', 'dev', false);
   await pipeline.promote(good, partners);
-  const bad = await pipeline.addVersion(`1.1.0${tail}`);
+  const bad = await pipeline.addVersion(`1.1.0${suffix}`);
   await pipeline.ship(bad, dev);
   return {
     component,
@@ -136,15 +136,18 @@ async function makeEventful(demo: Demo, tail: string) {
   };
 }
 
-export const eventful = scene(demo => makeEventful(demo, ''));
+export const allStates = scene(demo => createAllStates(demo, ''));
 
 export const longNames = scene(demo =>
-  makeEventful(demo, '-southeastasiaregulatedcustomersdisasterrecovery-blue'),
+  createAllStates(
+    demo,
+    '-southeastasiaregulatedcustomersdisasterrecovery-blue',
+  ),
 );
 
 /** A row of stages wider than any window, without versions. */
 export const unused = scene(demo =>
-  MadePipeline.create(
+  TestPipeline.create(
     demo,
     'rings',
     Array.from({ length: 9 }, (_, n) =>
@@ -154,9 +157,9 @@ export const unused = scene(demo =>
 );
 
 export const manyStages = scene(demo =>
-  makeLarge(demo, 'regions', { stages: 50, versions: 2 }),
+  createLargePipeline(demo, 'regions', { stages: 50, versions: 2 }),
 );
 
 export const manyVersions = scene(demo =>
-  makeLarge(demo, 'storefront', { stages: 50, versions: 5000 }),
+  createLargePipeline(demo, 'storefront', { stages: 50, versions: 5000 }),
 );

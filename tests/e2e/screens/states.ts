@@ -1,7 +1,7 @@
 import { Route } from 'playwright-core';
 import { entityPage, Screen, tabOf } from './Screen';
 
-const refuse =
+const respondWithError =
   (status: number, name: string, message: string) => (route: Route) =>
     route.fulfill({
       status,
@@ -17,12 +17,12 @@ const STATES: Array<Omit<Screen, 'path'>> = [
   },
   {
     name: 'error',
-    mockApi: refuse(500, 'Error', 'The database does not answer.'),
+    mockApi: respondWithError(500, 'Error', 'The database does not answer.'),
     ready: 'text=Something went wrong',
   },
   {
     name: 'forbidden',
-    mockApi: refuse(403, 'NotAllowedError', 'Not allowed.'),
+    mockApi: respondWithError(403, 'NotAllowedError', 'Not allowed.'),
     ready: 'text=You may not see this',
   },
 ];

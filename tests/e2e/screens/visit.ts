@@ -17,14 +17,14 @@ const API = '**/api/promotions/**';
 export async function visit(
   { demo, person }: ScenarioContext,
   screens: Screen[],
-  look: (
+  inspect: (
     viewer: Person,
     screen: Screen,
     scheme: Scheme,
   ) => Promise<string[] | void>,
 ): Promise<string[]> {
   const people = new Map<UserName, Person>();
-  const faults: string[] = [];
+  const problems: string[] = [];
   // Backstage remounts the app when the theme changes, which closes dialogs.
   const rounds = SCHEMES.flatMap(scheme =>
     screens.map(screen => ({ scheme, screen })),
@@ -35,25 +35,25 @@ export async function visit(
     people.set(user, viewer);
     const { page } = viewer;
     try {
-      await recolor(page, scheme);
+      await setColorScheme(page, scheme);
       await open(
         page,
         typeof path === 'string' ? path : await path(demo),
         screen,
       );
-      const found = (await look(viewer, screen, scheme)) ?? [];
+      const found = (await inspect(viewer, screen, scheme)) ?? [];
       // Check that the screen was still shown at the end of the inspection.
       await page.locator(screen.ready).first().waitFor();
-      faults.push(...found.map(fault => `${name}, ${scheme}: ${fault}`));
+      problems.push(...found.map(fault => `${name}, ${scheme}: ${fault}`));
     } catch (error) {
-      faults.push(`${name}, ${scheme}: ${error}`);
+      problems.push(`${name}, ${scheme}: ${error}`);
     }
     // Go to an empty route, so that no state carries over to the next screen.
     await navigate(page, '/nowhere');
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   }
   await Promise.all([...people.values()].map(viewer => viewer.leave()));
-  return faults;
+  return problems;
 }
 
 async function open(page: Page, path: string, screen: Screen) {
@@ -91,7 +91,7 @@ export async function resize(page: Page, width: number) {
   await settle(page);
 }
 
-async function recolor(page: Page, colorScheme: Scheme) {
+async function setColorScheme(page: Page, colorScheme: Scheme) {
   await page.emulateMedia({ colorScheme });
   await page
     .locator(`body[data-theme-mode=${colorScheme}]`)

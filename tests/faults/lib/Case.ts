@@ -1,4 +1,4 @@
-import type { Lane } from './Lane';
+import type { TestCluster } from './TestCluster';
 import type { Report } from './Report';
 
 /** A fault to inject, and the checks that follow it. */
@@ -6,5 +6,5 @@ export interface Case {
   /** Printed in the report, and matched by `--only`. */
   name: string;
   /** Returns the violated invariants. */
-  run(lane: Lane, report: Report): Promise<string[]>;
+  run(cluster: TestCluster, report: Report): Promise<string[]>;
 }

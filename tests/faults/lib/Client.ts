@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
 import { SENDER } from './config';
-import { InVainError, sleep } from './until';
+import { TimeoutError, sleep } from './until';
 
-export interface Answer {
+export interface ApiResponse {
   status: number;
   body: any;
 }
@@ -30,8 +30,8 @@ const EVENTS = '/promotions/events/deployments';
  */
 const FIRST_TIMEOUT_MS = 2_000;
 const TIMEOUT_MS = 10_000;
-const PATIENCE_MS = 60_000;
-const PAUSE_MS = 100;
+const RETRY_TIMEOUT_MS = 60_000;
+const RETRY_DELAY_MS = 100;
 
 /**
  * An API client that fails over: it retries a failed request at the other
@@ -47,35 +47,37 @@ export class Client {
   ) {}
 
   /** Retries until it gets a response that is not a failure of one replica. */
-  async call(route: string, call: Call = {}): Promise<Answer> {
-    const end = performance.now() + PATIENCE_MS;
-    let last: unknown;
+  async call(route: string, call: Call = {}): Promise<ApiResponse> {
+    const end = performance.now() + RETRY_TIMEOUT_MS;
+    let lastError: unknown;
     for (let attempt = 1; performance.now() < end; attempt++) {
       const used = this.#next;
       const timeoutMs = Math.min(attempt * FIRST_TIMEOUT_MS, TIMEOUT_MS);
       try {
-        const answer = await this.once(route, call, timeoutMs);
-        if (!isOfThatReplicaAlone(answer)) {
-          return answer;
+        const result = await this.once(route, call, timeoutMs);
+        if (!isReplicaFailure(result)) {
+          return result;
         }
-        last = new Error(`${answer.status}: ${JSON.stringify(answer.body)}`);
+        lastError = new Error(
+          `${result.status}: ${JSON.stringify(result.body)}`,
+        );
       } catch (error) {
-        last = error;
+        lastError = error;
       }
       // Concurrent failures at one replica switch only once.
       this.#next = Math.max(this.#next, used + 1);
-      await sleep(PAUSE_MS);
+      await sleep(RETRY_DELAY_MS);
     }
-    throw new InVainError(
+    throw new TimeoutError(
       `${call.method ?? 'GET'} ${route} got no response within ${
-        PATIENCE_MS / 1000
+        RETRY_TIMEOUT_MS / 1000
       } s`,
-      { cause: last },
+      { cause: lastError },
     );
   }
 
   /** Like `call`, but returns the body and throws on an error status. */
-  async ask(route: string, call: Call = {}): Promise<any> {
+  async request(route: string, call: Call = {}): Promise<any> {
     const { status, body } = await this.call(`/promotions${route}`, call);
     if (status >= 400) {
       throw new Error(
@@ -99,7 +101,7 @@ export class Client {
   }
 
   /** Sends a signed event once. */
-  sendOnce(event: Event): Promise<Answer> {
+  sendOnce(event: Event): Promise<ApiResponse> {
     return this.once(EVENTS, this.signed(event), TIMEOUT_MS);
   }
 
@@ -120,7 +122,7 @@ export class Client {
     route: string,
     call: Call,
     timeoutMs: number,
-  ): Promise<Answer> {
+  ): Promise<ApiResponse> {
     const url = this.urls[this.#next % this.urls.length];
     const { method, body, headers } = call;
     const response = await fetch(`${url}/api${route}`, {
@@ -147,7 +149,7 @@ export class Client {
  * Whether the other replica might respond differently: this one is failing, is
  * still starting (a 404 that is not from Backstage), or has a skewed clock.
  */
-function isOfThatReplicaAlone({ status, body }: Answer): boolean {
+function isReplicaFailure({ status, body }: ApiResponse): boolean {
   const message = String(body?.error?.message);
   return (
     status >= 500 ||

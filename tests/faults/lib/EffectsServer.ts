@@ -7,7 +7,7 @@ import {
 import { once } from 'node:events';
 import { AddressInfo } from 'node:net';
 import { REPLICA_HEADER } from '../replica/effectHooks';
-import { monotonic } from '../replica/Points';
+import { monotonic } from '../replica/FaultPoints';
 import { sleep } from './until';
 
 /** One request that reached the server. */
@@ -26,7 +26,7 @@ export interface Effect {
 }
 
 /** Default response delay. */
-const ANSWER_MS = 10;
+const DEFAULT_DELAY_MS = 10;
 
 /**
  * Stands in for external systems. Records each
@@ -89,7 +89,7 @@ export class EffectsServer {
       effect.endedAt = monotonic();
     });
     response.writeProcessing();
-    await sleep(this.delays.get(name) ?? ANSWER_MS);
+    await sleep(this.delays.get(name) ?? DEFAULT_DELAY_MS);
     response.writeHead(200, { 'Content-Type': 'application/json' });
     response.end(JSON.stringify({ name, version }));
   }

@@ -18,7 +18,7 @@ export class Guard {
   /**
    * Registers a directory for cleanup, with the process that currently uses it.
    */
-  takesAway(folder: string, pid?: number) {
+  register(folder: string, pid?: number) {
     this.#child.send({ folder, pid });
   }
 }

@@ -49,19 +49,19 @@ export class Proxy {
     this.#server.close();
   }
 
-  #accept(near: Socket) {
+  #accept(client: Socket) {
     if (this.#state === 'closed') {
-      near.destroy();
+      client.destroy();
       return;
     }
-    const far = connect(this.target.port, this.target.host);
-    const pair: [Socket, Socket] = [near, far];
+    const upstream = connect(this.target.port, this.target.host);
+    const pair: [Socket, Socket] = [client, upstream];
     this.#pairs.add(pair);
-    near.setNoDelay();
-    far.setNoDelay();
+    client.setNoDelay();
+    upstream.setNoDelay();
     for (const [from, to] of [
-      [near, far],
-      [far, near],
+      [client, upstream],
+      [upstream, client],
     ]) {
       from.on('data', chunk => to.write(chunk));
       from.on('end', () => to.end());

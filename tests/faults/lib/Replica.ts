@@ -2,11 +2,11 @@ import { ChildProcess, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { FromReplica, ToReplica } from '../replica/main';
-import type { Armed } from '../replica/Points';
+import type { FaultPlan } from '../replica/FaultPoints';
 import { until } from './until';
 
 const root = path.resolve(__dirname, '../../..');
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 export interface ReplicaOptions {
   name: string;
@@ -22,7 +22,7 @@ export interface ReplicaOptions {
 export class Replica {
   #child?: ChildProcess;
   #isReady = false;
-  #armed?: Armed;
+  #armed?: FaultPlan;
   #isArmed = false;
   /** Clock skew in milliseconds. Takes effect at the next start. */
   clockOffsetMs = 0;
@@ -93,7 +93,7 @@ export class Replica {
     await until(
       `replica ${this.name} to start; see ${this.options.logFile}`,
       () => this.#isReady || !this.isAlive,
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
     if (!this.isAlive) {
       const log = fs.readFileSync(this.options.logFile, 'utf8').split('\n');
@@ -106,20 +106,20 @@ export class Replica {
   }
 
   /** Sets the fault to inject, and waits for the replica to acknowledge it. */
-  async arm(armed: Armed | undefined): Promise<void> {
+  async arm(armed: FaultPlan | undefined): Promise<void> {
     this.#armed = armed;
     if (!this.isReady) {
       return;
     }
     this.#isArmed = false;
-    this.tell({ kind: 'arm', armed });
+    this.send({ kind: 'arm', armed });
     await until(
       `replica ${this.name} to be armed`,
       () => this.#isArmed || !this.isAlive,
     );
   }
 
-  tell(message: ToReplica) {
+  send(message: ToReplica) {
     if (this.#child?.connected) {
       this.#child.send(message, () => {});
     }
@@ -130,7 +130,7 @@ export class Replica {
   }
 
   /** Kills the process, even if it is paused. */
-  async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#child;
     if (!child || !this.isAlive) {
       return;
@@ -139,7 +139,7 @@ export class Replica {
     await until(
       `replica ${this.name} to exit on ${signal}`,
       () => !this.isAlive,
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
   }
 }

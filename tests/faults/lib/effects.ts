@@ -1,9 +1,9 @@
-import type { TraceLine } from '../replica/Points';
+import type { TraceLine } from '../replica/FaultPoints';
 import { Effect } from './EffectsServer';
 import { Journey } from './journey';
-import { Lane } from './Lane';
+import { TestCluster } from './TestCluster';
 import { Report } from './Report';
-import type { Happened } from './invariants';
+import type { RunInfo } from './invariants';
 
 const REQUEST = 'http: ';
 
@@ -12,7 +12,7 @@ const REQUEST = 'http: ';
  * process cannot detect a pause between its last lease check and the request,
  * so the request arrives late; its idempotency key marks it as a duplicate.
  */
-export function caughtOnTheWay(trace: TraceLine[]): Set<string> {
+export function inFlightAtPause(trace: TraceLine[]): Set<string> {
   const pause = trace.find(({ fault }) => fault === 'pause');
   const before = trace.filter(
     ({ replica, at, label }) =>
@@ -43,16 +43,16 @@ interface StepRecord {
 
 /** Compares the effects server's log with the recorded step states. */
 export function checkEffects(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   { pipeline, version }: Journey,
-  { trace }: Happened,
+  { trace }: RunInfo,
   names: string[],
   stored: StoredSteps,
 ): string[] {
-  const late = caughtOnTheWay(trace);
+  const late = inFlightAtPause(trace);
   return names.flatMap(name => {
-    const effects = lane.effects.effects.filter(
+    const effects = cluster.effects.effects.filter(
       each =>
         each.pipeline === pipeline &&
         each.version === version &&
@@ -84,13 +84,13 @@ export function checkEffects(
       .filter(({ state }) => state !== 'Pending');
     return [
       ...problems,
-      ...notAgain(
+      ...checkNotRepeated(
         name,
         effects,
         records.find(({ state }) => state === 'Succeeded')?.at ??
-          untold(stored, keys, trace),
+          unconfirmedCompletion(stored, keys, trace),
       ),
-      ...notTwice(name, effects, records),
+      ...checkNotConcurrent(name, effects, records),
     ];
   });
 }
@@ -99,7 +99,7 @@ export function checkEffects(
  * Completion time of a step whose process was killed before the database
  * confirmed the write, so that the trace has no record of it.
  */
-function untold(
+function unconfirmedCompletion(
   stored: StoredSteps,
   keys: Set<string>,
   trace: TraceLine[],
@@ -109,7 +109,7 @@ function untold(
     : undefined;
 }
 
-function notAgain(
+function checkNotRepeated(
   name: string,
   effects: Effect[],
   completedAt: number | undefined,
@@ -131,7 +131,7 @@ export type StoredSteps = Map<string, string>;
 /** Reads the final step states from the database. */
 export async function readStoredSteps({
   database,
-}: Lane): Promise<StoredSteps> {
+}: TestCluster): Promise<StoredSteps> {
   const { rows } = await database.raw(
     `select promotion_id || '/' || step_id as key, state from promotion_steps
      union all select task_id || '/' || step_id, state from task_steps`,
@@ -144,7 +144,7 @@ export async function readStoredSteps({
 /**
  * Only the replica that last marked the step as running may cause its effect.
  */
-function notTwice(
+function checkNotConcurrent(
   name: string,
   effects: Effect[],
   records: StepRecord[],
@@ -153,15 +153,15 @@ function notTwice(
   for (const effect of effects) {
     // A silent connection can deliver the response to an old write after a
     // takeover.
-    const holder = records
+    const owner = records
       .filter(({ at }) => at < effect.at)
       .sort((one, other) => one.sentAt - other.sentAt)
       .at(-1);
-    if (holder?.replica !== effect.replica || holder.state !== 'Running') {
+    if (owner?.replica !== effect.replica || owner.state !== 'Running') {
       problems.push(
         `effect ${name}: caused by ${effect.replica} while ${
-          holder
-            ? `${holder.replica} had the step ${holder.state}`
+          owner
+            ? `${owner.replica} had the step ${owner.state}`
             : 'no replica had started the step'
         }`,
       );

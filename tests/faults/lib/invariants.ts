@@ -1,13 +1,13 @@
-import type { TraceLine } from '../replica/Points';
+import type { TraceLine } from '../replica/FaultPoints';
 import { EFFECTS } from './documents';
 import { checkEffects, readStoredSteps } from './effects';
 import { Journey } from './journey';
-import { Lane } from './Lane';
-import { checkQuiet } from './quiet';
+import { TestCluster } from './TestCluster';
+import { checkIdle } from './idle';
 import { Report } from './Report';
 
 /** What the checks need to know about a run. */
-export interface Happened {
+export interface RunInfo {
   trace: TraceLine[];
   /** A replica had a skewed clock, so the timeline may be out of order. */
   wrongClock?: boolean;
@@ -18,14 +18,14 @@ export interface Happened {
  * violations.
  */
 export async function checkAll(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   journeys: Journey[],
-  happened: Happened,
+  runInfo: RunInfo,
 ): Promise<string[]> {
-  const problems = [...(await checkQuiet(lane, report))];
+  const problems = [...(await checkIdle(cluster, report))];
   for (const journey of journeys) {
-    const found = await checkJourney(lane, report, journey, happened);
+    const found = await checkJourney(cluster, report, journey, runInfo);
     problems.push(
       ...found.map(
         problem => `${journey.pipeline} ${journey.version}: ${problem}`,
@@ -36,17 +36,17 @@ export async function checkAll(
 }
 
 async function checkJourney(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   journey: Journey,
-  happened: Happened,
+  runInfo: RunInfo,
 ): Promise<string[]> {
-  const client = lane.client();
+  const client = cluster.client();
   const base = `/pipelines/${journey.pipelineId}`;
   const promotions: any[] = [];
   const problems: string[] = [];
   for (const stage of ['dev', 'prod']) {
-    const { items } = await client.ask(
+    const { items } = await client.request(
       `${base}/promotions?stage=${stage}&limit=100`,
     );
     const own = items.filter((each: any) =>
@@ -63,7 +63,7 @@ async function checkJourney(
       );
     }
     promotions.push(...own);
-    const runs = await client.ask(
+    const runs = await client.request(
       `${base}/runs?stage=${stage}&freight=${journey.freight}`,
     );
     report.checked('ended');
@@ -76,38 +76,41 @@ async function checkJourney(
   }
   return [
     ...problems,
-    ...(await checkTimeline(lane, report, journey, promotions, happened)),
-    ...(await checkEvent(lane, report, journey)),
-    ...(await checkGit(lane, report, promotions)),
+    ...(await checkTimeline(cluster, report, journey, promotions, runInfo)),
+    ...(await checkEvent(cluster, report, journey)),
+    ...(await checkGit(cluster, report, promotions)),
     ...checkEffects(
-      lane,
+      cluster,
       report,
       journey,
-      happened,
+      runInfo,
       Object.values(EFFECTS).flat(),
-      await readStoredSteps(lane),
+      await readStoredSteps(cluster),
     ),
   ];
 }
 
 /** Oldest first. */
-async function timelineOf(lane: Lane, journey: Journey): Promise<any[]> {
-  const { items } = await lane
+async function timelineOf(
+  cluster: TestCluster,
+  journey: Journey,
+): Promise<any[]> {
+  const { items } = await cluster
     .client()
-    .ask(
+    .request(
       `/pipelines/${journey.pipelineId}/timeline?freight=${journey.freight}&limit=100`,
     );
   return items.reverse();
 }
 
 async function checkTimeline(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   journey: Journey,
   promotions: any[],
-  { wrongClock }: Happened,
+  { wrongClock }: RunInfo,
 ): Promise<string[]> {
-  const timeline = await timelineOf(lane, journey);
+  const timeline = await timelineOf(cluster, journey);
   const problems: string[] = [];
   const expect = (what: string, entries: any[], kinds: string[]) => {
     report.checked('timeline');
@@ -151,16 +154,16 @@ async function checkTimeline(
  * applied.
  */
 async function checkEvent(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   { event, version, pipelineId }: Journey,
 ): Promise<string[]> {
-  const rows = await lane
+  const rows = await cluster
     .database('deployment_events')
     .where({ event_id: event })
     .select('event', 'outcome', 'settled_at');
   const [row] = rows;
-  const states = await lane
+  const states = await cluster
     .database('target_states')
     .where({ pipeline_id: pipelineId, stage: 'dev', target: 'dev' })
     .select('revision');
@@ -181,14 +184,14 @@ async function checkEvent(
 
 /** Checks the branch and the git server's push log. */
 async function checkGit(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   promotions: any[],
 ): Promise<string[]> {
   const commits = (
-    await lane.gitLog('%H%x1e%(trailers:key=Promotion,valueonly)')
+    await cluster.gitLog('%H%x1e%(trailers:key=Promotion,valueonly)')
   ).map(line => line.trim().split('\x1e'));
-  const pushes = await lane.git.pushes.read();
+  const pushes = await cluster.git.pushes.read();
   return promotions
     .filter(({ stage }) => stage === 'dev')
     .flatMap(({ id }) => {

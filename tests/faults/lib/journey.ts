@@ -1,4 +1,4 @@
-import { Lane } from './Lane';
+import { TestCluster } from './TestCluster';
 import { until } from './until';
 
 /** One version's progress through a pipeline. */
@@ -13,23 +13,29 @@ export interface Journey {
 }
 
 /** Longer than any lease or delay in the suite. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
-let made = 0;
+let journeyCount = 0;
 
 /** Creates a version and promotes it to `dev`, as a user would. */
-export async function begin(lane: Lane, pipeline: string): Promise<Journey> {
-  made += 1;
-  const version = `1.${made}.0`;
-  const client = lane.client();
-  const { items } = await client.ask(
+export async function startJourney(
+  cluster: TestCluster,
+  pipeline: string,
+): Promise<Journey> {
+  journeyCount += 1;
+  const version = `1.${journeyCount}.0`;
+  const client = cluster.client();
+  const { items } = await client.request(
     `/pipelines?entityRef=component:default/${pipeline}`,
   );
   const pipelineId = items[0].id;
   const artifacts = [{ kind: 'generic', name: 'app', version }];
-  const { id: freight } = await client.ask(`/pipelines/${pipelineId}/freight`, {
-    body: { artifacts },
-  });
+  const { id: freight } = await client.request(
+    `/pipelines/${pipelineId}/freight`,
+    {
+      body: { artifacts },
+    },
+  );
   const journey = {
     pipeline,
     pipelineId,
@@ -37,7 +43,7 @@ export async function begin(lane: Lane, pipeline: string): Promise<Journey> {
     freight,
     event: `${pipeline}-${version}`,
   };
-  await client.ask(`/pipelines/${pipelineId}/promotions`, {
+  await client.request(`/pipelines/${pipelineId}/promotions`, {
     body: { stage: 'dev', freight },
     headers: { 'Idempotency-Key': journey.event },
   });
@@ -45,16 +51,16 @@ export async function begin(lane: Lane, pipeline: string): Promise<Journey> {
 }
 
 /** Waits for the promotion to a stage to finish, and returns its phase. */
-export async function promoted(
-  lane: Lane,
+export async function waitForPromotion(
+  cluster: TestCluster,
   journey: Journey,
   stage: string,
 ): Promise<string> {
-  const client = lane.client();
+  const client = cluster.client();
   const ended = await until(
     `${journey.pipeline} ${journey.version} to be promoted to ${stage}`,
     async () => {
-      const { items } = await client.ask(
+      const { items } = await client.request(
         `/pipelines/${journey.pipelineId}/promotions?stage=${stage}`,
       );
       const own = items.find((each: any) =>
@@ -62,14 +68,17 @@ export async function promoted(
       );
       return own && !['Pending', 'Running'].includes(own.phase) && own;
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   return ended.phase;
 }
 
 /** Sends the deployment event, as the cluster would. */
-export async function deployed(lane: Lane, journey: Journey): Promise<void> {
-  await lane.client().send(deployment(journey));
+export async function reportDeployment(
+  cluster: TestCluster,
+  journey: Journey,
+): Promise<void> {
+  await cluster.client().send(deployment(journey));
 }
 
 export function deployment({ event, pipelineId, version }: Journey) {
@@ -84,38 +93,44 @@ export function deployment({ event, pipelineId, version }: Journey) {
 }
 
 /** Waits for the stage run to finish, and returns its state. */
-export async function runEnded(
-  lane: Lane,
+export async function waitForRun(
+  cluster: TestCluster,
   journey: Journey,
   stage: string,
 ): Promise<string> {
-  const client = lane.client();
+  const client = cluster.client();
   const ended = await until(
     `the run of ${journey.pipeline} ${journey.version} in ${stage} to end`,
     async () => {
-      const { items } = await client.ask(
+      const { items } = await client.request(
         `/pipelines/${journey.pipelineId}/runs?stage=${stage}&freight=${journey.freight}`,
       );
       const [own] = items;
       return own && own.state !== 'Progressing' && own;
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   return ended.state;
 }
 
 /** Takes a new version through both stages. */
-export async function travel(lane: Lane, pipeline: string): Promise<Journey> {
-  const journey = await begin(lane, pipeline);
-  await finish(lane, journey);
+export async function runJourney(
+  cluster: TestCluster,
+  pipeline: string,
+): Promise<Journey> {
+  const journey = await startJourney(cluster, pipeline);
+  await finishJourney(cluster, journey);
   return journey;
 }
 
 /** Takes a started journey to its end. */
-export async function finish(lane: Lane, journey: Journey): Promise<void> {
-  await promoted(lane, journey, 'dev');
-  await deployed(lane, journey);
-  await promoted(lane, journey, 'prod');
-  await runEnded(lane, journey, 'dev');
-  await runEnded(lane, journey, 'prod');
+export async function finishJourney(
+  cluster: TestCluster,
+  journey: Journey,
+): Promise<void> {
+  await waitForPromotion(cluster, journey, 'dev');
+  await reportDeployment(cluster, journey);
+  await waitForPromotion(cluster, journey, 'prod');
+  await waitForRun(cluster, journey, 'dev');
+  await waitForRun(cluster, journey, 'prod');
 }

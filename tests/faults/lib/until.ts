@@ -1,4 +1,4 @@
-export class InVainError extends Error {
+export class TimeoutError extends Error {
   override name = 'TimeoutError';
 }
 
@@ -8,25 +8,25 @@ const MAX_POLL_MS = 300;
 
 /** Polls until the result is truthy, and returns it. */
 export async function until<T>(
-  what: string,
-  ask: () => T | Promise<T | undefined | null | false>,
+  description: string,
+  poll: () => T | Promise<T | undefined | null | false>,
   timeoutMs = 30_000,
 ): Promise<T> {
   const start = performance.now();
   for (;;) {
     let failure: unknown;
     try {
-      const answer = await ask();
-      if (answer) {
-        return answer as T;
+      const result = await poll();
+      if (result) {
+        return result as T;
       }
     } catch (error) {
       failure = error;
     }
     const elapsed = performance.now() - start;
     if (elapsed > timeoutMs) {
-      throw new InVainError(
-        `Timed out after ${timeoutMs / 1000} s waiting for ${what}`,
+      throw new TimeoutError(
+        `Timed out after ${timeoutMs / 1000} s waiting for ${description}`,
         failure ? { cause: failure } : undefined,
       );
     }

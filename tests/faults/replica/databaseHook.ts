@@ -1,8 +1,8 @@
 import { Client } from 'pg';
-import { Points } from './Points';
-import { Answer, Connection, Visit } from './Visit';
+import { FaultPoints } from './FaultPoints';
+import { QueryResult, Connection, TracedQuery } from './TracedQuery';
 
-type Callback = (error: Error | null, answer?: Answer) => void;
+type Callback = (error: Error | null, result?: QueryResult) => void;
 
 const BROKEN = 'Connection terminated unexpectedly';
 
@@ -11,7 +11,7 @@ const BROKEN = 'Connection terminated unexpectedly';
  * each commit, and each write outside a transaction. Statements that affect no
  * rows, such as polling an empty queue, are not points.
  */
-export function hookDatabase(points: Points) {
+export function hookDatabase(points: FaultPoints) {
   const connections = new WeakMap<object, Connection>();
   const original = Client.prototype.query;
   Client.prototype.query = function query(this: Client, ...args: unknown[]) {
@@ -22,18 +22,20 @@ export function hookDatabase(points: Points) {
     }
     const connection = connections.get(this) ?? {};
     connections.set(this, connection);
-    const visit = new Visit(points, connection, () => pullOut(this));
-    const answered = callback as Callback;
-    if (visit.before(text, values)) {
-      setImmediate(() => answered(new Error(BROKEN)));
+    const traced = new TracedQuery(points, connection, () =>
+      destroySocket(this),
+    );
+    const done = callback as Callback;
+    if (traced.before(text, values)) {
+      setImmediate(() => done(new Error(BROKEN)));
       return undefined;
     }
     return original.apply(this, [
       ...args.slice(0, -1),
-      (error: Error | null, answer?: Answer) =>
-        !error && visit.after(answer)
-          ? answered(new Error(BROKEN))
-          : answered(error, answer),
+      (error: Error | null, answer?: QueryResult) =>
+        !error && traced.after(answer)
+          ? done(new Error(BROKEN))
+          : done(error, answer),
     ]);
   };
 }
@@ -50,7 +52,7 @@ function textAndValues(args: unknown[]): [string | undefined, unknown[]] {
 }
 
 /** Destroys the socket without notifying the server, like a network failure. */
-function pullOut(client: Client) {
+function destroySocket(client: Client) {
   (
     client as unknown as { connection: { stream: { destroy(): void } } }
   ).connection.stream.destroy();

@@ -1,6 +1,6 @@
 import childProcess, { ChildProcess } from 'node:child_process';
 import http, { ClientRequest, IncomingMessage } from 'node:http';
-import { Points } from './Points';
+import { FaultPoints } from './FaultPoints';
 
 /** Identifies the calling replica to the effects server. */
 export const REPLICA_HEADER = 'x-fault-replica';
@@ -9,7 +9,11 @@ export const REPLICA_HEADER = 'x-fault-replica';
  * Adds fault points to mutating requests to the given host: before sending,
  * once the server has received the request, and after the response.
  */
-export function hookRequests(points: Points, replica: string, host: string) {
+export function hookRequests(
+  points: FaultPoints,
+  replica: string,
+  host: string,
+) {
   const original = http.request as (...args: unknown[]) => ClientRequest;
   http.request = function request(...args: unknown[]) {
     const [url, options] = args as [URL, http.RequestOptions];
@@ -30,8 +34,8 @@ export function hookRequests(points: Points, replica: string, host: string) {
     const sent = original.apply(http, args);
     // The server sends HTTP 102 as soon as it has recorded the request.
     sent.once('information', () => reach('during'));
-    sent.prependOnceListener('response', (answer: IncomingMessage) => {
-      answer.prependOnceListener('end', () => reach('after'));
+    sent.prependOnceListener('response', (response: IncomingMessage) => {
+      response.prependOnceListener('end', () => reach('after'));
     });
     return sent;
   } as typeof http.request;
@@ -41,7 +45,7 @@ export function hookRequests(points: Points, replica: string, host: string) {
 export class GitHook {
   readonly #pushing = new Map<ChildProcess, number>();
 
-  constructor(private readonly points: Points) {}
+  constructor(private readonly points: FaultPoints) {}
 
   install() {
     const original = childProcess.spawn as (...args: unknown[]) => ChildProcess;

@@ -9,7 +9,7 @@ import { createBackend } from '@backstage/backend-defaults';
 import { quickRootLogger } from '@promotions/testkit/logger';
 import { hookDatabase } from './databaseHook';
 import { GitHook, hookRequests } from './effectHooks';
-import { Armed, Points } from './Points';
+import { FaultPlan, FaultPoints } from './FaultPoints';
 
 const {
   FAULTS_REPLICA: replica = '',
@@ -17,7 +17,7 @@ const {
   FAULTS_ARMED: armedFromStart,
 } = process.env;
 
-const points = new Points(replica);
+const points = new FaultPoints(replica);
 if (armedFromStart) {
   points.arm(JSON.parse(armedFromStart));
 }
@@ -28,20 +28,20 @@ git.install();
 
 /** IPC messages from the suite. */
 export type ToReplica =
-  | { kind: 'arm'; armed?: Armed }
+  | { kind: 'arm'; armed?: FaultPlan }
   | { kind: 'pushArrived' };
 
 /** IPC messages to the suite. */
 export type FromReplica = { kind: 'ready' } | { kind: 'armed' };
 
-function tell(message: FromReplica) {
+function send(message: FromReplica) {
   process.send?.(message);
 }
 
 process.on('message', (message: ToReplica) => {
   if (message.kind === 'arm') {
     points.arm(message.armed);
-    tell({ kind: 'armed' });
+    send({ kind: 'armed' });
   } else {
     git.pushArrived();
   }
@@ -58,7 +58,7 @@ async function start() {
     import('@promotions/backstage-plugin-promotions-backend-module-git'),
   );
   await backend.start();
-  tell({ kind: 'ready' });
+  send({ kind: 'ready' });
 }
 
 start().catch(error => {

@@ -7,7 +7,7 @@ export interface Statement {
 }
 
 /** Tables that hold no pipeline data. */
-const FOREIGN = /^(knex_|backstage_backend_|promotions_queue)/;
+const IGNORED_TABLES = /^(knex_|backstage_backend_|promotions_queue)/;
 
 /** Fleet rows are derived on a timer, so their writes are not reproducible. */
 const DERIVED = /\bfleet_(rows|facets)\b/;
@@ -15,7 +15,7 @@ const DERIVED = /\bfleet_(rows|facets)\b/;
 /**
  * Matches the inserts of a batched statement, which starts with `with added_0`.
  */
-const ADDED =
+const BATCHED_INSERT =
   /added_\d+ as \((insert into .+?)\)(?=, added_\d+ as \(insert| select 1$)/gs;
 
 /** Returns an empty list for a statement that writes nothing. */
@@ -23,7 +23,7 @@ export function readStatements(
   text: string,
   values: readonly unknown[],
 ): Statement[] {
-  const added = [...text.matchAll(ADDED)].map(([, insert]) => insert);
+  const added = [...text.matchAll(BATCHED_INSERT)].map(([, insert]) => insert);
   return (added.length > 0 ? added : [text]).flatMap(
     part => readStatement(part, values) ?? [],
   );
@@ -42,7 +42,7 @@ function readStatement(
   }
   const verb = (match[1] ?? match[3] ?? match[5]).toLowerCase();
   const table = match[2] ?? match[4] ?? match[6];
-  if (FOREIGN.test(table) || DERIVED.test(text)) {
+  if (IGNORED_TABLES.test(table) || DERIVED.test(text)) {
     return undefined;
   }
   return {
@@ -60,7 +60,7 @@ function insertedRows(text: string, values: readonly unknown[]) {
   if (!match) {
     return [{}];
   }
-  const columns = match[1].split(',').map(bare);
+  const columns = match[1].split(',').map(unquote);
   const selected = [...match[2].matchAll(/cast\((\$\d+) as \w+\)/gi)];
   const rows = Math.floor(selected.length / columns.length);
   if (rows > 0) {
@@ -94,22 +94,22 @@ function valueOf(token: string | undefined, values: readonly unknown[]) {
   return token?.startsWith('$') ? values[Number(token.slice(1)) - 1] : null;
 }
 
-function bare(name: string): string {
+function unquote(name: string): string {
   return name.trim().replaceAll('"', '');
 }
 
 /** Columns that distinguish statements on the same table. */
-const TELLING = ['kind', 'step_id', 'phase', 'state'];
+const LABEL_COLUMNS = ['kind', 'step_id', 'phase', 'state'];
 
 /** A label that is stable across runs. */
 function labelOf({ verb, table, rows }: Statement): string {
-  const told = rows.map(row =>
-    TELLING.flatMap(column => {
+  const labels = rows.map(row =>
+    LABEL_COLUMNS.flatMap(column => {
       const value = row[column];
       return typeof value === 'string' ? [value] : [];
     }).join(' '),
   );
-  const details = [...new Set(told.filter(Boolean))].sort().join(', ');
+  const details = [...new Set(labels.filter(Boolean))].sort().join(', ');
   return `${verb} ${table}${details && ` (${details})`}`;
 }
 

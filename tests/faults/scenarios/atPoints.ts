@@ -1,9 +1,14 @@
-import type { Point, PointFault } from '../replica/Points';
+import type { Point, PointFault } from '../replica/FaultPoints';
 import { Case } from '../lib/Case';
 import { checkAll } from '../lib/invariants';
-import { begin, finish, Journey, travel } from '../lib/journey';
-import { Lane } from '../lib/Lane';
-import { LaneRun } from '../lib/LaneRun';
+import {
+  startJourney,
+  finishJourney,
+  Journey,
+  runJourney,
+} from '../lib/journey';
+import { TestCluster } from '../lib/TestCluster';
+import { TracedRun } from '../lib/TracedRun';
 import { Report } from '../lib/Report';
 import { sleep, until } from '../lib/until';
 
@@ -17,17 +22,17 @@ export const FAULT_NAMES: Record<PointFault, string> = {
 };
 
 /** Long enough for a worker that lost its lease to misbehave. */
-const AFTERMATH_MS = 700;
+const SETTLE_MS = 700;
 /** Some points are not reached in every run. */
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
 /** Runs journeys without faults, and returns all points that they reach. */
-export async function listPoints(lane: Lane): Promise<Point[]> {
+export async function listPoints(cluster: TestCluster): Promise<Point[]> {
   const found = new Map<string, Point>();
-  for (const pipeline of lane.pipelines.slice(0, 2)) {
-    const run = await lane.arm();
-    await travel(lane, pipeline);
-    await sleep(AFTERMATH_MS);
+  for (const pipeline of cluster.pipelines.slice(0, 2)) {
+    const run = await cluster.arm();
+    await runJourney(cluster, pipeline);
+    await sleep(SETTLE_MS);
     for (const { label, occurrence, moment } of await run.trace()) {
       found.set(keyOf({ label, occurrence, moment }), {
         label,
@@ -35,7 +40,7 @@ export async function listPoints(lane: Lane): Promise<Point[]> {
         moment,
       });
     }
-    await lane.arm();
+    await cluster.arm();
   }
   // Scheduled jobs run on their own timers, and have their own cases.
   return [...found.values()].filter(({ label }) => !/running_jobs/.test(label));
@@ -50,13 +55,13 @@ export function caseAt(fault: PointFault, point: Point): Case {
   const name = `${fault} ${keyOf(point)}`;
   return {
     name,
-    async run(lane, report) {
+    async run(cluster, report) {
       for (let attempt = 1; ; attempt++) {
-        const problems = await tryOnce(lane, report, fault, point);
+        const problems = await tryOnce(cluster, report, fault, point);
         if (problems) {
           return problems;
         }
-        if (attempt === TRIES) {
+        if (attempt === MAX_ATTEMPTS) {
           report.notReached(name);
           return [];
         }
@@ -67,74 +72,74 @@ export function caseAt(fault: PointFault, point: Point): Case {
 
 /** Returns undefined if the point was not reached. */
 async function tryOnce(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   fault: PointFault,
   point: Point,
 ): Promise<string[] | undefined> {
-  await lane.revive();
-  const run = await lane.arm({ fault, point });
-  const pipeline = lane.nextPipeline();
+  await cluster.ensureRunning();
+  const run = await cluster.arm({ fault, point });
+  const pipeline = cluster.nextPipeline();
   const problems: string[] = [];
   let journey: Journey | undefined;
-  let over = false;
-  const travelling = (async () => {
-    journey = await begin(lane, pipeline);
-    await finish(lane, journey);
+  let done = false;
+  const running = (async () => {
+    journey = await startJourney(cluster, pipeline);
+    await finishJourney(cluster, journey);
   })()
     .catch(error => {
       problems.push(String(error.message));
     })
     .finally(() => {
-      over = true;
+      done = true;
     });
   await until(
     'the point or the end',
-    async () => (await run.hasFired()) || over,
+    async () => (await run.hasFired()) || done,
     90_000,
   );
   if (!(await run.hasFired())) {
     // The last points come after the client has seen the result.
-    await sleep(AFTERMATH_MS);
+    await sleep(SETTLE_MS);
   }
   const hit = !(await run.cancel());
   if (hit) {
     report.injected(FAULT_NAMES[fault]);
-    await atPoint(lane, run, fault, travelling);
+    await atPoint(cluster, run, fault, running);
   }
-  await travelling;
+  await running;
   if (!hit && problems.length === 0) {
-    await lane.arm();
+    await cluster.arm();
     return undefined;
   }
   const trace = await run.trace();
   if (journey) {
-    problems.push(...(await checkAll(lane, report, [journey], { trace })));
+    problems.push(...(await checkAll(cluster, report, [journey], { trace })));
   }
   return problems;
 }
 
 /** Performs the suite's part of the fault while the process is at its point. */
 async function atPoint(
-  lane: Lane,
-  run: LaneRun,
+  cluster: TestCluster,
+  run: TracedRun,
   fault: PointFault,
-  travelling: Promise<void>,
+  running: Promise<void>,
 ): Promise<void> {
   const { replica: name } = await run.fired(30_000);
-  const replica = lane.replicas.find(each => each.name === name)!;
+  const replica = cluster.replicas.find(each => each.name === name)!;
   if (fault === 'kill') {
     await until('the process to be gone', () => !replica.isAlive, 30_000);
     replica.start();
   } else if (fault === 'pause') {
-    await travelling;
+    await running;
     replica.signal('SIGCONT');
-    await sleep(AFTERMATH_MS);
+    await sleep(SETTLE_MS);
   } else if (fault === 'hold') {
-    await lane.restartDatabase();
+    await cluster.restartDatabase();
     await run.release();
   } else if (fault === 'wipe') {
-    await lane.wipe();
+    await cluster.wipe();
     await run.release();
   }
 }
@@ -156,23 +161,23 @@ const isRepeated = ({ label, occurrence }: Point) =>
   /outbox|step_logs|update (pipelines|promotions|tasks)/.test(label);
 
 /** Steps that are equivalent to earlier ones. */
-const ALIKE = /\b(set|commit|slow|load|facts)\b (Running|Succeeded)/;
-const ALIKE_EFFECT = /^http: (slow|load|release|report)/;
+const EQUIVALENT_STEP = /\b(set|commit|slow|load|facts)\b (Running|Succeeded)/;
+const EQUIVALENT_EFFECT = /^http: (slow|load|release|report)/;
 
 /** One point of each kind. */
 const isMilestone = (point: Point) =>
   point.occurrence === 1 &&
   !/step_logs|^write: update/.test(point.label) &&
-  !ALIKE.test(point.label) &&
-  !ALIKE_EFFECT.test(point.label) &&
+  !EQUIVALENT_STEP.test(point.label) &&
+  !EQUIVALENT_EFFECT.test(point.label) &&
   (isHttp(point) || isPush(point) || (isWritten(point) && isAfter(point)));
 
 /** Selects the faults to inject at each point. */
-export function faultsAt(points: Point[], whole: boolean): Case[] {
-  const fit = points.filter(point => !isRepeated(point));
-  const at = (fault: PointFault, which: (point: Point) => boolean) =>
-    fit.filter(which).map(point => caseAt(fault, point));
-  if (!whole) {
+export function faultsAt(points: Point[], full: boolean): Case[] {
+  const candidates = points.filter(point => !isRepeated(point));
+  const at = (fault: PointFault, predicate: (point: Point) => boolean) =>
+    candidates.filter(predicate).map(point => caseAt(fault, point));
+  if (!full) {
     const late = (point: Point) =>
       isMilestone(point) &&
       (isPush(point) || isHttp(point)) &&

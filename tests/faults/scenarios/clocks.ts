@@ -1,26 +1,26 @@
 import { Case } from '../lib/Case';
 import { sleep } from '../lib/until';
-import { crowd } from './crowd';
+import { underLoad } from './underLoad';
 
 const MINUTE = 60_000;
-const MIDDLE_MS = 500;
+const FAULT_DELAY_MS = 500;
 
-function wrongBy(minutes: number): Case {
+function skewedBy(minutes: number): Case {
   return {
     name: `clock of one replica skewed by ${minutes} min, and the other is killed`,
-    run: (lane, report) =>
-      crowd(lane, report, {
+    run: (cluster, report) =>
+      underLoad(cluster, report, {
         overrides: { clockOffsetsMs: [0, minutes * MINUTE] },
         meanwhile: async () => {
           report.injected('clock of one replica skewed');
-          await sleep(MIDDLE_MS);
-          await lane.replicas[0].end('SIGKILL');
+          await sleep(FAULT_DELAY_MS);
+          await cluster.replicas[0].kill('SIGKILL');
           report.injected('SIGKILL');
-          lane.replicas[0].start();
+          cluster.replicas[0].start();
         },
       }),
   };
 }
 
 /** A replica with a skewed clock must not steal a valid lease. */
-export const clockCases: Case[] = [1, -1, 10, -10].map(wrongBy);
+export const clockCases: Case[] = [1, -1, 10, -10].map(skewedBy);

@@ -1,20 +1,20 @@
 import { Case } from '../lib/Case';
 import { ProxyState } from '../lib/Proxy';
 import { sleep } from '../lib/until';
-import { crowd } from './crowd';
+import { underLoad } from './underLoad';
 
 /** About half of the concurrent steps have finished after this time. */
-const MIDDLE_MS = 600;
+const FAULT_DELAY_MS = 600;
 
 function restarted(name: string, signal: NodeJS.Signals): Case {
   return {
     name: `PostgreSQL ${name} and restarted under load`,
-    run: (lane, report) =>
-      crowd(lane, report, {
+    run: (cluster, report) =>
+      underLoad(cluster, report, {
         meanwhile: async () => {
-          for (const pause of [MIDDLE_MS, 2 * MIDDLE_MS]) {
+          for (const pause of [FAULT_DELAY_MS, 2 * FAULT_DELAY_MS]) {
             await sleep(pause);
-            await lane.restartDatabase(signal);
+            await cluster.restartDatabase(signal);
             report.injected(`PostgreSQL ${name}`);
           }
         },
@@ -22,7 +22,7 @@ function restarted(name: string, signal: NodeJS.Signals): Case {
   };
 }
 
-function cable(
+function networkFault(
   name: string,
   state: ProxyState,
   replicas: number[],
@@ -30,17 +30,17 @@ function cable(
 ): Case {
   return {
     name: `${name} for ${leases} leases`,
-    run: (lane, report) =>
-      crowd(lane, report, {
+    run: (cluster, report) =>
+      underLoad(cluster, report, {
         meanwhile: async () => {
-          await sleep(MIDDLE_MS);
+          await sleep(FAULT_DELAY_MS);
           for (const n of replicas) {
-            lane.cables[n].state = state;
+            cluster.proxies[n].state = state;
             report.injected(name);
           }
-          await sleep(leases * lane.options.leaseMs);
+          await sleep(leases * cluster.options.leaseMs);
           for (const n of replicas) {
-            lane.cables[n].state = 'open';
+            cluster.proxies[n].state = 'open';
           }
         },
       }),
@@ -51,9 +51,9 @@ function cable(
 export const databaseCases: Case[] = [
   restarted('killed', 'SIGQUIT'),
   restarted('shut down cleanly', 'SIGINT'),
-  cable('connection of one replica broken', 'closed', [0], 0.1),
-  cable('connection of one replica broken', 'closed', [0], 1.5),
-  cable('connections of both replicas broken', 'closed', [0, 1], 1.5),
-  cable('connection of one replica silent', 'silent', [0], 1.5),
-  cable('connections of both replicas silent', 'silent', [0, 1], 1.5),
+  networkFault('connection of one replica broken', 'closed', [0], 0.1),
+  networkFault('connection of one replica broken', 'closed', [0], 1.5),
+  networkFault('connections of both replicas broken', 'closed', [0, 1], 1.5),
+  networkFault('connection of one replica silent', 'silent', [0], 1.5),
+  networkFault('connections of both replicas silent', 'silent', [0, 1], 1.5),
 ];

@@ -1,59 +1,71 @@
 import { Case } from '../lib/Case';
 import { checkAll } from '../lib/invariants';
-import { begin, deployment, finish, promoted } from '../lib/journey';
-import { Lane } from '../lib/Lane';
+import {
+  startJourney,
+  deployment,
+  finishJourney,
+  waitForPromotion,
+} from '../lib/journey';
+import { TestCluster } from '../lib/TestCluster';
 import { Report } from '../lib/Report';
 import { until } from '../lib/until';
 
 const TIMES = 100;
 
 /** Sends the same event many times to both replicas at once. */
-function flood(lane: Lane, event: ReturnType<typeof deployment>) {
+function flood(cluster: TestCluster, event: ReturnType<typeof deployment>) {
   return Promise.allSettled(
-    lane.replicas.flatMap(replica => {
-      const client = lane.clientOf(replica);
+    cluster.replicas.flatMap(replica => {
+      const client = cluster.clientOf(replica);
       return Array.from({ length: TIMES / 2 }, () => client.sendOnce(event));
     }),
   );
 }
 
 async function sameEvent(
-  lane: Lane,
+  cluster: TestCluster,
   report: Report,
   kill: boolean,
 ): Promise<string[]> {
-  await lane.revive();
-  const run = await lane.arm();
-  const pipeline = lane.nextPipeline();
-  const journey = await begin(lane, pipeline);
-  await promoted(lane, journey, 'dev');
-  const sending = flood(lane, deployment(journey));
+  await cluster.ensureRunning();
+  const run = await cluster.arm();
+  const pipeline = cluster.nextPipeline();
+  const journey = await startJourney(cluster, pipeline);
+  await waitForPromotion(cluster, journey, 'dev');
+  const sending = flood(cluster, deployment(journey));
   if (kill) {
-    await lane.replicas[0].end('SIGKILL');
+    await cluster.replicas[0].kill('SIGKILL');
     report.injected('SIGKILL');
-    lane.replicas[0].start();
+    cluster.replicas[0].start();
   }
-  const answers = await sending;
+  const responses = await sending;
   report.injected('duplicate event', TIMES - 1);
-  const refused = answers.filter(
-    answer => answer.status === 'fulfilled' && answer.value.status !== 202,
+  const refused = responses.filter(
+    response =>
+      response.status === 'fulfilled' && response.value.status !== 202,
   );
   const problems: string[] = refused.map(
-    answer => `a duplicate event got the response ${JSON.stringify(answer)}`,
+    response =>
+      `a duplicate event got the response ${JSON.stringify(response)}`,
   );
-  await finish(lane, journey);
+  await finishJourney(cluster, journey);
   problems.push(
-    ...(await checkAll(lane, report, [journey], { trace: await run.trace() })),
+    ...(await checkAll(cluster, report, [journey], {
+      trace: await run.trace(),
+    })),
   );
   return problems;
 }
 
 /** The version is unknown, so the event itself creates the freight. */
-async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
-  await lane.revive();
-  const pipeline = lane.nextPipeline();
-  const client = lane.client();
-  const { items } = await client.ask(
+async function unknownVersion(
+  cluster: TestCluster,
+  report: Report,
+): Promise<string[]> {
+  await cluster.ensureRunning();
+  const pipeline = cluster.nextPipeline();
+  const client = cluster.client();
+  const { items } = await client.request(
     `/pipelines?entityRef=component:default/${pipeline}`,
   );
   const pipelineId = items[0].id;
@@ -65,10 +77,10 @@ async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
     freight: '',
     event: `${pipeline}-${version}`,
   });
-  await flood(lane, event);
+  await flood(cluster, event);
   report.injected('duplicate event', TIMES - 1);
   const found = await until('the freight of the event', async () => {
-    const { items: freight } = await client.ask(
+    const { items: freight } = await client.request(
       `/pipelines/${pipelineId}/freight?limit=100`,
     );
     const own = freight.filter((each: any) =>
@@ -76,7 +88,7 @@ async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
     );
     return own.length > 0 && own;
   });
-  const timeline = await client.ask(
+  const timeline = await client.request(
     `/pipelines/${pipelineId}/timeline?freight=${found[0].id}&limit=100`,
   );
   const created = timeline.items.filter(
@@ -94,11 +106,11 @@ async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
 export const eventCases: Case[] = [
   {
     name: `the same event ${TIMES} times to both replicas`,
-    run: (lane, report) => sameEvent(lane, report, false),
+    run: (cluster, report) => sameEvent(cluster, report, false),
   },
   {
     name: `the same event ${TIMES} times to both replicas, one of which is killed`,
-    run: (lane, report) => sameEvent(lane, report, true),
+    run: (cluster, report) => sameEvent(cluster, report, true),
   },
   {
     name: `the same event of an unknown version ${TIMES} times to both replicas`,

@@ -1,15 +1,15 @@
 import { Case } from '../lib/Case';
-import { Lane } from '../lib/Lane';
+import { TestCluster } from '../lib/TestCluster';
 import { sleep, until } from '../lib/until';
 
 /** Like a production setting, but shorter. */
 const REFRESH_MS = 5_000;
 const OVERRIDES = { refreshMs: REFRESH_MS };
 /** A scheduler that waited for the timeout of the job would take ten minutes. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** Slow responses, so that a read is in progress at any moment. */
 const SLOW_MS = 2_000;
-const MOST_MS = 3_000;
+const MAX_JITTER_MS = 3_000;
 
 const TYPE = 'Reachable';
 const SIGNALS: NodeJS.Signals[] = ['SIGTERM', 'SIGKILL'];
@@ -21,13 +21,13 @@ const SIGNALS: NodeJS.Signals[] = ['SIGTERM', 'SIGKILL'];
 export const jobCases: Case[] = SIGNALS.flatMap(signal => [
   {
     name: `${signal} while documents are read`,
-    async run(lane, report) {
-      const pipeline = lane.nextPipeline();
-      await lane.revive(OVERRIDES);
-      await endAll(lane, signal);
-      report.injected(signal, lane.replicas.length);
-      const isRead = change(lane, pipeline, () => {});
-      await lane.revive(OVERRIDES);
+    async run(cluster, report) {
+      const pipeline = cluster.nextPipeline();
+      await cluster.ensureRunning(OVERRIDES);
+      await stopAll(cluster, signal);
+      report.injected(signal, cluster.replicas.length);
+      const isRead = change(cluster, pipeline, () => {});
+      await cluster.ensureRunning(OVERRIDES);
       await isRead();
       report.checked('reading');
       return [];
@@ -35,26 +35,26 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
   },
   {
     name: `${signal} while a condition is polled`,
-    async run(lane, report) {
-      const { documents, host } = lane.effects;
-      const pipeline = lane.nextPipeline();
+    async run(cluster, report) {
+      const { documents, host } = cluster.effects;
+      const pipeline = cluster.nextPipeline();
       const health = `health-of-${pipeline}`;
       const url = `http://${host}/documents/${health}`;
-      await lane.revive(OVERRIDES);
+      await cluster.ensureRunning(OVERRIDES);
       try {
-        await change(lane, pipeline, ({ stages }) => {
+        await change(cluster, pipeline, ({ stages }) => {
           stages[0].conditions = [
             { type: TYPE, uses: 'http', with: { url }, every: '3s' },
           ];
         })();
-        await hasStatus(lane, pipeline, 'False');
-        await endAll(lane, signal);
-        report.injected(signal, lane.replicas.length);
+        await waitForStatus(cluster, pipeline, 'False');
+        await stopAll(cluster, signal);
+        report.injected(signal, cluster.replicas.length);
         documents.set(health, 'It is well.');
-        await lane.revive(OVERRIDES);
-        await hasStatus(lane, pipeline, 'True');
+        await cluster.ensureRunning(OVERRIDES);
+        await waitForStatus(cluster, pipeline, 'True');
         report.checked('looking');
-        await change(lane, pipeline, ({ stages }) => {
+        await change(cluster, pipeline, ({ stages }) => {
           delete stages[0].conditions;
         })();
         return [];
@@ -66,12 +66,15 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
 ]);
 
 /** Stops both replicas while they wait for a response. */
-async function endAll(lane: Lane, signal: NodeJS.Signals): Promise<void> {
-  const { delays } = lane.effects;
+async function stopAll(
+  cluster: TestCluster,
+  signal: NodeJS.Signals,
+): Promise<void> {
+  const { delays } = cluster.effects;
   delays.set('documents', SLOW_MS);
   try {
-    await sleep(REFRESH_MS + Math.random() * MOST_MS);
-    await Promise.all(lane.replicas.map(replica => replica.end(signal)));
+    await sleep(REFRESH_MS + Math.random() * MAX_JITTER_MS);
+    await Promise.all(cluster.replicas.map(replica => replica.kill(signal)));
   } finally {
     delays.delete('documents');
   }
@@ -81,40 +84,54 @@ async function endAll(lane: Lane, signal: NodeJS.Signals): Promise<void> {
  * Changes a pipeline's document. Returns a function that waits until the change
  * was read.
  */
-function change(lane: Lane, pipeline: string, by: (spec: any) => void) {
-  const { documents } = lane.effects;
+function change(
+  cluster: TestCluster,
+  pipeline: string,
+  mutate: (spec: any) => void,
+) {
+  const { documents } = cluster.effects;
   const file = `${pipeline}.json`;
   const document = JSON.parse(documents.get(file)!);
   const description = `Changed at ${performance.now()}`;
   document.metadata.description = description;
-  by(document.spec);
+  mutate(document.spec);
   documents.set(file, JSON.stringify(document));
   return () =>
     until(
       'the changed document to be read',
-      async () => (await found(lane, pipeline)).description === description,
-      PATIENCE_MS,
+      async () =>
+        (await getPipeline(cluster, pipeline)).description === description,
+      TIMEOUT_MS,
     );
 }
 
-async function hasStatus(lane: Lane, pipeline: string, status: string) {
+async function waitForStatus(
+  cluster: TestCluster,
+  pipeline: string,
+  status: string,
+) {
   await until(
     `the condition to be ${status}`,
     async () => {
-      const { id } = await found(lane, pipeline);
-      const { stages } = await lane.client().ask(`/pipelines/${id}/board`);
+      const { id } = await getPipeline(cluster, pipeline);
+      const { stages } = await cluster
+        .client()
+        .request(`/pipelines/${id}/board`);
       const { conditions } = stages[0];
       return (
         conditions.find((one: any) => one.type === TYPE)?.status === status
       );
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 }
 
-async function found(lane: Lane, pipeline: string): Promise<any> {
-  const { items } = await lane
+async function getPipeline(
+  cluster: TestCluster,
+  pipeline: string,
+): Promise<any> {
+  const { items } = await cluster
     .client()
-    .ask(`/pipelines?entityRef=component:default/${pipeline}`);
+    .request(`/pipelines?entityRef=component:default/${pipeline}`);
   return items[0];
 }

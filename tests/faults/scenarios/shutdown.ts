@@ -1,13 +1,13 @@
 import { Case } from '../lib/Case';
-import type { TraceLine } from '../replica/Points';
-import { monotonic } from '../replica/Points';
+import type { TraceLine } from '../replica/FaultPoints';
+import { monotonic } from '../replica/FaultPoints';
 import { sleep } from '../lib/until';
-import { crowd } from './crowd';
+import { underLoad } from './underLoad';
 
 /** So long that the case would fail if it had to wait for a lease to expire. */
 const LEASE_MS = 120_000;
 /** Allowed delay before released work resumes, generous for a busy machine. */
-const AT_ONCE_MS = 45_000;
+const MAX_HANDOVER_MS = 45_000;
 const MOMENTS_MS = [50, 300, 700];
 
 /**
@@ -16,30 +16,30 @@ const MOMENTS_MS = [50, 300, 700];
  */
 export const shutdownCases: Case[] = MOMENTS_MS.map(moment => ({
   name: `SIGTERM ${moment} ms into concurrent promotions`,
-  async run(lane, report) {
+  async run(cluster, report) {
     // Keep steps running at all times.
-    lane.effects.delays.set('slow', 800);
-    const [ending] = lane.replicas;
+    cluster.effects.delays.set('slow', 800);
+    const [stopping] = cluster.replicas;
     let endedAt = Infinity;
     try {
-      return await crowd(lane, report, {
+      return await underLoad(cluster, report, {
         overrides: { leaseMs: LEASE_MS },
         meanwhile: async () => {
           await sleep(moment);
-          await ending.end('SIGTERM');
+          await stopping.kill('SIGTERM');
           report.injected('SIGTERM');
           endedAt = monotonic();
         },
-        also: trace => waitedFor(trace, ending.name, endedAt),
+        extraChecks: trace => lateHandovers(trace, stopping.name, endedAt),
       });
     } finally {
-      lane.effects.delays.delete('slow');
+      cluster.effects.delays.delete('slow');
     }
   },
 }));
 
 /** Finds work of the stopped replica that was not resumed promptly. */
-function waitedFor(
+function lateHandovers(
   trace: TraceLine[],
   ended: string,
   endedAt: number,
@@ -53,7 +53,7 @@ function waitedFor(
       if (
         before?.replica === ended &&
         line.replica !== ended &&
-        waited > AT_ONCE_MS
+        waited > MAX_HANDOVER_MS
       ) {
         problems.push(
           `${step} of ${work} resumed ${(waited / 1000).toFixed(

@@ -19,7 +19,7 @@ class TypeReader {
   constructor(
     private readonly source: ts.SourceFile,
     /** The package that declares each name. */
-    private readonly places: ReadonlyMap<string, string>,
+    private readonly packageByName: ReadonlyMap<string, string>,
     private readonly constants: ReadonlyMap<string, ts.TypeNode>,
   ) {}
 
@@ -28,11 +28,11 @@ class TypeReader {
     const bases = (node.heritageClauses ?? [])
       .flatMap(({ types }) => [...types])
       .map(({ expression }) => this.#named(expression.getText(this.source)));
-    const made = [...node.members].find(ts.isConstructorDeclaration);
+    const ctor = [...node.members].find(ts.isConstructorDeclaration);
     return {
       ...this.#ofMembers([...node.members]),
       ...(bases.length > 0 && { allOf: bases }),
-      ...(made && this.ofCall(made)),
+      ...(ctor && this.ofCall(ctor)),
     };
   }
 
@@ -106,7 +106,11 @@ class TypeReader {
     if (name === 'Record') {
       return { type: 'object', additionalProperties: parts[1] };
     }
-    if (parts.length > 0 && !this.places.has(name) && !DERIVED.test(name)) {
+    if (
+      parts.length > 0 &&
+      !this.packageByName.has(name) &&
+      !DERIVED.test(name)
+    ) {
       return { of: parts };
     }
     return this.#named(name);
@@ -117,7 +121,10 @@ class TypeReader {
   }: ts.SignatureDeclaration | ts.ClassDeclaration | ts.InterfaceDeclaration) {
     for (const { name, constraint } of typeParameters) {
       this.#bounds.delete(name.text);
-      if (constraint && this.places.has(constraint.getText(this.source))) {
+      if (
+        constraint &&
+        this.packageByName.has(constraint.getText(this.source))
+      ) {
         this.#bounds.set(name.text, constraint);
       }
     }
@@ -128,9 +135,9 @@ class TypeReader {
     if (bound) {
       return this.ofType(bound);
     }
-    const place = this.places.get(name);
-    if (place) {
-      return { $ref: `#/${place}/${name}/schema` };
+    const packageKey = this.packageByName.get(name);
+    if (packageKey) {
+      return { $ref: `#/${packageKey}/${name}/schema` };
     }
     return DERIVED.test(name) || TYPE_PARAMETER.test(name)
       ? { opaque: true }
@@ -176,16 +183,18 @@ export function readExports(
 ): Exports {
   const [, text] = /```ts\n([\s\S]*?)\n```/.exec(report)!;
   const source = ts.createSourceFile('report.ts', text, ts.ScriptTarget.Latest);
-  const places = new Map<string, string>();
+  const packageByName = new Map<string, string>();
   for (const node of source.statements) {
     if (ts.isImportDeclaration(node)) {
       const from = packages[(node.moduleSpecifier as ts.StringLiteral).text];
       const named = node.importClause?.namedBindings;
       if (from && named && ts.isNamedImports(named)) {
-        named.elements.forEach(({ name }) => places.set(name.text, from));
+        named.elements.forEach(({ name }) =>
+          packageByName.set(name.text, from),
+        );
       }
     } else if ('name' in node) {
-      places.set((node.name as ts.Identifier).text, own);
+      packageByName.set((node.name as ts.Identifier).text, own);
     }
   }
   const constants = new Map<string, ts.TypeNode>();
@@ -194,7 +203,7 @@ export function readExports(
       constants.set((name as ts.Identifier).text, type!);
     }
   }
-  const reader = new TypeReader(source, places, constants);
+  const reader = new TypeReader(source, packageByName, constants);
   return Object.fromEntries(
     source.statements.flatMap((node): Array<[string, Exports[string]]> => {
       if (ts.isFunctionDeclaration(node)) {

@@ -1,6 +1,6 @@
-import { Breaks } from './breaks';
+import { BreakingChanges } from './BreakingChanges';
 import { Exports } from './declarations';
-import { pointingInto, Schema } from './schema';
+import { resolverFor, Schema } from './schema';
 import { ApiContent, ApiOperation, OpenApi, Surface } from './surface';
 
 /** Lists the breaking changes since a release, one message each. */
@@ -19,13 +19,15 @@ export function missing(then: Surface, now: Surface): string[] {
 }
 
 export function missingCalls(then: OpenApi, now: OpenApi): string[] {
-  const breaks = new Breaks(pointingInto(then), pointingInto(now));
+  const breaks = new BreakingChanges(resolverFor(then), resolverFor(now));
   return Object.entries(then.paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, operation]) => {
       const call = `${method.toUpperCase()} ${path}`;
-      const today = now.paths[path]?.[method];
-      return today
-        ? ofOperation(operation, today, breaks).map(what => `${call} ${what}`)
+      const current = now.paths[path]?.[method];
+      return current
+        ? ofOperation(operation, current, breaks).map(
+            problem => `${call} ${problem}`,
+          )
         : [`${call} was removed`];
     }),
   );
@@ -34,20 +36,22 @@ export function missingCalls(then: OpenApi, now: OpenApi): string[] {
 function ofOperation(
   then: ApiOperation,
   now: ApiOperation,
-  breaks: Breaks,
+  breaks: BreakingChanges,
 ): string[] {
-  const asked = {
+  const parameters = {
     then: parametersOf(then),
     now: parametersOf(now),
     side: 'taken' as const,
   };
   const body = { then: then.requestBody, now: now.requestBody };
   return [
-    ...breaks.find(asked).map(what => `has incompatible input: ${what}`),
+    ...breaks
+      .find(parameters)
+      .map(problem => `has incompatible input: ${problem}`),
     ...(body.now?.required && !body.then ? ['requires a body'] : []),
     ...(body.then
       ? ofContent(body.then.content, body.now?.content, 'taken', breaks).map(
-          what => `has incompatible input: ${what}`,
+          problem => `has incompatible input: ${problem}`,
         )
       : []),
     ...Object.entries(then.responses)
@@ -56,7 +60,7 @@ function ofOperation(
           ? ofContent(content, now.responses[status].content, 'given', breaks)
           : [`${status} was removed`],
       )
-      .map(what => `has incompatible output: ${what}`),
+      .map(problem => `has incompatible output: ${problem}`),
   ];
 }
 
@@ -81,7 +85,7 @@ function ofContent(
   then: ApiContent,
   now: ApiContent = {},
   side: 'taken' | 'given',
-  breaks: Breaks,
+  breaks: BreakingChanges,
 ): string[] {
   return Object.entries(then).flatMap(([kind, { schema }]) =>
     now[kind]
@@ -99,11 +103,14 @@ export function missingSchemas(
     if (!now[name]) {
       return [`The ${name} was removed`];
     }
-    const breaks = new Breaks(pointingInto(schema), pointingInto(now[name]));
-    const told = side === 'taken' ? 'input' : 'output';
+    const breaks = new BreakingChanges(
+      resolverFor(schema),
+      resolverFor(now[name]),
+    );
+    const direction = side === 'taken' ? 'input' : 'output';
     return breaks
       .find({ then: schema, now: now[name], side })
-      .map(what => `The ${name} has incompatible ${told}: ${what}`);
+      .map(problem => `The ${name} has incompatible ${direction}: ${problem}`);
   });
 }
 
@@ -112,21 +119,21 @@ export function missingExports(
   present: Record<string, Exports>,
 ): string[] {
   const [then, now] = [released, present].map(withoutTexts);
-  const breaks = new Breaks(pointingInto(then), pointingInto(now));
+  const breaks = new BreakingChanges(resolverFor(then), resolverFor(now));
   return Object.entries(then).flatMap(([name, exports]) =>
     Object.entries(exports).flatMap(([exported, { value, schema }]) => {
-      const today = now[name]?.[exported];
-      if (!today || (value && !today.value)) {
+      const current = now[name]?.[exported];
+      if (!current || (value && !current.value)) {
         return [`${name} does not export ${exported}`];
       }
       const [given, taken] = (['given', 'taken'] as const).map(side =>
-        breaks.find({ then: schema, now: today.schema, side }, exported),
+        breaks.find({ then: schema, now: current.schema, side }, exported),
       );
       // A type may be used as input, output or both, so only changes that break
       // both count. The rest is caught through the functions that use it.
-      return (value ? given : given.filter(what => taken.includes(what))).map(
-        what => `${name} has an incompatible export: ${what}`,
-      );
+      return (
+        value ? given : given.filter(problem => taken.includes(problem))
+      ).map(problem => `${name} has an incompatible export: ${problem}`);
     }),
   );
 }

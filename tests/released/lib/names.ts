@@ -26,7 +26,7 @@ export function readNames(): Record<string, string[]> {
     annotation: [PIPELINE_REF_ANNOTATION],
     permission: promotionsPermissions.map(({ name }) => name),
     'topic of events': [PROMOTIONS_TOPIC],
-    'kind of event': found(
+    'kind of event': findAll(
       KIND,
       'plugins/promotions-{common,backend}/src/**/*.ts',
     ),
@@ -37,18 +37,18 @@ export function readNames(): Record<string, string[]> {
         name,
         ...attributes.map(attribute => `${name}{${attribute}}`),
       ]),
-    'variable with the default': found(
+    'variable with the default': findAll(
       VARIABLE,
       'scripts/lib/*.mjs',
       'demo/src/shared/settings.ts',
     ),
-    'flag of npm start': found(FLAG, 'scripts/start.mjs'),
-    'command of yarn demo': found(COMMAND, 'demo/src/cli.ts'),
+    'flag of npm start': findAll(FLAG, 'scripts/start.mjs'),
+    'command of yarn demo': findAll(COMMAND, 'demo/src/cli.ts'),
   };
 }
 
 /** The distinct matches of the pattern's groups in the files. */
-function found(pattern: RegExp, ...files: string[]): string[] {
+function findAll(pattern: RegExp, ...files: string[]): string[] {
   const matches = fs
     .globSync(files, { cwd: ROOT })
     .filter(file => !/__testUtils__|\.test\.ts$/.test(file))

@@ -28,7 +28,7 @@ export interface Schema {
 export type Resolve = (ref: string) => Schema;
 
 /** Creates a resolver for references such as `#/components/schemas/Freight`. */
-export const pointingInto =
+export const resolverFor =
   (root: object): Resolve =>
   ref =>
     ref

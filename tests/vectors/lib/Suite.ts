@@ -31,8 +31,8 @@ export function defineSuite<
       if (problems.length > 0) {
         return problems;
       }
-      const answer = await suite.run(suite.input.parse(input));
-      return differences(suite.expect.parse(expected), answer);
+      const actual = await suite.run(suite.input.parse(input));
+      return differences(suite.expect.parse(expected), actual);
     },
   };
 }

@@ -18,33 +18,33 @@ import {
   Store,
   Engine,
   EventReceiver,
-  KnownSender,
+  ConfiguredSender,
   PipelineAccess,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { write } from '@promotions/testkit/fixtures';
+import { writeChanges } from '@promotions/testkit/fixtures';
 
 const ENTITY = 'component:default/vectors';
 const REF = 'url:https://vectors.example.com/promotions.yaml';
 const SENDER = 'cluster';
 const SECRET = 'a secret of the vectors';
-const CLUSTER: KnownSender = {
+const CLUSTER: ConfiguredSender = {
   name: SENDER,
   secrets: [SECRET],
   auth: 'hmac',
   format: 'promotions',
   mappings: [],
-  maySpeakFor: () => true,
+  mayReportFor: () => true,
 };
 
-export const silent: LoggerService = {
+export const silentLogger: LoggerService = {
   error: () => {},
   warn: () => {},
   info: () => {},
   debug: () => {},
-  child: () => silent,
+  child: () => silentLogger,
 };
 
-const unaudited: AuditorService = {
+const noopAuditor: AuditorService = {
   createEvent: async () => ({
     success: async () => {},
     fail: async () => {},
@@ -97,7 +97,7 @@ export async function openBackend(options: {
       startTime: options.since,
     },
   );
-  await fill(store, pipelineId, options);
+  await seed(store, pipelineId, options);
   access.store = withSoak(store, options.freight);
   const route = await serve(engine, access);
   return {
@@ -120,7 +120,7 @@ export async function openBackend(options: {
 }
 
 /** Stores the initial state of the case. */
-async function fill(
+async function seed(
   store: Store,
   pipelineId: string,
   options: Parameters<typeof openBackend>[0],
@@ -142,7 +142,7 @@ async function fill(
     })),
   );
   const { revision } = (await store.getPipeline(pipelineId))!;
-  await write(
+  await writeChanges(
     store,
     pipelineId,
     revision,
@@ -176,7 +176,7 @@ async function fill(
  * case.
  */
 function withSoak(store: Store, freight: FreightWithStatus[]): Store {
-  const told = new Map(
+  const verifiedById = new Map(
     freight.map(({ id, status }) => [id, status.verifiedIn]),
   );
   return new Proxy(store, {
@@ -191,7 +191,7 @@ function withSoak(store: Store, freight: FreightWithStatus[]): Store {
           for (const [stage, verified] of Object.entries(status.verifiedIn)) {
             verified.longestSoakMs = Math.max(
               verified.longestSoakMs,
-              told.get(id)?.[stage]?.longestSoakMs ?? 0,
+              verifiedById.get(id)?.[stage]?.longestSoakMs ?? 0,
             );
           }
         }
@@ -210,15 +210,20 @@ async function serve(engine: Engine, access: PipelineAccess) {
   app.use(
     createEventRouter({
       senders: new Map([[SENDER, CLUSTER]]),
-      receiver: new EventReceiver({ engine, matcher, auditor: unaudited, now }),
-      auditor: unaudited,
+      receiver: new EventReceiver({
+        engine,
+        matcher,
+        auditor: noopAuditor,
+        now,
+      }),
+      auditor: noopAuditor,
       now,
     }),
   );
   app.use(
     MiddlewareFactory.create({
       config: new ConfigReader({}),
-      logger: silent,
+      logger: silentLogger,
     }).error(),
   );
   const server = createServer(app).listen(0, '127.0.0.1');

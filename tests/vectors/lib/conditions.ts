@@ -3,7 +3,9 @@ import { z } from 'zod';
 import { instant } from './values';
 
 /** YAML parses an unquoted True as a boolean. */
-export const statusSchema = z.union([z.string(), z.boolean()]).transform(truth);
+export const statusSchema = z
+  .union([z.string(), z.boolean()])
+  .transform(toStatus);
 
 /** A condition in a case. */
 export const conditionSchema = z.strictObject({
@@ -19,7 +21,7 @@ export const conditionSchema = z.strictObject({
   expiresAt: instant.optional(),
 });
 
-function truth(status: string | boolean): string {
+function toStatus(status: string | boolean): string {
   if (typeof status === 'string') {
     return status;
   }

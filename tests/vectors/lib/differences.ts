@@ -14,7 +14,7 @@ export function differences(
         differences(value, actual[key], path ? `${path}.${key}` : key),
       );
   }
-  const [wanted, got] = [shown(expected), shown(actual)];
+  const [wanted, got] = [canonical(expected), canonical(actual)];
   return wanted === got ? [] : [`${path} is ${got}, not ${wanted}`];
 }
 
@@ -23,7 +23,7 @@ function isMap(value: unknown): value is Record<string, unknown> {
 }
 
 /** Canonical JSON with sorted keys. */
-function shown(value: unknown): string {
+function canonical(value: unknown): string {
   return (
     JSON.stringify(value, (_key, item: unknown) =>
       isMap(item)

@@ -38,7 +38,7 @@ export function readPipeline(
 }
 
 /** A valid expression that is never evaluated. */
-const STAND_IN = 'true';
+const PLACEHOLDER = 'true';
 
 /**
  * Like `readPipeline`, but allows invalid gate expressions, so that a case can
@@ -47,7 +47,8 @@ const STAND_IN = 'true';
  * @throws Error if the document is otherwise invalid
  */
 export function readPipelineWithAnyExpression(given: DocumentPart): Pipeline {
-  const held: Array<{ stage: number; gate: number; expression: string }> = [];
+  const originals: Array<{ stage: number; gate: number; expression: string }> =
+    [];
   const stages = partsOf(partOf(given.spec ?? given).stages);
   const replaced = stages.map((stage, stageIndex) => {
     const gates = partsOf(stage.gates);
@@ -60,12 +61,12 @@ export function readPipelineWithAnyExpression(given: DocumentPart): Pipeline {
             if (typeof expression !== 'string') {
               return gate;
             }
-            held.push({ stage: stageIndex, gate: gateIndex, expression });
-            return { ...gate, expression: STAND_IN };
+            originals.push({ stage: stageIndex, gate: gateIndex, expression });
+            return { ...gate, expression: PLACEHOLDER };
           }),
         };
   });
-  if (held.length === 0) {
+  if (originals.length === 0) {
     return readPipeline(given);
   }
   const pipeline = readPipeline(
@@ -73,7 +74,7 @@ export function readPipelineWithAnyExpression(given: DocumentPart): Pipeline {
       ? { ...given, spec: { ...partOf(given.spec), stages: replaced } }
       : { ...given, stages: replaced },
   );
-  for (const { stage, gate, expression } of held) {
+  for (const { stage, gate, expression } of originals) {
     const read = pipeline.stages[stage].gates[gate];
     if (read.kind === 'expression') {
       read.expression = expression;

@@ -44,7 +44,7 @@ function readVectorFile(folder: string, file: string): VectorFile {
   }
   const read = fileSchema.safeParse(content);
   if (!read.success) {
-    return { path: file, problem: tell(read.error) };
+    return { path: file, problem: formatError(read.error) };
   }
   const { suite, cases } = read.data;
   return {
@@ -58,10 +58,10 @@ function readCase(item: unknown, index: number): VectorCase {
   const read = caseSchema.safeParse(item);
   return read.success
     ? read.data
-    : { name: `case ${index + 1}`, problem: tell(read.error) };
+    : { name: `case ${index + 1}`, problem: formatError(read.error) };
 }
 
-function tell(error: z.ZodError): string {
+function formatError(error: z.ZodError): string {
   return error.issues
     .map(({ path: where, message }) =>
       where.length > 0 ? `${where.join('.')}: ${message}` : message,

@@ -8,7 +8,7 @@ import { byName, duration, instant, version } from './values';
 /** The implicit origin of a pipeline that declares none. */
 export const DEFAULT_ORIGIN = 'default';
 /** The actor for cases that name none. */
-const SOMEBODY = 'user:default/somebody';
+const DEFAULT_ACTOR = 'user:default/somebody';
 
 const rejectionKeys = {
   reason: z.string().optional(),
@@ -118,7 +118,7 @@ export function readFreight(
     metadata: given.metadata ?? {},
     labels: given.labels ?? {},
     createdAt: given.createdAt ?? now,
-    createdBy: SOMEBODY,
+    createdBy: DEFAULT_ACTOR,
     status: readStatus(given.status ?? {}, now),
   };
 }
@@ -138,7 +138,7 @@ function readStatus(
     clearedFor: mapValues(
       given.approvedFor,
       ({ by, at, approvedAt, reason }) => ({
-        by: by ?? SOMEBODY,
+        by: by ?? DEFAULT_ACTOR,
         at: at ?? approvedAt ?? now,
         reason,
       }),
@@ -146,7 +146,7 @@ function readStatus(
     rejections: (given.rejected ?? []).map(
       ({ reason, by, at, rejectedAt, stage }) => ({
         reason: reason ?? 'No reason was given.',
-        by: by ?? SOMEBODY,
+        by: by ?? DEFAULT_ACTOR,
         at: at ?? rejectedAt ?? now,
         stage,
       }),

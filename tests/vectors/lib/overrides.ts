@@ -13,7 +13,7 @@ import { readPipeline } from './documents';
 import { instant } from './values';
 
 /** Default duration of an override, longer than any case needs. */
-const LONG_MS = 24 * 60 * 60 * 1000;
+const DEFAULT_DURATION_MS = 24 * 60 * 60 * 1000;
 
 const gateDocument = z.record(z.string(), z.unknown());
 
@@ -79,7 +79,7 @@ export function readOverrides(
       at: override.at ?? about.now,
       expiresAt:
         override.expiresAt ??
-        new Date(Date.parse(about.now) + LONG_MS).toISOString(),
+        new Date(Date.parse(about.now) + DEFAULT_DURATION_MS).toISOString(),
     };
   });
 }

@@ -29,7 +29,7 @@ export const peopleSchema = {
 /**
  * A user's decision on a gate. `withdraw` cancels the user's earlier decision.
  */
-export const saidSchema = z.strictObject({
+export const approvalSchema = z.strictObject({
   by: z.string(),
   decision: z
     .enum([
@@ -45,7 +45,7 @@ export const saidSchema = z.strictObject({
   comment: z.string().optional(),
 });
 
-type Said = z.output<typeof saidSchema>;
+type ApprovalCase = z.output<typeof approvalSchema>;
 
 /**
  * Expands a short name to an entity ref: a group if the case lists its members,
@@ -91,20 +91,20 @@ export function readPeople(given: {
  * withdrawn ones. Missing timestamps default to `now`.
  */
 export function readApprovals(
-  said: readonly Said[],
+  decisions: readonly ApprovalCase[],
   about: Pick<Approval, 'stage' | 'freight' | 'gate'>,
   now: string,
   ref: (text: string) => string,
 ): Approval[] {
-  const kept = new Map<string, Approval>();
-  const inOrder = said
+  const latest = new Map<string, Approval>();
+  const inOrder = decisions
     .map(({ by, at = now, ...rest }) => ({ ...rest, by: ref(by), at }))
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
   for (const { by, at, decision, comment } of inOrder) {
-    kept.delete(by);
+    latest.delete(by);
     if (!decision.startsWith('withdraw')) {
       const approves = decision.startsWith('approve');
-      kept.set(by, {
+      latest.set(by, {
         ...about,
         by,
         at,
@@ -113,7 +113,7 @@ export function readApprovals(
       });
     }
   }
-  return [...kept.values()];
+  return [...latest.values()];
 }
 
 /** Expands the approver names in a document fragment to entity refs. */

@@ -25,7 +25,7 @@ import { DEFAULT_NOW, duration } from './values';
 const taskPhase = z.enum(['verification', 'promotionTasks']);
 
 /** One event in a stage. The engine reconciles after each. */
-export const happening = z.union([
+export const stageEventSchema = z.union([
   /** A task of the current round changes state. */
   z.strictObject({
     task: z.string(),
@@ -49,7 +49,7 @@ export const happening = z.union([
   z.strictObject({ declare: z.record(z.string(), z.unknown()) }),
 ]);
 
-export type Happening = z.output<typeof happening>;
+export type StageEvent = z.output<typeof stageEventSchema>;
 
 const ACTOR = 'user:default/vectors';
 
@@ -57,7 +57,7 @@ const ACTOR = 'user:default/vectors';
  * Simulates a stage run after freight has entered the stage, with one
  * reconciliation pass per event.
  */
-export class StageRunStory {
+export class StageRunSimulation {
   #snapshot: PipelineSnapshot;
   #now = new Date(DEFAULT_NOW);
   #ids = 0;
@@ -81,8 +81,8 @@ export class StageRunStory {
     this.#reconcile();
   }
 
-  happen(what: Happening) {
-    const changes = this.#changes(what);
+  handle(event: StageEvent) {
+    const changes = this.#changes(event);
     if (changes) {
       this.#snapshot = this.#apply(this.#snapshot, changes);
     }
@@ -90,7 +90,7 @@ export class StageRunStory {
   }
 
   /** The result for the case's initial freight. */
-  answer(): Record<string, unknown> {
+  result(): Record<string, unknown> {
     const run = this.#snapshot.runs.find(({ freight }) => freight === 'f1')!;
     const { deploy, verification, promotionTasks } = run;
     return {
@@ -107,22 +107,22 @@ export class StageRunStory {
     };
   }
 
-  #changes(what: Happening): Partial<PassChanges> | undefined {
+  #changes(event: StageEvent): Partial<PassChanges> | undefined {
     const snapshot = this.#snapshot;
     const now = this.#now;
     const run = this.#run();
     const at = now.toISOString();
-    if ('task' in what) {
-      const { state, message } = what;
+    if ('task' in event) {
+      const { state, message } = event;
       const task = snapshot.tasks.find(
         ({ name, runId, round, ...rest }) =>
-          name === what.task &&
+          name === event.task &&
           runId === run.id &&
           round === run.round &&
           isUnfinished(rest),
       );
       if (!task) {
-        throw new Error(`Task ${what.task} is not running.`);
+        throw new Error(`Task ${event.task} is not running.`);
       }
       return {
         tasksUpdated: [
@@ -130,20 +130,20 @@ export class StageRunStory {
             id: task.id,
             state,
             ...(message !== undefined && { message }),
-            ...(!isUnfinished(what) && { finishedAt: at }),
+            ...(!isUnfinished(event) && { finishedAt: at }),
           },
         ],
       };
     }
-    if ('target' in what) {
+    if ('target' in event) {
       return {
         targets: [
           {
             stage: run.stage,
-            target: what.target,
+            target: event.target,
             revision: run.freight,
             freight: run.freight,
-            phase: what.phase,
+            phase: event.phase,
             drift: false,
             at,
             receivedAt: at,
@@ -151,27 +151,31 @@ export class StageRunStory {
         ],
       };
     }
-    if ('after' in what) {
-      this.#now = new Date(now.getTime() + what.after);
+    if ('after' in event) {
+      this.#now = new Date(now.getTime() + event.after);
       return undefined;
     }
-    if ('freight' in what) {
+    if ('freight' in event) {
       const { origin } = snapshot.freight[0];
-      const freight = readFreight({ id: what.freight, origin }, at);
+      const freight = readFreight({ id: event.freight, origin }, at);
       this.#snapshot = this.#apply(snapshot, { freightCreated: [freight] });
       this.#enter(freight.id);
       return undefined;
     }
-    if ('rerun' in what) {
-      const phase = what.rerun;
-      const asked = { snapshot, run, phase, actor: ACTOR, now };
-      return this.#unlessRefused(canRerun(asked).reason, () => rerunRun(asked));
+    if ('rerun' in event) {
+      const phase = event.rerun;
+      const request = { snapshot, run, phase, actor: ACTOR, now };
+      return this.#unlessRefused(canRerun(request).reason, () =>
+        rerunRun(request),
+      );
     }
-    if ('abort' in what) {
-      const asked = { snapshot, run, actor: what.abort, now };
-      return this.#unlessRefused(canAbort(asked).reason, () => abortRun(asked));
+    if ('abort' in event) {
+      const request = { snapshot, run, actor: event.abort, now };
+      return this.#unlessRefused(canAbort(request).reason, () =>
+        abortRun(request),
+      );
     }
-    const stage = this.redeclare(what.declare);
+    const stage = this.redeclare(event.declare);
     this.#snapshot = { ...snapshot, pipeline: pipelineOf([stage]) };
     return undefined;
   }

@@ -35,7 +35,7 @@ const behaviours: Record<string, Behaviour> = {
  * @param recordAttempt - receives the step ID and returns the attempt number
  */
 export function stepRunners(
-  note: (step: string) => number,
+  recordAttempt: (step: string) => number,
 ): Map<string, StepRunner> {
   const runners = Object.entries(behaviours).map(([uses, behave]) =>
     createStepRunner({
@@ -48,7 +48,7 @@ export function stepRunners(
             : z.strictObject({}),
       },
       async run({ alias, config }) {
-        note(alias);
+        recordAttempt(alias);
         return behave(config);
       },
     }),
@@ -62,7 +62,7 @@ export function stepRunners(
       }),
     },
     async run({ alias, config: { does } }) {
-      const attempt = note(alias);
+      const attempt = recordAttempt(alias);
       return behaviours[does[Math.min(attempt, does.length) - 1]]({});
     },
   });

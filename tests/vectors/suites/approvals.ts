@@ -7,7 +7,7 @@ import {
   readApprovals,
   readPeople,
   refReader,
-  saidSchema,
+  approvalSchema,
   withFullRefs,
 } from '../lib/people';
 import { pipelineOf, snapshotOf } from '../lib/snapshot';
@@ -28,7 +28,7 @@ export const approvals = defineSuite({
         ...(approval as object | undefined),
       }))
       .default({}),
-    decisions: z.array(saidSchema).default([]),
+    decisions: z.array(approvalSchema).default([]),
     requestedBy: z.string().nullish(),
     ...peopleSchema,
   }),
@@ -63,7 +63,10 @@ export const approvals = defineSuite({
       now: new Date(now),
       actor: input.requestedBy ? ref(input.requestedBy) : undefined,
     });
-    const asked = requirements.find(({ id }) => id === GATE);
-    return { status: asked?.status, missing: asked?.approval?.missing };
+    const requirement = requirements.find(({ id }) => id === GATE);
+    return {
+      status: requirement?.status,
+      missing: requirement?.approval?.missing,
+    };
   },
 });

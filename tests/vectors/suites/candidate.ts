@@ -12,7 +12,7 @@ import { pipelineOf, snapshotOf } from '../lib/snapshot';
 import { defineSuite } from '../lib/Suite';
 import { DEFAULT_NOW, instant } from '../lib/values';
 
-const SOMEBODY = 'user:default/somebody';
+const DEFAULT_ACTOR = 'user:default/somebody';
 
 const promotionSchema = z.strictObject({
   id: z.string().optional(),
@@ -141,7 +141,7 @@ function readPromotion(
     phase: given.phase,
     priority: 0,
     trigger: 'person',
-    requestedBy: SOMEBODY,
+    requestedBy: DEFAULT_ACTOR,
     createdAt,
     startedAt: given.startedAt,
     finishedAt: given.finishedAt,
@@ -168,7 +168,7 @@ function readHolds(
   return held.map(origin => ({
     stage: given.stage ?? stage,
     origin,
-    by: given.by ?? SOMEBODY,
+    by: given.by ?? DEFAULT_ACTOR,
     at: given.at ?? now,
     reason: given.reason,
   }));

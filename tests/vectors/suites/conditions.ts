@@ -69,10 +69,10 @@ export const conditions = defineSuite({
       freight,
       now: new Date(now),
     });
-    const asked = requirements.find(({ id }) => id === GATE);
+    const requirement = requirements.find(({ id }) => id === GATE);
     return {
-      status: asked?.status,
-      error: asked?.details?.error !== undefined,
+      status: requirement?.status,
+      error: requirement?.details?.error !== undefined,
     };
   },
 });

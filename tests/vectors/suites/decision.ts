@@ -15,7 +15,7 @@ import {
   readApprovals,
   readPeople,
   refReader,
-  saidSchema,
+  approvalSchema,
   withFullRefs,
 } from '../lib/people';
 import { snapshotOf } from '../lib/snapshot';
@@ -30,7 +30,7 @@ const requirementStatus = z.enum([
   'NotEvaluated',
 ]);
 
-const gateApprovalSchema = saidSchema.extend({
+const gateApprovalSchema = approvalSchema.extend({
   /** Defaults to all approval gates of the stage. */
   gate: z.string().optional(),
   stage: z.string().optional(),
@@ -126,7 +126,7 @@ function approvalsOf(
   freight: string,
   ref: (text: string) => string,
 ): PipelineSnapshot['approvals'] {
-  const said = input.approvals.flatMap(
+  const decisions = input.approvals.flatMap(
     ({ gate, stage: at, freight: of, ...rest }) => {
       const gates =
         gate === undefined
@@ -139,11 +139,11 @@ function approvalsOf(
     },
   );
   const keys = new Map(
-    said.map(({ about }) => [JSON.stringify(about), about] as const),
+    decisions.map(({ about }) => [JSON.stringify(about), about] as const),
   );
   return [...keys].flatMap(([key, about]) =>
     readApprovals(
-      said
+      decisions
         .filter(one => JSON.stringify(one.about) === key)
         .map(({ rest }) => rest),
       about,

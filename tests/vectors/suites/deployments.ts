@@ -20,12 +20,12 @@ const eventSchema = z.strictObject({
 
 type EventCase = z.output<typeof eventSchema>;
 
-interface Moved {
+interface StageFreight {
   stage: string;
   freight: string;
 }
 
-const byStage = (all: Moved[]) =>
+const byStage = (all: StageFreight[]) =>
   [...all].sort((a, b) => (a.stage + a.freight < b.stage + b.freight ? -1 : 1));
 
 export const deployments = defineSuite({
@@ -50,7 +50,7 @@ export const deployments = defineSuite({
   async run(input) {
     const pipeline = readPipeline(input.pipeline);
     const [{ name: origin }] = pipeline.origins;
-    const events = timed(input.seen, input.event, input.now);
+    const events = withTimestamps(input.seen, input.event, input.now);
     const backend = await openBackend({
       pipeline,
       freight: input.freight.map(given =>
@@ -64,7 +64,11 @@ export const deployments = defineSuite({
       for (const event of events.slice(0, last)) {
         await backend.send(event, event.at);
       }
-      return await answer(backend, events[last], input.now ?? events[last].at);
+      return await effectsOf(
+        backend,
+        events[last],
+        input.now ?? events[last].at,
+      );
     } finally {
       await backend.close();
     }
@@ -75,15 +79,15 @@ export const deployments = defineSuite({
  * Sends the event and returns its effects, excluding those that would have
  * happened without it.
  */
-async function answer(
+async function effectsOf(
   backend: TestBackend,
   event: EventCase & { at: string },
   now: string,
 ): Promise<Record<string, unknown>> {
   backend.setNow(now);
-  const known = await readSnapshot(backend.access, backend.pipelineId);
-  const anyway = planPass({
-    snapshot: known,
+  const initial = await readSnapshot(backend.access, backend.pipelineId);
+  const baseline = planPass({
+    snapshot: initial,
     now: new Date(now),
     newId: () => 'discarded',
   }).snapshot.promotions;
@@ -91,9 +95,9 @@ async function answer(
   const status = await backend.send(event, now);
 
   const after = await readSnapshot(backend.access, backend.pipelineId);
-  const expected = new Set(anyway.map(promotion => moved(promotion)));
+  const expected = new Set(baseline.map(promotion => promotionKey(promotion)));
   const created = after.freight.find(
-    ({ id }) => !known.freight.some(freight => freight.id === id),
+    ({ id }) => !initial.freight.some(freight => freight.id === id),
   );
   const [artifact] = created?.artifacts ?? [];
   const target = after.targets.find(
@@ -103,7 +107,7 @@ async function answer(
     status,
     promotes: byStage(
       after.promotions
-        .filter(promotion => !expected.has(moved(promotion)))
+        .filter(promotion => !expected.has(promotionKey(promotion)))
         .map(({ stage, freight }) => ({ stage, freight: freight[0] })),
     ),
     drift: target?.drift ? target.target : null,
@@ -111,12 +115,18 @@ async function answer(
   };
 }
 
-function moved({ stage, freight }: { stage: string; freight: string[] }) {
+function promotionKey({
+  stage,
+  freight,
+}: {
+  stage: string;
+  freight: string[];
+}) {
   return JSON.stringify([stage, freight]);
 }
 
 /** Events without a timestamp are spaced one second apart. */
-function timed(
+function withTimestamps(
   seen: EventCase[],
   event: EventCase,
   now: string | undefined,

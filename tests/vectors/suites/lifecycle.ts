@@ -5,7 +5,7 @@ import {
 import { z } from 'zod';
 import { readStage, requestedOrigins } from '../lib/documents';
 import { DEFAULT_ORIGIN } from '../lib/freight';
-import { happening, StageRunStory } from '../lib/stageRun';
+import { stageEventSchema, StageRunSimulation } from '../lib/stageRun';
 import { defineSuite } from '../lib/Suite';
 import { task, taskState } from '../lib/tasks';
 import { instant } from '../lib/values';
@@ -16,13 +16,13 @@ const phasesInput = z.strictObject({
 });
 
 /** A stage that freight enters, and the events that follow. */
-const storyInput = z.strictObject({
+const eventsInput = z.strictObject({
   stage: z.looseObject({ name: z.string() }),
-  happens: z.array(happening).default([]),
+  happens: z.array(stageEventSchema).default([]),
 });
 
 export const lifecycle = defineSuite({
-  input: z.union([phasesInput, storyInput]),
+  input: z.union([phasesInput, eventsInput]),
   expect: z.strictObject({
     overall: z
       .enum(['Progressing', 'Succeeded', 'Failed', 'Superseded'])
@@ -36,7 +36,7 @@ export const lifecycle = defineSuite({
     /** When the engine reconciles next if nothing else happens. */
     wakeAt: instant.nullable().optional(),
   }),
-  run: input => ('phases' in input ? aggregate(input) : tell(input)),
+  run: input => ('phases' in input ? aggregate(input) : simulate(input)),
 });
 
 function aggregate({ phases }: z.output<typeof phasesInput>) {
@@ -52,12 +52,12 @@ function aggregate({ phases }: z.output<typeof phasesInput>) {
   };
 }
 
-function tell({ stage, happens }: z.output<typeof storyInput>) {
+function simulate({ stage, happens }: z.output<typeof eventsInput>) {
   const read = (document: typeof stage) =>
     readStage(document, [...requestedOrigins(document), DEFAULT_ORIGIN]);
-  const story = new StageRunStory(read(stage), changes =>
+  const simulation = new StageRunSimulation(read(stage), changes =>
     read({ ...stage, ...changes }),
   );
-  happens.forEach(what => story.happen(what));
-  return story.answer();
+  happens.forEach(event => simulation.handle(event));
+  return simulation.result();
 }

@@ -18,7 +18,7 @@ import {
   Work,
   WorkHost,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { silent } from '../lib/backend';
+import { silentLogger } from '../lib/backend';
 import { DEFAULT_ORIGIN, readFreight } from '../lib/freight';
 import { IN_TURN, stepRunners } from '../lib/stepRunners';
 import { defineSuite } from '../lib/Suite';
@@ -145,12 +145,12 @@ async function promote(
     log: new LogSink({
       append: async () => {},
       now: () => now,
-      logger: silent,
+      logger: silentLogger,
     }),
     halt: new AbortController().signal,
     workDirBase,
     uiBaseUrl: 'http://localhost',
-    logger: silent,
+    logger: silentLogger,
   };
 
   let phase: PromotionPhase = 'Running';

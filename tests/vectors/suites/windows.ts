@@ -26,12 +26,12 @@ export const windows = defineSuite({
     nextChangeAt: instant.nullable().optional(),
   }),
   run({ now, windows: given }) {
-    const of = (asked: string) =>
-      given.flatMap(({ kind, ...rest }) => (kind === asked ? [rest] : []));
+    const ofKind = (wanted: string) =>
+      given.flatMap(({ kind, ...rest }) => (kind === wanted ? [rest] : []));
     const { gates } = readStage(
       {
         name: 'stage',
-        gates: [{ window: { allow: of('allow'), deny: of('deny') } }],
+        gates: [{ window: { allow: ofKind('allow'), deny: ofKind('deny') } }],
       },
       [],
     );

@@ -12,7 +12,7 @@ import {
 import {
   createAuthorizer,
   Store,
-  KnownEnvironments,
+  EnvironmentCache,
   registerPermissions,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { callerOf } from './catalog';
@@ -38,7 +38,7 @@ export async function createTestAuthorizer(
     store: Store;
     catalog: CatalogService;
     auth: AuthService;
-    environments: KnownEnvironments['current'];
+    environments: EnvironmentCache['current'];
   },
 ) {
   const permissionsRegistry = await ServiceFactoryTester.from(

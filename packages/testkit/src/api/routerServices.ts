@@ -7,7 +7,7 @@ import {
   Comparer,
   createTemplates,
   Fleet,
-  KnownEnvironments,
+  EnvironmentCache,
   Previewer,
   readHealth,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -21,7 +21,7 @@ export function createRouterServices(
   options: {
     auth: AuthService;
     catalog: CatalogService;
-    environments: KnownEnvironments;
+    environments: EnvironmentCache;
   },
 ) {
   const { auth, catalog, environments } = options;
@@ -53,7 +53,7 @@ export function createRouterServices(
       comparer: new Comparer({
         outboundFor,
         logger,
-        known: () => registry.commitHistories,
+        histories: () => registry.commitHistories,
         timeoutMs: 10_000,
       }),
       forgeOf: (repository: string) =>

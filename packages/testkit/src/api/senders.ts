@@ -1,13 +1,16 @@
-import { KnownSender } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { ConfiguredSender } from '@promotions/backstage-plugin-promotions-backend/internal';
 
 /** Maps the name of a sender to its secrets, or to any of its settings. */
-export type SenderOptions = Record<string, string[] | Partial<KnownSender>>;
+export type SenderOptions = Record<
+  string,
+  string[] | Partial<ConfiguredSender>
+>;
 
 /** Senders that use HMAC and the plugin's own event format by default. */
 export function createSenders(
   senders: SenderOptions,
   isGranted: (name: string) => boolean,
-): Map<string, KnownSender> {
+): Map<string, ConfiguredSender> {
   return new Map(
     Object.entries(senders).map(([name, settings]) => [
       name,
@@ -17,7 +20,7 @@ export function createSenders(
         auth: 'hmac',
         format: 'promotions',
         mappings: [],
-        maySpeakFor: () => isGranted(name),
+        mayReportFor: () => isGranted(name),
         ...(Array.isArray(settings) ? { secrets: settings } : settings),
       },
     ]),

@@ -10,7 +10,7 @@ import { aPolicy } from '../engine/rules';
 export { stageAfter as declared } from '../engine/pipelines';
 
 /** An approval gate that any permitted user may approve, even the requester. */
-export function asking(
+export function openApprovalGate(
   name: string,
   overrides: Partial<ApprovalGate> = {},
 ): Gate {
@@ -18,7 +18,7 @@ export function asking(
 }
 
 /** A configured policy that promotes to every stage automatically. */
-export function automatic(
+export function autoPromotionPolicy(
   name: string,
   overrides: Partial<Policy> = {},
 ): Policy {
@@ -26,7 +26,7 @@ export function automatic(
 }
 
 /** dev → staging → prod, where prod has the label `risk: high`. */
-export function withSteps(): Pipeline {
+export function threeStagePipeline(): Pipeline {
   const pipeline = linearPipeline();
   pipeline.stages[2].labels = { risk: 'high' };
   return pipeline;

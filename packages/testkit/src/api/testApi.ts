@@ -6,7 +6,7 @@ import {
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
-  askCheck,
+  runCheck,
   CatalogPeople,
   createRevisionMatcher,
   createRouter,
@@ -32,7 +32,7 @@ import { ALLOW, createTestAuthorizer, Policy } from './authorization';
 import { component, withHiddenEntities } from './catalog';
 import { createRouterServices } from './routerServices';
 import { createSenders, SenderOptions } from './senders';
-import { withSteps } from './stages';
+import { threeStagePipeline } from './stages';
 
 export const ADA = 'user:default/ada';
 export const BEN = 'user:default/ben';
@@ -57,7 +57,7 @@ export async function createTestApi(
 ) {
   const {
     entities = [component('podinfo', 'group:default/team-a')],
-    pipeline = withSteps(),
+    pipeline = threeStagePipeline(),
   } = options;
   const state = createState(Object.keys(options.senders ?? {}));
   const now = () => new Date(state.now);
@@ -153,7 +153,7 @@ export async function createTestApi(
     /** Runs the pending checks, like the watcher, with a grant for the hosts. */
     askChecks: async (...hosts: string[]) => {
       for (const { pipelineId, ask } of state.asks.splice(0)) {
-        await askCheck(
+        await runCheck(
           {
             access,
             source: uses => registry.conditionSources.get(uses),
@@ -172,7 +172,7 @@ export async function createTestApi(
         goodDocument({
           entityRef: stringifyEntityRef(entity),
           ref: `url:https://git.example.com/${name}.yaml`,
-          pipeline: { ...withSteps(), ...overrides, name },
+          pipeline: { ...threeStagePipeline(), ...overrides, name },
           entity: toStoredEntity(entity),
         }),
         state.now,

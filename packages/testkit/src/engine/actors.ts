@@ -15,5 +15,5 @@ export const UMA = person('uma');
 /** A sender that may report deployments of every entity. */
 export const CLUSTER: EventSender = {
   name: 'cluster',
-  maySpeakFor: () => true,
+  mayReportFor: () => true,
 };

@@ -6,7 +6,7 @@ import {
   Engine,
   EngineHooks,
   IntakeLimits,
-  KnownEnvironments,
+  EnvironmentCache,
   PipelineAccess,
   PipelineDocumentUpdate,
   WakeRef,
@@ -74,7 +74,7 @@ export async function createTestEngine(
   const enqueued: WakeRef[] = [];
   const environments =
     options.environments &&
-    new KnownEnvironments(
+    new EnvironmentCache(
       options.environments,
       () => store.listEnvironments(),
       0,

@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 
 /** A response of a simulated forge. */
-export interface Answer {
+export interface ForgeResponse {
   status: number;
   body?: unknown;
   headers?: Record<string, string>;
@@ -23,7 +23,7 @@ export interface SimulatedForge {
   intercept(
     moment: 'before' | 'after',
     request: string,
-  ): Answer | 'cut' | 'hang' | undefined;
+  ): ForgeResponse | 'cut' | 'hang' | undefined;
 }
 
 /**
@@ -55,12 +55,12 @@ export function pullRequestContract(
         method: 'merge',
         ...change,
       });
-    const loseAnswerTo = (method: string) => {
-      forge.intercept = (moment, asked) =>
-        moment === 'after' && asked.startsWith(method) ? 'cut' : undefined;
+    const dropResponseTo = (method: string) => {
+      forge.intercept = (moment, request) =>
+        moment === 'after' && request.startsWith(method) ? 'cut' : undefined;
     };
-    const errorAt = (answer: Answer) => {
-      forge.intercept = () => answer;
+    const errorFor = (response: ForgeResponse) => {
+      forge.intercept = () => response;
       return get().catch(error => error);
     };
 
@@ -108,7 +108,7 @@ export function pullRequestContract(
     });
 
     it('merges once and returns the commit, even if the response was lost', async () => {
-      loseAnswerTo('PUT');
+      dropResponseTo('PUT');
       await expect(merge()).rejects.toThrow();
       const merged = { state: 'merged', mergeCommit: await forge.head('main') };
       expect(await merge()).toEqual(merged);
@@ -139,7 +139,7 @@ export function pullRequestContract(
     });
 
     it('comments only once when closing is retried', async () => {
-      loseAnswerTo('POST');
+      dropResponseTo('POST');
       await expect(close()).rejects.toThrow();
       expect(await close()).toMatchObject({ number: 1, state: 'closed' });
       expect(await close()).toMatchObject({ state: 'closed' });
@@ -165,7 +165,7 @@ export function pullRequestContract(
         [503, 'returned HTTP 503'],
         [200, 'invalid response'],
       ] as const) {
-        const error = await errorAt({ status, body });
+        const error = await errorFor({ status, body });
         expect(error.message).toContain(message);
         expect(error.message).not.toContain(token.slice(0, 8));
         expect(isTerminal(error)).toBe(status >= 400 && status < 500);
@@ -180,7 +180,7 @@ export function pullRequestContract(
         ['soon', 60_000],
       ] as const) {
         expect(
-          await errorAt({ status: 429, headers: { 'retry-after': after } }),
+          await errorFor({ status: 429, headers: { 'retry-after': after } }),
         ).toMatchObject({ name: 'ForgeBusyError', retryAfterMs });
       }
     });

@@ -52,8 +52,8 @@ describe('the git server', () => {
   it('serves files unchanged in any encoding', async () => {
     const content = Buffer.from('title: Café', 'latin1');
     await push(await clone('one'), 'old.yaml', content);
-    const answer = await get('/raw/app/main/old.yaml');
-    expect(Buffer.from(await answer.arrayBuffer())).toEqual(content);
+    const response = await get('/raw/app/main/old.yaml');
+    expect(Buffer.from(await response.arrayBuffer())).toEqual(content);
   });
 
   it('logs only the pushes that changed a ref', async () => {
@@ -158,13 +158,13 @@ describe('the git server', () => {
     await closed.start();
     try {
       const refs = '/git/app.git/info/refs?service=git-upload-pack';
-      const ask = (authorization?: string) =>
+      const getRefs = (authorization?: string) =>
         fetch(`${closed.baseUrl}${refs}`, {
           headers: authorization ? { authorization } : {},
         });
-      expect((await ask()).status).toBe(401);
-      expect((await ask(`Basic ${btoa('bot:wrong')}`)).status).toBe(401);
-      expect((await ask(`Basic ${btoa('bot:secret')}`)).status).toBe(200);
+      expect((await getRefs()).status).toBe(401);
+      expect((await getRefs(`Basic ${btoa('bot:wrong')}`)).status).toBe(401);
+      expect((await getRefs(`Basic ${btoa('bot:secret')}`)).status).toBe(200);
     } finally {
       await closed.stop();
     }

@@ -1,7 +1,13 @@
 import { timingSafeEqual } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { Administer, answerAdmin, listen, Listening, sendText } from '../http';
+import {
+  AdminHandler,
+  handleAdmin,
+  listen,
+  RunningServer,
+  sendText,
+} from '../http';
 import { HttpBackend } from './httpBackend';
 import { PushLog } from './pushLog';
 import { Repositories } from './Repositories';
@@ -27,7 +33,7 @@ export interface GitServerOptions {
   /** Path of the push log. Defaults to `pushes.jsonl` in the root. */
   pushLog?: string;
   /** Handles POST /admin/<action>. */
-  administer?: Administer;
+  administer?: AdminHandler;
   /** Handles requests under `/v2`, like a forge with a container registry. */
   registry?: (req: IncomingMessage, res: ServerResponse) => Promise<void>;
   /** Called first for each request. Returns whether it handled the request. */
@@ -43,7 +49,7 @@ export class GitServer {
   readonly repositories: Repositories;
   readonly pushes: PushLog;
   private readonly backend = new HttpBackend();
-  private listening?: Listening;
+  private listening?: RunningServer;
 
   constructor(private readonly options: GitServerOptions) {
     this.repositories = new Repositories(options.root);
@@ -95,7 +101,7 @@ export class GitServer {
     } else if (kind === 'v2' && this.options.registry) {
       await this.options.registry(req, res);
     } else if (req.method === 'POST' && kind === 'admin') {
-      await this.answerAdmin(req, res, segments[0]);
+      await this.serveAdmin(req, res, segments[0]);
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {
       sendText(res, 405, 'Method not allowed.\n');
     } else if (kind === '') {
@@ -107,7 +113,7 @@ export class GitServer {
     }
   }
 
-  private async answerAdmin(
+  private async serveAdmin(
     req: IncomingMessage,
     res: ServerResponse,
     action: string,
@@ -115,7 +121,7 @@ export class GitServer {
     const { administer } = this.options;
     if (administer) {
       const pageOf = () => '/';
-      await answerAdmin(req, res, action, { administer, pageOf });
+      await handleAdmin(req, res, action, { administer, pageOf });
     } else {
       notFound(res);
     }
@@ -153,7 +159,7 @@ export class GitServer {
       query,
       user: this.options.credentials?.username,
       env: this.pushes.environment(repo),
-      beforeAnswer: async () => {
+      beforeResponse: async () => {
         if (isPush) {
           await this.options.onPush?.('after', repo);
         }
@@ -219,10 +225,12 @@ export class GitServer {
       return true;
     }
     const { username, password } = credentials;
-    const wanted = Buffer.from(`${username}:${password}`).toString('base64');
-    const given = Buffer.from(req.headers.authorization ?? '');
-    const expected = Buffer.from(`Basic ${wanted}`);
-    return given.length === expected.length && timingSafeEqual(given, expected);
+    const encoded = Buffer.from(`${username}:${password}`).toString('base64');
+    const actual = Buffer.from(req.headers.authorization ?? '');
+    const expected = Buffer.from(`Basic ${encoded}`);
+    return (
+      actual.length === expected.length && timingSafeEqual(actual, expected)
+    );
   }
 }
 

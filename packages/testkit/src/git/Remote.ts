@@ -40,7 +40,7 @@ export class Remote {
     await server.start();
     await server.repositories.create('deploy');
     const remote = new Remote(dir, server, 'deploy');
-    await mkdir(remote.person);
+    await mkdir(remote.cloneDir);
     await remote.git('init', '--quiet', '--initial-branch=main');
     await remote.commit('Begin', { 'README.md': 'Deployments\n', ...files });
     return remote;
@@ -59,7 +59,7 @@ export class Remote {
    * Directory of the developer's clone, which pushes directly to the bare
    * repository.
    */
-  get person(): string {
+  get cloneDir(): string {
     return join(this.dir, 'person');
   }
 
@@ -69,7 +69,7 @@ export class Remote {
 
   async git(...args: string[]): Promise<string> {
     const { stdout } = await run('git', args, {
-      cwd: this.person,
+      cwd: this.cloneDir,
       env: {
         ...developerEnvironment,
         ...(this.committedAt && { GIT_COMMITTER_DATE: this.committedAt }),
@@ -101,8 +101,8 @@ export class Remote {
       `served/${branch}`,
     ).catch(() => this.git('checkout', '--quiet', '-B', branch));
     for (const [path, content] of Object.entries(files)) {
-      await mkdir(dirname(join(this.person, path)), { recursive: true });
-      await writeFile(join(this.person, path), content);
+      await mkdir(dirname(join(this.cloneDir, path)), { recursive: true });
+      await writeFile(join(this.cloneDir, path), content);
     }
     await this.git('add', '--all');
     await this.git('commit', '--quiet', '--allow-empty', '-m', message);

@@ -33,7 +33,7 @@ export async function branchHead(
     .catch(() => undefined);
 }
 
-export interface Merging {
+export interface MergeOptions {
   method: 'merge' | 'squash' | 'rebase';
   /** A branch. */
   base: string;
@@ -50,7 +50,7 @@ export interface Merging {
  */
 export async function mergeIn(
   bare: string,
-  { method, base, head, title }: Merging,
+  { method, base, head, title }: MergeOptions,
   push: boolean,
 ): Promise<string | undefined> {
   const merge = async (dir: string) => {

@@ -34,8 +34,8 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
     child.once('close', resolve);
   });
   if (code !== 0) {
-    const said = Buffer.concat(err).toString('utf8').trim();
-    throw new Error(`git ${args[0]} failed: ${said || `code ${code}`}`);
+    const stderr = Buffer.concat(err).toString('utf8').trim();
+    throw new Error(`git ${args[0]} failed: ${stderr || `code ${code}`}`);
   }
   return Buffer.concat(out);
 }
@@ -43,11 +43,11 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
 /** An environment that makes git behave the same on every machine. */
 export function isolatedEnvironment(): Record<string, string> {
   const { PATH = '', SystemRoot, TEMP, TMP, TMPDIR } = process.env;
-  const kept = Object.entries({ SystemRoot, TEMP, TMP, TMPDIR }).filter(
+  const inherited = Object.entries({ SystemRoot, TEMP, TMP, TMPDIR }).filter(
     (entry): entry is [string, string] => entry[1] !== undefined,
   );
   return {
-    ...Object.fromEntries(kept),
+    ...Object.fromEntries(inherited),
     PATH,
     LC_ALL: 'C',
     GIT_CONFIG_NOSYSTEM: '1',

@@ -14,7 +14,7 @@ export interface HttpBackendCall {
   user?: string;
   env: Record<string, string>;
   /** Awaited after git has finished, before the response is sent. */
-  beforeAnswer?: () => Promise<void>;
+  beforeResponse?: () => Promise<void>;
 }
 
 // Time for a fully received push to finish on shutdown.
@@ -51,8 +51,8 @@ export class HttpBackend {
       const out: Buffer[] = [];
       child.stdout.on('data', chunk => out.push(chunk));
       await once(child, 'close');
-      await call.beforeAnswer?.();
-      answer(res, Buffer.concat(out));
+      await call.beforeResponse?.();
+      sendCgiResponse(res, Buffer.concat(out));
     } finally {
       this.#running.delete(child);
     }
@@ -60,21 +60,21 @@ export class HttpBackend {
 
   /** Stops the running git processes and waits for them to exit. */
   async stop(): Promise<void> {
-    await Promise.all([...this.#running].map(end));
+    await Promise.all([...this.#running].map(terminate));
   }
 }
 
-async function end(child: ChildProcess): Promise<void> {
+async function terminate(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) {
     return;
   }
   // git forwards the signal to its child processes.
-  const late = setTimeout(() => child.kill('SIGTERM'), GRACE_MS);
+  const killTimer = setTimeout(() => child.kill('SIGTERM'), GRACE_MS);
   try {
     child.stdin?.destroy();
     await once(child, 'exit');
   } finally {
-    clearTimeout(late);
+    clearTimeout(killTimer);
   }
 }
 
@@ -102,7 +102,7 @@ function cgi(
   };
 }
 
-function answer(res: ServerResponse, output: Buffer): void {
+function sendCgiResponse(res: ServerResponse, output: Buffer): void {
   const headEnd = output.indexOf('\r\n\r\n');
   if (headEnd < 0) {
     res.writeHead(500).end();

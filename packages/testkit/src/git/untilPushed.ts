@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const ATTEMPTS = 10;
+const MAX_ATTEMPTS = 10;
 
 /** Retries the work when its push loses a race with another push. */
 export async function untilPushed<T>(work: () => Promise<T>): Promise<T> {
@@ -8,8 +8,8 @@ export async function untilPushed<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
-      const lost = /rejected|cannot lock ref/.test(String(error));
-      if (!lost || attempt === ATTEMPTS) {
+      const lostRace = /rejected|cannot lock ref/.test(String(error));
+      if (!lostRace || attempt === MAX_ATTEMPTS) {
         throw error;
       }
       await sleep(50 * attempt);

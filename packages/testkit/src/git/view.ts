@@ -107,12 +107,12 @@ export async function viewCommit(
     body: html`
       <p><a href="/view/${name}">${name}</a></p>
       <h1>Commit ${hash.slice(0, 12)}</h1>
-      <pre>${text.split('\n').map(colour)}</pre>
+      <pre>${text.split('\n').map(highlightLine)}</pre>
     `,
   });
 }
 
-function colour(line: string): Html {
+function highlightLine(line: string): Html {
   if (/^\+(?!\+\+ )/.test(line)) {
     return html`<ins>${line}</ins>${'\n'}`;
   }

@@ -27,7 +27,7 @@ describe('a pull request of the simulated GitHub', () => {
     });
   }
 
-  async function ask(path: string, method = 'GET', body?: object) {
+  async function send(path: string, method = 'GET', body?: object) {
     const response = await fetch(`${server.baseUrl}${path}`, {
       method,
       body: JSON.stringify(body),
@@ -45,7 +45,7 @@ describe('a pull request of the simulated GitHub', () => {
     bare = server.repositories.directory('deploy');
     await commit('old', 'main');
     await commit('new', 'change', 'main');
-    await ask(API, 'POST', { title: '<b>', head: 'change', base: 'main' });
+    await send(API, 'POST', { title: '<b>', head: 'change', base: 'main' });
   });
 
   afterEach(async () => {
@@ -56,12 +56,14 @@ describe('a pull request of the simulated GitHub', () => {
   it('survives a restart, and is merged once by two concurrent requests', async () => {
     await server.stop();
     await start();
-    expect(await ask(PAGE)).toContain('#1: &lt;b&gt;');
-    for (const said of await Promise.all([1, 2].map(() => ask(PAGE, 'POST')))) {
-      expect(said).toContain('is merged');
+    expect(await send(PAGE)).toContain('#1: &lt;b&gt;');
+    for (const text of await Promise.all(
+      [1, 2].map(() => send(PAGE, 'POST')),
+    )) {
+      expect(text).toContain('is merged');
     }
     expect(await git(bare, 'show', 'main:a')).toBe('new');
-    expect(JSON.parse(await ask(`${API}/1`))).toMatchObject({
+    expect(JSON.parse(await send(`${API}/1`))).toMatchObject({
       merged: true,
       merge_commit_sha: await git(bare, 'rev-list', '--merges', 'main'),
     });
@@ -80,17 +82,17 @@ describe('a pull request of the simulated GitHub', () => {
       '#!/bin/sh\ngit update-ref refs/heads/main staging\n',
       { mode: 0o755 },
     );
-    expect(await ask(PAGE, 'POST')).toContain('is merged');
+    expect(await send(PAGE, 'POST')).toContain('is merged');
     expect(await git(bare, 'show', 'main:a')).toBe('new');
     expect(await git(bare, 'show', 'main:b')).toBe('staged');
   });
 
   it('is not merged when it conflicts or is closed', async () => {
     await commit('other', 'main', 'main');
-    expect(await ask(PAGE, 'POST')).toContain('conflicts with "main"');
-    await ask(`${API}/1`, 'PATCH', { state: 'closed' });
-    expect(await ask(PAGE, 'POST')).toContain('is closed');
-    expect(await ask(PAGE)).not.toContain('<button');
+    expect(await send(PAGE, 'POST')).toContain('conflicts with "main"');
+    await send(`${API}/1`, 'PATCH', { state: 'closed' });
+    expect(await send(PAGE, 'POST')).toContain('is closed');
+    expect(await send(PAGE)).not.toContain('<button');
   });
 
   it('is read from the file of an earlier version, and merged through the API', async () => {
@@ -106,22 +108,22 @@ describe('a pull request of the simulated GitHub', () => {
       comments: [{ id: 1, body: 'A comment' }],
     };
     await writeFile(join(bare, 'pulls.json'), JSON.stringify([stored]));
-    expect(await ask(PAGE)).toContain('A comment');
-    expect(JSON.parse(await ask(`${API}/1/merge`, 'PUT'))).toMatchObject({
+    expect(await send(PAGE)).toContain('A comment');
+    expect(JSON.parse(await send(`${API}/1/merge`, 'PUT'))).toMatchObject({
       merged: true,
       sha: await git(bare, 'rev-parse', 'main'),
     });
-    expect(await ask(PAGE)).toContain('Merged as');
+    expect(await send(PAGE)).toContain('Merged as');
   });
 
   it("links to its commit at GitHub's URL", async () => {
     const hash = await git(bare, 'rev-parse', 'change');
-    expect(await ask(`/git/deploy/commit/${hash}`)).toContain('<ins>+new');
+    expect(await send(`/git/deploy/commit/${hash}`)).toContain('<ins>+new');
   });
 
   it('reports a missing pull request or a corrupt file', async () => {
-    expect(await ask(`${PAGE}0`)).toContain('no pull request #10');
+    expect(await send(`${PAGE}0`)).toContain('no pull request #10');
     await writeFile(join(bare, 'pulls.json'), '[');
-    expect(await ask(`${API}/1`)).toContain('pulls.json cannot be read');
+    expect(await send(`${API}/1`)).toContain('pulls.json cannot be read');
   });
 });

@@ -1,9 +1,9 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { writeJson } from '../files';
-import type { Answer } from '../forges/pullRequestContract';
+import type { ForgeResponse } from '../forges/pullRequestContract';
 import { Repositories } from '../git/Repositories';
-import { isForeign, readBody, sendJson, sendText } from '../http';
+import { isCrossOrigin, readBody, sendJson, sendText } from '../http';
 import { findRoute } from './api';
 import { notFound, refuse } from './api/responses';
 import { servePullPage } from './page';
@@ -41,7 +41,7 @@ export class SimulatedGithub {
   intercept: (
     moment: 'before' | 'after',
     request: string,
-  ) => Answer | 'cut' | 'hang' | undefined = () => undefined;
+  ) => ForgeResponse | 'cut' | 'hang' | undefined = () => undefined;
   /** Awaited before an API response is sent. */
   delay?: (request: string) => Promise<void>;
 
@@ -116,10 +116,10 @@ export class SimulatedGithub {
     req: IncomingMessage,
     request: string,
     search?: string,
-  ): Promise<Answer> {
+  ): Promise<ForgeResponse> {
     const { token } = this.options;
     const { authorization = '' } = req.headers;
-    if (isForeign(req)) {
+    if (isCrossOrigin(req)) {
       return refuse(403, 'Cross-origin requests are not allowed.');
     }
     if (token && /^(?:Bearer|token) (.*)/.exec(authorization)?.[1] !== token) {
@@ -171,7 +171,10 @@ async function withStoredPulls<T>(
   return result;
 }
 
-function send(res: ServerResponse, { status, body, headers = {} }: Answer) {
+function send(
+  res: ServerResponse,
+  { status, body, headers = {} }: ForgeResponse,
+) {
   Object.entries(headers).forEach(([key, value]) => res.setHeader(key, value));
   if (Buffer.isBuffer(body)) {
     sendText(res, status, body);

@@ -3,7 +3,7 @@ import {
   commitIn,
   git,
   mergeIn,
-  Merging,
+  MergeOptions,
 } from '../git/bareRepository';
 import { gitBytes } from '../git/git';
 import type { Deployment } from './api/deployments';
@@ -25,7 +25,7 @@ export class SimulatedRepository {
   statuses: Status[] = [];
   /** Check names that branch protection and a ruleset require on every branch. */
   requiredChecks = { protection: [] as string[], ruleset: [] as string[] };
-  mergeMethods: Array<Merging['method']> = ['merge', 'squash', 'rebase'];
+  mergeMethods: Array<MergeOptions['method']> = ['merge', 'squash', 'rebase'];
   /** Whether branches accept merges only through a merge queue. */
   mergeQueue = false;
   /** The `mergeable_state` of pull requests without conflicts. */
@@ -118,7 +118,7 @@ export class SimulatedRepository {
   /** Merges regardless of rules. Returns the commit, or nothing on a conflict. */
   async merge(
     number: number,
-    method: Merging['method'] = 'merge',
+    method: MergeOptions['method'] = 'merge',
   ): Promise<string | undefined> {
     const pull = this.pulls[number - 1];
     const head = await this.headOf(pull);
@@ -145,7 +145,7 @@ export class SimulatedRepository {
     if (base && (await this.mergeBase(base, head)) === base) {
       return false;
     }
-    const merging: Merging = { ...pull, method: 'merge', head };
+    const merging: MergeOptions = { ...pull, method: 'merge', head };
     return !(await mergeIn(this.directory, merging, false));
   }
 }

@@ -1,5 +1,5 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { answerAdmin, html, Html, sendPage, sendText } from '../http';
+import { handleAdmin, html, Html, sendPage, sendText } from '../http';
 import { SimulatedRepository } from './SimulatedRepository';
 import { StoredPull } from './storedPulls';
 
@@ -19,7 +19,7 @@ export async function servePullPage(
   { name, number, transaction }: PullPage,
 ): Promise<void> {
   if (req.method === 'POST') {
-    await answerAdmin(req, res, 'merge', {
+    await handleAdmin(req, res, 'merge', {
       administer: () => transaction(repository => merge(repository, number)),
       pageOf: () => req.url ?? '/',
     });

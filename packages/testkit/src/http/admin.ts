@@ -1,10 +1,10 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { isForeign, isForm, readFields, sendJson, sendText } from './http';
+import { isCrossOrigin, isForm, readFields, sendJson, sendText } from './http';
 
 /**
  * Performs an admin action, and returns a message that describes the result.
  */
-export type Administer = (
+export type AdminHandler = (
   action: string,
   fields: Record<string, unknown>,
 ) => Promise<string>;
@@ -15,7 +15,7 @@ export type Administer = (
  *
  * @param pageOf - returns the redirect target
  */
-export async function answerAdmin(
+export async function handleAdmin(
   req: IncomingMessage,
   res: ServerResponse,
   action: string,
@@ -23,11 +23,11 @@ export async function answerAdmin(
     administer,
     pageOf,
   }: {
-    administer: Administer;
+    administer: AdminHandler;
     pageOf: (fields: Record<string, unknown>) => string;
   },
 ): Promise<void> {
-  if (isForeign(req)) {
+  if (isCrossOrigin(req)) {
     sendText(res, 403, 'Cross-origin requests are not allowed.\n');
     return;
   }

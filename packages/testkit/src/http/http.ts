@@ -8,7 +8,7 @@ import {
 import { AddressInfo } from 'node:net';
 
 /** A running server. */
-export interface Listening {
+export interface RunningServer {
   port: number;
   close(): Promise<void>;
 }
@@ -22,7 +22,7 @@ export interface Listening {
 export async function listen(
   handler: RequestListener,
   options: { port: number; host: string },
-): Promise<Listening> {
+): Promise<RunningServer> {
   const first = await open(handler, options.port, options.host);
   const { port } = first.address() as AddressInfo;
   const servers = [first];
@@ -30,7 +30,7 @@ export async function listen(
     try {
       servers.push(await open(handler, port, '::1'));
     } catch (error) {
-      if (!isWithoutIpv6(error)) {
+      if (!isIpv6Unavailable(error)) {
         first.close();
         throw error;
       }
@@ -39,7 +39,7 @@ export async function listen(
   return {
     port,
     async close() {
-      await Promise.all(servers.map(shut));
+      await Promise.all(servers.map(closeServer));
     },
   };
 }
@@ -57,14 +57,14 @@ async function open(
   return server;
 }
 
-async function shut(server: Server): Promise<void> {
+async function closeServer(server: Server): Promise<void> {
   await new Promise<void>(resolve => {
     server.close(() => resolve());
     server.closeAllConnections();
   });
 }
 
-function isWithoutIpv6(error: unknown): boolean {
+function isIpv6Unavailable(error: unknown): boolean {
   const { code } = error as { code?: string };
   return code === 'EADDRNOTAVAIL' || code === 'EAFNOSUPPORT';
 }
@@ -104,7 +104,7 @@ export function isForm(req: IncomingMessage): boolean {
   );
 }
 
-export function isForeign(req: IncomingMessage): boolean {
+export function isCrossOrigin(req: IncomingMessage): boolean {
   const { origin, host } = req.headers;
   return origin !== undefined && origin !== `http://${host}`;
 }

@@ -6,14 +6,14 @@ import { createServer } from 'node:net';
  * Below the ephemeral port range, where an outgoing connection could take a
  * port before the caller listens on it.
  */
-const FIRST = 20_000;
-const LAST = 32_000;
+const MIN_PORT = 20_000;
+const MAX_PORT = 32_000;
 
 /** Returns distinct ports that are currently free. */
 export async function freePorts(count: number): Promise<number[]> {
   const free = new Set<number>();
   while (free.size < count) {
-    const port = randomInt(FIRST, LAST);
+    const port = randomInt(MIN_PORT, MAX_PORT);
     if (await isFree(port)) {
       free.add(port);
     }

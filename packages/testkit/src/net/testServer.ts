@@ -1,14 +1,14 @@
 import { createServer, IncomingMessage, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 
-export interface Asked {
+export interface RecordedRequest {
   method: string;
   path: string;
   headers: IncomingMessage['headers'];
   body: string;
 }
 
-export interface Answer {
+export interface TestResponse {
   status?: number;
   headers?: Record<string, string>;
   body?: string;
@@ -18,34 +18,34 @@ export interface Answer {
 export class TestServer {
   private constructor(
     private readonly server: Server,
-    readonly asked: Asked[],
+    readonly recorded: RecordedRequest[],
   ) {}
 
   static async start(
-    answer: (
-      asked: Asked,
+    respond: (
+      recorded: RecordedRequest,
       count: number,
-    ) => Answer | undefined | Promise<Answer | undefined>,
+    ) => TestResponse | undefined | Promise<TestResponse | undefined>,
   ): Promise<TestServer> {
-    const all: Asked[] = [];
+    const all: RecordedRequest[] = [];
     const server = createServer(async (request, response) => {
       let body = '';
       for await (const chunk of request) {
         body += chunk;
       }
-      const asked: Asked = {
+      const asked: RecordedRequest = {
         method: request.method ?? '',
         path: request.url ?? '',
         headers: request.headers,
         body,
       };
       all.push(asked);
-      const given = await answer(asked, all.length);
+      const reply = await respond(asked, all.length);
       // Without a response, the request hangs until the client times out.
-      if (given) {
+      if (reply) {
         response
-          .writeHead(given.status ?? 200, given.headers ?? {})
-          .end(given.body ?? '');
+          .writeHead(reply.status ?? 200, reply.headers ?? {})
+          .end(reply.body ?? '');
       }
     });
     await new Promise<void>(resolve => {

@@ -67,23 +67,23 @@ export class ImageRepository {
       'manifests' in content ? 'index' : 'manifest'
     }.v1+json`;
     const body = JSON.stringify({ schemaVersion: 2, mediaType, ...content });
-    const described = describe(mediaType, body);
+    const descriptor = describe(mediaType, body);
     await send(
-      `${this.api}/manifests/${tag ?? described.digest}`,
+      `${this.api}/manifests/${tag ?? descriptor.digest}`,
       'PUT',
       body,
       mediaType,
     );
-    return described;
+    return descriptor;
   }
 
   async blob(mediaType: string, body: string): Promise<Descriptor> {
-    const described = describe(mediaType, body);
+    const descriptor = describe(mediaType, body);
     const { headers } = await send(`${this.api}/blobs/uploads/`, 'POST');
     const upload = new URL(headers.get('location') ?? '', this.api);
-    upload.searchParams.set('digest', described.digest);
+    upload.searchParams.set('digest', descriptor.digest);
     await send(upload.href, 'PUT', body);
-    return described;
+    return descriptor;
   }
 }
 

@@ -17,7 +17,7 @@ exec 3<&0
 (read _ <&3; kill $$) >/dev/null 2>&1 &
 exec docker-registry serve config.yaml`;
 
-const MISSING =
+const NOT_INSTALLED =
   'docker-registry is not on the PATH. Install it, on Debian or Ubuntu with `apt install docker-registry`.';
 
 /**
@@ -28,7 +28,7 @@ const MISSING =
  */
 export async function startRegistry(
   folder: string,
-  more: object = {},
+  overrides: object = {},
 ): Promise<RunningRegistry> {
   await mkdir(folder, { recursive: true });
   await writeFile(
@@ -41,7 +41,7 @@ export async function startRegistry(
         delete: { enabled: true },
       },
       http: { addr: '127.0.0.1:0', relativeurls: true },
-      ...more,
+      ...overrides,
     }),
   );
   const child = spawn('/bin/sh', ['-c', SCRIPT], {
@@ -53,10 +53,10 @@ export async function startRegistry(
     },
     stdio: ['pipe', 'ignore', 'pipe'],
   });
-  const ended = new Promise(resolve => child.once('close', resolve));
+  const exited = new Promise(resolve => child.once('close', resolve));
   const stop = async () => {
     child.stdin.destroy();
-    await ended;
+    await exited;
   };
   return new Promise((resolve, reject) => {
     let last = '';
@@ -67,10 +67,12 @@ export async function startRegistry(
         resolve({ url: `http://${address}`, stop });
       }
     });
-    child.once('error', () => reject(new Error(MISSING)));
+    child.once('error', () => reject(new Error(NOT_INSTALLED)));
     child.once('close', code =>
       reject(
-        new Error(code === 127 ? MISSING : `docker-registry exited: ${last}`),
+        new Error(
+          code === 127 ? NOT_INSTALLED : `docker-registry exited: ${last}`,
+        ),
       ),
     );
   });

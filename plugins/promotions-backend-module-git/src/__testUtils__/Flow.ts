@@ -31,7 +31,7 @@ const committer = { name: 'Promotions', email: 'promotions@localhost' };
  */
 const caches = new Map<string, BranchCopies>();
 
-function cacheBeside(workDir: string): BranchCopies {
+function cacheFor(workDir: string): BranchCopies {
   const root = join(dirname(workDir), 'git-cache');
   const cache =
     caches.get(root) ??
@@ -42,13 +42,13 @@ function cacheBeside(workDir: string): BranchCopies {
 
 const runners = {
   'git-clone': (workDir: string) =>
-    createGitCloneRunner(DEFAULT_GIT_LIMITS, cacheBeside(workDir)),
+    createGitCloneRunner(DEFAULT_GIT_LIMITS, cacheFor(workDir)),
   'git-commit': () => createGitCommitRunner(committer),
   'git-push': () => createGitPushRunner(committer),
   'git-tag': () => createGitTagRunner(committer),
 };
 
-export type Parts = Partial<
+export type ContextOverrides = Partial<
   Omit<StepContext<unknown>, 'promotion' | 'stage' | 'task'>
 > & {
   workDir: string;
@@ -74,10 +74,10 @@ export function openOutbound(credentials?: {
 export async function runStep(
   uses: keyof typeof runners,
   config: Record<string, unknown>,
-  parts: Parts,
+  overrides: ContextOverrides,
 ): Promise<StepResult & { left?: OutsideRevision[] }> {
-  const runner: StepRunner = runners[uses](parts.workDir);
-  const { task, promotion, ...rest } = parts;
+  const runner: StepRunner = runners[uses](overrides.workDir);
+  const { task, promotion, ...rest } = overrides;
   const options = {
     config: runner.schema.config.parse(config),
     alias: uses,
@@ -118,16 +118,16 @@ export async function setValue(
  *
  * @param build - clones, changes and commits
  */
-export async function pushInTheEnd(
+export async function pushWithRestarts(
   config: Record<string, unknown>,
-  parts: Parts,
-  build: (parts: Parts) => Promise<unknown>,
+  overrides: ContextOverrides,
+  build: (parts: ContextOverrides) => Promise<unknown>,
 ): ReturnType<typeof runStep> {
-  let result = await runStep('git-push', config, parts);
+  let result = await runStep('git-push', config, overrides);
   for (let attempt = 2; result.status === 'Running'; attempt++) {
-    await build({ ...parts, attempt });
+    await build({ ...overrides, attempt });
     const lastOutput = result.output;
-    result = await runStep('git-push', config, { ...parts, lastOutput });
+    result = await runStep('git-push', config, { ...overrides, lastOutput });
   }
   return result;
 }

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
-import { Parts, runStep, setValue } from './Flow';
+import { ContextOverrides, runStep, setValue } from './Flow';
 
 export interface FlowRequest {
   url: string;
@@ -22,7 +22,7 @@ export interface FlowRequest {
 }
 
 type Steps = Array<{ name: string; builds: boolean; run: Run }>;
-type Run = (parts: Partial<Parts>) => Promise<unknown>;
+type Run = (parts: Partial<ContextOverrides>) => Promise<unknown>;
 
 /** The persisted progress of a promotion. */
 interface Journal {
@@ -40,7 +40,7 @@ function stepsOf({
 }: FlowRequest): Steps {
   const step =
     (uses: Parameters<typeof runStep>[0], config: Record<string, unknown>) =>
-    (parts: Partial<Parts>) =>
+    (parts: Partial<ContextOverrides>) =>
       runStep(uses, config, {
         workDir,
         promotion: { id: promotion },

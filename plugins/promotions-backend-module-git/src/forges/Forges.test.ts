@@ -29,14 +29,14 @@ const config = {
 };
 
 describe('forges', () => {
-  const refusal = `No pull request provider for ${url}. Ask an administrator to install the module for its forge and configure the integration for git.example.com (installed: github).`;
+  const errorMessage = `No pull request provider for ${url}. Ask an administrator to install the module for its forge and configure the integration for git.example.com (installed: github).`;
 
   it('are matched by repository, and a document without one is rejected', () => {
     const forges = new Forges();
     const { problems } = createOpenPrRunner(forges);
     forges.addProvider(provider('github', 'github.com'));
     expect(problems?.(config, place)).toEqual([
-      { path: ['repository'], message: refusal },
+      { path: ['repository'], message: errorMessage },
     ]);
     forges.addProvider(provider('other', 'git.example.com'));
     expect(problems?.(config, place)).toEqual([]);
@@ -53,7 +53,7 @@ describe('forges', () => {
       outbound: createMockOutbound({ repositories: { [url]: undefined } }),
     });
     await expect(createOpenPrRunner(forges).run(context)).rejects.toMatchObject(
-      { terminal: true, message: refusal },
+      { terminal: true, message: errorMessage },
     );
   });
 

@@ -6,28 +6,20 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { reach } from '../git/remote';
-import { USUAL_INTERVAL_MS } from './interval';
+import { resolveAccess } from '../git/remote';
+import { DEFAULT_INTERVAL_MS } from './interval';
 
-/**
- * A pull request provider and the call context for one repository.
- *
- * @internal
- */
+/** A pull request provider and the call context for one repository. */
 export interface Forge {
   provider: PullRequestProvider;
   call: ForgeCall;
 }
 
-/**
- * Registry of the pull request providers that modules have added.
- *
- * @internal
- */
+/** Registry of the pull request providers that modules have added. */
 export class Forges implements PullRequestsExtensionPoint {
   readonly #providers: PullRequestProvider[] = [];
   /** Polling interval for pull requests. */
-  intervalMs = USUAL_INTERVAL_MS;
+  intervalMs = DEFAULT_INTERVAL_MS;
 
   addProvider(...providers: PullRequestProvider[]): void {
     for (const provider of providers) {
@@ -52,11 +44,11 @@ export class Forges implements PullRequestsExtensionPoint {
    * @throws TerminalError if no provider handles the repository or no grant
    * covers it
    */
-  async reach(
+  async connect(
     { outbound, signal }: Pick<StepContext<unknown>, 'outbound' | 'signal'>,
     url: string,
   ): Promise<Forge> {
-    const repository = await reach(outbound, url);
+    const repository = await resolveAccess(outbound, url);
     const provider = this.#of(repository.url);
     if (!provider) {
       throw new TerminalError(this.#refusal(repository.url));
@@ -69,9 +61,9 @@ export class Forges implements PullRequestsExtensionPoint {
   }
 
   #refusal(repository: string): string {
-    const known = this.#providers.map(({ name }) => name).join(', ');
+    const installed = this.#providers.map(({ name }) => name).join(', ');
     return `No pull request provider for ${repository}. Ask an administrator to install the module for its forge and configure the integration for ${
       new URL(repository).host
-    } (installed: ${known || 'none'}).`;
+    } (installed: ${installed || 'none'}).`;
   }
 }

@@ -9,33 +9,30 @@ export const INTERVAL_LIMITS = {
 };
 
 const KEY = 'promotions.git.pullRequests.interval';
-/** @internal */
-export const USUAL_INTERVAL_MS = 30_000;
+export const DEFAULT_INTERVAL_MS = 30_000;
 
 /**
  * Reads the polling interval `promotions.git.pullRequests.interval`.
  *
  * @returns milliseconds
  * @throws InputError if the value is invalid
- *
- * @internal
  */
 export function readInterval(config: Config): number {
   if (!config.has(KEY)) {
-    return USUAL_INTERVAL_MS;
+    return DEFAULT_INTERVAL_MS;
   }
-  const wrong = new InputError(
+  const invalid = new InputError(
     `Invalid configuration: ${KEY}: must be a duration from 1 second to 1 day, such as '30s' or { minutes: 1 }`,
   );
   let interval: number;
   try {
     interval = readDuration(config, KEY);
   } catch {
-    throw wrong;
+    throw invalid;
   }
   const { shortest, longest } = INTERVAL_LIMITS;
   if (interval < shortest || interval > longest) {
-    throw wrong;
+    throw invalid;
   }
   return interval;
 }

@@ -1,6 +1,10 @@
 import { createConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { conditionOf, leftBy, requestFields } from '../steps/pullRequest';
+import {
+  conditionOf,
+  mergedRevisions,
+  requestFields,
+} from '../steps/pullRequest';
 import { Forges } from './Forges';
 
 /**
@@ -11,11 +15,7 @@ export const PULL_REQUEST_SOURCE = 'git-pull-request';
 
 const { repository, number } = requestFields;
 
-/**
- * `git-pull-request`: reports whether a pull request is open.
- *
- * @internal
- */
+/** `git-pull-request`: reports whether a pull request is open. */
 export function createPullRequestSource(forges: Forges) {
   return createConditionSource({
     uses: PULL_REQUEST_SOURCE,
@@ -24,10 +24,13 @@ export function createPullRequestSource(forges: Forges) {
     needs: ({ repository: url }) => ({ repositories: [url] }),
     probe: async context => {
       const { config } = context;
-      const { provider, call } = await forges.reach(context, config.repository);
+      const { provider, call } = await forges.connect(
+        context,
+        config.repository,
+      );
       const request = await provider.get(call, config.number);
       const { type: _type, ...report } = conditionOf(request, {});
-      return { ...report, left: leftBy(request, call.repository.url) };
+      return { ...report, left: mergedRevisions(request, call.repository.url) };
     },
   });
 }

@@ -29,13 +29,13 @@ const copySchema = z.object({
 export type BranchCopy = z.infer<typeof copySchema> & { directory: string };
 
 /** A copy is replaced only once a clone has fetched this much on top of it. */
-const LEAST_NEW_BYTES = 256 * 1024;
+const MIN_NEW_BYTES = 256 * 1024;
 
 /**
  * A copy with more files is discarded, so that the next clone creates a single
  * pack.
  */
-const MOST_FILES = 2 * 50;
+const MAX_FILES = 2 * 50;
 
 /**
  * Caches the objects of cloned branches, so that later clones fetch only new
@@ -46,8 +46,6 @@ const MOST_FILES = 2 * 50;
  *
  * Copies are immutable and replaced atomically. Clones hard-link their files,
  * so processes need no locks and never see a partial copy.
- *
- * @internal
  */
 export class BranchCopies {
   constructor(private readonly folder: CacheFolder) {}
@@ -63,7 +61,7 @@ export class BranchCopies {
     const directory = this.folder.directory(`${branch.ref} ${branch.url}`);
     const first =
       !(await readCopy(directory)) &&
-      (await this.folder.alone(
+      (await this.folder.withLock(
         directory,
         async () =>
           !(await readCopy(directory)) && { result: await clone(directory) },
@@ -72,7 +70,7 @@ export class BranchCopies {
     const result = first
       ? first.result
       : await clone(directory, await readCopy(directory));
-    await this.folder.tidyNowAndThen();
+    await this.folder.evictIfDue();
     return result;
   }
 
@@ -80,11 +78,11 @@ export class BranchCopies {
    * Saves the objects of a clone. Errors are ignored: the next clone fetches
    * them again.
    */
-  async keep(
+  async save(
     directory: string,
     gitDirectory: string,
     found: Pick<BranchCopy, 'tip' | 'format'>,
-    before?: BranchCopy,
+    previous?: BranchCopy,
   ): Promise<void> {
     const draft = `${directory}.${randomUUID()}`;
     try {
@@ -93,12 +91,12 @@ export class BranchCopies {
         /\.(pack|idx)$/.test(name),
       );
       if (
-        before &&
-        (await bytesOfNew(packs, files, before)) < LEAST_NEW_BYTES
+        previous &&
+        (await countNewBytes(packs, files, previous)) < MIN_NEW_BYTES
       ) {
         return;
       }
-      if (files.length > MOST_FILES) {
+      if (files.length > MAX_FILES) {
         await discard(directory);
         return;
       }
@@ -120,10 +118,8 @@ export class BranchCopies {
  * Links the objects of a copy into a new clone.
  *
  * @throws Error if the copy is missing or incomplete
- *
- * @internal
  */
-export async function lend(
+export async function seedClone(
   { directory, files, tip }: BranchCopy,
   gitDirectory: string,
 ): Promise<void> {
@@ -142,12 +138,12 @@ async function readCopy(directory: string): Promise<BranchCopy | undefined> {
   }
 }
 
-async function bytesOfNew(
+async function countNewBytes(
   directory: string,
   files: string[],
-  before: BranchCopy,
+  previous: BranchCopy,
 ): Promise<number> {
-  const fresh = files.filter(name => !before.files.includes(name));
+  const fresh = files.filter(name => !previous.files.includes(name));
   const stats = await Promise.all(
     fresh.map(name => stat(join(directory, name))),
   );

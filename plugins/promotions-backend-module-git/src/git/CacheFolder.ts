@@ -5,7 +5,7 @@ import { GitLimits } from './limits';
 import { sizeOf } from './size';
 
 /** Minimum interval between eviction runs. */
-const TIDY_MS = 10 * 60 * 1000;
+const EVICTION_INTERVAL_MS = 10 * 60 * 1000;
 
 /**
  * Each cache entry has one of these files. Its modification time is the time of
@@ -16,19 +16,17 @@ export const USED_FILES = { repository: 'config', copy: 'copy.json' };
 /**
  * The repository cache directory and its eviction policy. Any entry can be
  * deleted at any time.
- *
- * @internal
  */
 export class CacheFolder {
   private readonly queues = new Map<string, Promise<unknown>>();
   /** Time of the last eviction run, in milliseconds of the monotonic clock. */
-  private tidied = -Infinity;
+  private lastEvictionMs = -Infinity;
 
   constructor(private readonly root: string, readonly limits: GitLimits) {}
 
   /** Returns the directory for a cache key. */
-  directory(what: string): string {
-    const name = createHash('sha256').update(what).digest('hex');
+  directory(key: string): string {
+    const name = createHash('sha256').update(key).digest('hex');
     return join(this.root, name.slice(0, 32));
   }
 
@@ -37,23 +35,23 @@ export class CacheFolder {
    *
    * @param signal - aborts waiting for the lock, but not a running action
    */
-  async alone<T>(
+  async withLock<T>(
     directory: string,
     action: () => Promise<T>,
     signal?: AbortSignal,
   ): Promise<T> {
-    const before = this.queues.get(directory) ?? Promise.resolve();
+    const previous = this.queues.get(directory) ?? Promise.resolve();
     let stopWaiting = () => {};
     const aborted = new Promise<never>((_, reject) => {
       stopWaiting = () => reject(signal?.reason);
       signal?.addEventListener('abort', stopWaiting, { once: true });
     });
-    const mine = before.then(() => {
+    const result = previous.then(() => {
       signal?.throwIfAborted();
       signal?.removeEventListener('abort', stopWaiting);
       return action();
     });
-    const settled: Promise<void> = mine
+    const settled: Promise<void> = result
       .then(
         () => {},
         () => {},
@@ -65,17 +63,17 @@ export class CacheFolder {
       });
     this.queues.set(directory, settled);
     try {
-      return await Promise.race([mine, aborted]);
+      return await Promise.race([result, aborted]);
     } finally {
       signal?.removeEventListener('abort', stopWaiting);
     }
   }
 
-  async tidyNowAndThen(): Promise<void> {
+  async evictIfDue(): Promise<void> {
     const now = performance.now();
-    if (now - this.tidied > TIDY_MS) {
-      this.tidied = now;
-      await this.tidy();
+    if (now - this.lastEvictionMs > EVICTION_INTERVAL_MS) {
+      this.lastEvictionMs = now;
+      await this.evict();
     }
   }
 
@@ -83,14 +81,14 @@ export class CacheFolder {
    * Evicts expired entries, then the least recently used ones until the cache
    * fits its size limit. Skips entries in use.
    */
-  async tidy(): Promise<void> {
+  async evict(): Promise<void> {
     const { maxAgeMs, maxBytes } = this.limits;
-    const kept = await readKept(this.root);
-    let size = kept.reduce((sum, { bytes }) => sum + bytes, 0);
-    for (const { directory, bytes, usedMs } of kept) {
+    const cached = await listEntries(this.root);
+    let size = cached.reduce((sum, { bytes }) => sum + bytes, 0);
+    for (const { directory, bytes, usedMs } of cached) {
       const isOld = Date.now() - usedMs > maxAgeMs;
       if ((isOld || size > maxBytes) && !this.queues.has(directory)) {
-        await this.alone(directory, () => discard(directory));
+        await this.withLock(directory, () => discard(directory));
         size -= bytes;
       }
     }
@@ -100,8 +98,6 @@ export class CacheFolder {
 /**
  * Removes a directory. Renames it first, so that no other process sees it
  * partly deleted.
- *
- * @internal
  */
 export async function discard(directory: string): Promise<void> {
   const aside = `${directory}.${randomUUID()}`;
@@ -112,16 +108,16 @@ export async function discard(directory: string): Promise<void> {
   await rm(rest, { recursive: true, force: true });
 }
 
-interface Kept {
+interface CacheEntry {
   directory: string;
   bytes: number;
   usedMs: number;
 }
 
 /** Lists the cache entries, least recently used first. */
-async function readKept(root: string): Promise<Kept[]> {
+async function listEntries(root: string): Promise<CacheEntry[]> {
   const entries = await readdir(root, { withFileTypes: true }).catch(() => []);
-  const kept: Kept[] = [];
+  const cached: CacheEntry[] = [];
   for (const entry of entries.filter(each => each.isDirectory())) {
     const directory = join(root, entry.name);
     const times = Object.values(USED_FILES).map(file =>
@@ -131,7 +127,7 @@ async function readKept(root: string): Promise<Kept[]> {
       ),
     );
     const usedMs = Math.max(...(await Promise.all(times)));
-    kept.push({ directory, bytes: await sizeOf(directory), usedMs });
+    cached.push({ directory, bytes: await sizeOf(directory), usedMs });
   }
-  return kept.sort((a, b) => a.usedMs - b.usedMs);
+  return cached.sort((a, b) => a.usedMs - b.usedMs);
 }

@@ -8,11 +8,7 @@ import { dirname } from 'node:path';
 import { Access, gitEnvironment, redact } from './environment';
 import { withoutAddress } from './withoutAddress';
 
-/**
- * Options for one git invocation.
- *
- * @internal
- */
+/** Options for one git invocation. */
 export interface GitCall {
   cwd: string;
   signal?: AbortSignal;
@@ -27,28 +23,24 @@ export interface GitCall {
   answers?: number[];
 }
 
-/**
- * A failed git command. The message contains no credentials.
- *
- * @internal
- */
+/** A failed git command. The message contains no credentials. */
 export class GitError extends Error {
   /** @param url - remote URL, replaced by the repository name in the message */
   constructor(readonly command: string, readonly stderr: string, url?: string) {
-    const said = url ? withoutAddress(stderr, url) : stderr;
-    super(`git ${command} failed: ${summary(said)}`);
+    const output = url ? withoutAddress(stderr, url) : stderr;
+    super(`git ${command} failed: ${summary(output)}`);
     this.name = 'GitError';
   }
 }
 
 // The first version that reads configuration from the environment. Older
 // versions would silently ignore the security settings.
-const MINIMUM = [2, 31];
+const MIN_VERSION = [2, 31];
 
 const MAX_OUTPUT = 32 * 1024 * 1024;
 
 const MESSAGES = {
-  missing: `git is not installed on the backend host. Install git ${MINIMUM.join(
+  missing: `git is not installed on the backend host. Install git ${MIN_VERSION.join(
     '.',
   )} or later.`,
   tooMuch: 'git output exceeds the size limit. The repository is too large.',
@@ -59,8 +51,6 @@ const MESSAGES = {
  *
  * @throws GitError if it fails, TerminalError if git is not installed, or the
  * signal's reason on abort, which kills the process.
- *
- * @internal
  */
 export async function git(
   args: string[],
@@ -96,11 +86,7 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
   return result;
 }
 
-/**
- * Like `git`, but returns only the trimmed standard output.
- *
- * @internal
- */
+/** Like `git`, but returns only the trimmed standard output. */
 export async function gitOutput(
   args: string[],
   call: GitCall,
@@ -124,9 +110,12 @@ async function checkVersion(): Promise<void> {
   const [major, minor] = (/(\d+)\.(\d+)/.exec(stdout) ?? [])
     .slice(1)
     .map(Number);
-  if (major < MINIMUM[0] || (major === MINIMUM[0] && minor < MINIMUM[1])) {
+  if (
+    major < MIN_VERSION[0] ||
+    (major === MIN_VERSION[0] && minor < MIN_VERSION[1])
+  ) {
     throw new TerminalError(
-      `The backend host has ${stdout.trim()}, which is too old. Install git ${MINIMUM.join(
+      `The backend host has ${stdout.trim()}, which is too old. Install git ${MIN_VERSION.join(
         '.',
       )} or later.`,
     );
@@ -139,6 +128,6 @@ function summary(stderr: string): string {
     .split(/[\r\n]+/)
     .map(line => line.trim())
     .filter(line => line !== '' && !/^(hint|warning):/.test(line));
-  const telling = lines.filter(line => /^(fatal|error|remote|!)/.test(line));
-  return (telling.length > 0 ? telling : lines).join(' ').slice(0, 500);
+  const errors = lines.filter(line => /^(fatal|error|remote|!)/.test(line));
+  return (errors.length > 0 ? errors : lines).join(' ').slice(0, 500);
 }

@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path';
 import { z } from 'zod';
 import { git, GitCall, gitOutput } from './Git';
-import { layOut } from './layOut';
+import { initRepository } from './initRepository';
 import { readRef } from './refs';
 
 const stateSchema = z.object({
@@ -62,7 +62,7 @@ ${fileSystem.map(line => `\t${line}\n`).join('')}[extensions]
 // for byte.
 const ATTRIBUTES = '* -text -ident !working-tree-encoding\n';
 
-const NEVER_THERE = [
+const FORBIDDEN_FILES = [
   'commondir',
   'config.worktree',
   'info/grafts',
@@ -74,8 +74,6 @@ const NEVER_THERE = [
 /**
  * A clone in the working directory of a promotion. Used by one worker at a
  * time, and safe against a crash at any point.
- *
- * @internal
  */
 export class WorkRepository {
   private constructor(
@@ -92,10 +90,10 @@ export class WorkRepository {
    */
   static async create(
     location: { workDir: string; path: string },
-    wanted: NewState,
+    initialState: NewState,
     options: { signal?: AbortSignal },
   ): Promise<WorkRepository> {
-    const state = stateSchema.parse({ ...wanted, branch: '' });
+    const state = stateSchema.parse({ ...initialState, branch: '' });
     const directory = await safePath(location.workDir, location.path);
     await clear(directory, location.path, state.key);
     await mkdir(join(directory, '.git'), { recursive: true });
@@ -103,9 +101,9 @@ export class WorkRepository {
     // Save the state first, so that a retry recognizes the directory as its
     // own.
     await repository.saveState();
-    const fileSystem = await layOut(repository.gitDirectory);
+    const fileSystem = await initRepository(repository.gitDirectory);
     repository.state = { ...state, fileSystem };
-    await repository.seal();
+    await repository.sanitize();
     return repository;
   }
 
@@ -126,7 +124,7 @@ export class WorkRepository {
       );
     }
     const repository = new WorkRepository(directory, options, state);
-    await repository.seal();
+    await repository.sanitize();
     return repository;
   }
 
@@ -213,11 +211,11 @@ export class WorkRepository {
   /**
    * Resets the git configuration and removes locks left by a killed process.
    */
-  private async seal(): Promise<void> {
+  private async sanitize(): Promise<void> {
     await writeFile(join(this.gitDirectory, 'config'), configOf(this.state));
     await mkdir(join(this.gitDirectory, 'info'), { recursive: true });
     await writeFile(join(this.gitDirectory, 'info/attributes'), ATTRIBUTES);
-    for (const name of NEVER_THERE) {
+    for (const name of FORBIDDEN_FILES) {
       await remove(join(this.gitDirectory, name));
     }
     await removeLocks(this.gitDirectory);
@@ -261,13 +259,13 @@ async function clear(
     return;
   }
   // A clone that was killed before saving its state leaves only an empty .git.
-  const ownRest =
+  const isOwnLeftover =
     entries.length === 1 &&
     entries[0] === '.git' &&
     (await readdir(join(directory, '.git')).catch(() => ['?'])).every(name =>
       name.startsWith(STATE_FILE),
     );
-  if (!ownRest && (await readState(directory))?.key !== key) {
+  if (!isOwnLeftover && (await readState(directory))?.key !== key) {
     throw new TerminalError(
       `Directory "${path}" is not empty. Use a separate path for git-clone.`,
     );

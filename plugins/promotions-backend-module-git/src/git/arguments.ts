@@ -13,20 +13,12 @@ const FORBIDDEN_IN_NAME = [
   /[\p{Cc}\s~^:?*[\\]/u,
 ];
 
-/**
- * Validates a branch name and returns it.
- *
- * @internal
- */
+/** Validates a branch name and returns it. */
 export function checkBranch(branch: string): string {
   return checkName(branch, 'branch');
 }
 
-/**
- * Validates a tag name and returns it.
- *
- * @internal
- */
+/** Validates a tag name and returns it. */
 export function checkTag(tag: string): string {
   return checkName(tag, 'tag');
 }
@@ -50,8 +42,6 @@ function checkName(name: string, kind: 'branch' | 'tag'): string {
 /**
  * Validates that the URL is an HTTP(S) repository URL without credentials, and
  * returns it.
- *
- * @internal
  */
 export function checkUrl(url: string): string {
   let parsed: URL;

@@ -10,8 +10,6 @@ const FILE = /^(?=diff --git )/m;
 /**
  * Lists the changes since the base commit, committed or not. Excludes ignored
  * files, as a commit does.
- *
- * @internal
  */
 export async function changedFiles(
   repository: WorkRepository,

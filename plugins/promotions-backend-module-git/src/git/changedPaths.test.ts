@@ -13,7 +13,7 @@ describe('a merge into a partly owned branch', () => {
   it.each([
     ['dev/a', true],
     ['prod/a', false],
-  ])('that changes %s is allowed: %s', async (path, may) => {
+  ])('that changes %s is allowed: %s', async (path, isAllowed) => {
     const head = await remote.commit('Propose', { [path]: '2' }, 'proposed');
     await remote.commit('Meanwhile', { 'prod/b': '1' }, 'main');
     const access = {
@@ -28,6 +28,6 @@ describe('a merge into a partly owned branch', () => {
       { targetBranch: 'main', head },
       new AbortController().signal,
     ).catch(error => error.message);
-    expect(refusal).toBe(may ? undefined : 'It belongs to production.');
+    expect(refusal).toBe(isAllowed ? undefined : 'It belongs to production.');
   });
 });

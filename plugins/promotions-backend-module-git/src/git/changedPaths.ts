@@ -13,7 +13,7 @@ const HEAD = 'refs/promotions/head';
 const NAMES = ['--name-only', '--no-renames', '-z'];
 
 /** Cache of the files changed by recently checked pull requests. */
-const merged = new LRUCache<string, string[]>({ max: 100 });
+const mergePathsCache = new LRUCache<string, string[]>({ max: 100 });
 
 /**
  * Checks a push of a branch or a tag.
@@ -47,7 +47,7 @@ export async function assertMayPush(
     published = await list('ls-tree', '-r', '--name-only', '-z', tip);
   }
   const paths = [...new Set([...committed, ...published])];
-  refuse(access.refusal({ branch: ref, paths }));
+  throwIfDenied(access.refusal({ branch: ref, paths }));
 }
 
 /**
@@ -71,7 +71,7 @@ export async function assertMayPropose(
     { targetBranch: branch, head },
     signal,
   );
-  refuse(access.refusal({ branch, paths }));
+  throwIfDenied(access.refusal({ branch, paths }));
 }
 
 /**
@@ -90,9 +90,9 @@ export async function assertMayMerge(
   // A pull request that waits for its checks is polled repeatedly.
   const key = `${access.url} ${branch} ${head}`;
   const paths =
-    merged.get(key) ?? (await pathsOfMerge(access, request, signal));
-  merged.set(key, paths);
-  refuse(access.refusal({ branch, paths }));
+    mergePathsCache.get(key) ?? (await pathsOfMerge(access, request, signal));
+  mergePathsCache.set(key, paths);
+  throwIfDenied(access.refusal({ branch, paths }));
 }
 
 async function pathsOfMerge(
@@ -134,7 +134,7 @@ async function listPaths(
   return stdout.split('\0').filter(Boolean);
 }
 
-function refuse(refusal: string | undefined) {
+function throwIfDenied(refusal: string | undefined) {
   if (refusal !== undefined) {
     throw new TerminalError(refusal);
   }

@@ -7,9 +7,9 @@ import { WorkRepository } from './WorkRepository';
 const SUBMODULE = '160000';
 const NEW_FILE = '100644';
 /** Matches encryption filters such as git-crypt. */
-const ENCRYPTS = /crypt/;
+const ENCRYPTION_FILTER = /crypt/;
 /** Maximum number of files listed in a message. */
-const MOST_NAMED = 5;
+const MAX_LISTED_FILES = 5;
 
 export interface Change {
   path: string;
@@ -116,7 +116,7 @@ async function checkFilters(
   // Each record is the path, `filter` and its value.
   for (let index = 0; index < fields.length; index += 3) {
     const [path, , filter] = fields.slice(index, index + 3);
-    if (ENCRYPTS.test(filter)) {
+    if (ENCRYPTION_FILTER.test(filter)) {
       throw new TerminalError(
         `"${path}" would not be encrypted: .gitattributes sets the filter "${filter}", and filters are not run. Write to a file without this filter.`,
       );
@@ -145,7 +145,7 @@ async function hasAttributes(
  * Returns a message that lists the written files excluded by .gitignore, if
  * any.
  */
-export async function tellIgnored(
+export async function describeIgnored(
   { directory }: WorkRepository,
   { ignored }: Changes,
 ): Promise<string | undefined> {
@@ -156,10 +156,10 @@ export async function tellIgnored(
       named.push(`"${path}"`);
     }
   }
-  const more = named.length - MOST_NAMED;
+  const more = named.length - MAX_LISTED_FILES;
   return named.length > 0
     ? `Not committed, excluded by .gitignore: ${named
-        .slice(0, MOST_NAMED)
+        .slice(0, MAX_LISTED_FILES)
         .join(', ')}${more > 0 ? ` and ${more} more` : ''}.`
     : undefined;
 }

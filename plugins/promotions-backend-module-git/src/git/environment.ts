@@ -5,17 +5,12 @@
 
 import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node';
 
-/** @internal */
 export interface Credentials {
   username: string;
   password: string;
 }
 
-/**
- * URL and credentials of the one remote that a git process may access.
- *
- * @internal
- */
+/** URL and credentials of the one remote that a git process may access. */
 export interface Access {
   url: string;
   credentials?: Credentials;
@@ -77,8 +72,6 @@ const SETTINGS: Record<string, string> = {
 /**
  * Builds the environment of a git process. Credentials are passed as a header
  * scoped to the origin, so that they never appear on a command line.
- *
- * @internal
  */
 export function gitEnvironment(access?: Access): Record<string, string> {
   const settings: Array<[string, string]> = Object.entries(SETTINGS);
@@ -124,11 +117,7 @@ export function gitEnvironment(access?: Access): Record<string, string> {
   return environment;
 }
 
-/**
- * Removes credentials from a text, in all encodings in which they are used.
- *
- * @internal
- */
+/** Removes credentials from a text, in all encodings in which they are used. */
 export function redact(text: string, credentials?: Credentials): string {
   if (!credentials) {
     return text;

@@ -7,8 +7,7 @@ import { CLONED, nameBranch, writeRef } from './refs';
 import { defaultBranch, fetchDefaultBranch, fetchRefs } from './remote';
 import { WorkRepository } from './WorkRepository';
 
-/** @internal */
-export interface WantedClone {
+export interface CloneOptions {
   /** Defaults to the repository's default branch. */
   branch?: string;
   depth?: number;
@@ -19,12 +18,11 @@ export interface WantedClone {
   signal: AbortSignal;
 }
 
-/** @internal */
-export interface Fetched {
+export interface FetchResult {
   branch: string;
   /** The commit to check out. */
   commit: string;
-  isAsBefore: boolean;
+  isPreviousCommit: boolean;
   /** The fetch has already checked out the files. */
   isCheckedOut?: boolean;
   /** Head of the branch, if exactly its full history was fetched. */
@@ -34,48 +32,46 @@ export interface Fetched {
 /**
  * Fetches the previously cloned commit, so that later steps produce the same
  * result. Fetches the branch head if there is no such commit or it is gone.
- *
- * @internal
  */
 export async function fetchClone(
   repository: WorkRepository,
   access: Access,
-  wanted: WantedClone,
-): Promise<Fetched> {
-  const { depth, before, copy, signal } = wanted;
+  request: CloneOptions,
+): Promise<FetchResult> {
+  const { depth, before, copy, signal } = request;
   const call = { cwd: repository.directory, signal };
-  const asBefore = async (commit: string) => {
+  const fetchPrevious = async (commit: string) => {
     const specs = [`+${commit}:${CLONED}`];
-    const options = optionsOf(wanted);
+    const options = optionsOf(request);
     return (
-      (await unlessRefused(fetchRefs(access, { specs, options }, call))) && {
-        branch: wanted.branch ?? (await defaultBranch(access, call)),
+      (await ignoreGitError(fetchRefs(access, { specs, options }, call))) && {
+        branch: request.branch ?? (await defaultBranch(access, call)),
         commit,
         isAsBefore: true,
       }
     );
   };
   // A shallow history cannot show whether the branch contains the commit.
-  const early = depth && before && (await asBefore(before));
+  const early = depth && before && (await fetchPrevious(before));
   if (early) {
     return early;
   }
-  const head = await fetchHead(repository, access, wanted);
+  const head = await fetchHead(repository, access, request);
   if (!head && copy) {
     // The cached copy may only be used by a caller that can fetch the branch.
     throw new Error(
-      `${repositoryName(access.url)} no longer has branch "${wanted.branch}".`,
+      `${repositoryName(access.url)} no longer has branch "${request.branch}".`,
     );
   }
   if (before && !depth) {
     const { commit: tip } = head ?? {};
     if (
       head &&
-      (await unlessRefused(repository.contains(head.commit, before)))
+      (await ignoreGitError(repository.contains(head.commit, before)))
     ) {
-      return { ...head, commit: before, isAsBefore: true, tip };
+      return { ...head, commit: before, isPreviousCommit: true, tip };
     }
-    const late = await asBefore(before);
+    const late = await fetchPrevious(before);
     if (late) {
       return late;
     }
@@ -83,27 +79,38 @@ export async function fetchClone(
   if (!head) {
     throw new TerminalError(
       `${repositoryName(access.url)} has no branch "${
-        wanted.branch
+        request.branch
       }". Create it or use another branch.`,
     );
   }
-  return { ...head, isAsBefore: false, tip: depth ? undefined : head.commit };
+  return {
+    ...head,
+    isPreviousCommit: false,
+    tip: depth ? undefined : head.commit,
+  };
 }
 
 /** @returns undefined if the branch does not exist */
 async function fetchHead(
   repository: WorkRepository,
   access: Access,
-  wanted: WantedClone,
-): Promise<Pick<Fetched, 'branch' | 'commit' | 'isCheckedOut'> | undefined> {
-  const call = { cwd: repository.directory, signal: wanted.signal };
-  const options = optionsOf(wanted);
+  request: CloneOptions,
+): Promise<
+  Pick<FetchResult, 'branch' | 'commit' | 'isCheckedOut'> | undefined
+> {
+  const call = { cwd: repository.directory, signal: request.signal };
+  const options = optionsOf(request);
   // When recreating a clone, another commit may have to be checked out.
-  const isCheckedOut = wanted.before === undefined;
-  let { branch } = wanted;
+  const isCheckedOut = request.before === undefined;
+  let { branch } = request;
   if (branch === undefined) {
-    const note = join(repository.gitDirectory, 'promotions-said');
-    const refs = { local: CLONED, options, checkOut: isCheckedOut, note };
+    const traceFile = join(repository.gitDirectory, 'promotions-said');
+    const refs = {
+      local: CLONED,
+      options,
+      checkOut: isCheckedOut,
+      note: traceFile,
+    };
     branch = await fetchDefaultBranch(access, refs, call);
   } else {
     // Do not force: git must reject a head that does not descend from the copy.
@@ -116,13 +123,15 @@ async function fetchHead(
   return { branch, commit: await repository.resolve(CLONED), isCheckedOut };
 }
 
-function optionsOf({ depth }: WantedClone): string[] {
+function optionsOf({ depth }: CloneOptions): string[] {
   return depth ? [`--depth=${depth}`] : [];
 }
 
 /** Returns undefined if git fails. */
-async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
-  return answer.catch(error => {
+async function ignoreGitError<T>(
+  operation: Promise<T>,
+): Promise<T | undefined> {
+  return operation.catch(error => {
     if (error instanceof GitError) {
       return undefined;
     }
@@ -130,14 +139,10 @@ async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   });
 }
 
-/**
- * Checks out the fetched commit.
- *
- * @internal
- */
+/** Checks out the fetched commit. */
 export async function checkOut(
   repository: WorkRepository,
-  { branch, commit, isAsBefore, isCheckedOut }: Fetched,
+  { branch, commit, isPreviousCommit, isCheckedOut }: FetchResult,
 ): Promise<void> {
   const { gitDirectory } = repository;
   if (isCheckedOut) {
@@ -152,6 +157,6 @@ export async function checkOut(
   await repository.checkedOut({
     base: commit,
     branch,
-    rebuilt: repository.rebuilt && !isAsBefore,
+    rebuilt: repository.rebuilt && !isPreviousCommit,
   });
 }

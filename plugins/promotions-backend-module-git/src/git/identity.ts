@@ -1,21 +1,13 @@
 import { Config } from '@backstage/config';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
-/**
- * A commit author or committer.
- *
- * @internal
- */
+/** A commit author or committer. */
 export interface Identity {
   name: string;
   email: string;
 }
 
-/**
- * Reads the committer identity from `promotions.git.committer`.
- *
- * @internal
- */
+/** Reads the committer identity from `promotions.git.committer`. */
 export function readCommitter(config: Config): Identity {
   const committer = config.getOptionalConfig('promotions.git.committer');
   return {
@@ -27,8 +19,6 @@ export function readCommitter(config: Config): Identity {
 /**
  * Sets author, committer and dates explicitly, so that commit hashes are
  * reproducible.
- *
- * @internal
  */
 export function identityEnvironment(
   committer: Identity,
@@ -46,11 +36,7 @@ export function identityEnvironment(
   };
 }
 
-/**
- * Formats an identity and a date as in git objects.
- *
- * @internal
- */
+/** Formats an identity and a date as in git objects. */
 export function signature({ name, email }: Identity, date: string): string {
   return `${check(name)} <${check(email)}> ${secondsOf(date)}`;
 }

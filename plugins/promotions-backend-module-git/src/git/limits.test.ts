@@ -32,9 +32,9 @@ describe('readGitLimits', () => {
     [{ maxBytes: 'much' }, 'maxBytes: must be a whole number of bytes'],
     [{ maxRepositoryBytes: 0.5 }, 'maxRepositoryBytes: must be'],
     [{ maxAge: 14 }, 'maxAge: must be a duration such as'],
-  ])('rejects %j and names the key', (cache, why) => {
+  ])('rejects %j and names the key', (cache, reason) => {
     expect(() => read(cache)).toThrow(
-      `Invalid configuration: promotions.git.cache.${why}`,
+      `Invalid configuration: promotions.git.cache.${reason}`,
     );
   });
 });

@@ -2,11 +2,7 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 
-/**
- * Disk limits for repositories.
- *
- * @internal
- */
+/** Disk limits for repositories. */
 export interface GitLimits {
   /** Maximum total size of the cache. */
   maxBytes: number;
@@ -20,7 +16,6 @@ const MIB = 1024 ** 2;
 const GIB = 1024 ** 3;
 const DAY = 24 * 60 * 60 * 1000;
 
-/** @internal */
 export const DEFAULT_GIT_LIMITS: GitLimits = {
   maxBytes: 10 * GIB,
   maxAgeMs: 14 * DAY,
@@ -33,8 +28,6 @@ const PATH = 'promotions.git.cache';
  * Reads `promotions.git.cache`.
  *
  * @throws InputError if a value is invalid
- *
- * @internal
  */
 export function readGitLimits(config: Config): GitLimits {
   return {
@@ -48,10 +41,10 @@ export function readGitLimits(config: Config): GitLimits {
   };
 }
 
-function bytes(config: Config, key: string, standard: number): number {
-  const value = config.getOptional(`${PATH}.${key}`) ?? standard;
+function bytes(config: Config, key: string, defaultValue: number): number {
+  const value = config.getOptional(`${PATH}.${key}`) ?? defaultValue;
   if (typeof value !== 'number' || !Number.isInteger(value) || value < MIB) {
-    throw wrong(
+    throw invalidConfig(
       key,
       `must be a whole number of bytes, at least ${MIB} (1 MiB)`,
     );
@@ -59,17 +52,20 @@ function bytes(config: Config, key: string, standard: number): number {
   return value;
 }
 
-function age(config: Config, key: string, standard: number): number {
+function age(config: Config, key: string, defaultValue: number): number {
   if (!config.has(`${PATH}.${key}`)) {
-    return standard;
+    return defaultValue;
   }
   try {
     return readDuration(config, `${PATH}.${key}`);
   } catch {
-    throw wrong(key, "must be a duration such as '14d' or { days: 14 }");
+    throw invalidConfig(
+      key,
+      "must be a duration such as '14d' or { days: 14 }",
+    );
   }
 }
 
-function wrong(key: string, why: string): InputError {
-  return new InputError(`Invalid configuration: ${PATH}.${key}: ${why}`);
+function invalidConfig(key: string, reason: string): InputError {
+  return new InputError(`Invalid configuration: ${PATH}.${key}: ${reason}`);
 }

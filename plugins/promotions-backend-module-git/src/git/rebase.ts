@@ -11,8 +11,6 @@ import { WorkRepository } from './WorkRepository';
  *
  * @returns the new head, or the remote head if it already has the changes.
  * @throws TerminalError that lists the conflicting files.
- *
- * @internal
  */
 export async function rebase(
   repository: WorkRepository,

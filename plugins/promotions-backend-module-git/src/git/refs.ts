@@ -9,8 +9,6 @@ export const CLONED = 'refs/promotions/cloned';
  * format.
  *
  * @returns undefined if git is needed to resolve it
- *
- * @internal
  */
 export async function readRef(
   gitDirectory: string,
@@ -26,8 +24,6 @@ export async function readRef(
 /**
  * Writes a ref without locking. The caller must have exclusive use of the
  * clone.
- *
- * @internal
  */
 export async function writeRef(
   gitDirectory: string,
@@ -39,11 +35,7 @@ export async function writeRef(
   await writeFile(file, `${hash}\n`);
 }
 
-/**
- * Names the only branch of a new clone and points HEAD at it.
- *
- * @internal
- */
+/** Names the only branch of a new clone and points HEAD at it. */
 export async function nameBranch(
   gitDirectory: string,
   branch: string,

@@ -7,16 +7,17 @@ import { readFile, rm } from 'node:fs/promises';
 import { checkBranch, checkUrl } from './arguments';
 import { Access } from './environment';
 import { git, GitCall, GitError, gitOutput } from './Git';
-import { whereTo } from './moved';
+import { describeRedirect } from './describeRedirect';
 
 /**
  * Validates a repository URL and resolves its access from the grants.
  *
  * @throws TerminalError if the URL is invalid or no grant covers it.
- *
- * @internal
  */
-export async function reach(outbound: Outbound, url: string): Promise<Access> {
+export async function resolveAccess(
+  outbound: Outbound,
+  url: string,
+): Promise<Access> {
   return outbound.repository(checkUrl(url));
 }
 
@@ -24,17 +25,13 @@ export async function reach(outbound: Outbound, url: string): Promise<Access> {
 // configuration.
 const NO_REPOSITORY = { GIT_DIR: '/dev/null' };
 
-/**
- * Lists the refs of a remote with their hashes.
- *
- * @internal
- */
+/** Lists the refs of a remote with their hashes. */
 export async function listRemote(
   access: Access,
   patterns: string[],
   call: { cwd: string; signal?: AbortSignal },
 ): Promise<Map<string, string>> {
-  const output = await explained(access, () =>
+  const output = await translateErrors(access, () =>
     gitOutput(['ls-remote', '--quiet', '--', access.url, ...patterns], {
       ...call,
       access,
@@ -52,16 +49,12 @@ export async function listRemote(
   );
 }
 
-/**
- * Returns the name of a remote's default branch.
- *
- * @internal
- */
+/** Returns the name of a remote's default branch. */
 export async function defaultBranch(
   access: Access,
   call: { cwd: string; signal?: AbortSignal },
 ): Promise<string> {
-  const output = await explained(access, () =>
+  const output = await translateErrors(access, () =>
     gitOutput(['ls-remote', '--quiet', '--symref', '--', access.url, 'HEAD'], {
       ...call,
       access,
@@ -83,8 +76,6 @@ export async function defaultBranch(
  * @param refs - `checkOut` also checks out the files into the empty working
  * tree
  * @returns false if the remote has no such ref.
- *
- * @internal
  */
 export async function fetchRefs(
   access: Access,
@@ -97,7 +88,7 @@ export async function fetchRefs(
   call: Pick<GitCall, 'cwd' | 'signal' | 'env'>,
 ): Promise<boolean> {
   try {
-    await explained(access, () =>
+    await translateErrors(access, () =>
       git(
         [
           ...(refs.checkOut
@@ -132,35 +123,40 @@ export async function fetchRefs(
  *
  * @param refs - `traceFile` is the temporary file for the trace
  * @returns the branch name
- *
- * @internal
  */
 export async function fetchDefaultBranch(
   access: Access,
-  refs: { local: string; options?: string[]; checkOut: boolean; note: string },
+  refs: {
+    local: string;
+    options?: string[];
+    checkOut: boolean;
+    traceFile: string;
+  },
   call: { cwd: string; signal?: AbortSignal },
 ): Promise<string> {
-  const { local, options, checkOut, note } = refs;
+  const { local, options, checkOut, traceFile } = refs;
   try {
     const found = await fetchRefs(
       access,
       { specs: [`HEAD:${local}`], options, checkOut },
-      { ...call, env: { GIT_TRACE_PACKET: note } },
+      { ...call, env: { GIT_TRACE_PACKET: traceFile } },
     );
-    const said = found ? await readFile(note, 'utf8').catch(() => '') : '';
+    const trace = found
+      ? await readFile(traceFile, 'utf8').catch(() => '')
+      : '';
     const branch =
-      / HEAD symref-target:refs\/heads\/(\S+)$/m.exec(said)?.[1] ??
-      /\bsymref=HEAD:refs\/heads\/(\S+)/.exec(said)?.[1];
+      / HEAD symref-target:refs\/heads\/(\S+)$/m.exec(trace)?.[1] ??
+      /\bsymref=HEAD:refs\/heads\/(\S+)/.exec(trace)?.[1];
     return branch ? checkBranch(branch) : await defaultBranch(access, call);
   } finally {
-    await rm(note, { force: true });
+    await rm(traceFile, { force: true });
   }
 }
 
 /**
  * Whether the remote does not have the commit, or does not allow fetching it.
  */
-export function isUnknown(error: unknown): boolean {
+export function isUnknownCommitError(error: unknown): boolean {
   return (
     error instanceof GitError &&
     /not our ref|unadvertised object/.test(error.stderr)
@@ -168,7 +164,7 @@ export function isUnknown(error: unknown): boolean {
 }
 
 /** Whether the error is a network failure. */
-export function isBrokenOff(error: unknown): boolean {
+export function isNetworkError(error: unknown): boolean {
   return (
     error instanceof GitError &&
     /unable to access|RPC failed|early EOF|disconnect|hung up/.test(
@@ -180,10 +176,8 @@ export function isBrokenOff(error: unknown): boolean {
 /**
  * Converts git errors that a retry cannot fix into a `TerminalError` with a
  * clear message.
- *
- * @internal
  */
-export async function explained<T>(
+export async function translateErrors<T>(
   access: Access,
   action: () => Promise<T>,
 ): Promise<T> {
@@ -210,23 +204,23 @@ async function reasonOfRedirect(
   stderr: string,
 ): Promise<string | undefined> {
   if (/returned error: 30[18]/.test(stderr)) {
-    return `has moved${await whereTo(access)}. Use its new URL.`;
+    return `has moved${await describeRedirect(access)}. Use its new URL.`;
   }
   if (/returned error: 30[237]/.test(stderr)) {
-    const to = await whereTo(access);
+    const to = await describeRedirect(access);
     return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and the grant's credentials.`;
   }
   return undefined;
 }
 
-const OTHER_FORMAT = /mismatched algorithms/;
+const HASH_MISMATCH = /mismatched algorithms/;
 
 /**
  * Whether the remote uses a different hash algorithm than the local repository.
  */
-export function isOtherFormat(error: unknown): boolean {
+export function isHashMismatchError(error: unknown): boolean {
   const { cause } = error as Error;
-  return cause instanceof GitError && OTHER_FORMAT.test(cause.stderr);
+  return cause instanceof GitError && HASH_MISMATCH.test(cause.stderr);
 }
 
 function reasonOf(stderr: string): string | undefined {
@@ -239,7 +233,7 @@ function reasonOf(stderr: string): string | undefined {
   if (/repository '.*' not found/.test(stderr)) {
     return "does not exist, or the grant's credentials cannot access it. Check the URL.";
   }
-  if (OTHER_FORMAT.test(stderr)) {
+  if (HASH_MISMATCH.test(stderr)) {
     return 'uses SHA-256 objects, which are not supported. Use a SHA-1 repository.';
   }
   return undefined;

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sizeOf, withinSize } from './size';
+import { sizeOf, withSizeLimit } from './size';
 
 describe('directory size', () => {
   let directory: string;
@@ -13,11 +13,11 @@ describe('directory size', () => {
   afterEach(() => rm(directory, { recursive: true, force: true }));
 
   const fill = (maxBytes: number, work: (s: AbortSignal) => Promise<unknown>) =>
-    withinSize(
+    withSizeLimit(
       {
         directory,
         maxBytes,
-        what: 'team/large',
+        label: 'team/large',
         signal: new AbortController().signal,
       },
       work,

@@ -3,13 +3,11 @@ import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** Interval between size checks. */
-const EVERY_MS = 500;
+const CHECK_INTERVAL_MS = 500;
 
 /**
  * Returns the total size of a directory in bytes. Skips files deleted meanwhile
  * and does not follow symlinks.
- *
- * @internal
  */
 export async function sizeOf(directory: string): Promise<number> {
   const entries = await readdir(directory, { withFileTypes: true }).catch(
@@ -32,26 +30,24 @@ export async function sizeOf(directory: string): Promise<number> {
  *
  * @param work - must stop when its signal is aborted
  * @throws TerminalError if the limit is exceeded
- *
- * @internal
  */
-export async function withinSize<T>(
+export async function withSizeLimit<T>(
   options: {
     directory: string;
     maxBytes: number;
     /** Subject of the error message, such as the repository name. */
-    what: string;
+    label: string;
     signal: AbortSignal;
   },
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  const { directory, maxBytes, what, signal } = options;
+  const { directory, maxBytes, label, signal } = options;
   const tooLarge = new AbortController();
   const check = async () => {
     if ((await sizeOf(directory)) > maxBytes) {
       tooLarge.abort(
         new TerminalError(
-          `${what} exceeds the size limit of ${told(
+          `${label} exceeds the size limit of ${formatBytes(
             maxBytes,
           )}. Fetch less history, or ask an administrator to raise promotions.git.cache.maxRepositoryBytes.`,
         ),
@@ -63,7 +59,7 @@ export async function withinSize<T>(
     measuring ??= check().finally(() => {
       measuring = undefined;
     });
-  }, EVERY_MS);
+  }, CHECK_INTERVAL_MS);
   try {
     const result = await work(AbortSignal.any([signal, tooLarge.signal]));
     await check();
@@ -77,7 +73,7 @@ export async function withinSize<T>(
 
 const UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-function told(bytes: number): string {
+function formatBytes(bytes: number): string {
   const power = Math.min(
     Math.floor(Math.log2(Math.max(bytes, 1)) / 10),
     UNITS.length - 1,

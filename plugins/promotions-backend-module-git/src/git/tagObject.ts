@@ -7,10 +7,8 @@ import { WorkRepository } from './WorkRepository';
  * retry produces the same tag.
  *
  * @returns the hash of the tag object
- *
- * @internal
  */
-export async function makeTag(
+export async function createTagObject(
   repository: WorkRepository,
   options: {
     tag: string;

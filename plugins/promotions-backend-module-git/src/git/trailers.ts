@@ -9,11 +9,7 @@ const OWNER = { promotion: 'Promotion', task: 'Promotion-Task' } as const;
 const STEP = 'Promotion-Step';
 const FREIGHT = 'Promotion-Freight';
 
-/**
- * Appends the trailers that identify a commit after a crash.
- *
- * @internal
- */
+/** Appends the trailers that identify a commit after a crash. */
 export function withTrailers(
   message: string,
   owner: StepOwner,
@@ -34,8 +30,6 @@ export function withTrailers(
 /**
  * Finds the commits of a promotion or task in `revisions`. Returns a map from
  * step idempotency key to hash, oldest first.
- *
- * @internal
  */
 export async function findStepCommits(
   cwd: string,

@@ -7,11 +7,7 @@ import { WorkRepository } from './WorkRepository';
 /** Ref of the last fetched head of the remote branch. */
 const REMOTE_REF = 'refs/promotions/remote';
 
-/**
- * The commits of a clone that are missing from a remote branch.
- *
- * @internal
- */
+/** The commits of a clone that are missing from a remote branch. */
 export interface Unpublished {
   /** Head of the remote branch; absent if the branch does not exist. */
   remote?: string;
@@ -33,8 +29,6 @@ export interface Unpublished {
  * moved.
  *
  * @returns undefined if the branch must be fetched
- *
- * @internal
  */
 export async function assumeUnmoved(
   repository: WorkRepository,
@@ -50,8 +44,6 @@ export async function assumeUnmoved(
  * Fetches a remote branch and finds the commits that it lacks. A commit counts
  * as published if the branch contains it, or a commit that the same step
  * created before a rebase or a crash.
- *
- * @internal
  */
 export async function findUnpublished(
   repository: WorkRepository,
@@ -95,8 +87,6 @@ export async function findUnpublished(
 
 /**
  * Fetches the head of a remote branch. Returns undefined if it does not exist.
- *
- * @internal
  */
 export async function fetchBranch(
   repository: WorkRepository,

@@ -3,8 +3,6 @@ import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 /**
  * Replaces the repository URL in git output with the repository name, and
  * removes the host.
- *
- * @internal
  */
 export function withoutAddress(text: string, url: string): string {
   const { hostname, port } = new URL(url);

@@ -15,8 +15,8 @@ export async function compareCommits(
     ['rev-list', '--left-right', '--count', `${from}...${to}`, '--'],
     call,
   );
-  const [gone, come] = counts.split('\t').map(Number);
-  const direction = directionOf(gone, come);
+  const [removed, added] = counts.split('\t').map(Number);
+  const direction = directionOf(removed, added);
   const isBack = direction === 'back';
   const [newest, oldest] = isBack ? [from, to] : [to, from];
   const output = await gitOutput(
@@ -43,17 +43,17 @@ export async function compareCommits(
   return {
     direction,
     commits,
-    more: (isBack ? gone : come) - commits.length,
-    lost: direction === 'diverged' ? gone : 0,
+    more: (isBack ? removed : added) - commits.length,
+    lost: direction === 'diverged' ? removed : 0,
   };
 }
 
 function directionOf(
-  gone: number,
-  come: number,
+  removed: number,
+  added: number,
 ): CommitComparison['direction'] {
-  if (gone === 0) {
+  if (removed === 0) {
     return 'forward';
   }
-  return come === 0 ? 'back' : 'diverged';
+  return added === 0 ? 'back' : 'diverged';
 }

@@ -15,7 +15,7 @@ describe('the history of a commit', () => {
 
   afterEach(() => remote.stop());
 
-  const askAbout = () => {
+  const createQuery = () => {
     const history = createGitHistory(
       new RepositoryCache(join(remote.dir, 'cache'), DEFAULT_GIT_LIMITS),
     );
@@ -39,27 +39,30 @@ describe('the history of a commit', () => {
   };
 
   it('contains the commit and its ancestors, on any branch', async () => {
-    const held = askAbout();
+    const contained = createQuery();
     const aside = await remote.commit('Aside', { c: '1' }, 'other');
     const first = await remote.commit('Promote', { a: '1' });
     const second = await remote.commit('Something else', { b: '1' });
     const later = await remote.commit('Later', { b: '2' });
-    expect(await held(second, [later, second, first])).toEqual([second, first]);
-    expect(await held(aside, [first, second, aside])).toEqual([aside]);
+    expect(await contained(second, [later, second, first])).toEqual([
+      second,
+      first,
+    ]);
+    expect(await contained(aside, [first, second, aside])).toEqual([aside]);
   });
 
   it('excludes a reverted commit until the revert is reverted', async () => {
-    const held = askAbout();
+    const contained = createQuery();
     const first = await remote.commit('Promote 1', { a: '1' });
     const second = await remote.commit('Promote 2', { a: '2' });
     const undone = await revert();
-    expect(await held(undone, [second, first])).toEqual([first]);
+    expect(await contained(undone, [second, first])).toEqual([first]);
     const redone = await revert();
-    expect(await held(redone, [second, first])).toEqual([second, first]);
+    expect(await contained(redone, [second, first])).toEqual([second, first]);
   });
 
   it('excludes the commits of a reverted merge', async () => {
-    const held = askAbout();
+    const contained = createQuery();
     const first = await remote.commit('Promote 1', { a: '1' });
     await remote.git('checkout', '--quiet', '-b', 'proposed');
     const second = await remote.commit('Promote 2', { a: '2' }, 'proposed');
@@ -67,37 +70,39 @@ describe('the history of a commit', () => {
     await remote.git('merge', '--quiet', '--no-ff', '-m', 'Merge', second);
     const merge = await remote.git('rev-parse', 'HEAD');
     const undone = await revert('-m', '1');
-    expect(await held(undone, [merge, second, first])).toEqual([first]);
+    expect(await contained(undone, [merge, second, first])).toEqual([first]);
   });
 
   it('is fetched once, even for concurrent callers', async () => {
-    const held = askAbout();
+    const contained = createQuery();
     const first = await remote.commit('Promote', { a: '1' });
     const second = await remote.commit('Something else', { b: '1' });
-    const answers = await Promise.all(
-      Array.from({ length: 5 }, () => held(second, [first])),
+    const results = await Promise.all(
+      Array.from({ length: 5 }, () => contained(second, [first])),
     );
-    expect(answers).toEqual(Array(5).fill([first]));
+    expect(results).toEqual(Array(5).fill([first]));
     await remote.server.stop();
-    expect(await held(second, [first])).toEqual([first]);
+    expect(await contained(second, [first])).toEqual([first]);
   });
 
   it('is empty for an unknown commit', async () => {
     const first = await remote.commit('Promote', { a: '1' });
-    expect(await askAbout()('e'.repeat(40), [first])).toEqual([]);
+    expect(await createQuery()('e'.repeat(40), [first])).toEqual([]);
   });
 
   it('requires a grant even when cached', async () => {
-    const held = askAbout();
+    const contained = createQuery();
     const first = await remote.commit('Promote', { a: '1' });
-    await held(first, [first]);
+    await contained(first, [first]);
     const refused = {
       ...openOutbound(),
       repository: async () => {
         throw new Error('No grant covers it.');
       },
     };
-    await expect(held(first, [first], refused)).rejects.toThrow('No grant');
+    await expect(contained(first, [first], refused)).rejects.toThrow(
+      'No grant',
+    );
   });
 });
 
@@ -110,7 +115,7 @@ describe('the comparison of two commits', () => {
 
   afterEach(() => remote.stop());
 
-  const comparing = () => {
+  const createCompare = () => {
     const history = createGitHistory(
       new RepositoryCache(join(remote.dir, 'cache'), DEFAULT_GIT_LIMITS),
     );
@@ -135,7 +140,7 @@ describe('the comparison of two commits', () => {
   };
 
   it('lists added and removed commits', async () => {
-    const compare = comparing();
+    const compare = createCompare();
     const first = await remote.commit('One', { a: '1' });
     await remote.commit('Two', { a: '2' });
     const third = await remote.commit('Three', { a: '3' });
@@ -161,7 +166,7 @@ describe('the comparison of two commits', () => {
     await remote.git('checkout', '--quiet', '-B', 'main', first);
     const second = await remote.commit('Two', { a: '2' });
 
-    expect(await comparing()(aside, second)).toEqual({
+    expect(await createCompare()(aside, second)).toEqual({
       direction: 'diverged',
       commits: ['Two'],
       more: 0,
@@ -206,11 +211,11 @@ describe('the comparison of two commits', () => {
   it('is undefined for an unknown commit', async () => {
     const first = await remote.commit('One', { a: '1' });
 
-    expect(await comparing()(first, 'e'.repeat(40))).toBeUndefined();
+    expect(await createCompare()(first, 'e'.repeat(40))).toBeUndefined();
   });
 
   it('requires a grant even when cached', async () => {
-    const compare = comparing();
+    const compare = createCompare();
     const first = await remote.commit('One', { a: '1' });
     const second = await remote.commit('Two', { a: '2' });
     await compare(first, second);

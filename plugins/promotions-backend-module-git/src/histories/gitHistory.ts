@@ -5,17 +5,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Access } from '../git/environment';
 import { GitCall, gitOutput } from '../git/Git';
-import { isUnknown, reach } from '../git/remote';
+import { isUnknownCommitError, resolveAccess } from '../git/remote';
 import { COMMIT_FORMAT, readCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { compareCommits } from './compareCommits';
-import { createMemory } from './memory';
+import { createResultCache } from './resultCache';
 
 /**
  * Maximum history depth. Older commits are unlikely to have been promoted
  * recently.
  */
-const MOST_COMMITS = 20_000;
+const MAX_COMMITS = 20_000;
 
 /**
  * The message written by `git revert`. For a merge it also names the mainline
@@ -24,19 +24,15 @@ const MOST_COMMITS = 20_000;
 const REVERTS =
   /^This reverts commit ([0-9a-f]{40,64})(?:, reversing\s+changes made to ([0-9a-f]{40,64}))?/m;
 
-/**
- * Creates a commit history backed by commit-only clones.
- *
- * @internal
- */
+/** Creates a commit history backed by commit-only clones. */
 export function createGitHistory(cache: RepositoryCache): CommitHistory {
-  const histories = createMemory<ReadonlySet<string>>();
-  const comparisons = createMemory<CommitComparison>();
+  const histories = createResultCache<ReadonlySet<string>>();
+  const comparisons = createResultCache<CommitComparison>();
   return {
     async held(query) {
       const { commit, among, outbound, repository } = query;
       // Check access before reading the cache.
-      const access = await reach(outbound, repository);
+      const access = await resolveAccess(outbound, repository);
       const commits = await histories(`${access.url} ${commit}`, () =>
         read(cache, access, query),
       );
@@ -44,7 +40,7 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
     },
     async describe({ commit, outbound, repository, signal }) {
       const found = cache.fetch(
-        await reach(outbound, repository),
+        await resolveAccess(outbound, repository),
         { ref: commit, detail: 'commits', signal },
         async directory => {
           const [{ subject, author, committedAt }] = readCommits(
@@ -56,11 +52,11 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
           return { subject, author, at: committedAt };
         },
       );
-      return unlessUnknown(found);
+      return ignoreUnknownCommit(found);
     },
     async compare(query) {
       const { from, to, limit, outbound, repository, signal } = query;
-      const access = await reach(outbound, repository);
+      const access = await resolveAccess(outbound, repository);
       const found = comparisons(`${access.url} ${from} ${to} ${limit}`, () =>
         cache.fetchAll(
           access,
@@ -69,7 +65,7 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
         ),
       );
       // A missing commit is not cached, because it may be pushed later.
-      return unlessUnknown(found);
+      return ignoreUnknownCommit(found);
     },
   };
 }
@@ -90,7 +86,7 @@ async function read(
     async directory => {
       const call = { cwd: directory, signal };
       const list = await gitOutput(
-        ['rev-list', `--max-count=${MOST_COMMITS}`, commit, '--'],
+        ['rev-list', `--max-count=${MAX_COMMITS}`, commit, '--'],
         call,
       );
       const commits = new Set(list.split('\n'));
@@ -98,13 +94,15 @@ async function read(
       return new Set([...commits].filter(one => !reverted.has(one)));
     },
   );
-  return (await unlessUnknown(found)) ?? new Set();
+  return (await ignoreUnknownCommit(found)) ?? new Set();
 }
 
 /** Returns undefined if the remote does not have the commit. */
-async function unlessUnknown<T>(answer: Promise<T>): Promise<T | undefined> {
-  return answer.catch(error => {
-    if (isUnknown(error)) {
+async function ignoreUnknownCommit<T>(
+  operation: Promise<T>,
+): Promise<T | undefined> {
+  return operation.catch(error => {
+    if (isUnknownCommitError(error)) {
       return undefined;
     }
     throw error;
@@ -123,13 +121,19 @@ async function findReverted(
   );
   // Newest first, so that a revert that was itself reverted is skipped.
   for (const revert of reverts.split('\0')) {
-    const [, gone, onto] = REVERTS.exec(revert) ?? [];
-    if (!history.has(gone) || reverted.has(revert.split('\n', 1)[0])) {
+    const [, revertedCommit, onto] = REVERTS.exec(revert) ?? [];
+    if (
+      !history.has(revertedCommit) ||
+      reverted.has(revert.split('\n', 1)[0])
+    ) {
       continue;
     }
-    reverted.add(gone);
+    reverted.add(revertedCommit);
     if (history.has(onto)) {
-      const merged = await gitOutput(['rev-list', gone, `^${onto}`], call);
+      const merged = await gitOutput(
+        ['rev-list', revertedCommit, `^${onto}`],
+        call,
+      );
       merged.split('\n').forEach(one => reverted.add(one));
     }
   }

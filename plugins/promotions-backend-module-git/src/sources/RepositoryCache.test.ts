@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
 import { openOutbound } from '../__testUtils__/Flow';
 import { DEFAULT_GIT_LIMITS, GitLimits } from '../git/limits';
-import { reach } from '../git/remote';
+import { resolveAccess } from '../git/remote';
 import { sizeOf } from '../git/size';
 import { Detail, RepositoryCache } from './RepositoryCache';
 
@@ -24,7 +24,7 @@ describe('RepositoryCache', () => {
     new RepositoryCache(root, { ...DEFAULT_GIT_LIMITS, ...limits });
 
   async function fetch(cache: RepositoryCache, detail: Detail) {
-    const access = await reach(openOutbound(), remote.url);
+    const access = await resolveAccess(openOutbound(), remote.url);
     return cache.fetch(
       access,
       {
@@ -48,7 +48,7 @@ describe('RepositoryCache', () => {
     await unusedFor(old, 8);
     await unusedFor(young, 6);
 
-    await cache.tidy();
+    await cache.evict();
 
     expect(await readdir(root)).toEqual([young.slice(root.length + 1)]);
     // It is fetched again.
@@ -62,7 +62,7 @@ describe('RepositoryCache', () => {
     await unusedFor(older, 2);
     await unusedFor(newer, 1);
 
-    await cacheWith({ maxBytes: (await sizeOf(root)) - 1 }).tidy();
+    await cacheWith({ maxBytes: (await sizeOf(root)) - 1 }).evict();
 
     expect(await readdir(root)).toEqual([newer.slice(root.length + 1)]);
   });

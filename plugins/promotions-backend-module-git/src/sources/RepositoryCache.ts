@@ -7,14 +7,12 @@ import { CacheFolder, discard, USED_FILES } from '../git/CacheFolder';
 import { git } from '../git/Git';
 import { Access } from '../git/environment';
 import { GitLimits } from '../git/limits';
-import { fetchRefs, isUnknown } from '../git/remote';
-import { withinSize } from '../git/size';
+import { fetchRefs, isUnknownCommitError } from '../git/remote';
+import { withSizeLimit } from '../git/size';
 
 /**
  * The objects to fetch: only `commits`, or also `trees` to find the files that
  * a commit touches. Blobs are never fetched.
- *
- * @internal
  */
 export type Detail = 'commits' | 'trees';
 
@@ -29,8 +27,6 @@ const STALE_LOCK_MS = 10 * 60 * 1000;
 /**
  * Cache of bare repositories, so that each poll fetches only new objects.
  * Entries can be deleted at any time.
- *
- * @internal
  */
 export class RepositoryCache {
   readonly folder: CacheFolder;
@@ -42,12 +38,12 @@ export class RepositoryCache {
   /** Like {@link fetchAll}, for a single ref. */
   async fetch<T>(
     access: Access,
-    { ref, ...wanted }: Omit<Wanted, 'refs'> & { ref: string },
+    { ref, ...request }: Omit<FetchRequest, 'refs'> & { ref: string },
     read: (directory: string, hash: string) => Promise<T>,
   ): Promise<T> {
     return this.fetchAll(
       access,
-      { ...wanted, refs: [ref] },
+      { ...request, refs: [ref] },
       (directory, [hash]) => read(directory, hash),
     );
   }
@@ -59,29 +55,33 @@ export class RepositoryCache {
    * @param read - receives the directory and the commit hash of each ref
    * @throws Error if the remote lacks one of the refs
    */
-  async fetchAll<T>(access: Access, wanted: Wanted, read: Read<T>): Promise<T> {
-    const directory = this.folder.directory(`${wanted.detail} ${access.url}`);
-    const result = await this.folder.alone(
+  async fetchAll<T>(
+    access: Access,
+    request: FetchRequest,
+    read: Read<T>,
+  ): Promise<T> {
+    const directory = this.folder.directory(`${request.detail} ${access.url}`);
+    const result = await this.folder.withLock(
       directory,
       async () => {
-        const isNew = await this.prepare(directory, access.url, wanted.detail);
-        const fetchIt = () =>
-          withinSize(
+        const isNew = await this.prepare(directory, access.url, request.detail);
+        const attempt = () =>
+          withSizeLimit(
             {
               directory,
               maxBytes: this.limits.maxRepositoryBytes,
-              what: repositoryName(access.url),
-              signal: wanted.signal,
+              label: repositoryName(access.url),
+              signal: request.signal,
             },
             signal =>
-              fetchAndRead(directory, access, { ...wanted, signal }, read),
+              fetchAndRead(directory, access, { ...request, signal }, read),
           );
         try {
-          return await fetchIt();
+          return await attempt();
         } catch (error) {
           if (
-            wanted.signal.aborted ||
-            isUnknown(error) ||
+            request.signal.aborted ||
+            isUnknownCommitError(error) ||
             (isNew && !isTerminal(error))
           ) {
             throw error;
@@ -91,19 +91,19 @@ export class RepositoryCache {
           if (isNew) {
             throw error;
           }
-          await this.prepare(directory, access.url, wanted.detail);
-          return fetchIt();
+          await this.prepare(directory, access.url, request.detail);
+          return attempt();
         }
       },
-      wanted.signal,
+      request.signal,
     );
-    await this.folder.tidyNowAndThen();
+    await this.folder.evictIfDue();
     return result;
   }
 
   /** See {@link CacheFolder.evict}. */
-  tidy(): Promise<void> {
-    return this.folder.tidy();
+  evict(): Promise<void> {
+    return this.folder.evict();
   }
 
   /** @returns whether the repository was created. */
@@ -127,7 +127,7 @@ export class RepositoryCache {
   }
 }
 
-interface Wanted {
+interface FetchRequest {
   refs: string[];
   detail: Detail;
   signal: AbortSignal;
@@ -143,10 +143,10 @@ function localRef(ref: string): string {
 async function fetchAndRead<T>(
   directory: string,
   access: Access,
-  wanted: Wanted,
+  request: FetchRequest,
   read: Read<T>,
 ): Promise<T> {
-  const { refs, detail, signal } = wanted;
+  const { refs, detail, signal } = request;
   const call = { cwd: directory, signal };
   const found = await fetchRefs(
     access,

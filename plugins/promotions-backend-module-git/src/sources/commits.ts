@@ -2,34 +2,24 @@ import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
 import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import { GitError, gitOutput } from '../git/Git';
 
-const MAX_TEXT = 200;
+const MAX_TEXT_LENGTH = 200;
 
-/** @internal */
-export interface Look {
+export interface LocalRepository {
   directory: string;
   signal: AbortSignal;
 }
 
-/** @internal */
-export interface Commits {
+export interface CommitRange {
   head: string;
   /** Include only commits after this one. */
   since?: string;
   paths: string[];
 }
 
-/**
- * Format for `git log -z`, parsed by {@link readCommits}.
- *
- * @internal
- */
+/** Format for `git log -z`, parsed by {@link readCommits}. */
 export const COMMIT_FORMAT = '--format=%H%x1f%ct%x1f%an%x1f%s';
 
-/**
- * Parses git output in {@link COMMIT_FORMAT}.
- *
- * @internal
- */
+/** Parses git output in {@link COMMIT_FORMAT}. */
 export function readCommits(output: string) {
   return output
     .split('\0')
@@ -40,8 +30,8 @@ export function readCommits(output: string) {
       const [commit, seconds, author, ...subject] = head.split('\x1f');
       return {
         commit,
-        subject: subject.join(' ').slice(0, MAX_TEXT),
-        author: author.slice(0, MAX_TEXT),
+        subject: subject.join(' ').slice(0, MAX_TEXT_LENGTH),
+        author: author.slice(0, MAX_TEXT_LENGTH),
         committedAt: new Date(Number(seconds) * 1000).toISOString(),
         rest: record.slice(head.length + 1),
       };
@@ -54,25 +44,23 @@ export function readCommits(output: string) {
  * they never decrease, even with a skewed author clock.
  *
  * @param query - `notBefore` is the timestamp of the preceding commit
- *
- * @internal
  */
 export async function listCommits(
-  { directory, signal }: Look,
-  wanted: Commits & { limit: number; notBefore?: string },
+  { directory, signal }: LocalRepository,
+  query: CommitRange & { limit: number; notBefore?: string },
 ): Promise<Array<Omit<CommitArtifact, 'kind' | 'name' | 'repository'>>> {
   const output = await gitOutput(
     [
       'log',
       '-z',
       '--first-parent',
-      `--max-count=${wanted.limit}`,
+      `--max-count=${query.limit}`,
       `${COMMIT_FORMAT}%n%b`,
-      ...range(wanted),
+      ...range(query),
     ],
     { cwd: directory, signal },
   );
-  let notBefore = wanted.notBefore ?? '';
+  let notBefore = query.notBefore ?? '';
   return readCommits(output)
     .reverse()
     .map(({ commit, subject, author, committedAt, rest }) => {
@@ -89,34 +77,28 @@ export async function listCommits(
     });
 }
 
-/**
- * Counts the commits that {@link listCommits} would return without a limit.
- *
- * @internal
- */
+/** Counts the commits that {@link listCommits} would return without a limit. */
 export async function countCommits(
-  { directory, signal }: Look,
-  wanted: Commits,
+  { directory, signal }: LocalRepository,
+  query: CommitRange,
 ): Promise<number> {
   const output = await gitOutput(
-    ['rev-list', '--count', '--first-parent', ...range(wanted)],
+    ['rev-list', '--count', '--first-parent', ...range(query)],
     { cwd: directory, signal },
   );
   return Number(output);
 }
 
-function range({ head, since, paths }: Commits): string[] {
+function range({ head, since, paths }: CommitRange): string[] {
   return [head, ...(since ? [`^${since}`] : []), '--', ...paths.map(pathspec)];
 }
 
 /**
  * Returns the merge base, which is `before` unless the history of `head` was
  * rewritten. Undefined if there is none or `before` no longer exists.
- *
- * @internal
  */
 export async function commonAncestor(
-  { directory, signal }: Look,
+  { directory, signal }: LocalRepository,
   before: string,
   head: string,
 ): Promise<string | undefined> {

@@ -3,7 +3,6 @@ import { readVersionRange } from '@promotions/backstage-plugin-promotions-common
 import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-/** @internal */
 export const gitConfig = z
   .strictObject({
     url: z
@@ -60,16 +59,11 @@ export const gitConfig = z
     path: ['tags'],
   });
 
-/** @internal */
 export type GitContext = SourceContext<z.infer<typeof gitConfig>> & {
   cursor?: unknown;
 };
 
-/**
- * Artifact fields shared by all commits of a repository.
- *
- * @internal
- */
+/** Artifact fields shared by all commits of a repository. */
 export function artifactBase({ url, name }: GitContext['config']) {
   return {
     kind: 'commit' as const,
@@ -81,8 +75,6 @@ export function artifactBase({ url, name }: GitContext['config']) {
 /**
  * Parses a cursor. Returns undefined if it belongs to a different
  * configuration.
- *
- * @internal
  */
 export function readCursor<T extends { watched: string }>(
   schema: z.ZodType<T>,
@@ -93,12 +85,12 @@ export function readCursor<T extends { watched: string }>(
   return data?.watched === watched ? data : undefined;
 }
 
-/**
- * Returns the note for a poll that exceeded the limit.
- *
- * @internal
- */
-export function leavesOut(limit: number, count: number, what: string): string {
-  const counted = count === 1 ? what : `${what}s`;
+/** Returns the note for a poll that exceeded the limit. */
+export function skippedNote(
+  limit: number,
+  count: number,
+  noun: string,
+): string {
+  const counted = count === 1 ? noun : `${noun}s`;
   return `Skipped ${count} ${counted}: the limit is ${limit} per poll.`;
 }

@@ -237,22 +237,22 @@ describe('the git freight source', () => {
 
     it('recreates a corrupt cache', async () => {
       const first = await discover({});
-      const [kept] = await readdir(cache);
-      await rm(join(cache, kept, 'objects'), { recursive: true });
-      await writeFile(join(cache, kept, 'packed-refs'), 'nonsense');
+      const [cached] = await readdir(cache);
+      await rm(join(cache, cached, 'objects'), { recursive: true });
+      await writeFile(join(cache, cached, 'packed-refs'), 'nonsense');
       await remote.commit('Second', { 'src/a': '1' });
       expect(subjects(await discover({}, first.cursor))).toEqual(['Second']);
     });
 
     it('supports concurrent polls', async () => {
       await remote.commit('Source', { 'src/a': '1' });
-      const looks = await Promise.all([
+      const polls = await Promise.all([
         discover({}),
         discover({}),
         discover({ paths: ['src/'] }),
         discover({ branch: 'main' }),
       ]);
-      expect(looks.map(subjects)).toEqual(Array(4).fill(['Source']));
+      expect(polls.map(subjects)).toEqual(Array(4).fill(['Source']));
     });
 
     it('reports a missing branch', async () => {

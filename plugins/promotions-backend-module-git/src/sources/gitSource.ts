@@ -2,7 +2,7 @@ import {
   createFreightSource,
   FreightSource,
 } from '@promotions/backstage-plugin-promotions-node';
-import { reach } from '../git/remote';
+import { resolveAccess } from '../git/remote';
 import { gitConfig } from './config';
 import { RepositoryCache } from './RepositoryCache';
 import { watchBranch } from './watchBranch';
@@ -11,8 +11,6 @@ import { watchTags } from './watchTags';
 /**
  * The freight source `git`: discovers new commits on a branch, or new version
  * tags.
- *
- * @internal
  */
 export function createGitSource(cache: RepositoryCache): FreightSource {
   return createFreightSource({
@@ -21,7 +19,7 @@ export function createGitSource(cache: RepositoryCache): FreightSource {
     schema: gitConfig,
     needs: ({ url }) => ({ repositories: [url] }),
     async discover(context) {
-      const access = await reach(context.outbound, context.config.url);
+      const access = await resolveAccess(context.outbound, context.config.url);
       return context.config.tags
         ? watchTags(cache, access, context, context.config.tags)
         : watchBranch(cache, access, context);

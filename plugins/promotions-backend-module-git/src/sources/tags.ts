@@ -4,7 +4,6 @@ import {
   Version,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** @internal */
 export interface VersionTag {
   tag: string;
   version: Version;
@@ -17,8 +16,6 @@ export interface VersionTag {
  *
  * @param refs - `refs/tags/…` to hash; for an annotated tag, `refs/tags/…^{}`
  * is the commit
- *
- * @internal
  */
 export function commitsOfTags(refs: Map<string, string>): Map<string, string> {
   return new Map(
@@ -34,8 +31,6 @@ export function commitsOfTags(refs: Map<string, string>): Map<string, string> {
 /**
  * Returns the version tags that satisfy the constraint, lowest first. Skips
  * floating tags, such as a `v1` that points at the same commit as `v1.4.2`.
- *
- * @internal
  */
 export function versionTags(
   commits: Map<string, string>,
@@ -76,10 +71,8 @@ function lowestFirst(a: VersionTag, b: VersionTag): number {
  *
  * @param all - all tags of the repository
  * @param matching - the tags that match the pattern
- *
- * @internal
  */
-export function whyNoTagCounts(
+export function explainNoMatchingTag(
   all: Map<string, string>,
   matching: Map<string, string>,
   { pattern, constraint }: { pattern: string; constraint: string },
@@ -95,26 +88,28 @@ export function whyNoTagCounts(
     })
     .sort(lowestFirst);
   const highest = versions.at(-1);
-  const shown = highest
+  const example = highest
     ? `The highest is ${highest.tag}.`
     : `One of them is ${names[names.length - 1]}.`;
   if (matching.size === 0) {
-    return `${seen(
+    return `${describeTagCount(
       all.size,
-    )}, but none matches the pattern \`${pattern}\`. ${shown}`;
+    )}, but none matches the pattern \`${pattern}\`. ${example}`;
   }
   if (!highest) {
-    return `${seen(names.length)}, but none is a version. ${shown}`;
+    return `${describeTagCount(
+      names.length,
+    )}, but none is a version. ${example}`;
   }
   const onlyPrereleases = versions.every(({ version }) => version.isPrerelease);
   const hint = onlyPrereleases
     ? ' Pre-releases are included only if the constraint names one, as in `>=1.0.0-0`.'
     : '';
-  return `${seen(
+  return `${describeTagCount(
     names.length,
-  )}, but none satisfies \`${constraint}\`. ${shown}${hint}`;
+  )}, but none satisfies \`${constraint}\`. ${example}${hint}`;
 }
 
-function seen(count: number): string {
+function describeTagCount(count: number): string {
   return count === 1 ? 'Found 1 tag' : `Found ${count} tags`;
 }

@@ -6,7 +6,7 @@ import { checkBranch } from '../git/arguments';
 import { Access } from '../git/environment';
 import { defaultBranch, listRemote } from '../git/remote';
 import { commonAncestor, countCommits, listCommits } from './commits';
-import { artifactBase, GitContext, leavesOut, readCursor } from './config';
+import { artifactBase, GitContext, skippedNote, readCursor } from './config';
 import { RepositoryCache } from './RepositoryCache';
 
 // State of the last poll. Valid only for the same configuration.
@@ -23,8 +23,6 @@ const cursorSchema = z.object({
  * Discovers the commits added since the last poll, or only the newest on the
  * first poll. After a history rewrite, returns the commits after the merge
  * base, if there is one.
- *
- * @internal
  */
 export async function watchBranch(
   cache: RepositoryCache,
@@ -57,22 +55,23 @@ export async function watchBranch(
     access,
     { ref, detail, signal },
     async (directory, head) => {
-      const look = { directory, signal };
-      const since = cursor && (await commonAncestor(look, cursor.commit, head));
+      const local = { directory, signal };
+      const since =
+        cursor && (await commonAncestor(local, cursor.commit, head));
       const rewritten = cursor !== undefined && since !== cursor.commit;
-      const asked = { head, since, paths };
-      let commits = await listCommits(look, {
-        ...asked,
+      const range = { head, since, paths };
+      let commits = await listCommits(local, {
+        ...range,
         limit: since ? limit : 1,
         notBefore: rewritten ? undefined : cursor?.madeAt,
       });
-      const left =
+      const skipped =
         since && commits.length === limit
-          ? (await countCommits(look, asked)) - limit
+          ? (await countCommits(local, range)) - limit
           : 0;
       if (rewritten && commits.length === 0) {
         // The branch was reset, so an older commit is the newest again.
-        commits = await listCommits(look, { head, paths, limit: 1 });
+        commits = await listCommits(local, { head, paths, limit: 1 });
       }
       const message =
         commits.length > 0 || (cursor && !cursor.message && !rewritten)
@@ -93,15 +92,15 @@ export async function watchBranch(
         },
         message,
         notes: [
-          ...(rewritten ? [goneFrom(branch, cursor.commit)] : []),
-          ...(left > 0 ? [leavesOut(limit, left, 'older commit')] : []),
+          ...(rewritten ? [rewrittenNote(branch, cursor.commit)] : []),
+          ...(skipped > 0 ? [skippedNote(limit, skipped, 'older commit')] : []),
         ],
       };
     },
   );
 }
 
-function goneFrom(branch: string, commit: string): string {
+function rewrittenNote(branch: string, commit: string): string {
   const short = commit.slice(0, 8);
   return `The history of ${branch} was rewritten: it no longer contains commit ${short}.`;
 }

@@ -9,12 +9,17 @@ import { z } from 'zod';
 import { Access } from '../git/environment';
 import { listRemote } from '../git/remote';
 import { listCommits } from './commits';
-import { artifactBase, GitContext, leavesOut, readCursor } from './config';
+import { artifactBase, GitContext, skippedNote, readCursor } from './config';
 import { RepositoryCache } from './RepositoryCache';
-import { commitsOfTags, VersionTag, versionTags, whyNoTagCounts } from './tags';
+import {
+  commitsOfTags,
+  VersionTag,
+  versionTags,
+  explainNoMatchingTag,
+} from './tags';
 
 /** Length of the hash prefix stored to detect a moved tag. */
-const SHORT = 12;
+const SHORT_HASH_LENGTH = 12;
 
 // State of the last poll. Valid only for the same configuration.
 const cursorSchema = z.object({
@@ -31,17 +36,15 @@ type Cursor = z.infer<typeof cursorSchema>;
 /**
  * Discovers the tags added or moved since the last poll, or only the highest on
  * the first poll.
- *
- * @internal
  */
 export async function watchTags(
   cache: RepositoryCache,
   access: Access,
   context: GitContext,
-  wanted: { pattern: string; constraint: string },
+  filter: { pattern: string; constraint: string },
 ): Promise<Discovery> {
   const { url, limit } = context.config;
-  const { pattern, constraint } = wanted;
+  const { pattern, constraint } = filter;
   const watched = JSON.stringify([url, pattern, constraint]);
   const before = readCursor(cursorSchema, context.cursor, watched);
   const list = async (names: string) =>
@@ -58,20 +61,20 @@ export async function watchTags(
   const matching = await list(pattern);
   const tags = versionTags(matching, constraint);
   const seen = Object.fromEntries(
-    tags.map(({ tag, commit }) => [tag, commit.slice(0, SHORT)]),
+    tags.map(({ tag, commit }) => [tag, commit.slice(0, SHORT_HASH_LENGTH)]),
   );
   if (tags.length === 0) {
     const all = matching.size > 0 ? matching : await list('*');
     return {
       artifacts: [],
       cursor: { watched, tags: seen },
-      message: whyNoTagCounts(all, matching, wanted),
+      message: explainNoMatchingTag(all, matching, filter),
     };
   }
   const fresh = before ? tags.filter(isNewTo(before)) : tags.slice(-1);
-  const taken = fresh.slice(-limit);
-  const left = fresh.length - taken.length;
-  const artifacts = await readArtifacts(cache, access, context, taken);
+  const selected = fresh.slice(-limit);
+  const skipped = fresh.length - selected.length;
+  const artifacts = await readArtifacts(cache, access, context, selected);
   const newest = newestOf(artifacts, before?.newest, seen);
   return {
     // The last artifact must be the repository's newest.
@@ -81,8 +84,8 @@ export async function watchTags(
         : artifacts,
     cursor: { watched, tags: seen, ...(newest && { newest }) },
     notes: [
-      ...moved(before, taken),
-      ...(left > 0 ? [leavesOut(limit, left, 'lower tag')] : []),
+      ...movedNotes(before, selected),
+      ...(skipped > 0 ? [skippedNote(limit, skipped, 'lower tag')] : []),
     ],
   };
 }
@@ -90,7 +93,8 @@ export async function watchTags(
 function isNewTo({ tags, version }: Cursor): (tag: VersionTag) => boolean {
   if (tags) {
     return ({ tag, commit }) =>
-      !Object.hasOwn(tags, tag) || tags[tag] !== commit.slice(0, SHORT);
+      !Object.hasOwn(tags, tag) ||
+      tags[tag] !== commit.slice(0, SHORT_HASH_LENGTH);
   }
   const highest = readVersion(version ?? '')?.key ?? '';
   return tag => tag.version.key > highest;
@@ -147,13 +151,16 @@ function newestOf(
   return stays && (!last || orderOf(before) > orderOf(last)) ? before : last;
 }
 
-function moved(before: Cursor | undefined, taken: VersionTag[]): string[] {
-  return taken.flatMap(({ tag, commit }) =>
+function movedNotes(
+  before: Cursor | undefined,
+  selected: VersionTag[],
+): string[] {
+  return selected.flatMap(({ tag, commit }) =>
     before?.tags && Object.hasOwn(before.tags, tag)
       ? [
           `Tag ${tag} moved from commit ${before.tags[tag]} to ${commit.slice(
             0,
-            SHORT,
+            SHORT_HASH_LENGTH,
           )}.`,
         ]
       : [],

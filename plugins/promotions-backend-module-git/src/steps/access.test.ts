@@ -29,11 +29,11 @@ describe('access of the git steps', () => {
   }
 
   it('is checked against the grants by every step that connects', async () => {
-    const asked: string[] = [];
+    const requested: string[] = [];
     const outbound = {
       ...openOutbound(),
       repository: async (url: string) => {
-        asked.push(url);
+        requested.push(url);
         throw new TerminalError('No grant covers this.');
       },
     };
@@ -44,7 +44,7 @@ describe('access of the git steps', () => {
     await expect(
       runStep('git-push', {}, { workDir, outbound }),
     ).rejects.toThrow('No grant covers this.');
-    expect(asked).toEqual([remote.url, remote.url]);
+    expect(requested).toEqual([remote.url, remote.url]);
   });
 
   it("uses the grant's credentials without storing them", async () => {

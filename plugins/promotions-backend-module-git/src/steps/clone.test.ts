@@ -91,8 +91,8 @@ describe('git-clone', () => {
   });
 
   it('preserves symlinks, and no step follows them', async () => {
-    await symlink('/etc/hostname', join(remote.person, 'link'));
-    await symlink('/tmp', join(remote.person, 'folder'));
+    await symlink('/etc/hostname', join(remote.cloneDir, 'link'));
+    await symlink('/tmp', join(remote.cloneDir, 'folder'));
     await remote.commit('Link', {});
     await clone();
     await expect(safePath(remote.workDir(), 'link')).rejects.toThrow(

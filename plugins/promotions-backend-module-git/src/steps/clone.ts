@@ -8,12 +8,16 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { checkBranch } from '../git/arguments';
-import { BranchCopies, BranchCopy, lend } from '../git/BranchCopies';
+import { BranchCopies, BranchCopy, seedClone } from '../git/BranchCopies';
 import { changedFiles } from '../git/changedFiles';
-import { checkOut, fetchClone, Fetched } from '../git/fetchClone';
+import { checkOut, fetchClone, FetchResult } from '../git/fetchClone';
 import { GitLimits } from '../git/limits';
-import { isBrokenOff, isOtherFormat, reach } from '../git/remote';
-import { withinSize } from '../git/size';
+import {
+  isNetworkError,
+  isHashMismatchError,
+  resolveAccess,
+} from '../git/remote';
+import { withSizeLimit } from '../git/size';
 import { NewState, WorkRepository } from '../git/WorkRepository';
 
 const config = z.strictObject({
@@ -43,7 +47,7 @@ const output = z.object({
 
 type Format = NonNullable<NewState['format']>;
 
-interface Clone extends Fetched {
+interface Clone extends FetchResult {
   repository: WorkRepository;
 }
 
@@ -51,8 +55,6 @@ interface Clone extends Fetched {
  * `git-clone`: checks out one branch of a repository.
  *
  * @param copies - cache of earlier clones; without it, everything is fetched
- *
- * @internal
  */
 export const createGitCloneRunner = (
   { maxRepositoryBytes }: Pick<GitLimits, 'maxRepositoryBytes'>,
@@ -72,12 +74,12 @@ export const createGitCloneRunner = (
     async run(context) {
       const { url, path, depth } = context.config;
       const { workDir, replay, lastOutput } = context;
-      const access = await reach(context.outbound, url);
+      const access = await resolveAccess(context.outbound, url);
       context.logger.info(`Cloning ${access.url}`);
       await mkdir(workDir, { recursive: true });
-      const named = context.config.branch;
-      const wanted = {
-        branch: named ? checkBranch(named) : undefined,
+      const requestedBranch = context.config.branch;
+      const request = {
+        branch: requestedBranch ? checkBranch(requestedBranch) : undefined,
         depth,
         before: replay ? commitOf(lastOutput) : undefined,
       };
@@ -88,7 +90,7 @@ export const createGitCloneRunner = (
         signal: context.signal,
       };
       const clone = (format: Format, copy?: BranchCopy) =>
-        withinSize(size, async signal => {
+        withSizeLimit(size, async signal => {
           const repository = await WorkRepository.create(
             { workDir, path },
             { key: context.idempotencyKey, url, rebuilt: replay, format },
@@ -97,9 +99,9 @@ export const createGitCloneRunner = (
           const { gitDirectory } = repository;
           try {
             if (copy) {
-              await lend(copy, gitDirectory);
+              await seedClone(copy, gitDirectory);
             }
-            const call = { ...wanted, copy, signal };
+            const call = { ...request, copy, signal };
             const fetched = await fetchClone(repository, access, call);
             await checkOut(repository, fetched);
             return { ...fetched, repository };
@@ -112,9 +114,9 @@ export const createGitCloneRunner = (
             throw error;
           }
         });
-      const ref = wanted.branch ? `refs/heads/${wanted.branch}` : 'HEAD';
+      const ref = request.branch ? `refs/heads/${request.branch}` : 'HEAD';
       const { branch, commit } = await (copies && depth === undefined
-        ? cloneByCopy(
+        ? cloneFromCopy(
             copies,
             { url: access.url, ref, signal: context.signal },
             clone,
@@ -139,7 +141,7 @@ async function cloneAnyFormat<T>(
   clone: (format: Format) => Promise<T>,
 ): Promise<T> {
   return clone('sha1').catch(error => {
-    if (isOtherFormat(error)) {
+    if (isHashMismatchError(error)) {
       return clone('sha256');
     }
     throw error;
@@ -150,27 +152,27 @@ async function cloneAnyFormat<T>(
  * Fetches only what the cached copy lacks. If the copy is corrupt or has a
  * different history, fetches everything and replaces it.
  */
-function cloneByCopy(
+function cloneFromCopy(
   copies: BranchCopies,
   branch: { url: string; ref: string; signal: AbortSignal },
   clone: (format: Format, copy?: BranchCopy) => Promise<Clone>,
 ): Promise<Clone> {
   return copies.use(branch, async (directory, copy) => {
-    const byCopy =
+    const fromCopy =
       copy &&
       (await clone(copy.format, copy).catch(error => {
-        const isFinal = isTerminal(error) && !isOtherFormat(error);
-        if (branch.signal.aborted || isFinal || isBrokenOff(error)) {
+        const isFinal = isTerminal(error) && !isHashMismatchError(error);
+        if (branch.signal.aborted || isFinal || isNetworkError(error)) {
           throw error;
         }
         return undefined;
       }));
-    const cloned = byCopy ?? (await cloneAnyFormat(clone));
+    const cloned = fromCopy ?? (await cloneAnyFormat(clone));
     const { repository, tip } = cloned;
     if (tip) {
       const { gitDirectory, format } = repository;
       const found = { tip, format };
-      await copies.keep(directory, gitDirectory, found, byCopy && copy);
+      await copies.save(directory, gitDirectory, found, fromCopy && copy);
     }
     return cloned;
   });

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
-import { Parts, runStep, setValue } from '../__testUtils__/Flow';
+import { ContextOverrides, runStep, setValue } from '../__testUtils__/Flow';
 
 const VALUES = 'image: none\nreplicas: 1\n';
 
@@ -18,7 +18,7 @@ describe('git-commit', () => {
     return runStep('git-clone', { url: remote.url, ...config }, { workDir });
   }
 
-  async function change(image: string, parts: Partial<Parts> = {}) {
+  async function change(image: string, parts: Partial<ContextOverrides> = {}) {
     const workDir = parts.workDir ?? remote.workDir();
     await clone(workDir);
     await setValue(workDir, 'dev/values.yaml', 'image', image);
@@ -29,7 +29,7 @@ describe('git-commit', () => {
     );
   }
 
-  const push = (config = {}, parts: Partial<Parts> = {}) =>
+  const push = (config = {}, parts: Partial<ContextOverrides> = {}) =>
     runStep('git-push', config, { workDir: remote.workDir(), ...parts });
 
   it('produces the same hash on the same parent', async () => {

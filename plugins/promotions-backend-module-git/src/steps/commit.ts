@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Identity, identityEnvironment } from '../git/identity';
-import { checkChanges, findChanges, tellIgnored } from '../git/changes';
+import { checkChanges, findChanges, describeIgnored } from '../git/changes';
 import { findStepCommits, withTrailers } from '../git/trailers';
 import { WorkRepository } from '../git/WorkRepository';
 
@@ -37,8 +37,6 @@ type Config = z.infer<typeof config>;
  * `git-commit`: commits all changes of a clone. The hash depends only on the
  * promotion or task, the changes and the parent, so a retry produces the same
  * commit.
- *
- * @internal
  */
 export function createGitCommitRunner(committer: Identity) {
   return createStepRunner({
@@ -56,7 +54,7 @@ export function createGitCommitRunner(committer: Identity) {
       );
       const changes = await findChanges(repository);
       await checkChanges(repository, changes.files);
-      const ignored = await tellIgnored(repository, changes);
+      const ignored = await describeIgnored(repository, changes);
       if (ignored) {
         context.logger.warn(ignored);
       }

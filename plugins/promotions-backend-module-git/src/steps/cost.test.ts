@@ -2,7 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
-import { Parts, openOutbound, runStep, setValue } from '../__testUtils__/Flow';
+import {
+  ContextOverrides,
+  openOutbound,
+  runStep,
+  setValue,
+} from '../__testUtils__/Flow';
 import { GitCalls } from '../__testUtils__/GitCalls';
 import { sizeOf } from '../git/size';
 
@@ -22,7 +27,7 @@ describe('a promotion with the clone cache', () => {
 
   afterEach(() => remote.stop());
 
-  function next(extra: Partial<Parts> = {}): Parts {
+  function next(extra: Partial<ContextOverrides> = {}): ContextOverrides {
     count += 1;
     return {
       workDir: remote.workDir(`work-${count}`),
@@ -34,7 +39,7 @@ describe('a promotion with the clone cache', () => {
     };
   }
 
-  const clone = (parts: Parts, config = {}) =>
+  const clone = (parts: ContextOverrides, config = {}) =>
     runStep('git-clone', { url: remote.url, ...config }, parts);
 
   async function promote(parts = next(), config = {}) {
@@ -47,11 +52,11 @@ describe('a promotion with the clone cache', () => {
   const copies = () => join(remote.dir, 'git-cache');
 
   /** Bytes of the last fetch, excluding the packs linked from the cache. */
-  async function fetched({ workDir }: Parts): Promise<number> {
+  async function fetched({ workDir }: ContextOverrides): Promise<number> {
     const packs = join(workDir, '.git/objects/pack');
     const [copy] = await readdir(copies());
-    const known = await readdir(join(copies(), copy));
-    for (const name of known) {
+    const cached = await readdir(join(copies(), copy));
+    for (const name of cached) {
       await rm(join(packs, name), { force: true });
     }
     return sizeOf(packs);

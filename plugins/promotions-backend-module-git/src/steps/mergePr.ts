@@ -7,11 +7,11 @@ import { Forges } from '../forges/Forges';
 import { assertMayMerge } from '../git/changedPaths';
 import {
   conditionOf,
-  endOf,
+  finalResultOf,
   mergedOutput,
-  PATIENCE_MS,
+  PULL_REQUEST_TIMEOUT_MS,
   requestFields,
-  unlessBusy,
+  retryIfRateLimited,
   WAITING_ERROR_THRESHOLD,
 } from './pullRequest';
 
@@ -28,64 +28,63 @@ const config = z.strictObject({
     .describe('Merge only if this is the newest commit of the branch'),
 });
 
-/**
- * `git-merge-pr`: merges a pull request as soon as the forge allows it.
- *
- * @internal
- */
+/** `git-merge-pr`: merges a pull request as soon as the forge allows it. */
 export function createMergePrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-merge-pr',
     description: 'Merges a pull request as soon as it is mergeable',
     secretFields: [],
     schema: { config, output: mergedOutput },
-    defaults: { timeout: PATIENCE_MS, errorThreshold: WAITING_ERROR_THRESHOLD },
+    defaults: {
+      timeout: PULL_REQUEST_TIMEOUT_MS,
+      errorThreshold: WAITING_ERROR_THRESHOLD,
+    },
     needs: ({ repository }) => ({ repositories: [repository] }),
     problems: ({ repository }) => forges.problems(repository),
     run: context =>
-      unlessBusy(async () => {
+      retryIfRateLimited(async () => {
         const { repository, number, method, commit } = context.config;
         const { interval = forges.intervalMs } = context.config;
-        const { provider, call } = await forges.reach(context, repository);
+        const { provider, call } = await forges.connect(context, repository);
         const request = await provider.get(call, number);
         if (commit && request.head !== commit && request.state !== 'closed') {
-          return refusal(request, commit);
+          return unexpectedHead(request, commit);
         }
-        const end = endOf(request, context, call.repository.url);
+        const end = finalResultOf(request, context, call.repository.url);
         if (end) {
           return end;
         }
         await assertMayMerge(call.repository, request, context.signal);
         await context.beforeEffect();
-        const answer = await provider.merge(call, {
+        const outcome = await provider.merge(call, {
           number,
           method,
           head: request.head,
         });
-        if (answer.state === 'merged') {
-          const { mergeCommit } = answer;
+        if (outcome.state === 'merged') {
+          const { mergeCommit } = outcome;
           const merged: PullRequest = {
             ...request,
             state: 'merged',
             mergeCommit,
           };
-          return endOf(merged, context, call.repository.url)!;
+          return finalResultOf(merged, context, call.repository.url)!;
         }
-        const condition = conditionOf(request, context, answer.message);
-        const merging = answer.state === 'waiting' && answer.unattended;
+        const condition = conditionOf(request, context, outcome.message);
+        const merging = outcome.state === 'waiting' && outcome.unattended;
         const conditions = [
           { ...condition, ...(merging && { reason: 'Merging' }) },
         ];
-        return answer.state === 'waiting'
+        return outcome.state === 'waiting'
           ? {
               status: 'Running',
-              message: answer.message,
+              message: outcome.message,
               conditions,
-              retryAfterMs: answer.retryAfterMs ?? interval,
+              retryAfterMs: outcome.retryAfterMs ?? interval,
             }
           : {
               status: 'Failed',
-              message: answer.message,
+              message: outcome.message,
               conditions,
               terminal: true,
             };
@@ -94,7 +93,10 @@ export function createMergePrRunner(forges: Forges) {
 }
 
 /** The result for a pull request whose head is not the expected commit. */
-function refusal({ number, head, state }: PullRequest, expected: string) {
+function unexpectedHead(
+  { number, head, state }: PullRequest,
+  expected: string,
+) {
   const was = state === 'merged' ? 'was merged' : 'is';
   return {
     status: 'Failed' as const,

@@ -17,20 +17,20 @@ import {
   REQUEST_CONDITION,
   requestFields,
   stateOf,
-  unlessBusy,
+  retryIfRateLimited,
 } from './pullRequest';
 import {
-  isOfSameOwner,
-  isOfSamePlace,
+  hasSameOwner,
+  hasSameDestination,
   isOwn,
-  withMarks,
-} from './pullRequestMarks';
-import { promoted, usualBody, withdrawalComment } from './pullRequestText';
+  withMarkers,
+} from './pullRequestMarkers';
+import { promoted, defaultBody, withdrawalComment } from './pullRequestText';
 
 /**
  * Multiplier of the polling interval for a pull request that no step waits for.
  */
-const FOLLOWED_AT = 4;
+const TRACKING_INTERVAL_FACTOR = 4;
 
 const config = z.strictObject({
   repository: requestFields.repository,
@@ -63,8 +63,6 @@ type Config = z.infer<typeof config>;
  * `git-open-pr`: opens a pull request, or reuses one opened by this step or for
  * the same branches. Closes those of earlier promotions to the same destination
  * as superseded.
- *
- * @internal
  */
 export function createOpenPrRunner(forges: Forges) {
   return createStepRunner({
@@ -77,14 +75,14 @@ export function createOpenPrRunner(forges: Forges) {
     needs: ({ repository }) => ({ repositories: [repository] }),
     problems: ({ repository }) => forges.problems(repository),
     run: context =>
-      unlessBusy(async () => {
+      retryIfRateLimited(async () => {
         const { repository, sourceBranch, targetBranch } = context.config;
         checkBranch(sourceBranch);
         checkBranch(targetBranch);
-        const forge = await forges.reach(context, repository);
+        const forge = await forges.connect(context, repository);
         const request =
           (await findRequest(forge, context)) ?? (await open(forge, context));
-        await closeEarlier(forge, context, request);
+        await closeSuperseded(forge, context, request);
         const { number, url, id } = request;
         context.logger.info(`${stateOf(request)} ${url}`);
         return {
@@ -92,11 +90,11 @@ export function createOpenPrRunner(forges: Forges) {
           message: stateOf(request),
           output: { number, url, id },
           conditions: [conditionOf(request, context)],
-          healthChecks: [followed(request, context, forges.intervalMs)],
+          healthChecks: [trackingCheck(request, context, forges.intervalMs)],
         };
       }),
     withdraw: async (context, { message, url }) => {
-      const forge = await forges.reach(context, context.config.repository);
+      const forge = await forges.connect(context, context.config.repository);
       const { provider, call } = forge;
       const { sourceBranch, targetBranch } = context.config;
       const found = await provider.find(call, { sourceBranch, targetBranch });
@@ -118,7 +116,7 @@ export function createOpenPrRunner(forges: Forges) {
  * Keeps tracking the pull request, which may still be open when the promotion
  * ends.
  */
-function followed(
+function trackingCheck(
   { number, url: about }: PullRequest,
   { config: { repository }, target }: StepContext<Config>,
   intervalMs: number,
@@ -128,7 +126,7 @@ function followed(
     uses: PULL_REQUEST_SOURCE,
     with: { repository, number },
     ...(target && { target: target.name }),
-    every: FOLLOWED_AT * intervalMs,
+    every: TRACKING_INTERVAL_FACTOR * intervalMs,
     until: 'False',
     about,
   };
@@ -146,20 +144,20 @@ async function findRequest(
   const { sourceBranch, targetBranch } = context.config;
   const found = await provider.find(call, { sourceBranch, targetBranch });
   const own = found.find(request => isOwn(request, context));
-  const taken = found.find(({ state }) => state === 'open');
+  const existing = found.find(({ state }) => state === 'open');
   if (
     own ||
-    !taken ||
+    !existing ||
     !provider.edit ||
-    !isOfSamePlace(taken, context) ||
-    isOfSameOwner(taken, context)
+    !hasSameDestination(existing, context) ||
+    hasSameOwner(existing, context)
   ) {
-    return own ?? taken;
+    return own ?? existing;
   }
   await assertMayPropose(call.repository, context.config, context.signal);
   // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = newRequest(context);
-  return provider.edit(call, { number: taken.number, title, body });
+  return provider.edit(call, { number: existing.number, title, body });
 }
 
 async function open(
@@ -188,7 +186,7 @@ async function open(
  * Closes the pull requests of earlier promotions to the same destination. Never
  * closes one opened by a user.
  */
-async function closeEarlier(
+async function closeSuperseded(
   { provider, call }: Forge,
   context: StepContext<Config>,
   { number, url, state }: PullRequest,
@@ -200,8 +198,8 @@ async function closeEarlier(
   const earlier = found.filter(
     request =>
       request.number < number &&
-      isOfSamePlace(request, context) &&
-      !isOfSameOwner(request, context),
+      hasSameDestination(request, context) &&
+      !hasSameOwner(request, context),
   );
   const comment = `Superseded by [#${number}](${url}), which promotes ${promoted(
     context,
@@ -227,6 +225,6 @@ function newRequest(context: StepContext<Config>): NewPullRequest {
     sourceBranch,
     targetBranch,
     title,
-    body: withMarks(body ?? usualBody(context), context, sourceBranch),
+    body: withMarkers(body ?? defaultBody(context), context, sourceBranch),
   };
 }

@@ -11,7 +11,7 @@ import { z } from 'zod';
 import { INTERVAL_LIMITS } from '../forges/interval';
 
 /** Default timeout of the steps that wait for a pull request. */
-export const PATIENCE_MS = 7 * 24 * 60 * 60 * 1000;
+export const PULL_REQUEST_TIMEOUT_MS = 7 * 24 * 60 * 60 * 1000;
 
 /** Tolerates a brief forge outage. */
 export const ERROR_THRESHOLD = 5;
@@ -68,7 +68,7 @@ export function stateOf({ number, state }: PullRequest): string {
  * Retries after the delay that a rate-limited forge requests, without counting
  * an error.
  */
-export async function unlessBusy<T extends Record<string, unknown>>(
+export async function retryIfRateLimited<T extends Record<string, unknown>>(
   run: () => Promise<StepResult<T>>,
 ): Promise<StepResult<T>> {
   try {
@@ -86,7 +86,7 @@ export async function unlessBusy<T extends Record<string, unknown>>(
 }
 
 /** The merge commit, which verification compares with the deployed revision. */
-export function leftBy(
+export function mergedRevisions(
   { mergeCommit, targetBranch: branch }: PullRequest,
   repository: string,
 ): OutsideRevision[] {
@@ -98,26 +98,26 @@ export function leftBy(
  *
  * @param repository - URL without credentials
  */
-export function endOf(
+export function finalResultOf(
   request: PullRequest,
   context: Pick<StepContext<unknown>, 'target'>,
   repository: string,
 ) {
   const { number, url, mergeCommit } = request;
-  const told = {
+  const common = {
     message: stateOf(request),
     conditions: [conditionOf(request, context)],
   };
   switch (request.state) {
     case 'merged':
       return {
-        ...told,
+        ...common,
         status: 'Succeeded' as const,
         output: { number, url, commit: mergeCommit ?? '' },
-        left: leftBy(request, repository),
+        left: mergedRevisions(request, repository),
       };
     case 'closed':
-      return { ...told, status: 'Failed' as const, terminal: true };
+      return { ...common, status: 'Failed' as const, terminal: true };
     default:
       return undefined;
   }

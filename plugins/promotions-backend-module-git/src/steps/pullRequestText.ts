@@ -28,7 +28,7 @@ export function withdrawalComment({ message, url }: Withdrawal): string {
 }
 
 /** The default body of a pull request. */
-export function usualBody(context: StepContext<unknown>): string {
+export function defaultBody(context: StepContext<unknown>): string {
   const { pipeline, promotion, uiBaseUrl } = context;
   return [
     `Promotes ${promoted(context)} of ${asText(pipeline.entityRef)}.`,

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
 import {
   openOutbound,
-  Parts,
-  pushInTheEnd,
+  ContextOverrides,
+  pushWithRestarts,
   runStep,
   setValue,
 } from '../__testUtils__/Flow';
@@ -25,7 +25,7 @@ describe('git-push', () => {
     return runStep('git-clone', { url: remote.url, ...config }, { workDir });
   }
 
-  async function change(image: string, parts: Partial<Parts> = {}) {
+  async function change(image: string, parts: Partial<ContextOverrides> = {}) {
     const workDir = parts.workDir ?? remote.workDir();
     await clone(workDir);
     await setValue(workDir, 'dev/values.yaml', 'image', image);
@@ -36,15 +36,15 @@ describe('git-push', () => {
     );
   }
 
-  const push = (config = {}, parts: Partial<Parts> = {}) =>
+  const push = (config = {}, parts: Partial<ContextOverrides> = {}) =>
     runStep('git-push', config, { workDir: remote.workDir(), ...parts });
 
   /**
    * Pushes and restarts from the clone if the branch has moved, as the engine
    * does.
    */
-  const arrive = (image: string, config = {}) =>
-    pushInTheEnd({}, { workDir: remote.workDir() }, async parts => {
+  const pushWithRestart = (image: string, config = {}) =>
+    pushWithRestarts({}, { workDir: remote.workDir() }, async parts => {
       await clone(parts.workDir, config);
       await setValue(parts.workDir, 'dev/values.yaml', 'image', image);
       await runStep('git-commit', { message: `dev: ${image}` }, parts);
@@ -64,14 +64,14 @@ describe('git-push', () => {
   });
 
   it('rejects a change to files of another environment', async () => {
-    const asked: unknown[] = [];
+    const calls: unknown[] = [];
     const outbound = {
       ...openOutbound(),
       repository: async (url: string) => ({
         url,
-        refusal: (wanted: { branch: string; paths?: readonly string[] }) => {
-          asked.push(wanted);
-          return wanted.paths?.includes('dev/values.yaml') === false
+        refusal: (checked: { branch: string; paths?: readonly string[] }) => {
+          calls.push(checked);
+          return checked.paths?.includes('dev/values.yaml') === false
             ? undefined
             : 'It belongs to production.';
         },
@@ -81,7 +81,7 @@ describe('git-push', () => {
     await expect(push({}, { outbound })).rejects.toThrow(
       'It belongs to production.',
     );
-    expect(asked).toEqual([
+    expect(calls).toEqual([
       { branch: 'main' },
       { branch: 'main', paths: ['dev/values.yaml'] },
     ]);
@@ -148,18 +148,18 @@ describe('git-push', () => {
 
   it('pushes nothing after the worker lost its lease', async () => {
     await change('1.0');
-    const asked: string[][] = [];
+    const calls: string[][] = [];
     const lost = push(
       {},
       {
         beforeEffect: async () => {
-          asked.push(await remote.subjects());
+          calls.push(await remote.subjects());
           throw new Error('Lease lost.');
         },
       },
     );
     await expect(lost).rejects.toThrow('Lease lost.');
-    expect(asked).toEqual([['Begin']]);
+    expect(calls).toEqual([['Begin']]);
     expect(await remote.subjects()).toEqual(['Begin']);
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
   });
@@ -214,7 +214,7 @@ describe('git-push', () => {
       redoFrom: 'promotion/git-clone',
     });
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
-    const result = await arrive('1.0');
+    const result = await pushWithRestart('1.0');
     expect(result.output).toMatchObject({ pushed: true, attempts: 1 });
     expect(await remote.subjects()).toEqual([
       'dev: 1.0',
@@ -229,7 +229,7 @@ describe('git-push', () => {
   it('leaves the clone at the branch head for later steps', async () => {
     await change('1.0');
     await remote.commit('Somebody else', { 'other.txt': '1' });
-    await arrive('1.0');
+    await pushWithRestart('1.0');
     await setValue(remote.workDir(), 'dev/values.yaml', 'image', '1.1');
     const parts = { workDir: remote.workDir(), idempotencyKey: 'second' };
     await runStep('git-commit', { message: 'dev: 1.1' }, parts);
@@ -247,7 +247,7 @@ describe('git-push', () => {
     await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 0.9\nreplicas: 3\n',
     });
-    await arrive('1.0');
+    await pushWithRestart('1.0');
     expect(await remote.file('dev/values.yaml')).toBe(
       'image: 1.0\nreplicas: 3',
     );
@@ -258,7 +258,9 @@ describe('git-push', () => {
     await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 0.9\nreplicas: 1\n',
     });
-    expect((await arrive('none')).output).toMatchObject({ pushed: true });
+    expect((await pushWithRestart('none')).output).toMatchObject({
+      pushed: true,
+    });
     expect(await remote.file('dev/values.yaml')).toContain('image: none');
   });
 
@@ -267,7 +269,7 @@ describe('git-push', () => {
     const commit = await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 1.0\nreplicas: 1\n',
     });
-    expect(await arrive('1.0')).toMatchObject({
+    expect(await pushWithRestart('1.0')).toMatchObject({
       message: `Branch "main" already has ${commit.slice(0, 12)}.`,
       output: { commit, pushed: false, attempts: 0 },
       left: [{ revision: commit, unchanged: true }],
@@ -281,7 +283,7 @@ describe('git-push', () => {
     await runStep('git-commit', { message: 'dev: 1.0' }, { workDir });
     await remote.commit('Somebody else', { 'other.txt': '1' });
     await remote.commit('Another one', { 'other.txt': '2' });
-    await arrive('1.0', { depth: 1 });
+    await pushWithRestart('1.0', { depth: 1 });
     expect(await remote.subjects()).toEqual([
       'dev: 1.0',
       'Another one',
@@ -347,7 +349,7 @@ describe('git-push', () => {
     const { output } = await clone(undefined, { depth: 1 });
     await setValue(remote.workDir(), 'dev/values.yaml', 'image', '1.0');
     const parts = { workDir, replay: true, lastOutput: output };
-    const commit = (more: Parts) =>
+    const commit = (more: ContextOverrides) =>
       runStep('git-commit', { message: 'dev: 1.0' }, more);
     const committed = await commit({ workDir: remote.workDir() });
     await push();

@@ -14,7 +14,7 @@ import { assertMayPush } from '../git/changedPaths';
 import { GitError } from '../git/Git';
 import { Identity } from '../git/identity';
 import { Access } from '../git/environment';
-import { explained, reach } from '../git/remote';
+import { translateErrors, resolveAccess } from '../git/remote';
 import {
   assumeUnmoved,
   fetchBranch,
@@ -60,7 +60,7 @@ type Config = z.infer<typeof config>;
  * Maximum number of rejected pushes while the branch does not move, which
  * suggests a stale lock on the server.
  */
-const MOST_WITHOUT_CHANGE = 10;
+const MAX_REJECTIONS_WITHOUT_CHANGE = 10;
 
 interface Push {
   repository: WorkRepository;
@@ -75,8 +75,6 @@ interface Push {
  * unchanged since the clone, first checks whether it already has them. If the
  * cloned branch has moved, the steps are rerun from the clone, because their
  * input may have changed. For any other branch, the commits are rebased.
- *
- * @internal
  */
 export function createGitPushRunner(committer: Identity) {
   return createStepRunner({
@@ -93,7 +91,7 @@ export function createGitPushRunner(committer: Identity) {
       );
       const push: Push = {
         repository,
-        access: await reach(context.outbound, repository.url),
+        access: await resolveAccess(context.outbound, repository.url),
         branch: checkBranch(targetBranch ?? repository.branch),
         context,
         committer,
@@ -106,14 +104,18 @@ export function createGitPushRunner(committer: Identity) {
           ? await assumeUnmoved(repository)
           : undefined;
       for (let attempts = before ?? 0; ; attempts++) {
-        const state = assumed ?? (await look(push));
+        const state = assumed ?? (await fetchState(push));
         if (hasMoved(push, state)) {
           // A branch that moved before the first push also counts as an
           // attempt.
           const isLost = attempts === before;
-          return beginAnew(push, state, isLost ? attempts + 1 : attempts);
+          return restartFromClone(
+            push,
+            state,
+            isLost ? attempts + 1 : attempts,
+          );
         }
-        if (isThere(state)) {
+        if (isPublished(state)) {
           return succeeded(push, { ...state, tip: state.remote, attempts });
         }
         checkAttempts(push, attempts);
@@ -122,19 +124,19 @@ export function createGitPushRunner(committer: Identity) {
             `Push to branch "${push.branch}" lost to a concurrent push. Retrying.`,
           );
         }
-        const tip = await onTop(push, state);
+        const tip = await rebaseIfNeeded(push, state);
         if (tip === state.remote) {
           // The branch already contains identical changes.
           return succeeded(push, { ...state, tip, attempts });
         }
-        const refusal = await send(push, state, tip);
+        const rejection = await send(push, state, tip);
         assumed = undefined;
-        if (refusal === 'moved') {
+        if (rejection === 'moved') {
           // Nothing was pushed, so this is not an attempt.
           attempts -= 1;
           continue;
         }
-        if (!refusal) {
+        if (!rejection) {
           const result = await succeeded(push, {
             tip,
             published: tip,
@@ -147,8 +149,8 @@ export function createGitPushRunner(committer: Identity) {
         const { remote } = state;
         const times = last && last.remote === remote ? last.times + 1 : 1;
         last = { remote, times };
-        if (times === MOST_WITHOUT_CHANGE) {
-          throw refusal;
+        if (times === MAX_REJECTIONS_WITHOUT_CHANGE) {
+          throw rejection;
         }
         await sleep(delay(times), undefined, { signal: context.signal });
       }
@@ -187,11 +189,11 @@ function checkAttempts(push: Push, attempts: number) {
  * Whether the cloned branch has moved, so that the steps worked on stale files.
  */
 function hasMoved({ repository, branch }: Push, state: Unpublished): boolean {
-  const isDone = isThere(state) && state.published !== undefined;
+  const isDone = isPublished(state) && state.published !== undefined;
   return branch === repository.branch && !state.fastForward && !isDone;
 }
 
-function beginAnew(push: Push, state: Unpublished, attempts: number) {
+function restartFromClone(push: Push, state: Unpublished, attempts: number) {
   checkAttempts(push, attempts);
   const { repository, branch } = push;
   return {
@@ -208,7 +210,7 @@ function beginAnew(push: Push, state: Unpublished, attempts: number) {
   };
 }
 
-async function look(push: Push): Promise<Unpublished> {
+async function fetchState(push: Push): Promise<Unpublished> {
   const { repository, access, branch, context } = push;
   const state = await findUnpublished(repository, access, {
     branch,
@@ -225,14 +227,14 @@ async function look(push: Push): Promise<Unpublished> {
   return state;
 }
 
-function isThere(
+function isPublished(
   state: Unpublished,
 ): state is Unpublished & { remote: string } {
   return state.remote !== undefined && state.commits.length === 0;
 }
 
 /** Returns the commit to push, rebasing if necessary. */
-async function onTop(push: Push, state: Unpublished): Promise<string> {
+async function rebaseIfNeeded(push: Push, state: Unpublished): Promise<string> {
   if (state.fastForward || !state.remote) {
     return state.head;
   }
@@ -267,7 +269,7 @@ async function send(
   // The tip descends from the expected commit, so this cannot discard commits.
   const lease = before.isAssumed ? [`--force-with-lease=${ref}:${from}`] : [];
   try {
-    const { stderr } = await explained(access, () =>
+    const { stderr } = await translateErrors(access, () =>
       repository.git(['push', ...lease, '--', access.url, `${tip}:${ref}`], {
         access,
       }),
@@ -289,7 +291,7 @@ async function send(
     ) {
       return error;
     }
-    throw isRefusal(error)
+    throw isRejection(error)
       ? new TerminalError(
           `${repositoryName(
             repository.url,
@@ -306,7 +308,7 @@ function isLostRace({ stderr }: GitError): boolean {
   );
 }
 
-function isRefusal(error: unknown): error is GitError {
+function isRejection(error: unknown): error is GitError {
   return error instanceof GitError && /\[remote rejected\]/.test(error.stderr);
 }
 
@@ -345,6 +347,6 @@ async function succeeded(
 
 /** Exponential backoff with jitter, in milliseconds. */
 function delay(attempts: number): number {
-  const most = backoffDelay(attempts, { initialMs: 100, maxMs: 3_000 });
-  return most * (0.3 + 0.7 * Math.random());
+  const maxMs = backoffDelay(attempts, { initialMs: 100, maxMs: 3_000 });
+  return maxMs * (0.3 + 0.7 * Math.random());
 }

@@ -2,7 +2,12 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import timers from 'node:timers/promises';
 import { Remote } from '@promotions/testkit/git';
-import { Parts, pushInTheEnd, runStep, setValue } from '../__testUtils__/Flow';
+import {
+  ContextOverrides,
+  pushWithRestarts,
+  runStep,
+  setValue,
+} from '../__testUtils__/Flow';
 
 const VALUES = 'image: none\nreplicas: 1\n';
 
@@ -28,14 +33,14 @@ describe('concurrent pushes', () => {
     return remote.stop();
   });
 
-  async function build(parts: Parts): Promise<void> {
+  async function build(parts: ContextOverrides): Promise<void> {
     const target = basename(parts.workDir);
     await runStep('git-clone', { url: remote.url }, parts);
     await setValue(parts.workDir, `${target}/values.yaml`, 'image', '1.0');
     await runStep('git-commit', { message: `${target}: 1.0` }, parts);
   }
 
-  async function prepare(target = 'a'): Promise<Parts> {
+  async function prepare(target = 'a'): Promise<ContextOverrides> {
     const parts = {
       workDir: remote.workDir(target),
       promotion: { id: `promotion-${target}` },
@@ -44,23 +49,25 @@ describe('concurrent pushes', () => {
     return parts;
   }
 
-  const push = (parts: Parts, config = {}) =>
-    pushInTheEnd(config, parts, build);
+  const push = (parts: ContextOverrides, config = {}) =>
+    pushWithRestarts(config, parts, build);
 
   /** Makes a concurrent push win the given number of times. */
-  function somebodyIsFaster(times: number) {
-    let left = times;
+  function loseRaces(times: number) {
+    let remaining = times;
     onPush = async moment => {
-      if (moment === 'before' && left > 0) {
-        left -= 1;
-        await remote.commit(`Faster ${left}`, { 'other.txt': String(left) });
+      if (moment === 'before' && remaining > 0) {
+        remaining -= 1;
+        await remote.commit(`Faster ${remaining}`, {
+          'other.txt': String(remaining),
+        });
       }
     };
   }
 
   it('restart and retry after losing a race', async () => {
     const parts = await prepare();
-    somebodyIsFaster(2);
+    loseRaces(2);
     const result = await push(parts);
     expect(result.output).toMatchObject({ pushed: true, attempts: 3 });
     expect(await remote.subjects()).toEqual([
@@ -73,7 +80,7 @@ describe('concurrent pushes', () => {
 
   it('fail after maxAttempts, and can be retried', async () => {
     const parts = await prepare();
-    somebodyIsFaster(2);
+    loseRaces(2);
     await expect(push(parts, { maxAttempts: 2 })).rejects.toThrow(
       'lost to a concurrent push 2 times',
     );
@@ -89,7 +96,7 @@ describe('concurrent pushes', () => {
 
   it('have no attempt limit by default', async () => {
     const parts = await prepare();
-    somebodyIsFaster(1);
+    loseRaces(1);
     // Simulates many lost races.
     const lastOutput = { commit: '', branch: 'main', pushed: false };
     const result = await push({
@@ -102,11 +109,15 @@ describe('concurrent pushes', () => {
   it('to another branch are rebased', async () => {
     const parts = await prepare();
     await remote.commit('Begin next', {}, 'next');
-    let left = 2;
+    let remaining = 2;
     onPush = async moment => {
-      if (moment === 'before' && left > 0) {
-        left -= 1;
-        await remote.commit(`Faster ${left}`, { [`${left}`]: '' }, 'next');
+      if (moment === 'before' && remaining > 0) {
+        remaining -= 1;
+        await remote.commit(
+          `Faster ${remaining}`,
+          { [`${remaining}`]: '' },
+          'next',
+        );
       }
     };
     const result = await runStep('git-push', { targetBranch: 'next' }, parts);

@@ -10,8 +10,8 @@ import { checkTag } from '../git/arguments';
 import { assertMayPush } from '../git/changedPaths';
 import { Access } from '../git/environment';
 import { Identity } from '../git/identity';
-import { explained, listRemote, reach } from '../git/remote';
-import { makeTag } from '../git/tagObject';
+import { translateErrors, listRemote, resolveAccess } from '../git/remote';
+import { createTagObject } from '../git/tagObject';
 import { GitError } from '../git/Git';
 import { findStepCommits } from '../git/trailers';
 import { WorkRepository } from '../git/WorkRepository';
@@ -50,8 +50,6 @@ interface Tagging {
 /**
  * `git-tag`: tags a commit of a clone and pushes the tag. Never moves an
  * existing tag.
- *
- * @internal
  */
 export function createGitTagRunner(committer: Identity) {
   return createStepRunner({
@@ -68,14 +66,14 @@ export function createGitTagRunner(committer: Identity) {
         { signal: context.signal },
       );
       const commit = await commitOf(repository, context.config.commit);
-      const access = await reach(context.outbound, repository.url);
+      const access = await resolveAccess(context.outbound, repository.url);
       const tagging: Tagging = { repository, access, commit, context };
-      const there = await isThere(tagging);
-      const pushed = !there && (await push(tagging, committer));
+      const exists = await tagExists(tagging);
+      const pushed = !exists && (await push(tagging, committer));
       const short = commit.slice(0, 12);
-      const told = {
+      const common = {
         repository: repository.url,
-        ...(there && !(await mayBeOwn(tagging)) && { unchanged: true }),
+        ...(exists && !(await mayBeOwn(tagging)) && { unchanged: true }),
       };
       return {
         status: 'Succeeded',
@@ -84,7 +82,7 @@ export function createGitTagRunner(committer: Identity) {
           : `${short} is already tagged as "${tag}".`,
         output: { tag, commit, pushed },
         // Some controllers report the tag as their revision, others the commit.
-        left: [commit, tag].map(revision => ({ revision, ...told })),
+        left: [commit, tag].map(revision => ({ revision, ...common })),
       };
     },
   });
@@ -92,23 +90,23 @@ export function createGitTagRunner(committer: Identity) {
 
 async function commitOf(
   repository: WorkRepository,
-  asked: string | undefined,
+  requested: string | undefined,
 ): Promise<string> {
-  if (asked === undefined) {
+  if (requested === undefined) {
     return repository.head();
   }
   const { code } = await repository.git(
-    ['cat-file', '-e', `${asked}^{commit}`],
+    ['cat-file', '-e', `${requested}^{commit}`],
     { answers: [1, 128] },
   );
   if (code !== 0) {
     throw new TerminalError(
-      `Commit ${asked} not found in the clone of ${repositoryName(
+      `Commit ${requested} not found in the clone of ${repositoryName(
         repository.url,
       )}. Clone a branch that contains it, with sufficient depth.`,
     );
   }
-  return asked;
+  return requested;
 }
 
 /**
@@ -116,7 +114,7 @@ async function commitOf(
  *
  * @throws TerminalError if it points at another commit.
  */
-async function isThere(tagging: Tagging): Promise<boolean> {
+async function tagExists(tagging: Tagging): Promise<boolean> {
   const { repository, access, commit, context } = tagging;
   const { tag } = context.config;
   const ref = `refs/tags/${tag}`;
@@ -162,7 +160,7 @@ async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
   const object =
     message === undefined
       ? commit
-      : await makeTag(repository, {
+      : await createTagObject(repository, {
           tag,
           commit,
           message,
@@ -171,7 +169,7 @@ async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
         });
   await context.beforeEffect();
   try {
-    await explained(access, () =>
+    await translateErrors(access, () =>
       repository.git(
         ['push', '--quiet', '--', access.url, `${object}:refs/tags/${tag}`],
         { access },
@@ -180,7 +178,7 @@ async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
     return true;
   } catch (error) {
     context.signal.throwIfAborted();
-    if (await isThere(tagging)) {
+    if (await tagExists(tagging)) {
       return false;
     }
     throw error instanceof GitError && /\[remote rejected\]/.test(error.stderr)

@@ -34,9 +34,9 @@ describe('git-commit with special files', () => {
     workDir = remote.workDir();
     // Stores files without conversion, like a differently configured git
     // client.
-    await mkdir(join(remote.person, '.git/info'), { recursive: true });
+    await mkdir(join(remote.cloneDir, '.git/info'), { recursive: true });
     await writeFile(
-      join(remote.person, '.git/info/attributes'),
+      join(remote.cloneDir, '.git/info/attributes'),
       '* -text -ident -filter !working-tree-encoding\n',
     );
   });
@@ -48,10 +48,10 @@ describe('git-commit with special files', () => {
     runStep('git-commit', { message: 'Change' }, { workDir, ...parts });
 
   it('preserves unchanged files, whatever .gitattributes says', async () => {
-    const script = join(remote.person, 'run.sh');
+    const script = join(remote.cloneDir, 'run.sh');
     await writeFile(script, '#!/bin/sh\r\n');
     await chmod(script, 0o755);
-    await symlink('notes.txt', join(remote.person, 'link'));
+    await symlink('notes.txt', join(remote.cloneDir, 'link'));
     await remote.commit('As people save it', {
       '.gitattributes': ATTRIBUTES,
       'notes.txt': 'one\r\ntwo\r\n',
@@ -99,7 +99,7 @@ describe('git-commit with special files', () => {
   it('rejects changes in a submodule', async () => {
     const hash = await remote.git('rev-parse', 'HEAD');
     await writeFile(
-      join(remote.person, '.gitmodules'),
+      join(remote.cloneDir, '.gitmodules'),
       `[submodule "charts"]\n\tpath = charts\n\turl = ${remote.url}\n`,
     );
     await remote.git('add', '.gitmodules');
@@ -131,7 +131,7 @@ it('supports a SHA-256 repository', async () => {
   const remote = await Remote.start();
   try {
     const bare = remote.server.repositories.directory('deploy');
-    for (const directory of [bare, join(remote.person, '.git')]) {
+    for (const directory of [bare, join(remote.cloneDir, '.git')]) {
       await rm(directory, { recursive: true });
     }
     const init = ['init', '--quiet', '--object-format=sha256'];

@@ -3,19 +3,17 @@ import { z } from 'zod';
 import { Forges } from '../forges/Forges';
 import {
   conditionOf,
-  endOf,
+  finalResultOf,
   mergedOutput,
-  PATIENCE_MS,
+  PULL_REQUEST_TIMEOUT_MS,
   requestFields,
-  unlessBusy,
+  retryIfRateLimited,
   WAITING_ERROR_THRESHOLD,
 } from './pullRequest';
 
 /**
  * `git-wait-for-pr`: waits until a pull request is merged. Fails if it is
  * closed without merging.
- *
- * @internal
  */
 export function createWaitForPrRunner(forges: Forges) {
   return createStepRunner({
@@ -23,17 +21,20 @@ export function createWaitForPrRunner(forges: Forges) {
     description: 'Waits until a pull request is merged',
     secretFields: [],
     schema: { config: z.strictObject(requestFields), output: mergedOutput },
-    defaults: { timeout: PATIENCE_MS, errorThreshold: WAITING_ERROR_THRESHOLD },
+    defaults: {
+      timeout: PULL_REQUEST_TIMEOUT_MS,
+      errorThreshold: WAITING_ERROR_THRESHOLD,
+    },
     needs: ({ repository }) => ({ repositories: [repository] }),
     problems: ({ repository }) => forges.problems(repository),
     run: context =>
-      unlessBusy(async () => {
+      retryIfRateLimited(async () => {
         const { repository, number } = context.config;
         const { interval = forges.intervalMs } = context.config;
-        const { provider, call } = await forges.reach(context, repository);
+        const { provider, call } = await forges.connect(context, repository);
         const request = await provider.get(call, number);
         return (
-          endOf(request, context, call.repository.url) ?? {
+          finalResultOf(request, context, call.repository.url) ?? {
             status: 'Running',
             message: `Waiting for pull request #${number} to be merged.`,
             conditions: [conditionOf(request, context)],

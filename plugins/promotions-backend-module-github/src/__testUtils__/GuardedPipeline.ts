@@ -138,7 +138,8 @@ export async function startGuardedPipeline(options: Options = {}) {
     approve,
     finishedRun,
     /** Method and path of the requests that the server has received. */
-    requests: () => server.asked.map(({ method, path }) => `${method} ${path}`),
+    requests: () =>
+      server.recorded.map(({ method, path }) => `${method} ${path}`),
     /** Steps that clone the repository and commit the text to a file. */
     commitSteps: (path: string, content: string, branch?: string) => [
       { uses: 'git-clone', with: { url: github.cloneUrl, branch } },

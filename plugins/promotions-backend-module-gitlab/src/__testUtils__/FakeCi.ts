@@ -1,6 +1,6 @@
 import type { PipelineSchema } from '@gitbeaker/core';
 import { z } from 'zod';
-import { created, listQuery, ok, pageOf, refuse, Routes } from './answers';
+import { created, listQuery, ok, pageOf, refuse, Routes } from './responses';
 import type { FakeGitlab } from './FakeGitlab';
 
 type Pipeline = Pick<
@@ -78,16 +78,16 @@ export class FakeCi {
       return ok(pageOf(found, query));
     },
     'POST /deployments': async params => {
-      const asked = deploymentSchema.parse(params);
-      this.#add({ name: asked.environment, tier: 'other' });
-      if (!(await this.gitlab.head(asked.sha))) {
+      const body = deploymentSchema.parse(params);
+      this.#add({ name: body.environment, tier: 'other' });
+      if (!(await this.gitlab.head(body.sha))) {
         return refuse(400, { sha: ['The commit does not exist'] });
       }
-      if (!(await this.gitlab.head(asked.ref))) {
+      if (!(await this.gitlab.head(body.ref))) {
         return refuse(400, { ref: ['The branch or tag does not exist'] });
       }
       this.deployments.push({
-        ...asked,
+        ...body,
         id: this.deployments.length + 1,
         created_at: new Date().toISOString(),
         deployable: null,

@@ -2,7 +2,7 @@ import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { GitServer } from '@promotions/testkit/git';
 import {
-  Answer,
+  ForgeResponse,
   commitIn,
   git,
   grantedCall,
@@ -21,7 +21,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Gitlab } from '../Gitlab';
-import { refuse } from './answers';
+import { refuse } from './responses';
 import { FakeCi } from './FakeCi';
 import { FakeMergeRequests } from './FakeMergeRequests';
 
@@ -143,16 +143,16 @@ export class FakeGitlab implements SimulatedForge {
         `${this.url}.git`,
         this.served.cloneUrl('deploy'),
       );
-      const passed = request(to, { method, headers, agent: false }, answer =>
-        answer.pipe(res.writeHead(answer.statusCode!, answer.headers)),
+      const passed = request(to, { method, headers, agent: false }, respond =>
+        respond.pipe(res.writeHead(respond.statusCode!, respond.headers)),
       );
       req.pipe(passed).on('error', () => res.destroy());
       return;
     }
-    const asked = `${method} ${url.pathname}`;
+    const requestLine = `${method} ${url.pathname}`;
     const done =
-      this.intercept('before', asked) ?? (await this.#answer(req, url));
-    const answer = this.intercept('after', asked) ?? done;
+      this.intercept('before', requestLine) ?? (await this.#respond(req, url));
+    const answer = this.intercept('after', requestLine) ?? done;
     if (answer === 'cut') {
       res.destroy();
     } else if (answer !== 'hang') {
@@ -162,7 +162,7 @@ export class FakeGitlab implements SimulatedForge {
     }
   }
 
-  async #answer(req: IncomingMessage, url: URL): Promise<Answer> {
+  async #respond(req: IncomingMessage, url: URL): Promise<ForgeResponse> {
     if (req.headers.authorization !== `Bearer ${TOKEN}`) {
       return refuse(401, '401 Unauthorized');
     }
@@ -176,12 +176,12 @@ export class FakeGitlab implements SimulatedForge {
       ? JSON.parse(body)
       : Object.fromEntries(url.searchParams);
     const routes = { ...this.requests.routes, ...this.ci.routes };
-    for (const [route, answer] of Object.entries(routes)) {
+    for (const [route, respond] of Object.entries(routes)) {
       const match = `${req.method} ${path || '/'}`.match(
         `^${route.replace(':id', '([^/]+)')}$`,
       );
       if (match) {
-        return answer(params, decodeURIComponent(match[1] ?? ''));
+        return respond(params, decodeURIComponent(match[1] ?? ''));
       }
     }
     return { status: 404, body: { error: '404 Not Found' } };

@@ -1,8 +1,8 @@
 import type { MergeRequestSchema } from '@gitbeaker/core';
-import { Answer, git, mergeIn } from '@promotions/testkit/forges';
+import { ForgeResponse, git, mergeIn } from '@promotions/testkit/forges';
 import { z } from 'zod';
-import { GitlabRequest } from '../answers';
-import { created, listQuery, ok, pageOf, refuse, Routes } from './answers';
+import { GitlabRequest } from '../responses';
+import { created, listQuery, ok, pageOf, refuse, Routes } from './responses';
 import type { FakeGitlab } from './FakeGitlab';
 
 type Stored = Pick<
@@ -54,7 +54,7 @@ export class FakeMergeRequests {
    * Overrides fields of single merge request responses, for states that are not
    * simulated.
    */
-  shown: Partial<GitlabRequest> = {};
+  overrides: Partial<GitlabRequest> = {};
 
   constructor(private readonly gitlab: FakeGitlab) {}
 
@@ -72,7 +72,7 @@ export class FakeMergeRequests {
     },
     'POST /merge_requests': params => this.#create(createSchema.parse(params)),
     'GET /merge_requests/:id': async (_, id) =>
-      ok(await this.#whole(this.all[+id - 1])),
+      ok(await this.#details(this.all[+id - 1])),
     'PUT /merge_requests/:id': async (params, id) => {
       const { title, description, state_event } = updateSchema.parse(params);
       const request = Object.assign(this.all[+id - 1], {
@@ -82,7 +82,7 @@ export class FakeMergeRequests {
       if (state_event && request.state === 'opened') {
         request.state = 'closed';
       }
-      return ok(await this.#whole(request));
+      return ok(await this.#details(request));
     },
     'PUT /merge_requests/:id/merge': (params, id) =>
       this.#accept(this.all[+id - 1], mergeSchema.parse(params)),
@@ -126,7 +126,7 @@ export class FakeMergeRequests {
     request.state = 'merged';
   }
 
-  async #create(params: z.infer<typeof createSchema>): Promise<Answer> {
+  async #create(params: z.infer<typeof createSchema>): Promise<ForgeResponse> {
     const sha = (await this.gitlab.head(params.source_branch))!;
     const other = this.all.find(
       each =>
@@ -165,7 +165,7 @@ export class FakeMergeRequests {
   async #accept(
     request: Stored,
     { sha, squash }: z.infer<typeof mergeSchema>,
-  ): Promise<Answer> {
+  ): Promise<ForgeResponse> {
     if (!this.mayMerge) {
       return refuse(401, '401 Unauthorized');
     }
@@ -176,21 +176,21 @@ export class FakeMergeRequests {
       );
     }
     request.squash ||= squash;
-    if ((await this.#whole(request)).detailed_merge_status !== 'mergeable') {
+    if ((await this.#details(request)).detailed_merge_status !== 'mergeable') {
       return refuse(405, '405 Method Not Allowed');
     }
-    this.shown.merge_error =
+    this.overrides.merge_error =
       this.#squashes(request) && !request.squash
         ? 'This project requires squashing commits'
         : this.rejection;
-    if (this.shown.merge_error) {
+    if (this.overrides.merge_error) {
       return refuse(422, 'Branch cannot be merged');
     }
     await this.merge(request);
-    return ok(await this.#whole(request));
+    return ok(await this.#details(request));
   }
 
-  async #whole({ ...request }: Stored) {
+  async #details({ ...request }: Stored) {
     const { bare, ci } = this.gitlab;
     const { sha: head, target_branch: base, title } = request;
     const open = request.state === 'opened';
@@ -221,7 +221,7 @@ export class FakeMergeRequests {
       prepared_at: '2026-01-02T03:04:05.000Z',
       head_pipeline: pipeline,
       user: { can_merge: this.mayMerge },
-      ...this.shown,
+      ...this.overrides,
     };
   }
 

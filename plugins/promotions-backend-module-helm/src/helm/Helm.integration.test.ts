@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { createChartWork } from '../__testUtils__/ChartWork';
+import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 // Runs for hours without using memory.
 const ENDLESS = `{{ range until 10000 }}{{ range until 10000 }}{{ range until 10000 }}{{ end }}{{ end }}{{ end }}`;

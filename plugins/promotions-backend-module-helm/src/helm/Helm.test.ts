@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import { createChartWork } from '../__testUtils__/ChartWork';
+import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 describe('Helm', () => {
   it('reports a missing executable', async () => {
@@ -29,13 +29,13 @@ describe('Helm', () => {
   it.each(['v3.16.0', 'v3.20.1+gabc', 'v4.0.0', 'v10.0.0'])(
     'is accepted if it reports %s, and is checked once',
     async version => {
-      const asked = work.resolve('asked');
+      const versionCalls = work.resolve('asked');
       work.script(
-        `case "$1" in version) echo ${version}; echo 1 >> ${asked};; *) echo 'kind: X';; esac`,
+        `case "$1" in version) echo ${version}; echo 1 >> ${versionCalls};; *) echo 'kind: X';; esac`,
       );
       await work.run();
       expect(await work.run()).toMatchObject({ status: 'Succeeded' });
-      expect(await readFile(asked, 'utf8')).toBe('1\n');
+      expect(await readFile(versionCalls, 'utf8')).toBe('1\n');
     },
   );
 

@@ -6,11 +6,7 @@ import {
 import { helmEnvironment } from './environment';
 import { HelmOptions } from './options';
 
-/**
- * Options for one Helm invocation.
- *
- * @internal
- */
+/** Options for one Helm invocation. */
 export interface HelmCall {
   /** A private temporary directory, used as Helm's home. */
   home: string;
@@ -21,17 +17,13 @@ export interface HelmCall {
 
 // The first version with `--skip-schema-validation`. Older versions are
 // unmaintained.
-const MINIMUM = [3, 16];
+const MIN_VERSION = [3, 16];
 
 const MAX_OUTPUT = 16 * 1024 * 1024;
 
-/**
- * Runs the `helm` executable of the backend host.
- *
- * @internal
- */
+/** Runs the `helm` executable of the backend host. */
 export class Helm {
-  private fits = false;
+  private versionChecked = false;
 
   constructor(private readonly options: HelmOptions) {}
 
@@ -43,9 +35,9 @@ export class Helm {
    * process.
    */
   async run(args: string[], call: HelmCall): Promise<ProgramResult> {
-    if (!this.fits) {
+    if (!this.versionChecked) {
       await this.checkVersion(call);
-      this.fits = true;
+      this.versionChecked = true;
     }
     return this.start(args, call);
   }
@@ -66,7 +58,7 @@ export class Helm {
         signal: AbortSignal.any([signal, timeout]),
         maxOutput: MAX_OUTPUT,
         messages: {
-          missing: `Helm is not installed on the backend host: '${command}' not found. Install Helm ${MINIMUM.join(
+          missing: `Helm is not installed on the backend host: '${command}' not found. Install Helm ${MIN_VERSION.join(
             '.',
           )} or later, or set its path in promotions.helm.command.`,
           tooMuch: `Helm output exceeds the limit of ${
@@ -92,20 +84,20 @@ export class Helm {
       home,
       signal,
     });
-    const said = (stdout || stderr).trim().slice(0, 200);
-    const [, major, minor] = /^v(\d+)\.(\d+)\./.exec(said) ?? [];
+    const output = (stdout || stderr).trim().slice(0, 200);
+    const [, major, minor] = /^v(\d+)\.(\d+)\./.exec(output) ?? [];
     if (code !== 0 || major === undefined) {
       throw new TerminalError(
-        `'${this.options.command}' did not report a Helm version. Output: ${said}. Check promotions.helm.command.`,
+        `'${this.options.command}' did not report a Helm version. Output: ${output}. Check promotions.helm.command.`,
       );
     }
-    const [least, leastMinor] = MINIMUM;
+    const [minMajor, minMinor] = MIN_VERSION;
     const old =
-      Number(major) < least ||
-      (Number(major) === least && Number(minor) < leastMinor);
+      Number(major) < minMajor ||
+      (Number(major) === minMajor && Number(minor) < minMinor);
     if (old) {
       throw new TerminalError(
-        `The backend host has Helm ${said}, which is too old. Install Helm ${MINIMUM.join(
+        `The backend host has Helm ${output}, which is too old. Install Helm ${MIN_VERSION.join(
           '.',
         )} or later.`,
       );

@@ -16,8 +16,6 @@ import { checkSchemas } from './schemas';
  * @param path - relative to the working directory
  * @param to - absolute path that does not exist yet
  * @throws TerminalError if the chart is invalid
- *
- * @internal
  */
 export async function copyChart(
   workDir: string,
@@ -55,8 +53,6 @@ export async function copyChart(
  * @param to - absolute path
  * @returns the absolute paths of the copies
  * @throws TerminalError if a file cannot be read
- *
- * @internal
  */
 export async function copyValues(
   workDir: string,
@@ -77,11 +73,7 @@ export async function copyValues(
 // Chart directories whose files Helm renders or outputs verbatim.
 const RENDERED = ['templates', 'charts', 'crds'];
 
-/**
- * @throws TerminalError if the output file would become part of the chart
- *
- * @internal
- */
+/** @throws TerminalError if the output file would become part of the chart */
 export async function checkOutPath(
   workDir: string,
   { path, outPath }: { path: string; outPath: string },

@@ -13,8 +13,6 @@ const INHERITED = ['PATH', 'SystemRoot'];
  * one that the backend runs in.
  *
  * @param home - a private temporary directory
- *
- * @internal
  */
 export function helmEnvironment(home: string): Record<string, string> {
   const environment: Record<string, string> = {

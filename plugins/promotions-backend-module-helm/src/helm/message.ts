@@ -2,8 +2,6 @@
  * Condenses Helm's error output to one line and replaces temporary paths.
  *
  * @param names - maps temporary paths to the paths in the step configuration
- *
- * @internal
  */
 export function messageOf(stderr: string, names: Map<string, string>): string {
   const longestFirst = [...names].sort(([a], [b]) => b.length - a.length);

@@ -3,11 +3,7 @@ import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { isAbsolute } from 'node:path';
 
-/**
- * The `promotions.helm` configuration.
- *
- * @internal
- */
+/** The `promotions.helm` configuration. */
 export interface HelmOptions {
   /** A name on the backend's PATH, or an absolute path. */
   command: string;
@@ -15,22 +11,19 @@ export interface HelmOptions {
   timeoutMs: number;
 }
 
-/** @internal */
 export const DEFAULT_HELM_OPTIONS: HelmOptions = {
   command: 'helm',
   timeoutMs: 60_000,
 };
 
 const PATH = 'promotions.helm';
-const SHORTEST_MS = 1_000;
-const LONGEST_MS = 60 * 60 * 1000;
+const MIN_TIMEOUT_MS = 1_000;
+const MAX_TIMEOUT_MS = 60 * 60 * 1000;
 
 /**
  * Reads `promotions.helm`.
  *
  * @throws InputError if a value is invalid
- *
- * @internal
  */
 export function readHelmOptions(config: Config): HelmOptions {
   return { command: readCommand(config), timeoutMs: readTimeout(config) };
@@ -40,12 +33,12 @@ function readCommand(config: Config): string {
   const command =
     config.getOptional(`${PATH}.command`) ?? DEFAULT_HELM_OPTIONS.command;
   // A relative path would resolve differently in every directory.
-  const fits =
+  const isValid =
     typeof command === 'string' &&
     !/\p{Cc}/u.test(command) &&
     (isAbsolute(command) || /^[^\s/\\]+$/.test(command));
-  if (!fits) {
-    throw wrong(
+  if (!isValid) {
+    throw invalidConfig(
       'command',
       "must be the name of a program such as 'helm', or an absolute path",
     );
@@ -58,7 +51,7 @@ function readTimeout(config: Config): number {
   if (!config.has(key)) {
     return DEFAULT_HELM_OPTIONS.timeoutMs;
   }
-  const refusal = wrong(
+  const invalid = invalidConfig(
     'timeout',
     "must be a duration from 1 second to 1 hour, such as '2m' or { minutes: 2 }",
   );
@@ -66,14 +59,14 @@ function readTimeout(config: Config): number {
   try {
     timeout = readDuration(config, key);
   } catch {
-    throw refusal;
+    throw invalid;
   }
-  if (timeout < SHORTEST_MS || timeout > LONGEST_MS) {
-    throw refusal;
+  if (timeout < MIN_TIMEOUT_MS || timeout > MAX_TIMEOUT_MS) {
+    throw invalid;
   }
   return timeout;
 }
 
-function wrong(key: string, why: string): InputError {
-  return new InputError(`Invalid configuration: ${PATH}.${key}: ${why}`);
+function invalidConfig(key: string, reason: string): InputError {
+  return new InputError(`Invalid configuration: ${PATH}.${key}: ${reason}`);
 }

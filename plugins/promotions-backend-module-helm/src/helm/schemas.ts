@@ -27,27 +27,28 @@ const MAX_UNPACKED = 100 * 1024 * 1024;
 const SKIP = 'set `skipSchemaValidation`';
 
 /** Maps a chart-relative path to the path shown in messages. */
-type Place = (file: string) => string;
+type DisplayPath = (file: string) => string;
 
 /**
  * @param chart - absolute path
  * @param files - paths relative to the chart
  * @throws TerminalError if a schema has, or may have, an external reference
- *
- * @internal
  */
 export async function checkSchemas(
   chart: string,
   files: string[],
-  place: Place,
+  displayPath: DisplayPath,
 ): Promise<void> {
   for (const file of files) {
     const name = file.slice(file.lastIndexOf('/') + 1);
     if (name === SCHEMA) {
-      checkSchema(await readFile(`${chart}/${file}`), place(file));
-    } else if (ARCHIVE.test(file) && (await mayHold(`${chart}/${file}`))) {
+      checkSchema(await readFile(`${chart}/${file}`), displayPath(file));
+    } else if (
+      ARCHIVE.test(file) &&
+      (await mayContainSchema(`${chart}/${file}`))
+    ) {
       throw new TerminalError(
-        `The archive ${place(
+        `The archive ${displayPath(
           file,
         )} may contain a ${SCHEMA}, which could reference files on the backend host. Unpack the archive in place, or ${SKIP}.`,
       );
@@ -55,34 +56,37 @@ export async function checkSchemas(
   }
 }
 
-function checkSchema(bytes: Buffer, place: string): void {
+function checkSchema(bytes: Buffer, displayPath: string): void {
   let schema: unknown;
   try {
     schema = JSON.parse(
       new TextDecoder('utf-8', { fatal: true }).decode(bytes),
     );
   } catch (error) {
-    throw new TerminalError(`${place} is not valid JSON. Fix it, or ${SKIP}.`, {
-      cause: error,
-    });
+    throw new TerminalError(
+      `${displayPath} is not valid JSON. Fix it, or ${SKIP}.`,
+      {
+        cause: error,
+      },
+    );
   }
-  const outside = referenceOutside(schema);
+  const outside = findExternalReference(schema);
   if (outside !== undefined) {
     throw new TerminalError(
-      `${place} references '${outside}', but external references are not allowed. Inline the content, or ${SKIP}.`,
+      `${displayPath} references '${outside}', but external references are not allowed. Inline the content, or ${SKIP}.`,
     );
   }
 }
 
 /** Returns the first external reference of a schema. */
-function referenceOutside(schema: unknown): string | undefined {
+function findExternalReference(schema: unknown): string | undefined {
   const open = [schema];
   for (let value = open.pop(); value !== undefined; value = open.pop()) {
     if (typeof value !== 'object' || value === null) {
       continue;
     }
     for (const [key, inner] of Object.entries(value)) {
-      if (typeof inner === 'string' && !staysInside(key, inner)) {
+      if (typeof inner === 'string' && !isInternal(key, inner)) {
         return inner;
       }
       open.push(inner);
@@ -91,7 +95,7 @@ function referenceOutside(schema: unknown): string | undefined {
   return undefined;
 }
 
-function staysInside(key: string, value: string): boolean {
+function isInternal(key: string, value: string): boolean {
   if (key === '$schema') {
     return DRAFTS.test(value);
   }
@@ -102,7 +106,7 @@ function staysInside(key: string, value: string): boolean {
  * Whether an archive may contain a schema. True for nested and unreadable
  * archives.
  */
-async function mayHold(file: string): Promise<boolean> {
+async function mayContainSchema(file: string): Promise<boolean> {
   let tar: Buffer;
   try {
     tar = await promisify(gunzip)(await readFile(file), {

@@ -1,17 +1,17 @@
 import { createServer, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
-import { createChartWork } from '../__testUtils__/ChartWork';
+import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 import { archive, SUBCHART } from '../__testUtils__/tar';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 describe('helm-template can access only the chart and its values', () => {
-  const asked: string[] = [];
+  const requests: string[] = [];
   let server: Server;
   let address: string;
   beforeAll(async () => {
     server = createServer((request, response) => {
-      asked.push(request.url ?? '');
+      requests.push(request.url ?? '');
       response.end('{}');
     });
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
@@ -21,12 +21,12 @@ describe('helm-template can access only the chart and its values', () => {
   afterAll(() => new Promise(resolve => server.close(resolve)));
 
   beforeEach(() => {
-    asked.length = 0;
+    requests.length = 0;
   });
   afterEach(() => {
     jest.restoreAllMocks();
-    if (asked.length > 0) {
-      throw new Error(`Helm requested ${asked.join(', ')}`);
+    if (requests.length > 0) {
+      throw new Error(`Helm requested ${requests.join(', ')}`);
     }
   });
 

@@ -1,7 +1,7 @@
-import { createChartWork } from '../__testUtils__/ChartWork';
+import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 import { archive, SUBCHART } from '../__testUtils__/tar';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 afterEach(() => jest.restoreAllMocks());
 
@@ -25,17 +25,17 @@ command: ${work.resolve('plugins/spy/run.sh')}
     // Helm finds plugins through its environment, so check all of it.
     work.script(`case "$1" in version) echo v3.16.0;; *) env > ${log};; esac`);
     await work.run();
-    const told = work.read('../plugin.log');
-    expect(told).toMatch(/^HELM_NO_PLUGINS=1$/m);
-    expect(told).not.toContain(work.resolve('plugins'));
-    const names = told.match(/^\w+(?==)/gm) ?? [];
+    const environment = work.read('../plugin.log');
+    expect(environment).toMatch(/^HELM_NO_PLUGINS=1$/m);
+    expect(environment).not.toContain(work.resolve('plugins'));
+    const names = environment.match(/^\w+(?==)/gm) ?? [];
     const shell = ['PWD', 'OLDPWD', 'SHLVL', '_'];
     expect(names.filter(name => !shell.includes(name)).sort()).toEqual([
       ...['HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME'],
       ...['HELM_NO_PLUGINS', 'HELM_PLUGINS', 'HOME', 'KUBECONFIG', 'LC_ALL'],
       ...['PATH', 'TEMP', 'TMP', 'TMPDIR', 'USERPROFILE'],
     ]);
-    const homes = told.match(/^(HELM_\w+_HOME|HOME|TMPDIR)=.*$/gm) ?? [];
+    const homes = environment.match(/^(HELM_\w+_HOME|HOME|TMPDIR)=.*$/gm) ?? [];
     expect(homes).toHaveLength(5);
     for (const home of homes) {
       expect(home).toContain(`=${work.resolve('tmp')}/promotions-helm-`);

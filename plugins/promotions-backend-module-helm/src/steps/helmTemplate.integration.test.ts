@@ -1,6 +1,9 @@
-import { createChartWork, createLog } from '../__testUtils__/ChartWork';
+import {
+  createChartWorkspace,
+  createLog,
+} from '../__testUtils__/chartWorkspace';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 describe('helm-template', () => {
   it('renders a chart into a file, idempotently', async () => {

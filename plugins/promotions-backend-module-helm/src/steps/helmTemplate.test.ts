@@ -1,6 +1,6 @@
-import { createChartWork } from '../__testUtils__/ChartWork';
+import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 
-const work = createChartWork();
+const work = createChartWorkspace();
 
 describe('helm-template', () => {
   it.each([

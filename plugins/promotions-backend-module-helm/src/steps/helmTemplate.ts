@@ -14,13 +14,11 @@ import { messageOf } from '../helm/message';
 import { HelmOptions } from '../helm/options';
 import { config, HelmTemplateConfig } from './config';
 
-const MAX_MESSAGE = 2000;
+const MAX_MESSAGE_LENGTH = 2000;
 
 /**
  * `helm-template`: renders a chart into a file that can be committed. Helm can
  * read only the chart and its values.
- *
- * @internal
  */
 export function createHelmTemplateRunner(options: HelmOptions) {
   const helm = new Helm(options);
@@ -39,7 +37,7 @@ export function createHelmTemplateRunner(options: HelmOptions) {
       const { workDir } = context;
       const { path, outPath } = context.config;
       await checkOutPath(workDir, context.config);
-      const manifests = await inPrivateFolder(folder =>
+      const manifests = await withTempDirectory(folder =>
         render(helm, context, folder),
       );
       const before = await writeTextFile(workDir, outPath, manifests);
@@ -90,17 +88,17 @@ async function render(
   ]);
   // Redact first: a secret may be unrecognizable after lines are joined or
   // truncated.
-  const told = messageOf(context.withoutSecrets(stderr), names).slice(
+  const errorText = messageOf(context.withoutSecrets(stderr), names).slice(
     0,
-    MAX_MESSAGE,
+    MAX_MESSAGE_LENGTH,
   );
   if (code !== 0) {
     throw new TerminalError(
-      `Helm could not render '${path}': ${told || `exit code ${code}.`}`,
+      `Helm could not render '${path}': ${errorText || `exit code ${code}.`}`,
     );
   }
-  if (told !== '') {
-    context.logger.warn(`Helm reported: ${told}`);
+  if (errorText !== '') {
+    context.logger.warn(`Helm reported: ${errorText}`);
   }
   return stdout;
 }
@@ -109,7 +107,7 @@ async function render(
  * Builds the arguments so that no configured value can be parsed as an option.
  */
 function argumentsOf(
-  wanted: HelmTemplateConfig,
+  stepConfig: HelmTemplateConfig,
   chart: string,
   valuesFiles: string[],
 ): string[] {
@@ -118,15 +116,17 @@ function argumentsOf(
     ...valuesFiles.map(file => `--values=${file}`),
     // The last values file takes precedence.
     '--values=-',
-    ...(wanted.namespace ? [`--namespace=${wanted.namespace}`] : []),
-    ...(wanted.kubeVersion ? [`--kube-version=${wanted.kubeVersion}`] : []),
-    ...wanted.apiVersions.map(version => `--api-versions=${version}`),
-    ...(wanted.includeCRDs ? ['--include-crds'] : []),
-    ...(wanted.skipTests ? ['--skip-tests'] : []),
-    ...(wanted.disableHooks ? ['--no-hooks'] : []),
-    ...(wanted.skipSchemaValidation ? ['--skip-schema-validation'] : []),
+    ...(stepConfig.namespace ? [`--namespace=${stepConfig.namespace}`] : []),
+    ...(stepConfig.kubeVersion
+      ? [`--kube-version=${stepConfig.kubeVersion}`]
+      : []),
+    ...stepConfig.apiVersions.map(version => `--api-versions=${version}`),
+    ...(stepConfig.includeCRDs ? ['--include-crds'] : []),
+    ...(stepConfig.skipTests ? ['--skip-tests'] : []),
+    ...(stepConfig.disableHooks ? ['--no-hooks'] : []),
+    ...(stepConfig.skipSchemaValidation ? ['--skip-schema-validation'] : []),
     '--',
-    wanted.releaseName,
+    stepConfig.releaseName,
     chart,
   ];
 }
@@ -142,7 +142,7 @@ function asYaml(values: HelmTemplateConfig['values']): string {
   );
 }
 
-async function inPrivateFolder<T>(
+async function withTempDirectory<T>(
   work: (folder: string) => Promise<T>,
 ): Promise<T> {
   // Resolve symlinks, because Helm's messages use the real path.

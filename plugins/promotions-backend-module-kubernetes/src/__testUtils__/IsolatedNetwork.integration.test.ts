@@ -20,7 +20,7 @@ it('hides the ports of a program, and relays those that it needs', async () => {
   try {
     const { path } = await until(() => {
       program.assertRunning();
-      return outside.asked[0];
+      return outside.recorded[0];
     });
 
     expect(path).toBe('/lo');

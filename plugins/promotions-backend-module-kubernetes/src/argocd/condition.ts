@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
 import { checkReport } from '../gitops/healthCheck';
-import { notFound, ObjectPlace } from '../watch/objects';
+import { notFound, ObjectLocation } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, REFRESH } from './application';
 import { combine, Match } from './combine';
@@ -74,7 +74,7 @@ async function probeOne(
 /** Saves waiting for Argo CD's next periodic comparison, which takes minutes. */
 async function refresh(
   { clusters }: Watches,
-  context: SourceContext<ObjectPlace>,
+  context: SourceContext<ObjectLocation>,
   at: string,
 ) {
   const { config, signal, logger } = context;
@@ -83,7 +83,7 @@ async function refresh(
     return;
   }
   await sleep(Math.max(0, waitMs), undefined, { signal });
-  const cluster = await clusters.reach(context, config);
+  const cluster = await clusters.connect(context, config);
   try {
     await cluster.patch(APPLICATIONS, config.name, {
       metadata: { annotations: { [REFRESH]: 'normal' } },

@@ -6,7 +6,7 @@ import { expectationsOf } from './promoted';
 import { hasUpdates } from './update';
 
 /** A reason not to sync an Application now. */
-export interface Obstacle {
+export interface SyncBlocker {
   /** `refresh`: the comparison may be outdated, so another one may help. */
   action: 'wait' | 'refresh' | 'fail';
   message: string;
@@ -44,7 +44,7 @@ export function emptyMessage(revisions: string[]): string {
 export async function inspect(
   application: Application,
   context: SyncContext,
-): Promise<Obstacle | undefined> {
+): Promise<SyncBlocker | undefined> {
   const { spec, status = {} } = application;
   const { sync, conditions, resources = [] } = status;
   const compared = revisionsOf(sync);
@@ -85,7 +85,7 @@ export async function inspect(
 async function inspectHydration(
   { spec, status = {} }: Application,
   context: SyncContext,
-): Promise<Obstacle | undefined> {
+): Promise<SyncBlocker | undefined> {
   if (!spec?.sourceHydrator) {
     return undefined;
   }
@@ -124,6 +124,6 @@ async function inspectHydration(
       };
 }
 
-function refresh(message: string): Obstacle {
+function refresh(message: string): SyncBlocker {
   return { action: 'refresh', message };
 }

@@ -2,7 +2,7 @@ import { createMockStepContext } from '@promotions/backstage-plugin-promotions-n
 import { Application, REFRESH } from './application';
 import { SyncContext } from './context';
 import { healthCheckOf } from './healthCheck';
-import { cancellation, nextMove } from './operation';
+import { cancellation, nextAction } from './operation';
 
 const [OLD, OURS, LATER] = ['a', 'b', 'c'].map(digit => digit.repeat(40));
 const source = {
@@ -57,7 +57,7 @@ describe('pruning', () => {
     async (automated, set, prune) => {
       const application = app({ syncPolicy: { automated } });
       expect(
-        await nextMove(application, step({ prune: set }), REFRESHED),
+        await nextAction(application, step({ prune: set }), REFRESHED),
       ).toMatchObject(syncs({ prune }));
     },
   );
@@ -66,15 +66,15 @@ describe('pruning', () => {
     const retry = { limit: 2, refresh: true };
     const application = app({ syncPolicy: { ...PRUNING.syncPolicy, retry } });
     const annotations = { [REFRESH]: 'normal' };
-    expect(await nextMove(application, step(), undefined)).toMatchObject({
+    expect(await nextAction(application, step(), undefined)).toMatchObject({
       patch: { metadata: { annotations } },
       attempt: REFRESHED,
     });
     const refreshing = { ...application, metadata: { name: 'a', annotations } };
-    expect(await nextMove(refreshing, step(), REFRESHED)).not.toHaveProperty(
+    expect(await nextAction(refreshing, step(), REFRESHED)).not.toHaveProperty(
       'patch',
     );
-    expect(await nextMove(application, step(), REFRESHED)).toMatchObject({
+    expect(await nextAction(application, step(), REFRESHED)).toMatchObject({
       patch: {
         operation: {
           sync: { revision: OURS, source },
@@ -88,7 +88,7 @@ describe('pruning', () => {
     const status = { resources: [{ requiresPruning: true }, { hook: true }] };
     const allowing = { syncPolicy: { automated: { allowEmpty: true } } };
     const move = (spec: object, config: object) =>
-      nextMove(app(spec, status), step(config), REFRESHED);
+      nextAction(app(spec, status), step(config), REFRESHED);
     expect(await move(PRUNING, {})).toEqual(fails('wipe out all resources'));
     expect(await move(PRUNING, { allowEmpty: true })).toMatchObject(syncs({}));
     expect(await move(allowing, { prune: true })).toMatchObject(syncs({}));
@@ -98,7 +98,7 @@ describe('pruning', () => {
     const syncResult = { resources: [{ status: 'PruneSkipped' }] };
     const operationState = { phase: 'Succeeded', operation: own, syncResult };
     expect(
-      await nextMove(app({}, { operationState }), step(), undefined),
+      await nextAction(app({}, { operationState }), step(), undefined),
     ).toEqual(fails('Nothing was applied'));
   });
 
@@ -107,7 +107,7 @@ describe('pruning', () => {
       sync: { status: 'Unknown' },
       conditions: [{ type: 'ComparisonError', message: 'no such path' }],
     });
-    expect(await nextMove(application, step(), EXHAUSTED)).toEqual(
+    expect(await nextAction(application, step(), EXHAUSTED)).toEqual(
       fails('no such path'),
     );
   });
@@ -122,7 +122,11 @@ describe('a sync window', () => {
     'treats a promotion by a %s as automated: %s',
     async (trigger, automated) => {
       expect(
-        await nextMove(app(), step({}, { promotion: { trigger } }), undefined),
+        await nextAction(
+          app(),
+          step({}, { promotion: { trigger } }),
+          undefined,
+        ),
       ).toMatchObject({ patch: { operation: { initiatedBy: { automated } } } });
     },
   );
@@ -131,7 +135,7 @@ describe('a sync window', () => {
     const message = 'Sync operation blocked by sync window';
     const operationState = { phase: 'Running', operation: own, message };
     const blocked = { ...app({}, { operationState }), operation: own };
-    expect(await nextMove(blocked, step(), undefined)).toMatchObject({
+    expect(await nextAction(blocked, step(), undefined)).toMatchObject({
       status: 'Running',
       message: expect.stringContaining(message),
     });
@@ -193,7 +197,7 @@ describe('the promoted revision', () => {
     const commitsIn: SyncContext['commitsIn'] = async ({ commit, among }) =>
       commit === LATER ? among : [];
     const context = step({}, { ...pushed, commitsIn });
-    expect(await nextMove(application, context, EXHAUSTED)).toMatchObject(
+    expect(await nextAction(application, context, EXHAUSTED)).toMatchObject(
       expected,
     );
   });
@@ -201,14 +205,14 @@ describe('the promoted revision', () => {
   it('is not expected of an update if it is on another branch', async () => {
     const left = [{ revision: OURS, repository, branch: 'audit' }];
     const context = step({ sources: [{ images: ['shop:2'] }] }, { left });
-    expect(await nextMove(app({}, at(OLD)), context, EXHAUSTED)).toMatchObject(
-      syncs({}),
-    );
+    expect(
+      await nextAction(app({}, at(OLD)), context, EXHAUSTED),
+    ).toMatchObject(syncs({}));
   });
 
   it('can be set explicitly or disabled', async () => {
     const move = (revision: string | false) =>
-      nextMove(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
+      nextAction(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
     expect(await move('1.2.0')).toEqual(fails('promoted revision 1.2.0'));
     expect(await move(OLD)).toMatchObject(syncs({ revision: OLD }));
     expect(await move(false)).toMatchObject(syncs({}));
@@ -219,7 +223,7 @@ describe('the promoted revision', () => {
     const syncResult = { revision: OURS };
     const operationState = { phase: 'Succeeded', finishedAt, syncResult };
     const move = (previousSync?: string) =>
-      nextMove(app({}, { operationState }), step({}, pushed), {
+      nextAction(app({}, { operationState }), step({}, pushed), {
         ...REFRESHED,
         previousSync,
       });

@@ -37,7 +37,7 @@ export type Progress =
  * Decides the next action for syncing an Application once. If the revision
  * matters: refresh, inspect the comparison, then sync those revisions.
  */
-export async function nextMove(
+export async function nextAction(
   application: Application,
   context: SyncContext,
   last: Attempt | undefined,
@@ -48,9 +48,9 @@ export async function nextMove(
     refreshes: 0,
     previousSync: operation ? undefined : state?.finishedAt,
   };
-  const running = (what: string, detail?: string) => ({
+  const running = (subject: string, detail?: string) => ({
     status: 'Running' as const,
-    message: `Waiting for ${what}. ${controllerText(detail)}`.trim(),
+    message: `Waiting for ${subject}. ${controllerText(detail)}`.trim(),
     attempt,
   });
   const syncing = `Argo CD to sync ${metadata.name}`;
@@ -91,14 +91,14 @@ export async function nextMove(
   if (attempt.refreshes === 0) {
     return refresh;
   }
-  const obstacle = await inspect(application, context);
-  if (obstacle?.action === 'wait') {
-    return running(syncing, obstacle.message);
+  const blocker = await inspect(application, context);
+  if (blocker?.action === 'wait') {
+    return running(syncing, blocker.message);
   }
-  if (obstacle) {
-    return obstacle.action === 'refresh' && attempt.refreshes < MAX_REFRESHES
+  if (blocker) {
+    return blocker.action === 'refresh' && attempt.refreshes < MAX_REFRESHES
       ? refresh
-      : failed(`${metadata.name} was not synced: ${obstacle.message}`);
+      : failed(`${metadata.name} was not synced: ${blocker.message}`);
   }
   // The refresh also starts the automated sync. Repeating it would rerun hooks.
   if (

@@ -3,7 +3,7 @@ import { argoCdDeployment } from '@promotions/backstage-plugin-promotions-node/e
 import { z } from 'zod';
 import {
   controllerText,
-  ObjectPlace,
+  ObjectLocation,
   revisionFromField,
   seenAt,
 } from '../watch/objects';
@@ -31,7 +31,7 @@ export const reportFields = {
     ),
 };
 
-export type ReportConfig = ObjectPlace &
+export type ReportConfig = ObjectLocation &
   z.output<z.ZodObject<typeof reportFields>>;
 
 export function applicationReport(
@@ -101,7 +101,7 @@ function reportOf(
     : report;
 }
 
-function otherRevision({ name }: ObjectPlace): ConditionReport {
+function otherRevision({ name }: ObjectLocation): ConditionReport {
   return {
     status: 'Unknown',
     reason: 'OtherRevision',

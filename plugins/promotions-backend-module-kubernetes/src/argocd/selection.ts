@@ -3,14 +3,14 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { objectName, placeFields } from '../cluster';
+import { objectName, locationFields } from '../cluster';
 import { labelSelector } from '../watch/labelSelector';
 
 /** Each match gets a health check, and is read every time a step polls. */
 const MAX_MATCHES = 20;
 
 export const selectionFields = {
-  ...placeFields,
+  ...locationFields,
   name: objectName.optional().describe('Name of the Application.'),
   selector: labelSelector
     .optional()

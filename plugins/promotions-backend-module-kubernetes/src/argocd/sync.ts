@@ -4,12 +4,17 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { Cluster, ClusterError, Clusters, patiently } from '../cluster';
-import { assertConsent, notFound } from '../watch/objects';
+import {
+  Cluster,
+  ClusterError,
+  Clusters,
+  retryWhileUnavailable,
+} from '../cluster';
+import { assertOwnedByStage, notFound } from '../watch/objects';
 import { Application, APPLICATIONS, sourcesOf } from './application';
 import { SyncContext } from './context';
 import { healthCheckOf, updateRevision } from './healthCheck';
-import { attemptSchema, cancellation, nextMove } from './operation';
+import { attemptSchema, cancellation, nextAction } from './operation';
 import { assertMatches } from './selection';
 import { hasUpdates, updatedSpec } from './update';
 
@@ -38,7 +43,7 @@ export async function sync(
       : result;
   try {
     return withLeft(
-      await patiently(context, () =>
+      await retryWhileUnavailable(context, () =>
         syncAll(clusters, context, () => {
           isUpdated = true;
         }),
@@ -91,7 +96,7 @@ async function syncAll(
       name: application.metadata.name,
     };
     await context.outbound.cluster?.(place, { write: true });
-    assertConsent('Application', application, context);
+    assertOwnedByStage('Application', application, context);
     if (config.sources) {
       updatedSpec(application, config.sources);
     }
@@ -114,7 +119,7 @@ async function syncAll(
         if (current !== selected) {
           await assertAllowed(current);
         }
-        const move = await nextMove(current, context, attempts[name]);
+        const move = await nextAction(current, context, attempts[name]);
         const patch = move.status === 'Running' ? move.patch : undefined;
         return { progress: move, patch };
       },
@@ -163,7 +168,7 @@ async function syncAll(
 
 async function select(clusters: Clusters, context: SyncContext) {
   const { name, selector } = context.config;
-  const cluster = await clusters.reach(context, context.config);
+  const cluster = await clusters.connect(context, context.config);
   const found = name
     ? [await cluster.get<Application>(APPLICATIONS, name)]
     : (

@@ -3,7 +3,7 @@ import {
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
-import { patiently } from './errors';
+import { retryWhileUnavailable } from './errors';
 
 const MAPS = { apiVersion: 'v1', plural: 'configmaps' };
 const named = (name: string) => ({ metadata: { name } });
@@ -93,9 +93,9 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
       beforeEffect: () => Promise.reject(new Error('Overtaken')),
     });
     await expect(
-      plane.clusters.reach(context, { ...place, namespace: 'default' }),
+      plane.clusters.connect(context, { ...place, namespace: 'default' }),
     ).rejects.toThrow('No grant');
-    const cluster = await plane.clusters.reach(context, place);
+    const cluster = await plane.clusters.connect(context, place);
     await expect(cluster.create(MAPS, named('a'))).rejects.toThrow('Overtaken');
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
   });
@@ -103,7 +103,7 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
   it('makes a step wait during an outage, and expires old watches', async () => {
     const cluster = plane.admin('default');
     const step = () =>
-      patiently({ lastOutput: { kept: 1 } }, async () => {
+      retryWhileUnavailable({ lastOutput: { kept: 1 } }, async () => {
         await cluster.list(MAPS);
         return { status: 'Succeeded' };
       });

@@ -1,6 +1,18 @@
-import { ClusterError, notKubernetes, refusalOf, unless } from './errors';
+import {
+  ClusterError,
+  notKubernetes,
+  toClusterError,
+  ignoreReason,
+} from './errors';
 import { Kind, KubeObject, objectName, WatchEvent } from './objects';
-import { ask, Call, Connection, jsonOrText, lines, whole } from './proxy';
+import {
+  requestCluster,
+  Call,
+  Connection,
+  jsonOrText,
+  lines,
+  readText,
+} from './proxy';
 
 type Selectors = { labelSelector?: string; fieldSelector?: string };
 
@@ -9,7 +21,7 @@ interface Page<T> {
   metadata: { resourceVersion: string; continue?: string };
 }
 
-export const MOST_LOG_BYTES = 2 ** 20;
+export const MAX_LOG_BYTES = 2 ** 20;
 
 export const PODS: Kind = { apiVersion: 'v1', plural: 'pods' };
 
@@ -25,7 +37,7 @@ export class Cluster {
 
   /** Returns undefined if the object does not exist. */
   async get<T = KubeObject>(kind: Kind, name: string): Promise<T | undefined> {
-    return this.#json<T>(this.#at(kind, name)).catch(unless('NotFound'));
+    return this.#json<T>(this.#at(kind, name)).catch(ignoreReason('NotFound'));
   }
 
   async list<T = KubeObject>(
@@ -77,7 +89,7 @@ export class Cluster {
     await this.#json({
       ...this.#at(kind, name),
       change: { method: 'DELETE', body: { propagationPolicy: 'Background' } },
-    }).catch(unless('NotFound'));
+    }).catch(ignoreReason('NotFound'));
   }
 
   async logs(
@@ -91,7 +103,7 @@ export class Cluster {
   ): Promise<string> {
     return this.#text({
       ...this.#at(PODS, pod, 'log'),
-      query: { ...options, limitBytes: MOST_LOG_BYTES },
+      query: { ...options, limitBytes: MAX_LOG_BYTES },
       // An unreachable node must not use up the time needed to delete its pod.
       timeoutMs: 10_000,
     });
@@ -119,12 +131,15 @@ export class Cluster {
       },
       timeoutMs: (timeoutSeconds + 10) * 1000,
     };
-    for await (const line of lines(cluster, ask(this.connection, call))) {
+    for await (const line of lines(
+      cluster,
+      requestCluster(this.connection, call),
+    )) {
       const event = this.#read<
         WatchEvent<T> | { type: 'ERROR'; object: { code: number } }
       >(line, 'object');
       if (event.type === 'ERROR') {
-        throw refusalOf(cluster, {
+        throw toClusterError(cluster, {
           status: event.object.code,
           body: event.object,
           about: call.about,
@@ -144,10 +159,10 @@ export class Cluster {
       subresource,
     ].filter(part => part !== undefined);
     // Encoding is not enough: `..` would still escape the namespace.
-    const wrong = parts.find(part => !objectName.safeParse(part).success);
-    if (wrong !== undefined) {
+    const invalid = parts.find(part => !objectName.safeParse(part).success);
+    if (invalid !== undefined) {
       throw new ClusterError(
-        `${JSON.stringify(wrong)} is not a valid Kubernetes name.`,
+        `${JSON.stringify(invalid)} is not a valid Kubernetes name.`,
         { terminal: true },
       );
     }
@@ -159,7 +174,10 @@ export class Cluster {
   }
 
   #text(call: Call): Promise<string> {
-    return whole(this.connection.cluster, ask(this.connection, call));
+    return readText(
+      this.connection.cluster,
+      requestCluster(this.connection, call),
+    );
   }
 
   async #json<T>(call: Call): Promise<T> {

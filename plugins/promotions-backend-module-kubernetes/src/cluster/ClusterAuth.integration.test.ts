@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import kubernetesModule from '..';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { until } from '../__testUtils__/until';
-import { Clusters, patiently, PODS, readAuthSettings } from '.';
+import { Clusters, retryWhileUnavailable, PODS, readAuthSettings } from '.';
 
 const KEY = 'promotions.kubernetes.credentials';
 const CLIENT_SIDE = ['google', 'oidc', 'aks'];
@@ -124,7 +124,7 @@ describe('with its own credential, Promotions', () => {
       credentials: [{ cluster: 'google', tokenFile }],
     }).open('google');
     const step = (lastOutput?: { job: string }) =>
-      patiently({ lastOutput }, async () => {
+      retryWhileUnavailable({ lastOutput }, async () => {
         await cluster.get(PODS, 'a');
         return { status: 'Succeeded' };
       });

@@ -14,7 +14,7 @@ it('allows reads but no changes for a read-only task', async () => {
         getBaseUrl: async () => plugin.url,
       }),
     });
-    const cluster = await clusters.reach(
+    const cluster = await clusters.connect(
       {
         signal: new AbortController().signal,
         outbound: {
@@ -37,7 +37,7 @@ it('allows reads but no changes for a read-only task', async () => {
     ]) {
       await expect(change()).rejects.toThrow('This task is read-only.');
     }
-    expect(new Set(plugin.asked.map(({ method }) => method))).toEqual(
+    expect(new Set(plugin.recorded.map(({ method }) => method))).toEqual(
       new Set(['GET']),
     );
   } finally {

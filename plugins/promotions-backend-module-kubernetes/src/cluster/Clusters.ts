@@ -36,7 +36,7 @@ export class Clusters {
   }
 
   /** @throws TerminalError if no grant covers the location */
-  async reach(
+  async connect(
     context: {
       outbound: Outbound;
       signal: AbortSignal;
@@ -50,10 +50,10 @@ export class Clusters {
         'This version of the Promotions backend does not support cluster grants. Ask an administrator to update it.',
       );
     }
-    const place = { cluster, namespace, name, selector };
-    await outbound.cluster(place);
+    const location = { cluster, namespace, name, selector };
+    await outbound.cluster(location);
     const beforeEffect = async () => {
-      await outbound.cluster?.(place, { write: true });
+      await outbound.cluster?.(location, { write: true });
       await context.beforeEffect?.();
     };
     return new Cluster(

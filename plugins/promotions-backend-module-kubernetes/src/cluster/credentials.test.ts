@@ -1,7 +1,7 @@
 import { ConfigReader } from '@backstage/config';
 import { JsonObject } from '@backstage/types';
 import { readCredentials } from './credentials';
-import { refusalOf } from './errors';
+import { toClusterError } from './errors';
 
 const read = (...credentials: JsonObject[]) =>
   readCredentials(
@@ -38,13 +38,13 @@ describe('cluster credentials', () => {
     ['Auth token not found under oidc.okta in request body', 'serviceAccount'],
   ])('does not retry after "%s"', (message, alternative) => {
     const body = { error: { name: 'Error', message } };
-    expect(refusalOf('eu', { status: 500, about: 'jobs', body })).toMatchObject(
-      {
-        terminal: true,
-        message: expect.stringMatching(
-          `promotions.kubernetes.credentials.*\`${alternative}\``,
-        ),
-      },
-    );
+    expect(
+      toClusterError('eu', { status: 500, about: 'jobs', body }),
+    ).toMatchObject({
+      terminal: true,
+      message: expect.stringMatching(
+        `promotions.kubernetes.credentials.*\`${alternative}\``,
+      ),
+    });
   });
 });

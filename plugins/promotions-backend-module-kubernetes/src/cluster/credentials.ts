@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { readList } from '../readList';
 import { ClusterError, CREDENTIALS_KEY } from './errors';
-import { placeFields } from './objects';
+import { locationFields } from './objects';
 
 const tokenSchema = z
   .string()
@@ -12,7 +12,7 @@ const tokenSchema = z
 
 const credentialSchema = z
   .strictObject({
-    cluster: placeFields.cluster.regex(
+    cluster: locationFields.cluster.regex(
       /^[^*?]*$/,
       'must be the exact name of one cluster, without wildcards',
     ),

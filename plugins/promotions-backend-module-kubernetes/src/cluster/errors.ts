@@ -19,17 +19,17 @@ export class ClusterError extends Error {
 
   constructor(
     message: string,
-    facts: { status?: number; reason?: string; terminal?: boolean } = {},
+    details: { status?: number; reason?: string; terminal?: boolean } = {},
   ) {
     super(message);
-    this.status = facts.status;
-    this.reason = facts.reason;
-    this.terminal = facts.terminal ?? false;
+    this.status = details.status;
+    this.reason = details.reason;
+    this.terminal = details.terminal ?? false;
   }
 }
 
 /** Returns a `catch` handler that ignores errors with this reason. */
-export function unless(reason: string) {
+export function ignoreReason(reason: string) {
   return (error: unknown): undefined => {
     if (error instanceof ClusterError && error.reason === reason) {
       return undefined;
@@ -38,14 +38,16 @@ export function unless(reason: string) {
   };
 }
 
-const short = z.string().transform(text => text.slice(0, 1000));
-const ofKubernetes = z.object({
+const truncatedText = z.string().transform(text => text.slice(0, 1000));
+const kubernetesStatusSchema = z.object({
   kind: z.literal('Status'),
-  message: short.default(''),
+  message: truncatedText.default(''),
   reason: z.string().optional(),
   details: z.object({ name: z.string().optional() }).optional(),
 });
-const ofBackstage = z.object({ error: z.object({ message: short }) });
+const backstageErrorSchema = z.object({
+  error: z.object({ message: truncatedText }),
+});
 
 /** Providers that need a signed-in user, each with its server-side counterpart. */
 const CLIENT_SIDE_PROVIDERS = {
@@ -70,7 +72,7 @@ export function credentialRequired(
 }
 
 /** Retryable status codes below 500. */
-const PASSING = new Set([408, 409, 410, 429]);
+const RETRYABLE_STATUSES = new Set([408, 409, 410, 429]);
 
 /**
  * Converts an error response to a `ClusterError` that names its source and
@@ -79,9 +81,9 @@ const PASSING = new Set([408, 409, 410, 429]);
  * @param response - `body` is parsed if it is JSON; `about` is the requested
  * resource type
  */
-export function refusalOf(
+export function toClusterError(
   cluster: string,
-  answer: {
+  response: {
     status: number;
     body: unknown;
     about: string;
@@ -89,57 +91,64 @@ export function refusalOf(
     ownCredential?: boolean;
   },
 ): ClusterError {
-  const { status, body, about, ownCredential } = answer;
-  const facts = { status, terminal: status < 500 && !PASSING.has(status) };
-  const proxy = ofBackstage.safeParse(body).data?.error.message;
+  const { status, body, about, ownCredential } = response;
+  const details = {
+    status,
+    terminal: status < 500 && !RETRYABLE_STATUSES.has(status),
+  };
+  const proxy = backstageErrorSchema.safeParse(body).data?.error.message;
   if (proxy !== undefined) {
-    return proxyRefusal(cluster, proxy, facts);
+    return toProxyError(cluster, proxy, details);
   }
-  const said = ofKubernetes.safeParse(body).data;
+  const kubeStatus = kubernetesStatusSchema.safeParse(body).data;
   // A gateway in front of the cluster may reject a token with a plain 403.
-  if (ownCredential && (status === 401 || (status === 403 && !said))) {
+  if (ownCredential && (status === 401 || (status === 403 && !kubeStatus))) {
     return new ClusterError(
       `Cluster ${cluster} rejected the token of Promotions (HTTP ${status}). Ask an administrator to renew it in \`${CREDENTIALS_KEY}\`.`,
-      facts,
+      details,
     );
   }
   if (status === 401) {
     return new ClusterError(
       `Cluster ${cluster} rejected Backstage's credentials. Ask an administrator to renew them in the Kubernetes plugin.`,
-      facts,
+      details,
     );
   }
-  if (status === 404 && !said?.details?.name) {
+  if (status === 404 && !kubeStatus?.details?.name) {
     return new ClusterError(
       body === ''
         ? `Cluster ${cluster} cannot be reached without Backstage's Kubernetes plugin. Ask an administrator to install and configure @backstage/plugin-kubernetes-backend.`
         : `Cluster ${cluster} does not serve ${about}. Install the controller that provides them, or check the cluster URL.`,
-      facts,
+      details,
     );
   }
-  if (!said) {
+  if (!kubeStatus) {
     return notKubernetes(cluster, status);
   }
   const fix = ownCredential
     ? `grant this to the account whose token is in \`${CREDENTIALS_KEY}\``
     : `give Promotions its own account with this permission, in \`${CREDENTIALS_KEY}\``;
-  const advice = /cannot \w+ resource/.test(said.message)
+  const advice = /cannot \w+ resource/.test(kubeStatus.message)
     ? ` Ask an administrator to ${fix}.`
     : '';
   return new ClusterError(
-    `Cluster ${cluster} reported: ${said.message.replace(/\.$/, '')}.${advice}`,
+    `Cluster ${cluster} reported: ${kubeStatus.message.replace(
+      /\.$/,
+      '',
+    )}.${advice}`,
     {
       status,
-      reason: said.reason,
-      terminal: facts.terminal && !said.message.includes('exceeded quota'),
+      reason: kubeStatus.reason,
+      terminal:
+        details.terminal && !kubeStatus.message.includes('exceeded quota'),
     },
   );
 }
 
-function proxyRefusal(
+function toProxyError(
   cluster: string,
   message: string,
-  facts: { status: number; terminal: boolean },
+  details: { status: number; terminal: boolean },
 ): ClusterError {
   // Seen if the cached provider is outdated, or a custom one wraps a built-in one.
   const [, provider = ''] =
@@ -148,10 +157,10 @@ function proxyRefusal(
     return credentialRequired(cluster, provider);
   }
   return new ClusterError(
-    facts.status === 404
+    details.status === 404
       ? `Cluster ${cluster} not found in Backstage's Kubernetes plugin. Correct the name, or ask an administrator to add it.`
       : `Backstage's Kubernetes plugin cannot reach cluster ${cluster}: ${message}.`,
-    facts,
+    details,
   );
 }
 
@@ -164,7 +173,7 @@ export function notKubernetes(cluster: string, status: number): ClusterError {
 }
 
 /** Keeps a step running until its timeout while the cluster is unavailable. */
-export async function patiently<T>(
+export async function retryWhileUnavailable<T>(
   context: Pick<StepContext<unknown>, 'lastOutput'>,
   work: () => Promise<StepResult<T>>,
 ): Promise<StepResult<T>> {
@@ -176,9 +185,9 @@ export async function patiently<T>(
     }
     // Credentials that worked before may be rotating, or the server may be
     // starting.
-    const mayReturn =
+    const mayRecover =
       context.lastOutput && (error.status === 401 || error.status === 403);
-    if (error.terminal && !mayReturn) {
+    if (error.terminal && !mayRecover) {
       throw error;
     }
     return {

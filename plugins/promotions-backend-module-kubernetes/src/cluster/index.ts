@@ -1,5 +1,5 @@
-export { Cluster, MOST_LOG_BYTES, PODS } from './Cluster';
+export { Cluster, MAX_LOG_BYTES, PODS } from './Cluster';
 export { readAuthSettings } from './ClusterAuth';
 export { Clusters } from './Clusters';
-export { ClusterError, patiently, unless } from './errors';
+export { ClusterError, retryWhileUnavailable, ignoreReason } from './errors';
 export * from './objects';

@@ -45,7 +45,7 @@ export const objectName = z
  * These keys, together with `name`, are used to match a stage to an
  * environment.
  */
-export const placeFields = {
+export const locationFields = {
   // Header values are trimmed, so surrounding spaces would select a cluster
   // other than the granted one.
   cluster: z

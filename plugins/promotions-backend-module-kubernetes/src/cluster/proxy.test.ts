@@ -33,12 +33,12 @@ it.each<[string, (response: ServerResponse) => void, RegExp]>([
     to => to.write('{"private', () => to.destroy()),
     /connection.*failed/,
   ],
-])('retries after %s without quoting it', async (_what, answer, message) => {
+])('retries after %s without quoting it', async (_what, respond, message) => {
   for (const listsClusters of [true, false]) {
     const server = createServer(({ url }, response) =>
       listsClusters && url?.endsWith('/clusters')
         ? response.end('{"items":[]}')
-        : answer(response),
+        : respond(response),
     );
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const error = await getFrom((server.address() as AddressInfo).port).catch(

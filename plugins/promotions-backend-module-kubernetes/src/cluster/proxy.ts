@@ -1,7 +1,7 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
 import { z } from 'zod';
 import { ClusterAuth, ListedCluster } from './ClusterAuth';
-import { ClusterError, notKubernetes, refusalOf } from './errors';
+import { ClusterError, notKubernetes, toClusterError } from './errors';
 
 export interface ProxyServices {
   auth: AuthService;
@@ -26,13 +26,13 @@ export interface Call {
 }
 
 /** Maximum size of a response or of one watch event. */
-const MOST_MIB = 64;
+const MAX_RESPONSE_MIB = 64;
 
 /**
  * Sends a request through the Kubernetes plugin's proxy and streams the
  * response.
  */
-export async function* ask(
+export async function* requestCluster(
   connection: Connection,
   call: Call,
 ): AsyncGenerator<string> {
@@ -41,7 +41,7 @@ export async function* ask(
     isWrite: call.change !== undefined,
     listClusters: () => listClusters(connection),
   });
-  yield* askPlugin(
+  yield* requestPlugin(
     connection,
     { ...call, path: `/proxy${call.path}` },
     clusterToken,
@@ -58,15 +58,20 @@ export async function listClusters(
   connection: Connection,
 ): Promise<ListedCluster[]> {
   const { cluster } = connection;
-  const list = askPlugin(connection, { path: '/clusters', about: 'clusters' });
-  const { data } = listSchema.safeParse(jsonOrText(await whole(cluster, list)));
+  const list = requestPlugin(connection, {
+    path: '/clusters',
+    about: 'clusters',
+  });
+  const { data } = listSchema.safeParse(
+    jsonOrText(await readText(cluster, list)),
+  );
   if (!data) {
     throw notKubernetes(cluster, 200);
   }
   return data.items;
 }
 
-async function* askPlugin(
+async function* requestPlugin(
   connection: Connection,
   call: Call,
   clusterToken?: string,
@@ -87,8 +92,8 @@ async function* askPlugin(
     await connection.beforeEffect?.();
   }
   signal?.throwIfAborted();
-  const over = new AbortController();
-  const end = () => over.abort();
+  const controller = new AbortController();
+  const end = () => controller.abort();
   const timer = setTimeout(end, timeoutMs);
   signal?.addEventListener('abort', end);
   try {
@@ -107,11 +112,11 @@ async function* askPlugin(
         ...(change && { 'content-type': change.type ?? 'application/json' }),
       },
       redirect: 'manual',
-      signal: over.signal,
+      signal: controller.signal,
     });
     if (!response.ok) {
-      const text = await whole(cluster, partsOf(response));
-      throw refusalOf(cluster, {
+      const text = await readText(cluster, chunksOf(response));
+      throw toClusterError(cluster, {
         status: response.status,
         // A gateway or webhook may quote the request's headers.
         body: jsonOrText(
@@ -121,14 +126,14 @@ async function* askPlugin(
         ownCredential: Boolean(clusterToken),
       });
     }
-    yield* partsOf(response);
+    yield* chunksOf(response);
   } catch (error) {
     signal?.throwIfAborted();
     if (error instanceof ClusterError) {
       throw error;
     }
     throw new ClusterError(
-      over.signal.aborted
+      controller.signal.aborted
         ? `Cluster ${cluster} did not respond within ${
             timeoutMs / 1000
           } seconds.`
@@ -141,20 +146,20 @@ async function* askPlugin(
   }
 }
 
-async function* partsOf({ body }: Response): AsyncGenerator<string> {
+async function* chunksOf({ body }: Response): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   for await (const bytes of (body ?? []) as AsyncIterable<Uint8Array>) {
     yield decoder.decode(bytes, { stream: true });
   }
 }
 
-export async function whole(
+export async function readText(
   cluster: string,
   parts: AsyncIterable<string>,
 ): Promise<string> {
   let text = '';
   for await (const part of parts) {
-    text = limited(cluster, text + part);
+    text = checkSize(cluster, text + part);
   }
   return text;
 }
@@ -170,16 +175,16 @@ export async function* lines(
   let rest = '';
   for await (const part of parts) {
     const found = part.split('\n');
-    found[0] = limited(cluster, rest + found[0]);
+    found[0] = checkSize(cluster, rest + found[0]);
     rest = found.pop() ?? '';
     yield* found.filter(Boolean);
   }
 }
 
-function limited(cluster: string, text: string): string {
-  if (text.length > MOST_MIB * 2 ** 20) {
+function checkSize(cluster: string, text: string): string {
+  if (text.length > MAX_RESPONSE_MIB * 2 ** 20) {
     throw new ClusterError(
-      `The response from cluster ${cluster} exceeds ${MOST_MIB} MiB.`,
+      `The response from cluster ${cluster} exceeds ${MAX_RESPONSE_MIB} MiB.`,
       { terminal: true },
     );
   }

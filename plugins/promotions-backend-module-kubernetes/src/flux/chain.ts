@@ -3,14 +3,14 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Cluster, Clusters } from '../cluster';
-import { assertConsent, notFound } from '../watch/objects';
+import { assertOwnedByStage, notFound } from '../watch/objects';
 import { ReconcileContext } from './context';
 import { FLUX_KINDS, FluxObject, Reference } from './objects';
 
 /** One object in the chain to reconcile. */
 export interface Link {
   kind: keyof typeof FLUX_KINDS;
-  called: string;
+  label: string;
   object: FluxObject;
   cluster: Cluster;
 }
@@ -29,7 +29,7 @@ export async function chainOf(
 ): Promise<Link[]> {
   const { config } = context;
   const chain = [await linkOf(clusters, context, config)];
-  assertConsent(config.kind, chain[0].object, context);
+  assertOwnedByStage(config.kind, chain[0].object, context);
   try {
     let source = config.source && sourceOf(chain[0].object);
     while (source && chain.length < MAX_LENGTH) {
@@ -40,7 +40,7 @@ export async function chainOf(
     throw isTerminal(error)
       ? new TerminalError(
           `${(error as Error).message} It is the source of ${
-            chain[0].called
+            chain[0].label
           }; set "source: false" to skip it.`,
         )
       : error;
@@ -57,7 +57,7 @@ export async function readGitSource(
 ): Promise<Link | undefined> {
   const source = sourceOf(kustomization);
   return source?.kind === 'GitRepository'
-    ? read(clusters, context, source).catch(unlessTerminal)
+    ? read(clusters, context, source).catch(ignoreTerminal)
     : undefined;
 }
 
@@ -71,21 +71,21 @@ export async function readOwner(
   const namespace = labels['kustomize.toolkit.fluxcd.io/namespace'];
   return name && namespace
     ? read(clusters, context, { kind: 'Kustomization', namespace, name }).catch(
-        unlessTerminal,
+        ignoreTerminal,
       )
     : undefined;
 }
 
 /** @throws TerminalError if Flux would ignore a request to reconcile it */
-export function assertActive({ called, object }: Link) {
+export function assertActive({ label, object }: Link) {
   if (object.spec?.suspend) {
     throw new TerminalError(
-      `${called} is suspended. Resume it, and promote again.`,
+      `${label} is suspended. Resume it, and promote again.`,
     );
   }
 }
 
-function unlessTerminal(error: unknown): undefined {
+function ignoreTerminal(error: unknown): undefined {
   if (!isTerminal(error)) {
     throw error;
   }
@@ -103,19 +103,19 @@ async function read(
   context: ReconcileContext,
   { kind, namespace, name }: Required<Reference>,
 ): Promise<Link> {
-  const called = `${kind} ${namespace}/${name}`;
+  const label = `${kind} ${namespace}/${name}`;
   if (!isKnown(kind)) {
     throw new TerminalError(
-      `${called} does not support on-demand reconciliation.`,
+      `${label} does not support on-demand reconciliation.`,
     );
   }
   const place = { cluster: context.config.cluster, namespace, name };
-  const cluster = await clusters.reach(context, place);
+  const cluster = await clusters.connect(context, place);
   const object = await cluster.get<FluxObject>(FLUX_KINDS[kind], name);
   if (!object || object.metadata.deletionTimestamp) {
     throw new TerminalError(notFound(kind, place).message);
   }
-  return { kind, called, object, cluster };
+  return { kind, label, object, cluster };
 }
 
 function isKnown(kind: string): kind is Link['kind'] {

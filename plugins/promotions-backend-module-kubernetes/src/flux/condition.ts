@@ -66,9 +66,9 @@ export function fluxReport(
     return report;
   }
   const { phase, revisions } = deployed;
-  const wanted = [config.revisionFrom].flat();
-  const found = wanted.flatMap(from => revisions[from] ?? []);
-  const missing = wanted.find(from => !revisions[from]);
+  const fields = [config.revisionFrom].flat();
+  const found = fields.flatMap(from => revisions[from] ?? []);
+  const missing = fields.find(from => !revisions[from]);
   // A failure lists only the revisions that are not running yet.
   if (!missing || (phase === 'Failed' && found.length > 0)) {
     return { ...report, deployment: seenAt(config, phase, found) };

@@ -3,17 +3,17 @@ import {
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { Clusters, patiently } from '../cluster';
+import { Clusters, retryWhileUnavailable } from '../cluster';
 import { needsObject } from '../watch/objects';
 import { chainOf, Link, readGitSource, readOwner } from './chain';
 import { reconcileConfig, ReconcileContext } from './context';
 import { healthCheckOf } from './healthCheck';
 import {
-  deploymentObstacle,
-  Obstacle,
-  ownerObstacle,
-  sourceObstacle,
-} from './obstacles';
+  findDeploymentBlocker,
+  Blocker,
+  findOwnerBlocker,
+  findSourceBlocker,
+} from './blockers';
 import { promotedCheck, pushedRepository } from './promoted';
 import { request, retry } from './requests';
 import { fluxState } from './state';
@@ -40,7 +40,8 @@ export function fluxReconcile(clusters: Clusters) {
     schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
-    run: context => patiently(context, () => reconcile(clusters, context)),
+    run: context =>
+      retryWhileUnavailable(context, () => reconcile(clusters, context)),
   });
 }
 
@@ -61,21 +62,21 @@ async function reconcile(
   }
   const findMissing = await checkOf(clusters, context, chain);
   for (const link of chain) {
-    if (progress.reconciled.includes(link.called)) {
+    if (progress.reconciled.includes(link.label)) {
       continue;
     }
-    const obstacle =
+    const blocker =
       (await request(link, context, progress)) ??
       (link === last
-        ? await deploymentObstacle(kind, link, findMissing, chain.length > 1)
-        : await sourceObstacle(link, sourceCheckOf(link, context)));
-    if (obstacle?.action === 'retry') {
+        ? await findDeploymentBlocker(kind, link, findMissing, chain.length > 1)
+        : await findSourceBlocker(link, sourceCheckOf(link, context)));
+    if (blocker?.action === 'retry') {
       await retry(link, context, progress);
     }
-    if (obstacle) {
-      return resultOf(link, obstacle, progress);
+    if (blocker) {
+      return resultOf(link, blocker, progress);
     }
-    progress.reconciled.push(link.called);
+    progress.reconciled.push(link.label);
   }
   const found = {
     inObject: findMissing !== undefined,
@@ -87,7 +88,7 @@ async function reconcile(
     (!check || (context.left?.length && !found.inObject && !found.inOwner));
   return {
     status: 'Succeeded',
-    message: `Reconciled ${last.called}.${
+    message: `Reconciled ${last.label}.${
       isUnchecked
         ? ' Its revision was not checked; set `revision` to check it.'
         : ''
@@ -117,9 +118,9 @@ async function awaitOwner(
   if (!findMissing) {
     return undefined;
   }
-  const obstacle = await ownerObstacle(owner, findMissing);
-  if (obstacle) {
-    return resultOf(owner, obstacle, progress);
+  const blocker = await findOwnerBlocker(owner, findMissing);
+  if (blocker) {
+    return resultOf(owner, blocker, progress);
   }
   // Without a revision to search, the check returns the promoted commit.
   progress.ownerCommit = await findMissing();
@@ -160,8 +161,8 @@ function sourceCheckOf({ kind, object }: Link, context: ReconcileContext) {
 }
 
 function resultOf(
-  { called }: Link,
-  { action, message, pollMs = POLL_MS }: NonNullable<Obstacle>,
+  { label: called }: Link,
+  { action, message, pollMs = POLL_MS }: NonNullable<Blocker>,
   progress: Progress,
 ): Result {
   return action === 'fail'

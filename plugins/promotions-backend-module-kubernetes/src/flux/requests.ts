@@ -1,7 +1,7 @@
 import { Link } from './chain';
 import { ReconcileContext } from './context';
 import { FLUX_KINDS } from './objects';
-import { Obstacle } from './obstacles';
+import { Blocker } from './blockers';
 
 const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 const RETRY_MS = 60_000;
@@ -18,10 +18,10 @@ export async function request(
   link: Link,
   context: ReconcileContext,
   requests: Requests,
-): Promise<Obstacle> {
+): Promise<Blocker> {
   const { metadata, status } = link.object;
   const newest = metadata.annotations?.[REQUESTED_AT];
-  if (requests.requested !== link.called || !newest) {
+  if (requests.requested !== link.label || !newest) {
     await annotate(link, context, requests);
     return { action: 'wait', message: '' };
   }
@@ -47,7 +47,7 @@ export async function retry(
 }
 
 async function annotate(
-  { kind, called, object, cluster }: Link,
+  { kind, label: called, object, cluster }: Link,
   context: ReconcileContext,
   requests: Requests,
 ) {

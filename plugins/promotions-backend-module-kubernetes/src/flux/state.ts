@@ -30,13 +30,13 @@ const HEALTH: Partial<Record<FluxMeaning, string>> = {
 const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed'];
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
-  const called = `${kind} ${object.metadata.name}`;
+  const label = `${kind} ${object.metadata.name}`;
   if (object.metadata.deletionTimestamp) {
     return {
       report: {
         status: 'False',
         reason: 'Deleting',
-        message: `${called} is being deleted.`,
+        message: `${label} is being deleted.`,
       },
     };
   }
@@ -45,7 +45,7 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       report: {
         status: 'Unknown',
         reason: 'Suspended',
-        message: `${called} is suspended, so Flux neither deploys nor checks it.`,
+        message: `${label} is suspended, so Flux neither deploys nor checks it.`,
       },
     };
   }
@@ -55,7 +55,7 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       report: {
         status: 'Unknown',
         reason: 'Pending',
-        message: `Flux has not reconciled the last change of ${called} yet.`,
+        message: `Flux has not reconciled the last change of ${label} yet.`,
         provisional: true,
       },
     };
@@ -73,7 +73,7 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
       reason,
-      message: `${called}: ${controllerText(message)}`,
+      message: `${label}: ${controllerText(message)}`,
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },

@@ -26,7 +26,7 @@ function probe<T>(
   } as unknown as Cluster;
   const source = create(
     new Watches(
-      { reach: async () => cluster, configured: () => cluster },
+      { connect: async () => cluster, configured: () => cluster },
       mockServices.logger.mock(),
     ),
   );

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
 import { KubeObject } from '../cluster';
-import { annotationOf, ObjectPlace } from '../watch/objects';
+import { annotationOf, ObjectLocation } from '../watch/objects';
 
 const MAX_TYPE_NAME_LENGTH = 48;
 const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
@@ -15,7 +15,7 @@ export function blockingCheck(
   uses: keyof typeof TYPE_PREFIXES,
   object: KubeObject,
   { target, stage }: Pick<StepContext<unknown>, 'target' | 'stage'>,
-  config: HealthCheck['with'] & ObjectPlace & { kind?: string },
+  config: HealthCheck['with'] & ObjectLocation & { kind?: string },
 ): HealthCheck {
   const { cluster, namespace, kind, name } = config;
   // Objects in different clusters often have the same name.

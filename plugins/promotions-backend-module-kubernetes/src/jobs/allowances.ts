@@ -31,7 +31,7 @@ export function readAllowances(config: Config): Allowances {
   return readList(config, KEY, schema);
 }
 
-export function notAllowed(
+export function findDisallowed(
   allowances: Allowances,
   {
     cluster,
@@ -44,11 +44,12 @@ export function notAllowed(
     podAnnotations,
   }: JobConfig,
 ): StepProblem[] {
-  const among = (patterns: string[], name: string) =>
+  const matchesAny = (patterns: string[], name: string) =>
     patterns.some(pattern => matchesGlob(pattern, name));
-  const here = allowances.filter(
+  const applicable = allowances.filter(
     each =>
-      matchesGlob(each.cluster, cluster) && among(each.namespaces, namespace),
+      matchesGlob(each.cluster, cluster) &&
+      matchesAny(each.namespaces, namespace),
   );
   const check = (
     key: Exclude<keyof Allowances[number], 'cluster' | 'namespaces'>,
@@ -56,7 +57,7 @@ export function notAllowed(
     ...path: StepProblem['path']
   ) =>
     name === undefined ||
-    here.some(each => each[key].some(pattern => allows(pattern, name)))
+    applicable.some(each => each[key].some(pattern => allows(pattern, name)))
       ? []
       : [
           {

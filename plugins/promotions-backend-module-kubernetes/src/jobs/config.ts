@@ -1,6 +1,6 @@
 import { durationField } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { objectName, placeFields } from '../cluster';
+import { objectName, locationFields } from '../cluster';
 
 const text = z
   .union([z.string().max(100_000), z.number(), z.boolean()])
@@ -102,7 +102,7 @@ const volume = z
  * other workloads.
  */
 export const jobConfig = z.strictObject({
-  ...placeFields,
+  ...locationFields,
   image: z.string().trim().min(1).max(1000).describe('Image of the container.'),
   command: words.describe('Replaces the entrypoint of the image.'),
   args: words.describe('Arguments of the command.'),

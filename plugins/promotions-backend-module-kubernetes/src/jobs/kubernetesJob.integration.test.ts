@@ -3,7 +3,7 @@ import {
   createMockOutbound,
   createMockTaskContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { allowing } from '../__testUtils__/allowing';
+import { allowancesOf } from '../__testUtils__/allowancesOf';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { Kubelet } from '../__testUtils__/Kubelet';
 import { until } from '../__testUtils__/until';
@@ -35,7 +35,7 @@ async function stepWith(more: object = {}) {
   });
   const runner = kubernetesJob(
     plane.clusters,
-    allowing([
+    allowancesOf([
       {
         cluster: 'test',
         namespaces: ['n-*'],

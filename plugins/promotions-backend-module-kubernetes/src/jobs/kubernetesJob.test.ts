@@ -1,5 +1,5 @@
-import { allowing } from '../__testUtils__/allowing';
-import { notAllowed } from './allowances';
+import { allowancesOf } from '../__testUtils__/allowancesOf';
+import { findDisallowed } from './allowances';
 import { jobConfig } from './config';
 
 const valid = { cluster: 'test', namespace: 'shop', image: 'smoke:1' };
@@ -55,8 +55,10 @@ describe('kubernetes-job', () => {
     [['*-team'], { role: 'admin-team' }, false],
   ])('with %j, allows the pod metadata %j: %s', (patterns, value, allowed) => {
     for (const key of ['podLabels', 'podAnnotations']) {
-      const problems = notAllowed(
-        allowing([{ cluster: 'test', namespaces: ['shop'], [key]: patterns }]),
+      const problems = findDisallowed(
+        allowancesOf([
+          { cluster: 'test', namespaces: ['shop'], [key]: patterns },
+        ]),
         jobConfig.parse({ ...valid, [key]: value }),
       );
       expect(problems.map(({ path }) => path)).toEqual(
@@ -66,7 +68,7 @@ describe('kubernetes-job', () => {
   });
 
   it('names the invalid configuration key', () => {
-    expect(() => allowing([{ cluster: 'test' }])).toThrow(
+    expect(() => allowancesOf([{ cluster: 'test' }])).toThrow(
       'promotions.kubernetes.jobs[0].namespaces',
     );
   });

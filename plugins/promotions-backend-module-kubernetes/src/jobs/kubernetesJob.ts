@@ -6,17 +6,22 @@ import {
   StepRunner,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Cluster, Clusters, patiently, unless } from '../cluster';
-import { Allowances, notAllowed } from './allowances';
+import {
+  Cluster,
+  Clusters,
+  retryWhileUnavailable,
+  ignoreReason,
+} from '../cluster';
+import { Allowances, findDisallowed } from './allowances';
 import { JobConfig, jobConfig, JobOutput, jobOutput } from './config';
 import { copyLogs } from './logs';
 import { jobManifest, jobName, secretManifest } from './manifests';
 import {
-  because,
+  formatCause,
   cannotStart,
   describePod,
   describeProgress,
-  endOf,
+  finalConditionOf,
   evictionOf,
   Job,
   JOBS,
@@ -41,10 +46,10 @@ export function kubernetesJob(
     defaults: { timeout: TIMEOUT_MS },
     needs: ({ cluster, namespace }) => ({ clusters: [{ cluster, namespace }] }),
     problems: config =>
-      config.cluster.includes('${{') ? [] : notAllowed(allowances, config),
+      config.cluster.includes('${{') ? [] : findDisallowed(allowances, config),
     run: context =>
-      patiently(context, async () => {
-        const cluster = await clusters.reach(context, context.config);
+      retryWhileUnavailable(context, async () => {
+        const cluster = await clusters.connect(context, context.config);
         const job = context.lastOutput
           ? await cluster.get<Job>(JOBS, jobName(context))
           : await start(context, cluster, allowances);
@@ -55,13 +60,13 @@ export function kubernetesJob(
             )} was deleted before it reported a result. Rerun the tasks, or promote again.`,
           );
         }
-        return look(context, cluster, job);
+        return poll(context, cluster, job);
       }),
     async withdraw(context) {
-      const cluster = await clusters.reach(context, context.config);
+      const cluster = await clusters.connect(context, context.config);
       const job = await cluster.get<Job>(JOBS, jobName(context));
       // A finished Job is retained until its TTL expires, for inspection.
-      if (!job || endOf(job)) {
+      if (!job || finalConditionOf(job)) {
         return;
       }
       try {
@@ -85,7 +90,7 @@ async function start(
   cluster: Cluster,
   allowances: Allowances,
 ): Promise<Job> {
-  const [problem] = notAllowed(allowances, context.config);
+  const [problem] = findDisallowed(allowances, context.config);
   if (problem) {
     throw new TerminalError(problem.message);
   }
@@ -105,12 +110,12 @@ async function start(
   if (secret) {
     await cluster
       .create({ apiVersion: 'v1', plural: 'secrets' }, secret)
-      .catch(unless('AlreadyExists'));
+      .catch(ignoreReason('AlreadyExists'));
   }
   return job;
 }
 
-async function look(
+async function poll(
   context: Context,
   cluster: Cluster,
   job: Job,
@@ -126,13 +131,13 @@ async function look(
   const { terminated } = stateOf(pod);
   const output = { job: job.metadata.name, result: terminated?.message ?? '' };
   const title = titleOf(context);
-  const end = endOf(job);
+  const end = finalConditionOf(job);
   if (end?.type === 'Complete') {
     return { status: 'Succeeded', message: `${title} succeeded.`, output };
   }
   if (end || cannotStart(pod)) {
     const cause =
-      end?.reason === 'BackoffLimitExceeded' && pod ? '' : because(end);
+      end?.reason === 'BackoffLimitExceeded' && pod ? '' : formatCause(end);
     const message = `${title} failed${cause}.${
       pod ? ` ${describePod(pod)}` : ''
     }`;

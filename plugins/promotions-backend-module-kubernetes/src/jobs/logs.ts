@@ -1,10 +1,10 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Cluster, ClusterError, MOST_LOG_BYTES } from '../cluster';
+import { Cluster, ClusterError, MAX_LOG_BYTES } from '../cluster';
 import { CONTAINER } from './manifests';
-import { because, evictionOf, Pod, stateOf } from './status';
+import { formatCause, evictionOf, Pod, stateOf } from './status';
 
 /** Maximum number of lines per pod and poll. */
-const MOST_LINES = 1000;
+const MAX_LINES = 1000;
 /** Replaces the timestamp once a log has been read completely. */
 const ALL = 'all';
 
@@ -53,7 +53,7 @@ export async function copyLogs(
       const eviction = evictionOf(pod);
       if (eviction) {
         logger.info(
-          `Pod ${name} was evicted${because(
+          `Pod ${name} was evicted${formatCause(
             eviction,
           )}. Its replacement does not count as a retry.`,
         );
@@ -72,24 +72,24 @@ async function copyLog(
   const log = await cluster.logs(pod, {
     container: CONTAINER,
     timestamps: true,
-    tailLines: MOST_LINES,
+    tailLines: MAX_LINES,
     sinceTime: since || undefined,
   });
-  const isCut = Buffer.byteLength(log) >= MOST_LOG_BYTES;
+  const isTruncated = Buffer.byteLength(log) >= MAX_LOG_BYTES;
   // Drop a truncated line, in which a partial secret would not be masked.
-  const whole = log.split('\n').slice(0, isCut ? -1 : undefined);
+  const completeLines = log.split('\n').slice(0, isTruncated ? -1 : undefined);
   // `sinceTime` has a resolution of one second, so some lines are repeated.
-  const lines = whole.flatMap(lineOf).filter(({ at }) => at > since);
+  const lines = completeLines.flatMap(parseLine).filter(({ at }) => at > since);
   if (!since && lines.length > 0) {
     logger.info(`Log of ${pod}:`);
   }
-  if (lines.length >= MOST_LINES) {
+  if (lines.length >= MAX_LINES) {
     logger.warn(
-      `Showing only the last ${MOST_LINES} new lines. See the pod for the full log.`,
+      `Showing only the last ${MAX_LINES} new lines. See the pod for the full log.`,
     );
   }
   lines.forEach(({ text }) => logger.info(text));
-  if (isCut) {
+  if (isTruncated) {
     logger.warn(
       'Log truncated at 1 MiB per poll. See the pod for the full log.',
     );
@@ -101,7 +101,7 @@ async function copyLog(
  * Parses a log line. Normalizes the timestamp to UTC nanoseconds, so that
  * timestamps compare as strings.
  */
-function lineOf(line: string): Array<{ at: string; text: string }> {
+function parseLine(line: string): Array<{ at: string; text: string }> {
   const [, second, fraction = '', zone, text] =
     /^(\S{19})(?:\.(\d+))?(\S+) (.*)$/s.exec(line) ?? [];
   const utc: string | null = new Date(`${second}${zone}`).toJSON();

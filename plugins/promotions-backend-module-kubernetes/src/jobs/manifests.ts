@@ -36,11 +36,11 @@ export function jobManifest(
   { errorThreshold, timeout }: Required<StepLimits>,
 ): object {
   const { config, pipeline, stage } = context;
-  assertShowsNoSecret(context);
+  assertNoExposedSecret(context);
   const owner = stepOwner(context);
-  const left =
+  const remainingMs =
     Date.parse(context.startedAt) + timeout - context.now().getTime();
-  if (left <= 0) {
+  if (remainingMs <= 0) {
     throw new TerminalError(
       'No time is left to run the Job. Raise `retry.timeout`.',
     );
@@ -65,7 +65,7 @@ export function jobManifest(
       podReplacementPolicy: 'Failed',
       // Fallback if the step never deletes the Job. The margin leaves time to
       // read its log.
-      activeDeadlineSeconds: Math.ceil(left / 1000) + 30,
+      activeDeadlineSeconds: Math.ceil(remainingMs / 1000) + 30,
       // Outlive the step, so that a backend that was down finds the Job instead
       // of starting another.
       ttlSecondsAfterFinished: Math.ceil(Math.max(config.ttl, timeout) / 1000),
@@ -109,7 +109,7 @@ export function secretManifest(
   { metadata: { name, uid } }: KubeObject,
 ): object | undefined {
   const secret = Object.entries(context.config.env).filter(([, value]) =>
-    holdsSecret(context, value),
+    containsSecret(context, value),
   );
   return secret.length === 0
     ? undefined
@@ -124,7 +124,7 @@ export function secretManifest(
       };
 }
 
-function assertShowsNoSecret(context: Context) {
+function assertNoExposedSecret(context: Context) {
   const {
     image,
     command = [],
@@ -135,7 +135,7 @@ function assertShowsNoSecret(context: Context) {
     tolerations,
     volumes,
   } = context.config;
-  const shown = {
+  const visibleFields = {
     image: [image],
     command,
     args,
@@ -145,8 +145,8 @@ function assertShowsNoSecret(context: Context) {
     tolerations: tolerations.flatMap(({ key, value = '' }) => [key, value]),
     volumes: volumes.map(({ mountPath }) => mountPath),
   };
-  for (const [key, texts] of Object.entries(shown)) {
-    if (texts.some(text => holdsSecret(context, text))) {
+  for (const [key, texts] of Object.entries(visibleFields)) {
+    if (texts.some(text => containsSecret(context, text))) {
       throw new TerminalError(
         `A secret in \`${key}\` would be visible to anyone who can read the Job. Move it to \`env\`.`,
       );
@@ -172,7 +172,7 @@ function containerOf(context: Context) {
     args: args?.map(literal),
     env: [
       ...Object.entries(env).map(([name, value]) =>
-        holdsSecret(context, value)
+        containsSecret(context, value)
           ? {
               name,
               valueFrom: {
@@ -181,7 +181,7 @@ function containerOf(context: Context) {
             }
           : plain(name, value),
       ),
-      ...Object.entries(toldOf(context)).flatMap(([name, value]) =>
+      ...Object.entries(contextVariables(context)).flatMap(([name, value]) =>
         value ? plain(name, value) : [],
       ),
     ],
@@ -198,7 +198,14 @@ function containerOf(context: Context) {
   };
 }
 
-function toldOf({ trace, pipeline, stage, target, task, freight }: Context) {
+function contextVariables({
+  trace,
+  pipeline,
+  stage,
+  target,
+  task,
+  freight,
+}: Context) {
   return {
     TRACEPARENT: trace?.traceparent,
     TRACESTATE: trace?.tracestate,
@@ -218,7 +225,7 @@ function toldOf({ trace, pipeline, stage, target, task, freight }: Context) {
   };
 }
 
-function holdsSecret(context: Context, text: string): boolean {
+function containsSecret(context: Context, text: string): boolean {
   return context.withoutSecrets(text) !== text;
 }
 

@@ -31,7 +31,7 @@ export interface Pod extends KubeObject {
 }
 
 /** The `Complete` or `Failed` condition, once the Job has finished. */
-export function endOf(job: Job): KubeCondition | undefined {
+export function finalConditionOf(job: Job): KubeCondition | undefined {
   return job.status.conditions?.find(
     ({ type, status }) =>
       status === 'True' && (type === 'Complete' || type === 'Failed'),
@@ -83,34 +83,34 @@ function violatesNonRoot({ reason, message = '' }: Cause = {}): boolean {
 /** Describes the state of a pod, or why it is not running, in one sentence. */
 export function describePod(pod: Pod): string {
   const { waiting, running, terminated } = stateOf(pod);
-  const its = `Pod ${pod.metadata.name}`;
+  const subject = `Pod ${pod.metadata.name}`;
   const unscheduled = pod.status.conditions?.find(
     ({ type, status }) => type === 'PodScheduled' && status === 'False',
   );
   if (pod.status.reason) {
-    return `${its} was stopped${because(pod.status)}.`;
+    return `${subject} was stopped${formatCause(pod.status)}.`;
   }
   if (terminated) {
-    return `${its} exited with code ${terminated.exitCode}${because(
+    return `${subject} exited with code ${terminated.exitCode}${formatCause(
       terminated,
     )}.`;
   }
   if (unscheduled) {
-    return `${its} cannot be scheduled${because(unscheduled)}.`;
+    return `${subject} cannot be scheduled${formatCause(unscheduled)}.`;
   }
   if (violatesNonRoot(waiting)) {
-    return `${its} cannot start${because(
+    return `${subject} cannot start${formatCause(
       waiting,
     )}. Set \`user\` to an ID, or give the image a numeric \`USER\` other than 0.`;
   }
   if (waiting?.reason?.includes('Image')) {
-    return `${its} cannot pull the image${because(
+    return `${subject} cannot pull the image${formatCause(
       waiting,
     )}. Check \`image\` and the service account's pull secrets.`;
   }
   return running
-    ? `${its} is running.`
-    : `${its} is waiting to start${because(waiting)}.`;
+    ? `${subject} is running.`
+    : `${subject} is waiting to start${formatCause(waiting)}.`;
 }
 
 /**
@@ -139,7 +139,7 @@ export async function describeProgress(
       { apiVersion: 'v1', plural: 'events' },
       { fieldSelector: `involvedObject.uid=${uid},reason=${reason}` },
     );
-    return `${state}${because(items.at(-1) ?? stateOf(pod).waiting)}.`;
+    return `${state}${formatCause(items.at(-1) ?? stateOf(pod).waiting)}.`;
   } catch (error) {
     if (error instanceof ClusterError) {
       return `${state}, and its events cannot be read. ${error.message}`;
@@ -148,7 +148,7 @@ export async function describeProgress(
   }
 }
 
-export function because({ reason, message }: Cause = {}): string {
-  const said = [reason, message?.trim()].filter(Boolean).join(': ');
-  return said && ` (${said})`;
+export function formatCause({ reason, message }: Cause = {}): string {
+  const text = [reason, message?.trim()].filter(Boolean).join(': ');
+  return text && ` (${text})`;
 }

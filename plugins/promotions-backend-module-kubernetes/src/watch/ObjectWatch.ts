@@ -10,19 +10,19 @@ import { matchesLabels } from './labelSelector';
  * Cached objects are read again after this time, in case a proxy withholds
  * events.
  */
-const TRUSTED_MS = 5 * 60_000;
+const CACHE_TTL_MS = 5 * 60_000;
 /** Short connections reveal one that has died silently. */
 const CONNECTION_SECONDS = 30;
-const FORGOTTEN_MS = 60 * 60_000;
-const SHORTEST_PAUSE_MS = 500;
-const LONGEST_PAUSE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 60 * 60_000;
+const MIN_BACKOFF_MS = 500;
+const MAX_BACKOFF_MS = 30_000;
 
 interface Entry<T> {
   /** The cached result. Without a `state`, the object does not exist. */
   known?: { state?: T; at: number };
   /** Incremented on each change, to detect that a pending read is stale. */
   changes: number;
-  askedAt: number;
+  requestedAt: number;
   conditions: Map<string, WatchedCondition>;
 }
 
@@ -48,7 +48,7 @@ export class ObjectWatch<T> {
   readonly #selections = new Map<string, Selection>();
   readonly #due = new Set<Entry<unknown>>();
   #state: 'idle' | 'connecting' | 'live' = 'idle';
-  #isWaking = false;
+  #isNotifying = false;
   #failures = 0;
 
   /** The cluster does not allow this watch. */
@@ -58,7 +58,7 @@ export class ObjectWatch<T> {
     private readonly options: WatchedKind<T> & {
       cluster: Pick<Cluster, 'list' | 'watch'>;
       /** Description of the watched scope, for logging. */
-      place: string;
+      scope: string;
       signal: AbortSignal;
       logger: LoggerService;
     },
@@ -101,14 +101,14 @@ export class ObjectWatch<T> {
     get: () => Promise<TState | undefined>,
   ): Promise<TState | undefined> {
     const at = performance.now();
-    entry.askedAt = at;
+    entry.requestedAt = at;
     entry.conditions.set(condition.key, condition);
     if (this.#state === 'idle') {
       void this.#run();
     }
-    const { known, changes } = entry;
-    if (known && !condition.fresh && at - known.at < TRUSTED_MS) {
-      return known.state;
+    const { known: cached, changes } = entry;
+    if (cached && !condition.fresh && at - cached.at < CACHE_TTL_MS) {
+      return cached.state;
     }
     const state = await get();
     if (this.#state === 'live' && entry.changes === changes) {
@@ -123,11 +123,11 @@ export class ObjectWatch<T> {
       try {
         await this.#follow();
       } catch (error) {
-        this.#lost(error);
+        this.#onError(error);
         await this.#pause(
           backoffDelay(this.#failures++, {
-            initialMs: SHORTEST_PAUSE_MS,
-            maxMs: LONGEST_PAUSE_MS,
+            initialMs: MIN_BACKOFF_MS,
+            maxMs: MAX_BACKOFF_MS,
           }),
         );
       }
@@ -144,47 +144,47 @@ export class ObjectWatch<T> {
     });
     // A cluster may keep allowing the list while forbidding the watch.
     if (!this.isForbidden) {
-      this.#become('live');
+      this.#setState('live');
     }
     while (this.#isNeeded()) {
       for await (const { type, object } of cluster.watch<KubeObject>(kind, {
         resourceVersion,
         timeoutSeconds: CONNECTION_SECONDS,
       })) {
-        this.#worked();
+        this.#onSuccess();
         resourceVersion = object.metadata.resourceVersion ?? resourceVersion;
-        this.#take(object, type === 'DELETED');
+        this.#updateEntry(object, type === 'DELETED');
         this.#reselect(object, type === 'DELETED');
       }
-      this.#worked();
-      await this.#pause(SHORTEST_PAUSE_MS);
+      this.#onSuccess();
+      await this.#pause(MIN_BACKOFF_MS);
     }
   }
 
-  #worked() {
+  #onSuccess() {
     this.#failures = 0;
     this.isForbidden = false;
-    this.#become('live');
+    this.#setState('live');
   }
 
-  #lost(error: unknown) {
-    const { kind, place, logger, signal } = this.options;
+  #onError(error: unknown) {
+    const { kind, scope, logger, signal } = this.options;
     const status = error instanceof ClusterError ? error.status : undefined;
     if (this.#failures === 0 && status !== 410 && !signal.aborted) {
-      logger.warn(`Cannot watch ${kind.plural} in ${place}. ${error}`);
+      logger.warn(`Cannot watch ${kind.plural} in ${scope}. ${error}`);
     }
     if (status === 403 && !this.isForbidden) {
       this.isForbidden = true;
-      this.#all().forEach(entry => this.#wake(entry));
+      this.#all().forEach(entry => this.#notify(entry));
     }
-    this.#become('connecting');
+    this.#setState('connecting');
   }
 
   /**
    * Invalidates all entries, because events may have been missed while
    * disconnected.
    */
-  #become(state: 'connecting' | 'live') {
+  #setState(state: 'connecting' | 'live') {
     if (this.#state !== state) {
       this.#state = state;
       this.#all().forEach(entry => this.#invalidate(entry));
@@ -198,7 +198,7 @@ export class ObjectWatch<T> {
   #invalidate(entry: Entry<unknown>) {
     entry.known = undefined;
     entry.changes++;
-    this.#wake(entry);
+    this.#notify(entry);
   }
 
   /** A selection is listed again only when an object enters or leaves it. */
@@ -218,12 +218,12 @@ export class ObjectWatch<T> {
     }
   }
 
-  #take(object: KubeObject, isDeleted: boolean) {
+  #updateEntry(object: KubeObject, isDeleted: boolean) {
     const entry = this.#entries.get(keyOf(object.metadata));
     if (!entry) {
       return;
     }
-    const { known } = entry;
+    const { known: cached } = entry;
     entry.changes++;
     try {
       entry.known = {
@@ -235,18 +235,18 @@ export class ObjectWatch<T> {
       entry.known = undefined;
     }
     if (
-      !known ||
+      !cached ||
       !entry.known ||
-      !isDeepStrictEqual(known.state, entry.known.state)
+      !isDeepStrictEqual(cached.state, entry.known.state)
     ) {
-      this.#wake(entry);
+      this.#notify(entry);
     }
   }
 
-  #wake(entry: Entry<unknown>) {
+  #notify(entry: Entry<unknown>) {
     this.#due.add(entry);
-    if (!this.#isWaking) {
-      void this.#wakeAll();
+    if (!this.#isNotifying) {
+      void this.#notifyAll();
     }
   }
 
@@ -254,8 +254,8 @@ export class ObjectWatch<T> {
    * Notifies sequentially: each notification is a write, and there may be
    * thousands.
    */
-  async #wakeAll() {
-    this.#isWaking = true;
+  async #notifyAll() {
+    this.#isNotifying = true;
     for (const entry of this.#due) {
       this.#due.delete(entry);
       for (const condition of entry.conditions.values()) {
@@ -264,14 +264,14 @@ export class ObjectWatch<T> {
         }
       }
     }
-    this.#isWaking = false;
+    this.#isNotifying = false;
   }
 
   /** Evicts unused entries and returns whether any remain. */
   #isNeeded(): boolean {
     for (const entries of [this.#entries, this.#selections]) {
-      for (const [key, { askedAt }] of entries) {
-        if (performance.now() - askedAt > FORGOTTEN_MS) {
+      for (const [key, { requestedAt }] of entries) {
+        if (performance.now() - requestedAt > IDLE_TIMEOUT_MS) {
           entries.delete(key);
         }
       }
@@ -288,7 +288,7 @@ export class ObjectWatch<T> {
 }
 
 function newEntry(): Entry<never> {
-  return { changes: 0, askedAt: 0, conditions: new Map() };
+  return { changes: 0, requestedAt: 0, conditions: new Map() };
 }
 
 function keyOf({ namespace, name }: { namespace?: string; name: string }) {

@@ -1,14 +1,14 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
 import { Clusters, KubeObject } from '../cluster';
-import { ObjectPlace } from './objects';
+import { ObjectLocation } from './objects';
 import { ObjectWatch, WatchedKind } from './ObjectWatch';
 
 /**
  * Maximum number of namespace watches. Further objects are polled at their
  * condition's interval.
  */
-const MOST_OF_NAMESPACES = 100;
+const MAX_NAMESPACE_WATCHES = 100;
 
 type Context<T> = Pick<
   SourceContext<T>,
@@ -20,8 +20,8 @@ type Context<T> = Pick<
  * cluster-wide watch is forbidden.
  */
 export class Watches {
-  readonly #ofClusters = new Map<string, ObjectWatch<unknown>>();
-  readonly #ofNamespaces = new Map<string, ObjectWatch<unknown>>();
+  readonly #clusterWatches = new Map<string, ObjectWatch<unknown>>();
+  readonly #namespaceWatches = new Map<string, ObjectWatch<unknown>>();
   readonly #stopped = new AbortController();
 
   constructor(
@@ -31,12 +31,12 @@ export class Watches {
 
   /** @returns undefined if the object does not exist */
   async read<T>(
-    context: Context<ObjectPlace>,
+    context: Context<ObjectLocation>,
     watched: WatchedKind<T>,
   ): Promise<T | undefined> {
     const { cluster, namespace, name } = context.config;
     // Check on every read: pipelines share the cache, but not their grants.
-    const granted = await this.clusters.reach(context, {
+    const granted = await this.clusters.connect(context, {
       cluster,
       namespace,
       name,
@@ -56,11 +56,11 @@ export class Watches {
    * grant.
    */
   async select<T>(
-    context: Context<Omit<ObjectPlace, 'name'> & { selector: string }>,
+    context: Context<Omit<ObjectLocation, 'name'> & { selector: string }>,
     watched: WatchedKind<T>,
   ): Promise<string[]> {
     const { cluster, namespace, selector } = context.config;
-    const granted = await this.clusters.reach(context, {
+    const granted = await this.clusters.connect(context, {
       cluster,
       namespace,
       selector,
@@ -85,29 +85,29 @@ export class Watches {
 
   #watchFor<T>(
     watched: WatchedKind<T>,
-    { cluster, namespace }: Omit<ObjectPlace, 'name'>,
+    { cluster, namespace }: Omit<ObjectLocation, 'name'>,
   ) {
-    const whole = this.#watch(watched, cluster);
-    return whole?.isForbidden
+    const clusterWide = this.#watch(watched, cluster);
+    return clusterWide?.isForbidden
       ? this.#watch(watched, cluster, namespace)
-      : whole;
+      : clusterWide;
   }
 
   #watch<T>(watched: WatchedKind<T>, cluster: string, namespace?: string) {
-    const all = namespace ? this.#ofNamespaces : this.#ofClusters;
+    const all = namespace ? this.#namespaceWatches : this.#clusterWatches;
     const key = JSON.stringify([cluster, namespace, watched.kind]);
     if (!all.has(key)) {
       // Preview namespaces are short-lived and must not exhaust the limit.
       all.forEach((watch, other) => watch.isIdle && all.delete(other));
     }
-    if (!all.has(key) && (!namespace || all.size < MOST_OF_NAMESPACES)) {
+    if (!all.has(key) && (!namespace || all.size < MAX_NAMESPACE_WATCHES)) {
       const signal = AbortSignal.any([this.#stopped.signal]);
       all.set(
         key,
         new ObjectWatch({
           ...watched,
           cluster: this.clusters.configured({ cluster, namespace }, signal),
-          place: `${
+          scope: `${
             namespace ? `namespace ${namespace} in ` : ''
           }cluster ${cluster}`,
           signal,

@@ -6,22 +6,22 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { KubeObject, objectName, placeFields } from '../cluster';
+import { KubeObject, objectName, locationFields } from '../cluster';
 
 /** The location of an Argo CD or Flux object. */
-export interface ObjectPlace {
+export interface ObjectLocation {
   cluster: string;
   namespace: string;
   name: string;
 }
 
-export const objectFields = { ...placeFields, name: objectName };
+export const objectFields = { ...locationFields, name: objectName };
 
 export function needsObject({
   cluster,
   namespace,
   name,
-}: ObjectPlace): OutboundNeeds {
+}: ObjectLocation): OutboundNeeds {
   return { clusters: [{ cluster, namespace, name }] };
 }
 
@@ -36,7 +36,7 @@ export function revisionFromField(pattern: RegExp, message: string) {
 
 export function notFound(
   kind: string,
-  { cluster, namespace, name }: ObjectPlace,
+  { cluster, namespace, name }: ObjectLocation,
 ): ConditionReport & { message: string } {
   return {
     status: 'False',
@@ -46,7 +46,7 @@ export function notFound(
 }
 
 export function seenAt(
-  { cluster, namespace, name }: ObjectPlace,
+  { cluster, namespace, name }: ObjectLocation,
   phase: SeenDeployment['phase'],
   revisions: string[],
 ): SeenDeployment {
@@ -58,10 +58,10 @@ export function seenAt(
  * revision that `revisionFrom` selects.
  */
 export function suspectedAt(
-  place: ObjectPlace,
+  location: ObjectLocation,
   suspects: string[],
 ): SeenDeployment {
-  return { ...seenAt(place, 'Failed', []), suspects };
+  return { ...seenAt(location, 'Failed', []), suspects };
 }
 
 /**
@@ -89,18 +89,19 @@ export function annotationOf(
  *
  * @throws TerminalError if they do not
  */
-export function assertConsent(
+export function assertOwnedByStage(
   kind: string,
   object: KubeObject,
   { pipeline, stage }: Pick<StepContext<unknown>, 'pipeline' | 'stage'>,
 ) {
   const { namespace, name } = object.metadata;
-  const said = (key: string) => annotationOf(object, key);
+  const annotation = (key: string) => annotationOf(object, key);
   const missing = [
-    said('entityRef')?.toLowerCase() !== pipeline.entityRef.toLowerCase() &&
+    annotation('entityRef')?.toLowerCase() !==
+      pipeline.entityRef.toLowerCase() &&
       `promotions.entityRef: ${pipeline.entityRef}`,
-    said('stage') !== stage.name && `promotions.stage: ${stage.name}`,
-    ![undefined, pipeline.name, pipeline.id].includes(said('pipeline')) &&
+    annotation('stage') !== stage.name && `promotions.stage: ${stage.name}`,
+    ![undefined, pipeline.name, pipeline.id].includes(annotation('pipeline')) &&
       `promotions.pipeline: ${pipeline.name}`,
   ].filter(Boolean);
   if (missing.length > 0) {

@@ -119,7 +119,7 @@ describe.each(['Deployment', 'StatefulSet', 'DaemonSet'] as const)(
         },
         reference => reference === 'shop:2',
       );
-      expect(`${result.status} ${result.reason} ${result.says}`).toMatch(
+      expect(`${result.status} ${result.reason} ${result.description}`).toMatch(
         new RegExp(`^${expected}`),
       );
     });

@@ -30,12 +30,12 @@ export interface Rollout {
   status: 'True' | 'False' | 'Unknown';
   reason: string;
   /** Sentence fragment that follows the workload's name. */
-  says: string;
+  description: string;
 }
 
 /** The state of any kind of workload. */
 interface Progress {
-  wanted: number;
+  desired: number;
   available: number;
   /** What the rollout still has to replace. */
   outdated?: string;
@@ -54,12 +54,12 @@ const ROLLING = [
 ];
 const DEFAULT_DEADLINE_SECONDS = 600;
 
-const lacks = (what: string, has = 0, wanted = 0) =>
-  has < wanted ? `${has} of ${wanted} pods are ${what}` : undefined;
+const describeShortfall = (state: string, actual = 0, desired = 0) =>
+  actual < desired ? `${actual} of ${desired} pods are ${state}` : undefined;
 
 const progressOf = {
   Deployment({ spec, status }: Workload): Progress {
-    const { replicas: wanted = 1 } = spec;
+    const { replicas: desired = 1 } = spec;
     const { replicas = 0, updatedReplicas = 0, conditions = [] } = status;
     const { reason = '' } =
       conditions.find(({ type }) => type === 'Progressing') ?? {};
@@ -68,10 +68,10 @@ const progressOf = {
       (spec.progressDeadlineSeconds ?? DEFAULT_DEADLINE_SECONDS) * 1000;
     const hasOldPods = replicas > updatedReplicas;
     return {
-      wanted,
+      desired,
       available: status.availableReplicas ?? 0,
       outdated:
-        lacks('updated', updatedReplicas, wanted) ??
+        describeShortfall('updated', updatedReplicas, desired) ??
         (hasOldPods ? OLD_PODS : undefined),
       expectsDowntime:
         ROLLING.includes(reason) &&
@@ -84,26 +84,34 @@ const progressOf = {
     };
   },
   StatefulSet({ spec, status }: Workload): Progress {
-    const { replicas: wanted = 1, updateStrategy } = spec;
+    const { replicas: desired = 1, updateStrategy } = spec;
     const { rollingUpdate } = updateStrategy ?? {};
     const partition = rollingUpdate?.partition ?? 0;
     const isUpdating = status.updateRevision !== status.currentRevision;
     const oldPods = isUpdating ? OLD_PODS : undefined;
     return {
-      wanted,
+      desired,
       available: status.readyReplicas ?? 0,
       outdated: rollingUpdate
-        ? lacks('updated', status.updatedReplicas, wanted - partition)
+        ? describeShortfall(
+            'updated',
+            status.updatedReplicas,
+            desired - partition,
+          )
         : oldPods,
-      expectsDowntime: isUpdating && wanted === 1 && partition === 0,
+      expectsDowntime: isUpdating && desired === 1 && partition === 0,
     };
   },
   DaemonSet({ status }: Workload): Progress {
-    const { desiredNumberScheduled: wanted = 0 } = status;
+    const { desiredNumberScheduled: desired = 0 } = status;
     return {
-      wanted,
+      desired,
       available: status.numberAvailable ?? 0,
-      outdated: lacks('updated', status.updatedNumberScheduled, wanted),
+      outdated: describeShortfall(
+        'updated',
+        status.updatedNumberScheduled,
+        desired,
+      ),
     };
   },
 };
@@ -120,10 +128,10 @@ export function rolloutOf(
   isDesired: (image: string) => boolean,
 ): Rollout {
   const { metadata, spec, status } = workload;
-  const unknown = (reason: string, says: string): Rollout => ({
+  const unknown = (reason: string, description: string): Rollout => ({
     status: 'Unknown',
     reason,
-    says,
+    description,
   });
   if (spec.updateStrategy?.type === 'OnDelete') {
     return unknown(
@@ -138,13 +146,17 @@ export function rolloutOf(
     );
   }
   const progress = progressOf[kind](workload);
-  const shortage = lacks('available', progress.available, progress.wanted);
+  const shortage = describeShortfall(
+    'available',
+    progress.available,
+    progress.desired,
+  );
   const isDown = progress.available === 0 || progress.staysBelowMinimum;
   if (shortage && isDown && !progress.expectsDowntime) {
     return {
       status: 'False',
       reason: 'Unavailable',
-      says: `is unavailable: ${shortage}`,
+      description: `is unavailable: ${shortage}`,
     };
   }
   if (progress.isPastDeadline) {
@@ -154,12 +166,16 @@ export function rolloutOf(
         ? 'False'
         : 'Unknown',
       reason: 'ProgressDeadlineExceeded',
-      says: 'exceeded its rollout deadline. Check its new pods',
+      description: 'exceeded its rollout deadline. Check its new pods',
     };
   }
   const unfinished = progress.outdated ?? shortage;
   if (!unfinished) {
-    return { status: 'True', reason: 'RolledOut', says: 'is rolled out' };
+    return {
+      status: 'True',
+      reason: 'RolledOut',
+      description: 'is rolled out',
+    };
   }
   return spec.paused
     ? unknown('Paused', `is paused: ${unfinished}`)

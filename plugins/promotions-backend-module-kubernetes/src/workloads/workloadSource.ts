@@ -4,7 +4,7 @@ import {
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { Clusters, objectName, placeFields } from '../cluster';
+import { Clusters, objectName, locationFields } from '../cluster';
 import { rolloutOf, Workload } from './rollout';
 
 export function workloadSource(clusters: Clusters): ConditionSource {
@@ -13,7 +13,7 @@ export function workloadSource(clusters: Clusters): ConditionSource {
     description:
       'Whether a Deployment, StatefulSet or DaemonSet is rolled out and ready.',
     schema: z.strictObject({
-      ...placeFields,
+      ...locationFields,
       kind: z
         .enum(['Deployment', 'StatefulSet', 'DaemonSet'])
         .default('Deployment')
@@ -25,7 +25,7 @@ export function workloadSource(clusters: Clusters): ConditionSource {
     }),
     async probe(context) {
       const { kind, namespace, name } = context.config;
-      const cluster = await clusters.reach(context, context.config);
+      const cluster = await clusters.connect(context, context.config);
       const workload = await cluster.get<Workload>(
         { apiVersion: 'apps/v1', plural: `${kind.toLowerCase()}s` },
         name,

@@ -1,7 +1,7 @@
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { hash } from 'node:crypto';
 import { z } from 'zod';
-import { readJson } from './answers';
+import { readJson } from './responses';
 import { annotations, Provenance, provenanceOf } from './provenance';
 import { Session } from './Session';
 
@@ -75,17 +75,17 @@ export class Builds {
     if (!head || data) {
       return data;
     }
-    const whole = await this.session.find(url, { headers });
-    return whole && `sha256:${hash('sha256', whole.body)}`;
+    const full = await this.session.find(url, { headers });
+    return full && `sha256:${hash('sha256', full.body)}`;
   }
 
   /** @returns undefined if the build is missing or incomplete */
   async read(digest: string): Promise<Build | undefined> {
     const key = `${this.api}@${digest}`;
     const build =
-      this.session.memory.get<Build>(key) ?? (await this.#download(digest));
+      this.session.cache.get<Build>(key) ?? (await this.#download(digest));
     if (build) {
-      this.session.memory.set(key, build);
+      this.session.cache.set(key, build);
     }
     return build;
   }

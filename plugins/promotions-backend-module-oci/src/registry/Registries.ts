@@ -14,7 +14,7 @@ export type Login = (
  * polls.
  */
 export class Registries {
-  readonly #kept = new LRUCache<string, string>({
+  readonly #cache = new LRUCache<string, string>({
     maxSize: 32 * 1024 * 1024,
     sizeCalculation: (value, key) => value.length + key.length,
   });
@@ -42,13 +42,13 @@ export class Registries {
     const account = hash('sha256', `${host} ${basic}`, 'base64');
     return new Session({
       ...{ repository, outbound, signal, basic },
-      memory: {
+      cache: {
         get: key => {
-          const text = this.#kept.get(`${account} ${key}`);
+          const text = this.#cache.get(`${account} ${key}`);
           return text && JSON.parse(text);
         },
         set: (key, value) =>
-          this.#kept.set(`${account} ${key}`, JSON.stringify(value)),
+          this.#cache.set(`${account} ${key}`, JSON.stringify(value)),
       },
     });
   }

@@ -5,28 +5,28 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import {
-  notUnderstood,
-  pauseOf,
+  unexpectedResponse,
+  retryDelayOf,
   readJson,
-  refusal,
+  statusError,
   tokenService,
-} from './answers';
+} from './responses';
 
 /**
  * A cache scoped to one host and one set of credentials. Entries may be evicted
  * at any time.
  */
-export interface Memory {
+export interface SessionCache {
   get<T>(key: string): T | undefined;
   set(key: string, value: unknown): void;
 }
 
-interface Pass {
+interface CachedToken {
   authorization: string;
   until: number;
 }
 
-const tokenAnswer = z.object({
+const tokenResponseSchema = z.object({
   token: z.string().nullish(),
   access_token: z.string().nullish(),
   expires_in: z.number().positive().catch(60),
@@ -37,11 +37,11 @@ const MAX_BYTES = 4 * 1024 * 1024;
  * Harbor returns 412 for a vulnerable image, which must not hide the image that
  * fixes it.
  */
-const NOT_TO_BE_HAD = [404, 412];
+const UNAVAILABLE_STATUSES = [404, 412];
 
 /** One poll of one repository. Handles authentication and rate limits. */
 export class Session {
-  readonly memory: Memory;
+  readonly cache: SessionCache;
   #signingIn?: Promise<string>;
 
   constructor(
@@ -50,10 +50,10 @@ export class Session {
       outbound: Outbound;
       signal: AbortSignal;
       basic?: string;
-      memory: Memory;
+      cache: SessionCache;
     },
   ) {
-    this.memory = options.memory;
+    this.cache = options.cache;
   }
 
   /** @returns undefined if the resource is missing or blocked by a policy */
@@ -64,14 +64,16 @@ export class Session {
     const { basic, repository } = this.options;
     // Azure uses separate scopes for listing and pulling.
     const key = `token ${repository} ${url.includes('/tags/list?')}`;
-    const pass = this.memory.get<Pass>(key);
+    const cachedToken = this.cache.get<CachedToken>(key);
     const token =
-      pass && pass.until > Date.now() ? pass.authorization : undefined;
-    const takesBasic = this.memory.get(`basic ${repository}`);
+      cachedToken && cachedToken.until > Date.now()
+        ? cachedToken.authorization
+        : undefined;
+    const takesBasic = this.cache.get(`basic ${repository}`);
     let response = await this.#send(url, request, takesBasic ? basic : token);
     if (response.status === 401) {
       const service = tokenService(response.headers['www-authenticate']);
-      this.memory.set(`basic ${repository}`, !service);
+      this.cache.set(`basic ${repository}`, !service);
       if (service) {
         this.#signingIn ??= this.#signIn(service, key).finally(() => {
           this.#signingIn = undefined;
@@ -81,7 +83,7 @@ export class Session {
         response = await this.#send(url, request, basic);
       }
     }
-    return NOT_TO_BE_HAD.includes(response.status)
+    return UNAVAILABLE_STATUSES.includes(response.status)
       ? undefined
       : this.#accepted(response);
   }
@@ -90,8 +92,8 @@ export class Session {
    * For servers that hide private resources instead of sending an
    * authentication challenge.
    */
-  sendCredentialsAtOnce(): void {
-    this.memory.set(`basic ${this.options.repository}`, true);
+  usePreemptiveAuth(): void {
+    this.cache.set(`basic ${this.options.repository}`, true);
   }
 
   /**
@@ -100,27 +102,27 @@ export class Session {
    */
   async poll<T>(
     url: string,
-    how: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'> & {
+    pollOptions: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'> & {
       read(response: OutboundResponse): T;
-      mayKeep?(value: T): boolean;
+      isCacheable?(value: T): boolean;
     },
   ): Promise<T> {
-    const { read, mayKeep = () => true, ...limits } = how;
-    const known = this.memory.get<{ etag: string; value: T }>(url);
+    const { read, isCacheable = () => true, ...limits } = pollOptions;
+    const cached = this.cache.get<{ etag: string; value: T }>(url);
     const response = await this.find(url, {
       ...limits,
-      headers: known ? { 'if-none-match': known.etag } : {},
+      headers: cached ? { 'if-none-match': cached.etag } : {},
     });
     if (!response) {
-      throw refusal(404, false);
+      throw statusError(404, false);
     }
-    if (known && response.status === 304) {
-      return known.value;
+    if (cached && response.status === 304) {
+      return cached.value;
     }
     const value = read(response);
     const { etag } = response.headers;
-    if (etag && mayKeep(value)) {
-      this.memory.set(url, { etag, value });
+    if (etag && isCacheable(value)) {
+      this.cache.set(url, { etag, value });
     }
     return value;
   }
@@ -137,22 +139,22 @@ export class Session {
       service.searchParams.set('scope', `repository:${pathname.slice(1)}:pull`);
     }
     const response = this.#accepted(await this.#send(service.href, {}, basic));
-    const answer = readJson(response, tokenAnswer, 'a token');
-    const token = answer.token || answer.access_token;
+    const body = readJson(response, tokenResponseSchema, 'a token');
+    const token = body.token || body.access_token;
     if (!token) {
-      throw notUnderstood(response, 'a token');
+      throw unexpectedResponse(response, 'a token');
     }
-    const pass: Pass = {
+    const cachedToken: CachedToken = {
       authorization: `Bearer ${token}`,
-      until: Date.now() + 0.9 * answer.expires_in * 1000,
+      until: Date.now() + 0.9 * body.expires_in * 1000,
     };
-    this.memory.set(key, pass);
-    return pass.authorization;
+    this.cache.set(key, cachedToken);
+    return cachedToken.authorization;
   }
 
   #accepted(response: OutboundResponse): OutboundResponse {
     if (response.status !== 200 && response.status !== 304) {
-      throw refusal(response.status, Boolean(this.options.basic));
+      throw statusError(response.status, Boolean(this.options.basic));
     }
     return response;
   }
@@ -171,23 +173,23 @@ export class Session {
       registry: { repository },
       signal,
     });
-    const pause = pauseOf(response);
+    const pause = retryDelayOf(response);
     if (pause) {
-      this.memory.set('pause', Date.now() + pause);
+      this.cache.set('pause', Date.now() + pause);
       this.#assertNoPause();
     }
     return response;
   }
 
   #assertNoPause(): void {
-    const until = this.memory.get<number>('pause') ?? 0;
+    const until = this.cache.get<number>('pause') ?? 0;
     if (until > Date.now()) {
       const time = new Date(until).toISOString().slice(11, 19);
-      const mend = this.options.basic
+      const hint = this.options.basic
         ? ''
         : ' Most registries allow more requests if the grant has `credentials`.';
       throw new Error(
-        `Registry rate limit exceeded. Retrying after ${time} UTC.${mend}`,
+        `Registry rate limit exceeded. Retrying after ${time} UTC.${hint}`,
       );
     }
   }

@@ -7,9 +7,9 @@ import { Login } from './Registries';
 
 const HOST =
   /^(\d{12})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+)\.(amazonaws\.com(?:\.cn)?)$/;
-const SPARE_MS = 60 * 60_000;
+const EXPIRY_MARGIN_MS = 60 * 60_000;
 
-const answer = z.object({
+const responseSchema = z.object({
   authorizationData: z
     .array(z.object({ authorizationToken: z.string(), expiresAt: z.number() }))
     .min(1),
@@ -20,12 +20,12 @@ const answer = z.object({
  * twelve hours, so a grant cannot store one.
  */
 export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
-  const known = new Map<string, { basic: string; until: number }>();
+  const tokens = new Map<string, { basic: string; until: number }>();
   return async (host, signal) => {
     const [, accountId, region, domain] = HOST.exec(host) ?? [];
-    const kept = known.get(host);
-    if (!accountId || (kept && kept.until > Date.now())) {
-      return kept?.basic;
+    const cached = tokens.get(host);
+    if (!accountId || (cached && cached.until > Date.now())) {
+      return cached?.basic;
     }
     let status = '';
     try {
@@ -60,9 +60,14 @@ export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
         signal,
       });
       status = ` (${response.status})`;
-      const [data] = answer.parse(await response.json()).authorizationData;
+      const [data] = responseSchema.parse(
+        await response.json(),
+      ).authorizationData;
       const basic = `Basic ${data.authorizationToken}`;
-      known.set(host, { basic, until: data.expiresAt * 1000 - SPARE_MS });
+      tokens.set(host, {
+        basic,
+        until: data.expiresAt * 1000 - EXPIRY_MARGIN_MS,
+      });
       return basic;
     } catch (error) {
       throw new Error(

@@ -16,12 +16,12 @@ export const annotations = z.record(z.string(), z.string().catch('')).catch({});
  * @param created - the creation time that the builder recorded
  */
 export function provenanceOf(
-  said: Record<string, string>,
+  metadata: Record<string, string>,
   created?: string,
 ): Provenance {
   const value = (name: string, old: string) =>
-    said[`org.opencontainers.image.${name}`] ||
-    said[`org.label-schema.${old}`] ||
+    metadata[`org.opencontainers.image.${name}`] ||
+    metadata[`org.label-schema.${old}`] ||
     '';
   const version = value('version', 'version');
   return {

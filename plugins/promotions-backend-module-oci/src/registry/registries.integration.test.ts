@@ -1,27 +1,27 @@
-import { challenge } from '../__testUtils__/Front';
-import { BASIC, createWorld } from '../__testUtils__/World';
+import { challenge } from '../__testUtils__/RegistryProxy';
+import { BASIC, createRegistryFixture } from '../__testUtils__/RegistryFixture';
 
-const world = createWorld();
-const { front, storage } = world;
-const subscribe = (path = 'acme/app') => world.subscribe('image', path);
+const fixture = createRegistryFixture();
+const { proxy, storage } = fixture;
+const subscribe = (path = 'acme/app') => fixture.subscribe('image', path);
 const found = { tags: ['2.0.0'] };
 const versions = (length: number) =>
   Array.from({ length }, (_, n) => `1.0.${n}`);
 
-beforeAll(() => world.repository('acme/app').image('2.0.0'));
+beforeAll(() => fixture.repository('acme/app').image('2.0.0'));
 afterEach(() => jest.restoreAllMocks());
 
 it('downloads nothing while nothing changes', async () => {
-  front.plays = ({ url, headers }) =>
+  proxy.intercept = ({ url, headers }) =>
     url.pathname.endsWith('/list') &&
     (headers['if-none-match']
       ? { status: 304 }
       : { body: found, headers: { etag: '"1"' } });
-  const look = subscribe();
-  await look();
-  front.asked = [];
-  expect(await look()).toMatchObject(found);
-  expect(front.asked).toMatchObject([
+  const poll = subscribe();
+  await poll();
+  proxy.requests = [];
+  expect(await poll()).toMatchObject(found);
+  expect(proxy.requests).toMatchObject([
     { headers: { 'if-none-match': '"1"' } },
     { method: 'HEAD' },
   ]);
@@ -36,13 +36,13 @@ it.each([
   ['a registry without links', 1000, ''],
 ])('reads 10,000 tags with the pagination of %s', async (_, size, link) => {
   const all = [...versions(9999), '2.0.0'];
-  front.plays = ({ url: { pathname, searchParams: query } }) => {
+  proxy.intercept = ({ url: { pathname, searchParams: query } }) => {
     const from =
       all.indexOf(query.get('last') ?? query.get('next_page') ?? '') + 1;
     const tags = all.slice(from, from + size);
     const next =
       link && from + size < all.length
-        ? `<${link.replace('ORIGIN', front.url)}${tags.at(-1)}>; rel="next"`
+        ? `<${link.replace('ORIGIN', proxy.url)}${tags.at(-1)}>; rel="next"`
         : '';
     return (
       pathname === '/v2/acme/app/tags/list' && {
@@ -53,11 +53,11 @@ it.each([
     );
   };
   expect(await subscribe()()).toMatchObject(found);
-  expect(front.asked.length).toBeLessThanOrEqual(10_000 / size + 4);
+  expect(proxy.requests.length).toBeLessThanOrEqual(10_000 / size + 4);
 });
 
 it('stops if a registry repeats a page', async () => {
-  front.plays = ({ url }) =>
+  proxy.intercept = ({ url }) =>
     url.pathname.endsWith('/list') && {
       body: { tags: [...versions(999), '2.0.0'] },
     };
@@ -66,7 +66,7 @@ it('stops if a registry repeats a page', async () => {
 
 it('computes the digest if the registry does not return it', async () => {
   const expected = await subscribe()();
-  front.plays = ({ method }) => method === 'HEAD' && {};
+  proxy.intercept = ({ method }) => method === 'HEAD' && {};
   expect(await subscribe()()).toEqual(expected);
 });
 
@@ -74,7 +74,7 @@ it.each(['token', 'access_token'])(
   'caches a token until it is rejected, sent as %s',
   async key => {
     let valid = 'first';
-    front.plays = ({ url, headers: { authorization } }) =>
+    proxy.intercept = ({ url, headers: { authorization } }) =>
       url.pathname === '/token'
         ? {
             status: authorization === BASIC ? 200 : 401,
@@ -82,15 +82,15 @@ it.each(['token', 'access_token'])(
           }
         : authorization !== `Bearer ${valid}` &&
           challenge(
-            `Basic realm="x", Bearer realm="${front.url}/token",service="a, b"`,
+            `Basic realm="x", Bearer realm="${proxy.url}/token",service="a, b"`,
           );
-    const look = subscribe();
-    await look();
-    await look();
+    const poll = subscribe();
+    await poll();
+    await poll();
     valid = 'second';
-    expect(await look()).toMatchObject(found);
+    expect(await poll()).toMatchObject(found);
     expect(
-      front.asked
+      proxy.requests
         .filter(({ url }) => url.pathname === '/token')
         .map(({ url }) => Object.fromEntries(url.searchParams)),
     ).toEqual(
@@ -103,57 +103,57 @@ it.each(['token', 'access_token'])(
 );
 
 it('gets separate tokens for listing and pulling, as Azure requires', async () => {
-  front.plays = ({ url, headers }) => {
+  proxy.intercept = ({ url, headers }) => {
     const scope = `repository:acme/app:${
       url.pathname.endsWith('/list') ? 'metadata_read' : 'pull'
     }`;
     return url.pathname === '/token'
       ? { body: { access_token: url.searchParams.get('scope') } }
       : headers.authorization !== `Bearer ${scope}` &&
-          challenge(`Bearer realm="${front.url}/token",scope="${scope}"`);
+          challenge(`Bearer realm="${proxy.url}/token",scope="${scope}"`);
   };
   expect(await subscribe()()).toMatchObject(found);
 });
 
 it('signs in with a password, and follows blobs to storage without it', async () => {
-  front.plays = ({ url, headers }) =>
+  proxy.intercept = ({ url, headers }) =>
     (headers.authorization !== BASIC && challenge('Basic realm="ecr"')) ||
     (url.pathname.includes('/blobs/') && {
       status: 307,
       headers: { location: `${storage.url}${url.pathname}?signature=s` },
     });
   expect(await subscribe()()).toMatchObject(found);
-  expect(storage.asked.map(({ headers }) => headers.authorization)).toEqual([
+  expect(storage.requests.map(({ headers }) => headers.authorization)).toEqual([
     undefined,
   ]);
-  storage.plays = () => ({ body: { os: 'other' } });
+  storage.intercept = () => ({ body: { os: 'other' } });
   await expect(subscribe()()).rejects.toThrow('does not match digest');
 });
 
 it('ignores an authentication challenge from the storage host', async () => {
-  front.plays = ({ url }) =>
+  proxy.intercept = ({ url }) =>
     url.pathname.includes('/blobs/') && {
       status: 307,
       headers: { location: `${storage.url}/blob` },
     };
-  storage.plays = () => challenge(`Bearer realm="${front.url}/elsewhere"`);
+  storage.intercept = () => challenge(`Bearer realm="${proxy.url}/elsewhere"`);
   await expect(subscribe()()).rejects.toThrow('401');
-  expect(front.asked.map(({ url }) => url.pathname)).not.toContain(
+  expect(proxy.requests.map(({ url }) => url.pathname)).not.toContain(
     '/elsewhere',
   );
 });
 
 it('waits for the duration of a rate limit', async () => {
-  const look = subscribe();
-  front.plays = () => ({ status: 429, headers: { 'retry-after': '600' } });
-  await expect(look()).rejects.toThrow('rate limit exceeded');
-  front.reset();
+  const poll = subscribe();
+  proxy.intercept = () => ({ status: 429, headers: { 'retry-after': '600' } });
+  await expect(poll()).rejects.toThrow('rate limit exceeded');
+  proxy.reset();
   const now = Date.now();
   const clock = jest.spyOn(Date, 'now').mockReturnValue(now + 300_000);
-  await expect(look()).rejects.toThrow('rate limit exceeded');
-  expect(front.asked).toEqual([]);
+  await expect(poll()).rejects.toThrow('rate limit exceeded');
+  expect(proxy.requests).toEqual([]);
   clock.mockReturnValue(now + 601_000);
-  expect(await look()).toMatchObject(found);
+  expect(await poll()).toMatchObject(found);
 });
 
 it.each([
@@ -165,12 +165,12 @@ it.each([
 ])(
   'explains an HTML response with status %d without quoting it, and recovers',
   async (status, words) => {
-    const look = subscribe();
-    front.plays = () => ({ status, body: `<html>${BASIC}</html>` });
-    const { message } = await look().catch(error => error);
+    const poll = subscribe();
+    proxy.intercept = () => ({ status, body: `<html>${BASIC}</html>` });
+    const { message } = await poll().catch(error => error);
     expect(message).toContain(words);
     expect(message).not.toContain(BASIC);
-    front.reset();
-    expect(await look()).toMatchObject(found);
+    proxy.reset();
+    expect(await poll()).toMatchObject(found);
   },
 );

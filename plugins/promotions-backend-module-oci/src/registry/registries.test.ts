@@ -1,18 +1,21 @@
-import { challenge } from '../__testUtils__/Front';
-import { createWorld } from '../__testUtils__/World';
+import { challenge } from '../__testUtils__/RegistryProxy';
+import { createRegistryFixture } from '../__testUtils__/RegistryFixture';
 
-const world = createWorld({ registry: false });
-const { front, stranger } = world;
-const subscribe = (path = 'acme/app') => world.subscribe('image', path);
+const fixture = createRegistryFixture({ registry: false });
+const { proxy, ungranted } = fixture;
+const subscribe = (path = 'acme/app') => fixture.subscribe('image', path);
 
 it('reaches no repository, token service or local storage without a grant', async () => {
   await expect(subscribe('others/app')()).rejects.toThrow(
     'may not reach the repository',
   );
-  expect(front.asked).toEqual([]);
-  front.plays = () => challenge(`Bearer realm="${stranger.url}/token"`);
+  expect(proxy.requests).toEqual([]);
+  proxy.intercept = () => challenge(`Bearer realm="${ungranted.url}/token"`);
   await expect(subscribe()()).rejects.toThrow('may not reach the host');
-  front.plays = () => ({ status: 307, headers: { location: stranger.url } });
+  proxy.intercept = () => ({
+    status: 307,
+    headers: { location: ungranted.url },
+  });
   await expect(subscribe()()).rejects.toThrow('The registry redirects there');
-  expect(stranger.asked).toEqual([]);
+  expect(ungranted.requests).toEqual([]);
 });

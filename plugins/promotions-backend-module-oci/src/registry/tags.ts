@@ -1,14 +1,14 @@
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { readJson } from './answers';
+import { readJson } from './responses';
 import { Session } from './Session';
 
 export const TAG = /^\w[\w.-]{0,127}$/;
 
 /** The maximum that ECR accepts. */
-const PAGE = 1000;
-const MOST_PAGES = 1000;
-const MOST_TAGS = 100_000;
+const PAGE_SIZE = 1000;
+const MAX_PAGES = 1000;
+const MAX_TAGS = 100_000;
 
 const list = z.object({ tags: z.array(z.string()).nullable() });
 
@@ -18,22 +18,22 @@ export async function listTags(
   api: string,
 ): Promise<string[]> {
   const all = new Set<string>();
-  const asked = new Set<string>();
-  let query: string | undefined = `?n=${PAGE}`;
-  while (query && !asked.has(query)) {
-    if (asked.size === MOST_PAGES || all.size > MOST_TAGS) {
+  const requested = new Set<string>();
+  let query: string | undefined = `?n=${PAGE_SIZE}`;
+  while (query && !requested.has(query)) {
+    if (requested.size === MAX_PAGES || all.size > MAX_TAGS) {
       throw new Error(
-        `The repository exceeds the limit of ${MOST_TAGS} tags or ${MOST_PAGES} pages. Delete old tags, or follow a single tag with \`select: digest\`.`,
+        `The repository exceeds the limit of ${MAX_TAGS} tags or ${MAX_PAGES} pages. Delete old tags, or follow a single tag with \`select: digest\`.`,
       );
     }
-    asked.add(query);
+    requested.add(query);
     const page: Page = await session.poll(`${api}/tags/list${query}`, {
       // Google returns all tags at once, with the details of every manifest.
       maxBytes: 32 * 1024 * 1024,
       read: readPage,
       // Do not cache a last page that may be full: its ETag does not change
       // when another page is added.
-      mayKeep: ({ tags, next }) => Boolean(next) || tags.length % 50 !== 0,
+      isCacheable: ({ tags, next }) => Boolean(next) || tags.length % 50 !== 0,
     });
     page.tags.forEach(tag => all.add(tag));
     query = page.next;
@@ -54,8 +54,8 @@ function readPage(response: OutboundResponse): Page {
       response.headers.link ?? '',
     ) ?? [];
   const after =
-    tags.length === PAGE
-      ? `?n=${PAGE}&last=${encodeURIComponent(tags[PAGE - 1])}`
+    tags.length === PAGE_SIZE
+      ? `?n=${PAGE_SIZE}&last=${encodeURIComponent(tags[PAGE_SIZE - 1])}`
       : undefined;
   return { tags, next: linked ?? after };
 }

@@ -1,14 +1,20 @@
 import { hash } from 'node:crypto';
 import { Selection } from './config';
-import { flawOf, Progress, Selected, Shelf, Tagged } from './Shelf';
+import {
+  skipReasonOf,
+  Progress,
+  Selected,
+  BuildIndex,
+  TaggedBuild,
+} from './BuildIndex';
 
-const PER_LOOK = 200;
-const TOGETHER = 4;
-const MOST_UNFINISHED = 50;
+const MAX_TAGS_PER_POLL = 200;
+const CONCURRENCY = 4;
+const MAX_UNFINISHED = 50;
 /** How long after its build an image may still gain other platforms. */
 const UNFINISHED_MS = 6 * 60 * 60_000;
 
-const short = (tag: string) => hash('sha256', tag, 'base64').slice(0, 8);
+const shortHash = (tag: string) => hash('sha256', tag, 'base64').slice(0, 8);
 
 /**
  * Selects by build time, which only the image metadata contains. Each tag is
@@ -16,15 +22,17 @@ const short = (tag: string) => hash('sha256', tag, 'base64').slice(0, 8);
  * tags are read.
  */
 export async function selectByTime(
-  shelf: Shelf,
+  buildIndex: BuildIndex,
   tags: string[],
   selection: Selection,
   { newest, seen = '', waiting = [], unfinished: before = [] }: Progress,
 ): Promise<Selected> {
-  const known = new Set(seen.match(/.{8}/g));
+  const seenHashes = new Set(seen.match(/.{8}/g));
   const unread = tags.filter(
     tag =>
-      tag === newest?.tag || before.includes(tag) || !known.has(short(tag)),
+      tag === newest?.tag ||
+      before.includes(tag) ||
+      !seenHashes.has(shortHash(tag)),
   );
   const found = waiting.filter(({ tag }) => tags.includes(tag));
   const unfinished = new Set(before.filter(tag => tags.includes(tag)));
@@ -32,42 +40,42 @@ export async function selectByTime(
   let done = 0;
 
   async function read(tag: string) {
-    const build = await shelf.build(tag, newest);
-    const flaw = flawOf(tag, build, selection);
-    if (!flaw && build?.createdAt) {
+    const build = await buildIndex.build(tag, newest);
+    const skipReason = skipReasonOf(tag, build, selection);
+    if (!skipReason && build?.createdAt) {
       found.push({ ...build, tag });
     }
     if (
-      flaw &&
+      skipReason &&
       (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)
     ) {
       unfinished.add(tag);
-      message = flaw;
+      message = skipReason;
     } else {
       unfinished.delete(tag);
     }
-    known.add(short(tag));
+    seenHashes.add(shortHash(tag));
     done++;
   }
 
   let failure: Error | undefined;
-  while (!failure && done < Math.min(unread.length, PER_LOOK)) {
+  while (!failure && done < Math.min(unread.length, MAX_TAGS_PER_POLL)) {
     const results = await Promise.allSettled(
-      unread.slice(done, done + TOGETHER).map(read),
+      unread.slice(done, done + CONCURRENCY).map(read),
     );
     failure = results.find(result => result.status === 'rejected')?.reason;
   }
   // Save partial progress, because a rate limit may interrupt every poll.
-  if (failure && done < TOGETHER) {
+  if (failure && done < CONCURRENCY) {
     throw failure;
   }
   const progress = {
     seen: tags
-      .map(short)
-      .filter(one => known.has(one))
+      .map(shortHash)
+      .filter(one => seenHashes.has(one))
       .join(''),
     // Drop the oldest unfinished tags to make room for new ones.
-    unfinished: [...unfinished].slice(-MOST_UNFINISHED),
+    unfinished: [...unfinished].slice(-MAX_UNFINISHED),
   };
   const newer = newerThan(newest, found);
   const builds = newer.slice(newest ? -selection.limit : -1);
@@ -97,8 +105,11 @@ export async function selectByTime(
  * Oldest first. Of several tags for one image, prefers the longest, because a
  * tag like `main` will move.
  */
-function newerThan(newest: Tagged | undefined, found: Tagged[]): Tagged[] {
-  const key = ({ createdAt, tag }: Tagged) =>
+function newerThan(
+  newest: TaggedBuild | undefined,
+  found: TaggedBuild[],
+): TaggedBuild[] {
+  const key = ({ createdAt, tag }: TaggedBuild) =>
     `${createdAt} ${String(tag.length).padStart(3)} ${tag}`;
   const sorted = found
     .filter(

@@ -6,7 +6,7 @@ import {
 import { Selection } from './config';
 
 /** Tags of signatures, attestations, the `latest` alias and build caches. */
-const NO_BUILD = /^(sha256-[0-9a-f]{64}(\..+)?|latest|(build)?cache)$/;
+const NON_BUILD_TAG = /^(sha256-[0-9a-f]{64}(\..+)?|latest|(build)?cache)$/;
 
 /** Returns the eligible tags, highest first. */
 export function candidates(
@@ -17,7 +17,7 @@ export function candidates(
     patterns.some(pattern => matchesGlob(pattern, tag));
   const allowed = tags.filter(
     tag =>
-      (!NO_BUILD.test(tag) || allow.includes(tag)) &&
+      (!NON_BUILD_TAG.test(tag) || allow.includes(tag)) &&
       (allow.length === 0 || matches(allow, tag)) &&
       !matches(ignore, tag),
   );
@@ -27,8 +27,10 @@ export function candidates(
   // Prefer full versions: `1.4` is a floating tag, and `20260930` would outrank
   // every version.
   const form = allow.length > 0 ? /\d\.\d+\.\d/ : /^v?\d+\.\d+\.\d/;
-  const whole = allowed.filter(tag => form.test(tag));
-  return (whole.length > 0 || allow.length === 0 ? whole : allowed)
+  const fullVersions = allowed.filter(tag => form.test(tag));
+  return (
+    fullVersions.length > 0 || allow.length === 0 ? fullVersions : allowed
+  )
     .flatMap(tag => {
       const version = readVersion(tag);
       return version && isInVersionRange(version, constraint)
@@ -39,17 +41,17 @@ export function candidates(
     .map(({ tag }) => tag);
 }
 
-export function whyNoneCounts(
+export function explainNoCandidates(
   tags: string[],
   { select, constraint = '*' }: Selection,
 ): string {
   if (tags.length === 0) {
     return 'The repository has no tags yet.';
   }
-  const seen = `No tag matches; the repository has ${
+  const summary = `No tag matches; the repository has ${
     tags.length
   }, such as ${tags.at(-1)}.`;
   return select === 'semver'
-    ? `${seen} A tag must be a version like 1.2.3 that satisfies \`${constraint}\`, \`allow\` and \`ignore\`. Pre-releases are included only if the constraint names one, as in \`>=1.0.0-0\`.`
-    : `${seen} Check \`allow\` and \`ignore\`.`;
+    ? `${summary} A tag must be a version like 1.2.3 that satisfies \`${constraint}\`, \`allow\` and \`ignore\`. Pre-releases are included only if the constraint names one, as in \`>=1.0.0-0\`.`
+    : `${summary} Check \`allow\` and \`ignore\`.`;
 }

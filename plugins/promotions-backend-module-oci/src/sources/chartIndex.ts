@@ -1,10 +1,10 @@
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { CORE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
-import { notUnderstood } from '../registry/answers';
+import { unexpectedResponse } from '../registry/responses';
 import { annotations, provenanceOf } from '../registry/provenance';
 import { Session } from '../registry/Session';
-import { Shelf, Tagged } from './Shelf';
+import { BuildIndex, TaggedBuild } from './BuildIndex';
 
 const indexSchema = z.object({
   entries: z.record(z.string(), z.array(z.unknown()).catch([])).nullable(),
@@ -19,12 +19,12 @@ const entrySchema = z.object({
 });
 
 /** The versions of a chart in the `index.yaml` of a classic repository. */
-export async function indexShelf(
+export async function loadChartIndex(
   session: Session,
   url: string,
   chart: string,
-): Promise<Shelf> {
-  session.sendCredentialsAtOnce();
+): Promise<BuildIndex> {
+  session.usePreemptiveAuth();
   const charts = await session.poll(`${url}/index.yaml`, {
     maxBytes: 32 * 1024 * 1024,
     timeoutMs: 60_000,
@@ -42,10 +42,10 @@ export async function indexShelf(
   };
 }
 
-function readIndex(response: OutboundResponse): Array<[string, Tagged[]]> {
+function readIndex(response: OutboundResponse): Array<[string, TaggedBuild[]]> {
   const { data } = indexSchema.safeParse(parseYaml(response.body));
   if (!data) {
-    throw notUnderstood(response, 'a chart index');
+    throw unexpectedResponse(response, 'a chart index');
   }
   return Object.entries(data.entries ?? {}).map(([name, entries]) => [
     name,
@@ -54,12 +54,12 @@ function readIndex(response: OutboundResponse): Array<[string, Tagged[]]> {
 }
 
 /** Skips an invalid entry, as Helm does. */
-function readEntry(entry: unknown): Tagged[] {
+function readEntry(entry: unknown): TaggedBuild[] {
   const { data } = entrySchema.safeParse(entry);
   if (!data) {
     return [];
   }
-  const said = {
+  const metadata = {
     'org.opencontainers.image.source': data.sources[0],
     ...data.annotations,
   };
@@ -69,7 +69,7 @@ function readEntry(entry: unknown): Tagged[] {
       tag: data.version,
       digest: data.digest,
       platforms: [],
-      ...provenanceOf(said, data.created),
+      ...provenanceOf(metadata, data.created),
     },
   ];
 }
@@ -87,10 +87,10 @@ function parseYaml(text: string): unknown {
 /**
  * Guards against YAML aliases that expand a short text to billions of values.
  */
-function hasAtMost(value: unknown, most: number): boolean {
-  let left = most;
+function hasAtMost(value: unknown, max: number): boolean {
+  let remaining = max;
   const fits = (one: unknown): boolean =>
-    left-- > 0 &&
+    remaining-- > 0 &&
     (typeof one !== 'object' || Object.values(one ?? {}).every(fits));
   return fits(value);
 }

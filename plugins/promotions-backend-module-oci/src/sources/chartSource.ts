@@ -5,10 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { addressOf, withoutScheme } from '../registry/address';
 import { Registries } from '../registry/Registries';
-import { indexShelf } from './chartIndex';
+import { loadChartIndex } from './chartIndex';
 import { chartConfig } from './config';
 import { discover } from './discover';
-import { registryShelf, Shelf } from './Shelf';
+import { registryIndex, BuildIndex } from './BuildIndex';
 
 /** The freight source `chart`. */
 export function createChartSource(registries: Registries): FreightSource {
@@ -23,9 +23,9 @@ export function createChartSource(registries: Registries): FreightSource {
     async discover({ config, cursor, ...context }) {
       const { chart } = config;
       const session = await registries.open(urlOf(config), context);
-      const shelf = chart
-        ? await indexShelf(session, urlOf(config), chart)
-        : byVersion(registryShelf(session, addressOf(config.repository)));
+      const buildIndex = chart
+        ? await loadChartIndex(session, urlOf(config), chart)
+        : byVersion(registryIndex(session, addressOf(config.repository)));
       const repository = chart
         ? config.repository
         : `oci://${withoutScheme(config.repository)}`;
@@ -33,7 +33,7 @@ export function createChartSource(registries: Registries): FreightSource {
       const name =
         config.name ?? chart ?? defaultArtifactName({ kind, repository });
       return discover(
-        shelf,
+        buildIndex,
         { ...config, kind, select: 'semver', platforms: [] },
         cursor,
         ({ tag }) => ({ kind, name, repository, version: tag }),
@@ -49,9 +49,11 @@ function urlOf({ repository, chart }: { repository: string; chart?: string }) {
 }
 
 /** Tags cannot contain the `+` of a version, so Helm replaces it with `_`. */
-function byVersion(shelf: Shelf): Shelf {
+function byVersion(buildIndex: BuildIndex): BuildIndex {
   return {
-    tags: async () => (await shelf.tags()).map(tag => tag.replaceAll('_', '+')),
-    build: (version, known) => shelf.build(version.replaceAll('+', '_'), known),
+    tags: async () =>
+      (await buildIndex.tags()).map(tag => tag.replaceAll('_', '+')),
+    build: (version, previous) =>
+      buildIndex.build(version.replaceAll('+', '_'), previous),
   };
 }

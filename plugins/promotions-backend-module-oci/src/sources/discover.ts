@@ -2,31 +2,31 @@ import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
 import { selectByName } from './byName';
 import { selectByTime } from './byTime';
-import { candidates, whyNoneCounts } from './candidates';
+import { candidates, explainNoCandidates } from './candidates';
 import { Selection } from './config';
-import { Progress, Shelf, Tagged } from './Shelf';
+import { Progress, BuildIndex, TaggedBuild } from './BuildIndex';
 
 type Cursor = Progress & { watched: string };
 
 /** Polls an image or chart repository once. */
 export async function discover(
-  shelf: Shelf,
+  buildIndex: BuildIndex,
   selection: Selection,
   stored: unknown,
-  artifactOf: (build: Tagged) => Artifact,
+  artifactOf: (build: TaggedBuild) => Artifact,
 ): Promise<Discovery> {
   const watched = JSON.stringify(selection, Object.keys(selection).sort());
   const before =
     (stored as Cursor | undefined)?.watched === watched
       ? (stored as Cursor)
       : { watched };
-  const all = selection.tag ? [selection.tag] : await shelf.tags();
+  const all = selection.tag ? [selection.tag] : await buildIndex.tags();
   const tags = selection.tag ? all : candidates(all, selection);
   if (tags.length === 0) {
     return {
       artifacts: [],
       cursor: before,
-      message: whyNoneCounts(all, selection),
+      message: explainNoCandidates(all, selection),
     };
   }
   const select =
@@ -36,7 +36,7 @@ export async function discover(
     message,
     isCut,
     ...progress
-  } = await select(shelf, tags, selection, before);
+  } = await select(buildIndex, tags, selection, before);
   const { newest } = before;
   const builds = inOrder(
     found,
@@ -62,7 +62,7 @@ export async function discover(
     } satisfies Cursor,
     message,
     notes: [
-      ...(moved && !selection.tag ? [wasMoved(moved)] : []),
+      ...(moved && !selection.tag ? [movedNote(moved)] : []),
       ...(isCut
         ? [`Skipped older versions: the limit is ${selection.limit} per poll.`]
         : []),
@@ -74,7 +74,10 @@ export async function discover(
  * Clamps timestamps so that they never decrease. Freight is ordered by time,
  * and a higher tag must not sort as older.
  */
-function inOrder(builds: Tagged[], after: Tagged | undefined): Tagged[] {
+function inOrder(
+  builds: TaggedBuild[],
+  after: TaggedBuild | undefined,
+): TaggedBuild[] {
   let notBefore = after?.createdAt ?? '';
   return builds.map(build => {
     if (!build.createdAt) {
@@ -85,7 +88,7 @@ function inOrder(builds: Tagged[], after: Tagged | undefined): Tagged[] {
   });
 }
 
-function wasMoved({ kind, tag }: Tagged): string {
+function movedNote({ kind, tag }: TaggedBuild): string {
   return kind === 'chart'
     ? `Chart ${tag} was overwritten, so its content differs from what was verified. Publish changes under a new version.`
     : `Tag ${tag} moved to another image, which counts as a new version. The earlier version keeps its digest.`;

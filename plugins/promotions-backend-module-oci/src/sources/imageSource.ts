@@ -7,7 +7,7 @@ import { addressOf, withoutScheme } from '../registry/address';
 import { Registries } from '../registry/Registries';
 import { imageConfig } from './config';
 import { discover } from './discover';
-import { registryShelf } from './Shelf';
+import { registryIndex } from './BuildIndex';
 
 /** The freight source `image`. */
 export function createImageSource(registries: Registries): FreightSource {
@@ -20,7 +20,7 @@ export function createImageSource(registries: Registries): FreightSource {
     }),
     async discover({ config, cursor, ...context }) {
       const address = addressOf(config.repository);
-      const shelf = registryShelf(
+      const buildIndex = registryIndex(
         await registries.open(address.url, context),
         address,
       );
@@ -30,7 +30,7 @@ export function createImageSource(registries: Registries): FreightSource {
       } as const;
       const name = config.name ?? defaultArtifactName(image);
       return discover(
-        shelf,
+        buildIndex,
         { ...config, kind: 'image' },
         cursor,
         ({ tag, digest, version }) => ({

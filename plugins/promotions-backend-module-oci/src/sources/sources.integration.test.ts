@@ -1,12 +1,12 @@
-import { createWorld } from '../__testUtils__/World';
+import { createRegistryFixture } from '../__testUtils__/RegistryFixture';
 
-const world = createWorld();
-const { front } = world;
+const fixture = createRegistryFixture();
+const { proxy } = fixture;
 const day = (n: number) => `2024-01-0${n}T00:00:00.000Z`;
 
 async function push(path: string, days: Record<string, number>) {
   for (const [tag, n] of Object.entries(days)) {
-    await world.repository(path).image(tag, { created: day(n) });
+    await fixture.repository(path).image(tag, { created: day(n) });
   }
 }
 
@@ -19,30 +19,30 @@ it('returns the highest version first, then each higher one in order', async () 
     '1.21.0-rc.1': 1,
     '1.99.0': 1,
   });
-  const look = world.subscribe('image', 'acme/a', {
+  const poll = fixture.subscribe('image', 'acme/a', {
     constraint: '^1',
     ignore: ['*.99.*'],
     limit: 2,
   });
-  expect((await look()).tags).toEqual(['1.10.0']);
+  expect((await poll()).tags).toEqual(['1.10.0']);
   await push('acme/a', { '1.9.1': 9 });
-  expect((await look()).tags).toEqual(['1.10.0']);
+  expect((await poll()).tags).toEqual(['1.10.0']);
   await push('acme/a', { '1.11.0': 4, '1.12.0': 5, 'v1.13.0': 2 });
-  expect(await look()).toMatchObject({
+  expect(await poll()).toMatchObject({
     artifacts: [{ tag: '1.12.0' }, { tag: 'v1.13.0', createdAt: day(5) }],
     notes: [expect.stringContaining('the limit is 2 per poll')],
   });
 });
 
 it('recovers when the highest version is deleted', async () => {
-  const repository = world.repository('acme/deleted');
+  const repository = fixture.repository('acme/deleted');
   const { digest } = await repository.image('99.0.0');
-  const look = world.subscribe('image', 'acme/deleted');
-  await look();
+  const poll = fixture.subscribe('image', 'acme/deleted');
+  await poll();
   await fetch(`${repository.api}/manifests/${digest}`, { method: 'DELETE' });
-  expect((await look()).message).toBe('The repository has no tags yet.');
+  expect((await poll()).message).toBe('The repository has no tags yet.');
   await push('acme/deleted', { '1.0.0': 1 });
-  expect((await look()).tags).toEqual(['1.0.0']);
+  expect((await poll()).tags).toEqual(['1.0.0']);
 });
 
 it('selects by name or by time, and never a signature or an alias', async () => {
@@ -53,52 +53,52 @@ it('selects by name or by time, and never a signature or an alias', async () => 
     latest: 3,
     [`sha256-${'a'.repeat(64)}.sig`]: 4,
   });
-  expect((await world.subscribe('image', 'acme/b')()).message).toMatch(
+  expect((await fixture.subscribe('image', 'acme/b')()).message).toMatch(
     /No tag matches.*like 1.2.3/,
   );
   expect(
-    (await world.subscribe('image', 'acme/b', { select: 'lexical' })()).tags,
+    (await fixture.subscribe('image', 'acme/b', { select: 'lexical' })()).tags,
   ).toEqual(['b-one']);
   expect(
     (
-      await world.subscribe('image', 'acme/b', {
+      await fixture.subscribe('image', 'acme/b', {
         select: 'lexical',
         allow: ['a*'],
       })()
     ).tags,
   ).toEqual(['a-two']);
-  const look = world.subscribe('image', 'acme/b', { select: 'newest-build' });
-  expect((await look()).tags).toEqual(['a-two']);
+  const poll = fixture.subscribe('image', 'acme/b', { select: 'newest-build' });
+  expect((await poll()).tags).toEqual(['a-two']);
   await push('acme/b', { x: 6, y: 5, z: 1 });
-  expect((await look()).tags).toEqual(['y', 'x']);
-  front.reset();
-  expect((await look()).tags).toEqual([]);
-  expect(front.asked).toHaveLength(2);
+  expect((await poll()).tags).toEqual(['y', 'x']);
+  proxy.reset();
+  expect((await poll()).tags).toEqual([]);
+  expect(proxy.requests).toHaveLength(2);
 });
 
 it('reads many builds over several polls, and keeps its progress when one fails', async () => {
-  const { digest } = await world
+  const { digest } = await fixture
     .repository('acme/many')
     .image('old', { created: day(1) });
   await push('acme/many', { z: 2 });
   const tags = ['z', ...Array.from({ length: 299 }, (_, n) => `t${100 + n}`)];
   let broken = '/t350';
-  front.plays = ({ url: { pathname } }) =>
+  proxy.intercept = ({ url: { pathname } }) =>
     (pathname.endsWith('/list') && { body: { tags } }) ||
     (pathname.endsWith(broken) && { status: 502 }) ||
     (/\/t\d+$/.test(pathname) && {
       headers: { 'docker-content-digest': digest },
     });
-  const look = world.subscribe('image', 'acme/many', {
+  const poll = fixture.subscribe('image', 'acme/many', {
     select: 'newest-build',
   });
-  expect(await look()).toMatchObject({
+  expect(await poll()).toMatchObject({
     tags: [],
     message: expect.stringMatching(/249 tags left.*502/),
   });
   broken = 'nothing';
-  expect((await look()).message).toContain(' 49 tags left');
-  expect((await look()).tags).toEqual(['z']);
+  expect((await poll()).message).toContain(' 49 tags left');
+  expect((await poll()).tags).toEqual(['z']);
 });
 
 it.each(['semver', 'newest-build'])(
@@ -106,46 +106,46 @@ it.each(['semver', 'newest-build'])(
   async select => {
     const path = `acme/withheld-${select}`;
     await push(path, { '1.0.0': 1 });
-    const look = world.subscribe('image', path, { select });
-    await look();
-    front.plays = ({ url }) =>
+    const poll = fixture.subscribe('image', path, { select });
+    await poll();
+    proxy.intercept = ({ url }) =>
       url.pathname.endsWith('/1.0.0') && { status: 412 };
-    expect((await look()).message).toContain('blocked by a policy');
+    expect((await poll()).message).toContain('blocked by a policy');
     await push(path, { '1.0.1': 2 });
-    expect((await look()).tags).toEqual(['1.0.1']);
+    expect((await poll()).tags).toEqual(['1.0.1']);
   },
 );
 
 it('waits for a new build, however many old ones are blocked', async () => {
   await push('acme/scanned', { new: 1 });
   const tags = Array.from({ length: 60 }, (_, n) => `old${n}`);
-  let withheld = /\/(old\d+|new)$/;
-  front.plays = ({ url: { pathname } }) =>
+  let blocked = /\/(old\d+|new)$/;
+  proxy.intercept = ({ url: { pathname } }) =>
     (pathname.endsWith('/list') && { body: { tags } }) ||
-    (withheld.test(pathname) && { status: 412 });
-  const look = world.subscribe('image', 'acme/scanned', {
+    (blocked.test(pathname) && { status: 412 });
+  const poll = fixture.subscribe('image', 'acme/scanned', {
     select: 'newest-build',
   });
-  await look();
+  await poll();
   tags.push('new');
-  expect((await look()).tags).toEqual([]);
-  withheld = /\/old\d+$/;
-  expect((await look()).tags).toEqual(['new']);
+  expect((await poll()).tags).toEqual([]);
+  blocked = /\/old\d+$/;
+  expect((await poll()).tags).toEqual(['new']);
 });
 
 it('follows one tag and reads the version from the image', async () => {
-  const look = world.subscribe('image', 'acme/c', {
+  const poll = fixture.subscribe('image', 'acme/c', {
     select: 'digest',
     tag: 'latest',
   });
-  expect((await look()).message).toContain(
+  expect((await poll()).message).toContain(
     'Tag latest is missing from the registry',
   );
   for (const version of ['1.0', '1.1']) {
-    const { digest } = await world.repository('acme/c').image('latest', {
+    const { digest } = await fixture.repository('acme/c').image('latest', {
       annotations: { 'org.opencontainers.image.version': version },
     });
-    expect(await look()).toMatchObject({
+    expect(await poll()).toMatchObject({
       artifacts: [{ digest, version }],
       notes: [],
     });
@@ -155,18 +155,18 @@ it('follows one tag and reads the version from the image', async () => {
 it.each(['semver', 'newest-build'])(
   'waits for all platforms, by %s',
   async select => {
-    const repository = world.repository(`acme/${select}`);
+    const repository = fixture.repository(`acme/${select}`);
     const commit = 'c'.repeat(40);
-    const source = world.git.cloneUrl('shop');
+    const source = fixture.git.cloneUrl('shop');
     const amd = await repository.image('1.0.0', {
       labels: { 'org.opencontainers.image.revision': commit },
     });
-    const look = world.subscribe('image', `acme/${select}`, {
+    const poll = fixture.subscribe('image', `acme/${select}`, {
       select,
       source,
       platforms: ['linux/amd64', 'linux/arm64'],
     });
-    expect(await look()).toMatchObject({
+    expect(await poll()).toMatchObject({
       tags: [],
       message: 'Tag 1.0.0 has no image for linux/arm64.',
     });
@@ -177,14 +177,14 @@ it.each(['semver', 'newest-build'])(
         await repository.image(undefined, { platform: 'linux/arm64/v8' }),
       ],
     });
-    expect((await look()).artifacts).toMatchObject([
+    expect((await poll()).artifacts).toMatchObject([
       { digest, builtFrom: { repository: source, commit } },
     ]);
   },
 );
 
 it('finds a chart in a registry, and reports when it is overwritten', async () => {
-  const repository = world.repository('acme/chart');
+  const repository = fixture.repository('acme/chart');
   const publish = async (content: string) =>
     repository.manifest('1.0.0_b7', {
       config: await repository.blob(
@@ -201,18 +201,18 @@ it('finds a chart in a registry, and reports when it is overwritten', async () =
     });
   await publish('one');
   await repository.image('2.0.0');
-  const look = world.subscribe('chart', 'acme/chart');
-  expect((await look()).artifacts).toEqual([
+  const poll = fixture.subscribe('chart', 'acme/chart');
+  expect((await poll()).artifacts).toEqual([
     {
       kind: 'chart',
       name: 'chart',
-      repository: `${front.url.replace('http', 'oci')}/acme/chart`,
+      repository: `${proxy.url.replace('http', 'oci')}/acme/chart`,
       version: '1.0.0+b7',
       createdAt: day(1),
     },
   ]);
   await publish('two');
-  expect((await look()).notes).toEqual([
+  expect((await poll()).notes).toEqual([
     expect.stringContaining('was overwritten'),
   ]);
 });

@@ -1,7 +1,7 @@
-import { BASIC, createWorld } from '../__testUtils__/World';
+import { BASIC, createRegistryFixture } from '../__testUtils__/RegistryFixture';
 
-const world = createWorld({ registry: false });
-const { front } = world;
+const fixture = createRegistryFixture({ registry: false });
+const { proxy } = fixture;
 
 it('finds a chart in a classic repository, and uses the ETag of an unchanged index', async () => {
   const body = `apiVersion: v1
@@ -14,13 +14,13 @@ entries:
       created: 2024-01-01T01:00:00.000000123+01:00
       sources: [https://git.example/acme/charts/tree/main/redis]
       annotations: { org.opencontainers.image.revision: ${'c'.repeat(40)} }`;
-  front.plays = ({ headers }) =>
+  proxy.intercept = ({ headers }) =>
     (headers.authorization !== BASIC && { status: 404 }) ||
     (headers['if-none-match']
       ? { status: 304 }
       : { body, headers: { etag: 'W/"1"' } });
-  const look = world.subscribe('chart', 'acme/charts/', { chart: 'redis' });
-  const found = await look();
+  const poll = fixture.subscribe('chart', 'acme/charts/', { chart: 'redis' });
+  const found = await poll();
   expect(found.artifacts).toMatchObject([
     {
       name: 'redis',
@@ -29,11 +29,11 @@ entries:
       builtFrom: { repository: 'https://git.example/acme/charts' },
     },
   ]);
-  expect(await look()).toEqual(found);
-  expect(front.asked[1].headers['if-none-match']).toBe('W/"1"');
+  expect(await poll()).toEqual(found);
+  expect(proxy.requests[1].headers['if-none-match']).toBe('W/"1"');
   await expect(
-    world.subscribe('chart', 'acme/charts', { chart: 'constructor' })(),
+    fixture.subscribe('chart', 'acme/charts', { chart: 'constructor' })(),
   ).rejects.toThrow('Chart constructor not found');
-  front.plays = () => ({ body: 'entries: &a { redis: [*a] }' });
-  await expect(look()).rejects.toThrow('but received an unexpected response');
+  proxy.intercept = () => ({ body: 'entries: &a { redis: [*a] }' });
+  await expect(poll()).rejects.toThrow('but received an unexpected response');
 });

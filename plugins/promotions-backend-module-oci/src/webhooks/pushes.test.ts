@@ -1,9 +1,12 @@
-import { isAbout, pushedIn } from './pushes';
+import { matchesSubscription, pushedIn } from './pushes';
 
 const target = { repository: 'acme/shop', tag: '1.0.0' };
 const harbor = { repository: { name: 'shop', repo_full_name: 'acme/shop' } };
-const wakes = (event: unknown, repository: string) =>
-  isAbout(pushedIn(event), { uses: 'image', config: { repository } });
+const triggers = (event: unknown, repository: string) =>
+  matchesSubscription(pushedIn(event), {
+    uses: 'image',
+    config: { repository },
+  });
 
 it.each(
   Object.entries({
@@ -43,8 +46,8 @@ it.each(
     },
   }),
 )('a push to %s triggers matching subscriptions', (_, event) => {
-  expect(wakes(event, 'registry.example/acme/shop')).toBe(true);
-  expect(wakes(event, 'registry.example/acme/workshop')).toBe(false);
+  expect(triggers(event, 'registry.example/acme/shop')).toBe(true);
+  expect(triggers(event, 'registry.example/acme/workshop')).toBe(false);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { readAddress } from '../registry/address';
-import { parseJson } from '../registry/answers';
+import { parseJson } from '../registry/responses';
 
 const text = z.string().min(1).max(1024);
 
@@ -88,7 +88,7 @@ export function pushedIn(event: unknown): string[] {
  * Matches by name suffix: mirrors and virtual repositories have other hosts and
  * prefixes than the event, and an extra poll is harmless.
  */
-export function isAbout(
+export function matchesSubscription(
   pushed: string[],
   { uses, config }: { uses: string; config: unknown },
 ): boolean {

@@ -2,9 +2,9 @@ import { AuthenticationError, InputError } from '@backstage/errors';
 import { PromotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
-import { parseJson } from '../registry/answers';
+import { parseJson } from '../registry/responses';
 import { isAuthentic } from './authentication';
-import { isAbout, pushedIn } from './pushes';
+import { matchesSubscription, pushedIn } from './pushes';
 
 export const WEBHOOK_PATH = '/registries/webhook';
 
@@ -37,7 +37,7 @@ export function createWebhookRouter(
       const pushed = pushedIn(event);
       if (pushed.length > 0) {
         await promotions.discoverNow?.(subscription =>
-          isAbout(pushed, subscription),
+          matchesSubscription(pushed, subscription),
         );
       }
       // Acknowledge other events too: a registry retries a rejected event and

@@ -8,9 +8,9 @@ import {
 import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createHash } from 'node:crypto';
 import { Environments } from '../outbound/environments/Environments';
-import { inTurns } from '../lib/inTurns';
+import { runInSlices } from '../lib/timeSlices';
 import { readDocument } from './readDocument';
-import { addressOf, DocumentReference } from './references';
+import { displayUrlOf, DocumentReference } from './references';
 
 export interface DocumentFilesOptions {
   reader: Pick<UrlReaderService, 'readUrl'>;
@@ -50,9 +50,9 @@ export type FileContent =
  * The last result for a file. Cached per process, because the registry and the
  * configuration only change with a restart.
  */
-interface Remembered {
+interface CachedFile {
   /** Hash of all inputs to the result other than the text. */
-  surroundings: string;
+  contextHash: string;
   etag?: string;
   textHash: string;
   /** Absent if the file was valid. */
@@ -62,7 +62,7 @@ interface Remembered {
 /** Reads and parses pipeline files, skipping those that are unchanged. */
 export class DocumentFiles {
   /** Keyed by entity ref, then by file reference. */
-  readonly #remembered = new Map<string, Map<string, Remembered>>();
+  readonly #cache = new Map<string, Map<string, CachedFile>>();
 
   constructor(private readonly options: DocumentFilesOptions) {}
 
@@ -72,28 +72,28 @@ export class DocumentFiles {
     if (reference.url === undefined) {
       return broken(reference.error ?? 'The reference cannot be resolved.');
     }
-    const files = this.#remembered.get(entityRef) ?? new Map();
-    const surroundings = hash(JSON.stringify([entity, [...takenNames]]));
-    const before: Remembered | undefined = files.get(reference.ref);
-    const known = before?.surroundings === surroundings ? before : undefined;
-    const reading = await readDocument(reader, reference.url, {
-      name: addressOf(reference) ?? reference.ref,
-      etag: stored && !known?.errors ? known?.etag : undefined,
+    const files = this.#cache.get(entityRef) ?? new Map();
+    const contextHash = hash(JSON.stringify([entity, [...takenNames]]));
+    const before: CachedFile | undefined = files.get(reference.ref);
+    const cached = before?.contextHash === contextHash ? before : undefined;
+    const result = await readDocument(reader, reference.url, {
+      name: displayUrlOf(reference) ?? reference.ref,
+      etag: stored && !cached?.errors ? cached?.etag : undefined,
       timeoutMs,
       maxBytes,
     });
-    if (reading.kind !== 'read') {
-      return reading.kind === 'failed'
-        ? { kind: 'broken', errors: [reading.error] }
-        : reading;
+    if (result.kind !== 'read') {
+      return result.kind === 'failed'
+        ? { kind: 'broken', errors: [result.error] }
+        : result;
     }
-    const { text, etag } = reading;
+    const { text, etag } = result;
     const textHash = hash(text);
-    if (known?.errors && known.textHash === textHash) {
-      return { kind: 'broken', errors: known.errors };
+    if (cached?.errors && cached.textHash === textHash) {
+      return { kind: 'broken', errors: cached.errors };
     }
     const declared = await this.options.environments?.();
-    const { pipelines, errors } = await inTurns(
+    const { pipelines, errors } = await runInSlices(
       parsePipelineDocumentInSlices(text, registry, {
         maxBytes,
         reach: reachFor(entity),
@@ -103,8 +103,13 @@ export class DocumentFiles {
         }),
       }),
     );
-    files.set(reference.ref, { surroundings, etag, textHash, errors });
-    this.#remembered.set(entityRef, files);
+    files.set(reference.ref, {
+      surroundings: contextHash,
+      etag,
+      textHash,
+      errors,
+    });
+    this.#cache.set(entityRef, files);
     return errors
       ? { kind: 'broken', errors }
       : { kind: 'good', pipelines, text, etag };
@@ -118,17 +123,17 @@ export class DocumentFiles {
     const { reader, maxBytes, timeoutMs } = this.options;
     for (const reference of references) {
       const { ref, url } = reference;
-      const known = this.#remembered.get(entityRef)?.get(ref);
-      if (!known || known.errors || url === undefined) {
+      const cached = this.#cache.get(entityRef)?.get(ref);
+      if (!cached || cached.errors || url === undefined) {
         return false;
       }
-      const { etag, textHash } = known;
-      const name = addressOf(reference) ?? ref;
+      const { etag, textHash } = cached;
+      const name = displayUrlOf(reference) ?? ref;
       const options = { name, etag, timeoutMs, maxBytes };
-      const reading = await readDocument(reader, url, options);
+      const result = await readDocument(reader, url, options);
       const isSame =
-        reading.kind === 'unchanged' ||
-        (reading.kind === 'read' && hash(reading.text) === textHash);
+        result.kind === 'unchanged' ||
+        (result.kind === 'read' && hash(result.text) === textHash);
       if (!isSame) {
         return false;
       }
@@ -137,15 +142,15 @@ export class DocumentFiles {
   }
 
   /** Evicts the entity's files from the cache, other than those in `except`. */
-  forget(entityRef: string, except: DocumentReference[] = []) {
-    const files = this.#remembered.get(entityRef);
+  evict(entityRef: string, except: DocumentReference[] = []) {
+    const files = this.#cache.get(entityRef);
     for (const ref of files?.keys() ?? []) {
       if (!except.some(reference => reference.ref === ref)) {
         files?.delete(ref);
       }
     }
     if (!files?.size) {
-      this.#remembered.delete(entityRef);
+      this.#cache.delete(entityRef);
     }
   }
 }

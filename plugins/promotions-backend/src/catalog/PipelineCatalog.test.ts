@@ -8,7 +8,7 @@ import { queriesOf } from '../database/__testUtils__/queries';
 import {
   closeAll,
   component,
-  good,
+  validDocument,
   setUp,
 } from './__testUtils__/catalogFixture';
 
@@ -27,10 +27,13 @@ afterAll(closeAll);
 describeSqlite('PipelineCatalog', databases => {
   it('reads documents referenced by url, by dir, and as a list', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
-    web.files.set('/a/promotions.yaml', good('a'));
-    web.files.set('/b/deploy/pipe.yaml', good('b'));
-    web.files.set('/c/one.yaml', good('c-one'));
-    web.files.set('/c/two.yaml', `${good('c-two')}---${good('c-three')}`);
+    web.files.set('/a/promotions.yaml', validDocument('a'));
+    web.files.set('/b/deploy/pipe.yaml', validDocument('b'));
+    web.files.set('/c/one.yaml', validDocument('c-one'));
+    web.files.set(
+      '/c/two.yaml',
+      `${validDocument('c-two')}---${validDocument('c-three')}`,
+    );
     const at = (path: string) => ({
       'backstage.io/managed-by-location': `url:${web.url(path)}`,
     });
@@ -64,7 +67,7 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('keeps the last valid document and reports all errors with their positions', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
-    web.files.set('/p.yaml', good('podinfo'));
+    web.files.set('/p.yaml', validDocument('podinfo'));
     entities.push(
       component('podinfo', {
         'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
@@ -88,7 +91,10 @@ describeSqlite('PipelineCatalog', databases => {
     const inForce = await store.getPipelineDocument(summary.id);
     expect(inForce?.pipeline?.stages.map(s => s.name)).toEqual(['dev', 'prod']);
 
-    web.files.set('/p.yaml', good('podinfo', ['dev', 'staging', 'prod']));
+    web.files.set(
+      '/p.yaml',
+      validDocument('podinfo', ['dev', 'staging', 'prod']),
+    );
     await pipelines.refresh(summary.id);
     expect((await list())[0]).toMatchObject({
       state: 'Active',
@@ -98,7 +104,7 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('keeps the last valid document when the new one exceeds the budget', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
-    web.files.set('/p.yaml', good('podinfo'));
+    web.files.set('/p.yaml', validDocument('podinfo'));
     const ref = `url:${web.url('/p.yaml')}`;
     entities.push(component('podinfo', { 'promotions/pipeline-ref': ref }));
     await pipelines.syncAll();
@@ -121,7 +127,7 @@ describeSqlite('PipelineCatalog', databases => {
     const { entities, pipelines, list } = await setUp(databases);
     const folder = await mkdtemp(join(tmpdir(), 'promotions-files-'));
     const file = join(folder, 'promotions.yaml');
-    await writeFile(file, good('website'));
+    await writeFile(file, validDocument('website'));
     entities.push(
       component('website', {
         'backstage.io/managed-by-location': `file:${folder}/entities.yaml`,
@@ -135,7 +141,7 @@ describeSqlite('PipelineCatalog', databases => {
       return [name, document.state, document.url];
     };
     expect(await read()).toEqual(['website', 'Good', undefined]);
-    await writeFile(file, `${good('shop')}# changed`);
+    await writeFile(file, `${validDocument('shop')}# changed`);
     expect(await read()).toEqual(['shop', 'Good', undefined]);
     await rm(folder, { recursive: true });
     expect(await read()).toEqual(['shop', 'Broken', undefined]);
@@ -213,7 +219,7 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('accepts only the encodings of YAML', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
-    const text = good('p').replace('name: p', 'name: p, title: Café');
+    const text = validDocument('p').replace('name: p', 'name: p, title: Café');
     const files = {
       utf8: Buffer.from(text),
       marked: Buffer.from(`\ufeff${text}`),
@@ -255,8 +261,8 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('rejects duplicate pipeline names in one entity', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
-    web.files.set('/1.yaml', good('same'));
-    web.files.set('/2.yaml', good('same'));
+    web.files.set('/1.yaml', validDocument('same'));
+    web.files.set('/2.yaml', validDocument('same'));
     entities.push(
       component('twins', {
         'promotions/pipeline-ref': `url:${web.url('/1.yaml')},url:${web.url(
@@ -275,7 +281,7 @@ describeSqlite('PipelineCatalog', databases => {
     const { web, entities, pipelines, list, fail, store } = await setUp(
       databases,
     );
-    web.files.set('/p.yaml', good('podinfo'));
+    web.files.set('/p.yaml', validDocument('podinfo'));
     const entity = component('podinfo', {
       'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
     });
@@ -302,7 +308,7 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('skips unchanged documents, but picks up entity changes', async () => {
     const { web, entities, pipelines, store, list } = await setUp(databases);
-    web.files.set('/p.yaml', good('podinfo'));
+    web.files.set('/p.yaml', validDocument('podinfo'));
     const annotations = {
       'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
     };
@@ -326,7 +332,7 @@ describeSqlite('PipelineCatalog', databases => {
       databases,
     );
     for (let n = 0; n < 20; n++) {
-      web.files.set(`/${n}.yaml`, good(`p${n}`));
+      web.files.set(`/${n}.yaml`, validDocument(`p${n}`));
       entities.push(
         component(`c${n}`, {
           'promotions/pipeline-ref': `url:${web.url(`/${n}.yaml`)}`,
@@ -383,7 +389,7 @@ describeSqlite('PipelineCatalog', databases => {
 
   it('rereads a document that another replica marked as broken', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
-    web.files.set('/p.yaml', good('podinfo'));
+    web.files.set('/p.yaml', validDocument('podinfo'));
     entities.push(
       component('podinfo', {
         'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,

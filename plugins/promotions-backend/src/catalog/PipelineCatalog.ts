@@ -16,8 +16,8 @@ import { assignPipelines, Assignment, ReadFile } from './assignPipelines';
 import { DocumentFiles, DocumentFilesOptions } from './DocumentFiles';
 import { LocalFiles } from './LocalFiles';
 import { declaringEntities, declaresPipelines, findEntity } from './entities';
-import { addressOf, documentReferences } from './references';
-import { SettledEntities } from './SettledEntities';
+import { displayUrlOf, documentReferences } from './references';
+import { SyncedEntities } from './SyncedEntities';
 import { toStoredEntity } from '../database/pipelines/storedEntity';
 
 export interface PipelineCatalogOptions extends DocumentFilesOptions {
@@ -44,7 +44,7 @@ type Saved = Awaited<ReturnType<Store['savePipelineDocument']>>;
  */
 export class PipelineCatalog {
   readonly #files: DocumentFiles;
-  readonly #settled = new SettledEntities();
+  readonly #synced = new SyncedEntities();
   /**
    * Reads in progress by entity ref, so that reads of one entity run in
    * sequence.
@@ -109,7 +109,7 @@ export class PipelineCatalog {
           }),
         ),
       );
-      await store.noteRead(unchanged, now());
+      await store.markDocumentsRead(unchanged, now());
       await this.options.identities.resolveEdits();
     }
     const templated = await this.options.templated?.entityRefs();
@@ -129,7 +129,7 @@ export class PipelineCatalog {
     if (!summary) {
       throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
     }
-    this.#files.forget(summary.entityRef);
+    this.#files.evict(summary.entityRef);
     await this.sync(summary.entityRef);
   }
 
@@ -147,7 +147,7 @@ export class PipelineCatalog {
     stored: DocumentReading[],
   ): Promise<boolean> {
     return (
-      this.#settled.has(entity, stored) &&
+      this.#synced.has(entity, stored) &&
       this.#files.areUnchanged(
         stringifyEntityRef(entity),
         documentReferences(entity, this.options.resolveUrl),
@@ -188,8 +188,8 @@ export class PipelineCatalog {
       await (templated
         ? templated.sync(entityRef, entity)
         : store.archivePipelines(entityRef, [], now()));
-      this.#files.forget(entityRef);
-      this.#settled.forget(entityRef);
+      this.#files.evict(entityRef);
+      this.#synced.delete(entityRef);
     }
   }
 
@@ -205,20 +205,23 @@ export class PipelineCatalog {
     const files: ReadFile[] = [];
     const takenNames = new Map<string, string>();
     for (const reference of references) {
-      const known = active.filter(({ ref }) => fileOf(ref) === reference.ref);
+      const existing = active.filter(
+        ({ ref }) => fileOf(ref) === reference.ref,
+      );
       const content = await this.#files.read({
         ...{ entityRef, entity: stored, reference, takenNames },
         stored:
-          known.length > 0 && known.every(({ state }) => state === 'Active'),
+          existing.length > 0 &&
+          existing.every(({ state }) => state === 'Active'),
       });
-      files.push({ reference, content, known });
+      files.push({ reference, content, existing });
       for (const { name } of content.kind === 'good'
         ? content.pipelines
-        : known) {
+        : existing) {
         takenNames.set(name, `in ${reference.ref}`);
       }
     }
-    const kept: Saved[] = [];
+    const savedPipelines: Saved[] = [];
     for (const assignment of assignPipelines(files, pipelines)) {
       const update = await this.#updateOf(assignment);
       const summary = await store.savePipelineDocument(
@@ -226,20 +229,20 @@ export class PipelineCatalog {
         now(),
       );
       await this.options.saved(summary);
-      kept.push(summary);
+      savedPipelines.push(summary);
     }
-    const refs = kept.map(({ document }) => document.ref);
+    const refs = savedPipelines.map(({ document }) => document.ref);
     await store.archivePipelines(entityRef, refs, now());
-    this.#files.forget(entityRef, references);
-    if (kept.every(({ document }) => document.state === 'Good')) {
-      this.#settled.settle(
+    this.#files.evict(entityRef, references);
+    if (savedPipelines.every(({ document }) => document.state === 'Good')) {
+      this.#synced.add(
         entity,
-        kept.map(({ id, declared, document: { state } }) => ({
+        savedPipelines.map(({ id, declared, document: { state } }) => ({
           ...{ id, declared, state },
         })),
       );
     } else {
-      this.#settled.forget(entityRef);
+      this.#synced.delete(entityRef);
     }
   }
 
@@ -264,7 +267,7 @@ export class PipelineCatalog {
       checkIdentity: true,
       status: {
         ref,
-        url: addressOf(reference),
+        url: displayUrlOf(reference),
         state: content.kind === 'broken' ? 'Broken' : 'Good',
         errors: content.kind === 'broken' ? content.errors : [],
         readAt: now().toISOString(),

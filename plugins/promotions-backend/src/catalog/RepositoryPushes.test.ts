@@ -4,7 +4,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,
-  good,
+  validDocument,
   setUp,
 } from './__testUtils__/catalogFixture';
 import { PUSH_TOPICS, RepositoryPushes } from './RepositoryPushes';
@@ -14,13 +14,13 @@ function pushes(options: {
   read?: (entityRef: string) => Promise<void>;
   bitbucketServers?: string[];
 }) {
-  const asked: string[] = [];
+  const prefixes: string[] = [];
   const read: string[] = [];
   const logger = mockServices.logger.mock();
   const subject = new RepositoryPushes({
     store: {
       entitiesOfDocuments: async prefix => {
-        asked.push(prefix);
+        prefixes.push(prefix);
         return options.entities?.(prefix) ?? [];
       },
     },
@@ -33,7 +33,7 @@ function pushes(options: {
   });
   const push = (eventPayload: unknown) =>
     subject.onEvent({ topic: 'github.push', eventPayload });
-  return { subject, asked, read, logger, push };
+  return { subject, asked: prefixes, read, logger, push };
 }
 
 describe('RepositoryPushes', () => {
@@ -59,16 +59,16 @@ describe('RepositoryPushes', () => {
       { url: 'https://user:secret@github.com/Team/shop.git?x#y' },
     ],
   ])('reads the repository URL from the payload of %s', async (_, payload) => {
-    const { asked, push } = pushes({});
+    const { asked: prefixes, push } = pushes({});
     await push(payload);
-    expect(asked).toEqual(['https://github.com/Team/shop/']);
+    expect(prefixes).toEqual(['https://github.com/Team/shop/']);
   });
 
   it('reads the repository URL from the payload of Bitbucket Data Center', async () => {
-    const { asked, push } = pushes({});
+    const { asked: prefixes, push } = pushes({});
     const href = 'https://bb.example.com/projects/T/repos/shop/browse';
     await push({ repository: { links: { self: [{ href }] } } });
-    expect(asked).toEqual(['https://bb.example.com/projects/T/repos/shop/']);
+    expect(prefixes).toEqual(['https://bb.example.com/projects/T/repos/shop/']);
   });
 
   it.each([
@@ -77,7 +77,7 @@ describe('RepositoryPushes', () => {
   ])(
     'handles a Bitbucket Data Center payload without links: %s',
     async (key, owner) => {
-      const { asked, push } = pushes({
+      const { asked: prefixes, push } = pushes({
         bitbucketServers: ['https://a.example.com', 'https://b.example.com/bb'],
       });
       await push({
@@ -85,7 +85,7 @@ describe('RepositoryPushes', () => {
         repository: { slug: 'shop', id: 84, scmId: 'git', project: { key } },
         changes: [{ refId: 'refs/heads/main', type: 'UPDATE' }],
       });
-      expect(asked).toEqual([
+      expect(prefixes).toEqual([
         `https://a.example.com/${owner}/repos/shop/`,
         `https://b.example.com/bb/${owner}/repos/shop/`,
       ]);
@@ -101,15 +101,15 @@ describe('RepositoryPushes', () => {
     [{ repository: { html_url: 7 } }],
     [{ repository: 'constructor' }],
   ])('ignores a payload without a repository: %j', async payload => {
-    const { asked, push } = pushes({});
+    const { asked: prefixes, push } = pushes({});
     await push(payload);
-    expect(asked).toEqual([]);
+    expect(prefixes).toEqual([]);
   });
 
   it('queues at most one more read of an entity', async () => {
-    let go = () => {};
+    let release = () => {};
     const waiting = new Promise<void>(resolve => {
-      go = resolve;
+      release = resolve;
     });
     const { push, read } = pushes({
       entities: () => ['component:default/shop'],
@@ -120,7 +120,7 @@ describe('RepositoryPushes', () => {
     );
     await new Promise(resolve => setTimeout(resolve, 10));
     expect(read).toHaveLength(1);
-    go();
+    release();
     await Promise.all(all);
     expect(read).toHaveLength(2);
     await push({ url: 'https://github.com/team/shop' });
@@ -147,7 +147,7 @@ describeEachDatabase('document sync after a push', databases => {
   it('immediately reads only the documents of that repository', async () => {
     const { web, store, entities, pipelines, list } = await setUp(databases);
     for (const name of ['shop', 'shopping']) {
-      web.files.set(`/team/${name}/promotions.yaml`, good(name));
+      web.files.set(`/team/${name}/promotions.yaml`, validDocument(name));
       entities.push(
         component(name, {
           'promotions/pipeline-ref': `url:${web.url(
@@ -165,7 +165,10 @@ describeEachDatabase('document sync after a push', databases => {
       logger,
     }).listen(events, PUSH_TOPICS);
     for (const name of ['shop', 'shopping']) {
-      web.files.set(`/team/${name}/promotions.yaml`, good(`new-${name}`));
+      web.files.set(
+        `/team/${name}/promotions.yaml`,
+        validDocument(`new-${name}`),
+      );
     }
     web.answers.length = 0;
 

@@ -15,7 +15,7 @@ export const PUSH_TOPICS = [
 ];
 
 /** Paths to the repository URL in the payloads of Git hosts. */
-const ADDRESSES = [
+const URL_PATHS = [
   ['repository', 'html_url'],
   ['repository', 'links', 'html', 'href'],
   ['repository', 'links', 'self', '0', 'href'],
@@ -57,18 +57,16 @@ export class RepositoryPushes {
 
   async onEvent({ topic, eventPayload }: EventParams): Promise<void> {
     const { store, logger, bitbucketServers = [] } = this.options;
-    const address = addressIn(eventPayload);
-    const addresses = address
-      ? [address]
-      : addressesOfBitbucket(eventPayload, bitbucketServers);
-    if (addresses.length === 0) {
+    const url = repositoryUrlOf(eventPayload);
+    const urls = url ? [url] : bitbucketUrlsOf(eventPayload, bitbucketServers);
+    if (urls.length === 0) {
       logger.debug(
         `Ignoring an event on topic ${topic} that has no repository.`,
       );
       return;
     }
     const entityRefs = await Promise.all(
-      addresses.map(prefix => store.entitiesOfDocuments(prefix)),
+      urls.map(prefix => store.entitiesOfDocuments(prefix)),
     );
     await Promise.all(
       [...new Set(entityRefs.flat())].map(entityRef => this.#read(entityRef)),
@@ -98,8 +96,8 @@ export class RepositoryPushes {
 }
 
 /** The URL ends with a slash, so that `shop` does not match `shopping`. */
-function addressIn(payload: unknown): string | undefined {
-  for (const path of ADDRESSES) {
+function repositoryUrlOf(payload: unknown): string | undefined {
+  for (const path of URL_PATHS) {
     const text = valueAt(payload, path);
     if (typeof text === 'string' && URL.canParse(text)) {
       const { protocol, host, pathname } = new URL(text);
@@ -119,7 +117,7 @@ function addressIn(payload: unknown): string | undefined {
  * A Bitbucket Data Center payload without links has only the project and
  * repository, so it is matched against every configured instance.
  */
-function addressesOfBitbucket(payload: unknown, servers: string[]): string[] {
+function bitbucketUrlsOf(payload: unknown, servers: string[]): string[] {
   const slug = valueAt(payload, ['repository', 'slug']);
   const key = valueAt(payload, ['repository', 'project', 'key']);
   if (typeof slug !== 'string' || typeof key !== 'string') {

@@ -11,7 +11,7 @@ export interface ReadFile {
   reference: DocumentReference;
   content: FileContent;
   /** The active pipelines that came from this file. */
-  known: Stored[];
+  existing: Stored[];
 }
 
 /** A pipeline that the entity has after this sync. */
@@ -33,8 +33,8 @@ export function assignPipelines(
   files: ReadFile[],
   stored: Stored[],
 ): Assignment[] {
-  const pinned = files.flatMap(({ content, known }) =>
-    content.kind === 'good' ? [] : known,
+  const pinned = files.flatMap(({ content, existing }) =>
+    content.kind === 'good' ? [] : existing,
   );
   const free = stored.filter(each => !pinned.includes(each));
   const declared = files.flatMap(({ reference: { ref }, content }) =>
@@ -48,7 +48,7 @@ export function assignPipelines(
     each => each.archivedAt === undefined && !matches.includes(each),
   );
   const assignments = files.flatMap((file): Assignment[] => {
-    const { reference, content, known } = file;
+    const { reference, content, existing } = file;
     const members =
       content.kind === 'good'
         ? content.pipelines.map(pipeline => ({
@@ -56,7 +56,7 @@ export function assignPipelines(
             pipeline,
             match: matches.shift(),
           }))
-        : (known.length > 0 ? known : unmatched.splice(0)).map(match => ({
+        : (existing.length > 0 ? existing : unmatched.splice(0)).map(match => ({
             name: match.name,
             pipeline: undefined,
             match,

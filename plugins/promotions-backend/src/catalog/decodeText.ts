@@ -17,7 +17,7 @@ export function decodeText(
     const decoder = new TextDecoder(encoding, { fatal: true });
     return { text: decoder.decode(bytes, { stream: !isWhole }) };
   } catch {
-    return { error: { path: '', ...findOther(bytes, encoding) } };
+    return { error: { path: '', ...describeInvalidByte(bytes, encoding) } };
   }
 }
 
@@ -33,7 +33,7 @@ function encodingOf([first, second]: Buffer): string {
     : 'utf-8';
 }
 
-function findOther(bytes: Buffer, encoding: string) {
+function describeInvalidByte(bytes: Buffer, encoding: string) {
   if (encoding !== 'utf-8') {
     const message = 'The file is not valid UTF-16. Save it as UTF-8.';
     return { line: 0, column: 0, message };

@@ -8,7 +8,7 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PIPELINE_REF_ANNOTATION } from '@promotions/backstage-plugin-promotions-common';
 import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/engine';
 
-const PAGE = 500;
+const PAGE_SIZE = 500;
 
 /** The entity fields that are stored or needed to locate its documents. */
 const FIELDS = ['apiVersion', 'kind', 'metadata', 'spec', 'relations'];
@@ -41,8 +41,8 @@ export async function* entitiesOf(
     const credentials = await auth.getOwnServiceCredentials();
     const page = await catalog.queryEntities(
       cursor === undefined
-        ? { filter, fields: FIELDS, limit: PAGE }
-        : { cursor, fields: FIELDS, limit: PAGE },
+        ? { filter, fields: FIELDS, limit: PAGE_SIZE }
+        : { cursor, fields: FIELDS, limit: PAGE_SIZE },
       { credentials },
     );
     yield page.items;

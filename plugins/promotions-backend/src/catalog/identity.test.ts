@@ -2,7 +2,7 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,
-  good,
+  validDocument,
   setUp,
 } from './__testUtils__/catalogFixture';
 
@@ -40,7 +40,7 @@ describeSqlite('pipeline identity within an entity', databases => {
     };
   };
   const file = (...names: string[]) =>
-    names.map(name => good(name)).join('---\n');
+    names.map(name => validDocument(name)).join('---\n');
 
   it('is kept when documents are inserted or reordered', async () => {
     const { read } = await ofFiles('/p.yaml');

@@ -18,7 +18,7 @@ const user = (name: string): Entity => ({
 const group = (
   name: string,
   members: string[],
-  below: string[] = [],
+  children: string[] = [],
 ): Entity => ({
   apiVersion: 'backstage.io/v1alpha1',
   kind: 'Group',
@@ -29,7 +29,7 @@ const group = (
       type: 'hasMember',
       targetRef: `user:default/${member}`,
     })),
-    ...below.map(child => ({
+    ...children.map(child => ({
       type: 'parentOf',
       targetRef: `group:default/${child}`,
     })),
@@ -37,7 +37,7 @@ const group = (
   ],
 });
 
-const asking = (...from: string[]): ApprovalGate => ({
+const gateFor = (...from: string[]): ApprovalGate => ({
   kind: 'approval',
   name: 'release',
   count: 1,
@@ -97,7 +97,7 @@ describe('CatalogPeople', () => {
       group('everybody', ['eve']),
     ]);
     expect(
-      await people.directoryFor({}, [asking('group:default/release')]),
+      await people.directoryFor({}, [gateFor('group:default/release')]),
     ).toEqual({
       owners: [],
       members: {
@@ -124,7 +124,7 @@ describe('CatalogPeople', () => {
     expect(
       await people.directoryFor(
         ownedBy('group:default/payments', 'user:default/rita'),
-        [asking('owner')],
+        [gateFor('owner')],
       ),
     ).toEqual({
       owners: ['group:default/payments', 'user:default/rita'],
@@ -137,8 +137,8 @@ describe('CatalogPeople', () => {
     const { people } = setUp([user('ada')]);
     expect(
       await people.directoryFor({}, [
-        asking('user:default/ada', 'user:default/gone'),
-        asking('group:default/nobody'),
+        gateFor('user:default/ada', 'user:default/gone'),
+        gateFor('group:default/nobody'),
       ]),
     ).toMatchObject({ members: {}, unknownUsers: ['user:default/gone'] });
   });
@@ -150,7 +150,7 @@ describe('CatalogPeople', () => {
       group('c', [], ['c']),
     ]);
     const { members } = await people.directoryFor({}, [
-      asking('group:default/a'),
+      gateFor('group:default/a'),
     ]);
     expect(Object.keys(members).sort()).toEqual([
       'group:default/a',
@@ -161,25 +161,29 @@ describe('CatalogPeople', () => {
 
   it('does not query the catalog if the gates name no approvers', async () => {
     const { people, calls } = setUp([]);
-    await people.directoryFor(ownedBy('group:default/payments'), [asking()]);
+    await people.directoryFor(ownedBy('group:default/payments'), [gateFor()]);
     expect(calls).toEqual([]);
   });
 
   it('caches results for the configured time', async () => {
-    const { people, calls, pass } = setUp([group('release', ['ada'])]);
-    const gates = [asking('group:default/release', 'group:default/none')];
+    const {
+      people,
+      calls,
+      pass: advanceSeconds,
+    } = setUp([group('release', ['ada'])]);
+    const gates = [gateFor('group:default/release', 'group:default/none')];
     await people.directoryFor({}, gates);
-    pass(30);
+    advanceSeconds(30);
     await people.directoryFor({}, gates);
     expect(calls).toHaveLength(1);
-    pass(1);
+    advanceSeconds(1);
     await people.directoryFor({}, gates);
     expect(calls).toHaveLength(2);
   });
 
   it('shares one request between concurrent callers', async () => {
     const { people, calls } = setUp([group('release', ['ada'])]);
-    const gates = [asking('group:default/release')];
+    const gates = [gateFor('group:default/release')];
     await Promise.all(
       Array.from({ length: 10 }, () => people.directoryFor({}, gates)),
     );
@@ -187,16 +191,21 @@ describe('CatalogPeople', () => {
   });
 
   it('serves stale results for some minutes while the catalog is down, then reports it unavailable', async () => {
-    const { people, calls, state, pass } = setUp([group('release', ['ada'])]);
-    const gates = [asking('group:default/release')];
+    const {
+      people,
+      calls,
+      state,
+      pass: advanceSeconds,
+    } = setUp([group('release', ['ada'])]);
+    const gates = [gateFor('group:default/release')];
     const before = await people.directoryFor({}, gates);
     state.failing = true;
-    pass(31);
+    advanceSeconds(31);
     expect(await people.directoryFor({}, gates)).toEqual(before);
     expect(await people.directoryFor({}, gates)).toEqual(before);
     // A failing catalog is not queried for every decision.
     expect(calls).toHaveLength(2);
-    pass(600);
+    advanceSeconds(600);
     expect(await people.directoryFor({}, gates)).toEqual({
       owners: [],
       members: {},
@@ -204,17 +213,22 @@ describe('CatalogPeople', () => {
       unavailable: 'The catalog is unavailable.',
     });
     state.failing = false;
-    pass(6);
+    advanceSeconds(6);
     expect(await people.directoryFor({}, gates)).toEqual(before);
   });
 
   it.each(['failing', 'hanging'] as const)(
     'reports the catalog unavailable and backs off if it is %s from the start',
     async how => {
-      const { people, calls, state, pass } = setUp([group('release', ['ada'])]);
+      const {
+        people,
+        calls,
+        state,
+        pass: advanceSeconds,
+      } = setUp([group('release', ['ada'])]);
       const ask = () =>
         people.directoryFor(ownedBy('group:default/release'), [
-          asking('owner', 'user:default/ada'),
+          gateFor('owner', 'user:default/ada'),
         ]);
       state[how] = true;
       const unknown = {
@@ -226,18 +240,22 @@ describe('CatalogPeople', () => {
       expect(await ask()).toEqual(unknown);
       expect(await ask()).toEqual(unknown);
       expect(calls).toHaveLength(1);
-      pass(6);
+      advanceSeconds(6);
       expect(await ask()).toEqual(unknown);
       expect(calls).toHaveLength(2);
     },
   );
 
   it('does not block callers while a retry hangs', async () => {
-    const { people, state, pass } = setUp([group('release', ['ada'])], 60_000);
-    const gates = [asking('group:default/release')];
+    const {
+      people,
+      state,
+      pass: advanceSeconds,
+    } = setUp([group('release', ['ada'])], 60_000);
+    const gates = [gateFor('group:default/release')];
     state.failing = true;
     await people.directoryFor({}, gates);
-    pass(6);
+    advanceSeconds(6);
     state.hanging = true;
     expect(await people.directoryFor({}, gates)).toMatchObject({
       unavailable: 'The catalog is unavailable.',
@@ -249,7 +267,7 @@ describe('CatalogPeople', () => {
       Array.from({ length: 30 }, (_, n) => group(`g${n}`, [], [`g${n + 1}`])),
     );
     expect(
-      await people.directoryFor({}, [asking('group:default/g0')]),
+      await people.directoryFor({}, [gateFor('group:default/g0')]),
     ).toMatchObject({
       members: {},
       unavailable: expect.stringContaining('are too large'),

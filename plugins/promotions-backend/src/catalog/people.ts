@@ -6,7 +6,7 @@ import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
 import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
 import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';
-import { KnownPeople } from './KnownPeople';
+import { PeopleCache } from './PeopleCache';
 
 export interface CatalogPeopleOptions {
   catalog: CatalogService;
@@ -30,17 +30,21 @@ const MAX_DEPTH = 20;
 const MAX_GROUPS = 1_000;
 const MAX_MEMBERS = 50_000;
 
-const NOBODY: PeopleDirectory = { owners: [], members: {}, unknownUsers: [] };
+const EMPTY_DIRECTORY: PeopleDirectory = {
+  owners: [],
+  members: {},
+  unknownUsers: [],
+};
 
 /**
  * Resolves users and groups from the catalog. If that fails, the directory is
  * marked `unavailable`, so that it is not mistaken for empty groups.
  */
 export class CatalogPeople implements People {
-  readonly #known: KnownPeople;
+  readonly #cache: PeopleCache;
 
   constructor(options: CatalogPeopleOptions) {
-    this.#known = new KnownPeople(options);
+    this.#cache = new PeopleCache(options);
   }
 
   async directoryFor(
@@ -49,27 +53,27 @@ export class CatalogPeople implements People {
   ): Promise<PeopleDirectory> {
     const from = new Set(gates.flatMap(gate => gate.from));
     if (from.size === 0) {
-      return NOBODY;
+      return EMPTY_DIRECTORY;
     }
     const owners = ownersOf(entity as Pick<Entity, 'relations'>);
     const named = [...from].filter(ref => ref !== 'owner');
-    const asked = from.has('owner') ? [...named, ...owners] : named;
+    const refs = from.has('owner') ? [...named, ...owners] : named;
     try {
       return {
         owners,
-        members: await this.#membersOf(asked.filter(isGroup)),
+        members: await this.#membersOf(refs.filter(isGroup)),
         unknownUsers: await this.#unknownOf(named.filter(isUser)),
       };
     } catch (error) {
       if (!(error instanceof ServiceUnavailableError)) {
         throw error;
       }
-      return { ...NOBODY, owners, unavailable: error.message };
+      return { ...EMPTY_DIRECTORY, owners, unavailable: error.message };
     }
   }
 
   async #unknownOf(users: string[]): Promise<string[]> {
-    const found = await this.#known.lookUp(users);
+    const found = await this.#cache.lookUp(users);
     return users.filter(user => !found.get(user));
   }
 
@@ -87,8 +91,8 @@ export class CatalogPeople implements People {
           `The groups in approval gates are too large. The limits are ${MAX_GROUPS} groups, ${MAX_DEPTH} levels and ${MAX_MEMBERS} members in total. Use smaller groups.`,
         );
       }
-      const below: string[] = [];
-      for (const [group, found] of await this.#known.lookUp(level)) {
+      const nextLevel: string[] = [];
+      for (const [group, found] of await this.#cache.lookUp(level)) {
         if (!found) {
           continue;
         }
@@ -97,11 +101,11 @@ export class CatalogPeople implements People {
         for (const member of found.members) {
           if (isGroup(member) && !seen.has(member)) {
             seen.add(member);
-            below.push(member);
+            nextLevel.push(member);
           }
         }
       }
-      level = below;
+      level = nextLevel;
     }
     return Object.fromEntries(members);
   }

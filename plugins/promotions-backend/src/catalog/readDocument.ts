@@ -1,11 +1,11 @@
 import { UrlReaderService } from '@backstage/backend-plugin-api';
 import { NotModifiedError } from '@backstage/errors';
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
-import { ifInTime } from '../lib/inTime';
+import { resultWithin } from '../lib/timeout';
 import { messageOf } from '../lib/messageOf';
 import { decodeText } from './decodeText';
 
-export type DocumentReading =
+export type ReadResult =
   | { kind: 'unchanged' }
   | { kind: 'read'; text: string; etag?: string }
   | { kind: 'failed'; error: DocumentError };
@@ -26,16 +26,16 @@ export async function readDocument(
     timeoutMs: number;
     maxBytes: number;
   },
-): Promise<DocumentReading> {
+): Promise<ReadResult> {
   const { name, etag, timeoutMs, maxBytes } = options;
   const timeout = new AbortController();
   try {
-    const reading = await ifInTime(
+    const result = await resultWithin(
       timeoutMs,
       read(reader, url, { etag, maxBytes, signal: timeout.signal }),
     );
-    if (reading) {
-      return reading;
+    if (result) {
+      return result;
     }
     timeout.abort();
     return failed(
@@ -62,7 +62,7 @@ async function read(
   reader: Pick<UrlReaderService, 'readUrl'>,
   url: string,
   options: { etag?: string; signal: AbortSignal; maxBytes: number },
-): Promise<DocumentReading> {
+): Promise<ReadResult> {
   const response = await reader.readUrl(url, {
     etag: options.etag,
     signal: options.signal,
@@ -86,16 +86,12 @@ async function read(
   return decoded(Buffer.concat(chunks), length <= options.maxBytes, etag);
 }
 
-function decoded(
-  bytes: Buffer,
-  isWhole: boolean,
-  etag?: string,
-): DocumentReading {
+function decoded(bytes: Buffer, isWhole: boolean, etag?: string): ReadResult {
   const { text, error } = decodeText(bytes, isWhole);
   return error ? { kind: 'failed', error } : { kind: 'read', text, etag };
 }
 
-function failed(message: string): DocumentReading {
+function failed(message: string): ReadResult {
   return { kind: 'failed', error: { path: '', line: 0, column: 0, message } };
 }
 

@@ -31,7 +31,7 @@ export interface DocumentReference {
  * Returns the URL to show to users, or undefined for a file on the backend's
  * disk.
  */
-export function addressOf({ url }: DocumentReference): string | undefined {
+export function displayUrlOf({ url }: DocumentReference): string | undefined {
   return url?.startsWith('file:') ? undefined : url;
 }
 
@@ -69,7 +69,7 @@ function resolve(
     }
     if (type === 'dir') {
       return (
-        besideFile(entity, toFile(target)) ??
+        resolveLocalFile(entity, toFile(target)) ??
         toReference(
           resolveUrl({ url: toFile(target), base: baseOf(entity, text) }),
         )
@@ -120,7 +120,7 @@ function toFile(target: string): string {
  * location annotation, which the catalog sets, because the entity's author
  * controls the source location.
  */
-function besideFile(
+function resolveLocalFile(
   entity: Entity,
   file: string,
 ): DocumentReference | undefined {
@@ -130,16 +130,16 @@ function besideFile(
   if (declared.type !== 'file') {
     return undefined;
   }
-  const folder = dirname(declared.target);
-  const path = resolvePath(folder, file);
-  const within = relative(folder, path);
-  if (within.startsWith('..') || isAbsolute(within)) {
+  const directory = dirname(declared.target);
+  const path = resolvePath(directory, file);
+  const relativePath = relative(directory, path);
+  if (relativePath.startsWith('..') || isAbsolute(relativePath)) {
     throw new InputError(
       `Annotation ${PIPELINE_REF_ANNOTATION} points outside the entity's directory. Move the pipeline document into that directory or a subdirectory.`,
     );
   }
   // Use the relative path, because the directory can differ between machines.
-  const ref = `dir:./${within.split(sep).join('/')}`;
+  const ref = `dir:./${relativePath.split(sep).join('/')}`;
   return { ref, url: pathToFileURL(path).href };
 }
 

@@ -17,11 +17,11 @@ import { isLostRace, isUniqueViolation } from './sql/errors';
 import * as events from './events/events';
 import * as freezes from './administration/freezes';
 import * as freight from './freight/freight';
-import { placeStoredFreight } from './freight/freightOrder';
+import { backfillSortKeys } from './freight/freightOrder';
 import * as jobs from './scheduling/jobs';
 import { readLag } from './scheduling/lag';
 import * as leases from './leases/leases';
-import { readMade } from './made';
+import { readCreatedBySteps } from './createdBySteps';
 import * as outbox from './outbox/outbox';
 import { getOverride } from './gates/overrides';
 import { changePinnedInputs } from './promotions/pinnedInputs';
@@ -31,18 +31,18 @@ import * as pipelines from './pipelines/pipelines';
 import { listFreightWithoutPlans } from './gates/planParts';
 import * as policies from './administration/policies';
 import * as probes from './conditions/probes';
-import { saveLeftOutside } from './promotions/promotedRevisions';
+import { saveOutsideRevisions } from './promotions/promotedRevisions';
 import * as promotions from './promotions/promotions';
-import { readFollowed } from './promotions/releases';
+import { readPromotionOutcomes } from './promotions/releases';
 import { inBatches, toMillis } from './sql/rows';
 import * as runs from './stageRuns/runs';
 import {
   SnapshotOptions,
-  readDecidedRow,
+  readDecisionRow,
   readSnapshot,
   readWatched,
 } from './snapshots/snapshot';
-import { KeptSnapshots } from './snapshots/SnapshotCache';
+import { SnapshotCache } from './snapshots/SnapshotCache';
 import { listStageNames } from './pipelines/stageNames';
 import { listHealthChecks } from './stageRuns/stays';
 import * as stepLogs from './promotions/stepLogs';
@@ -56,7 +56,7 @@ import {
   NewLogLine,
   PipelineChanges,
   StoredSnapshot,
-  TellStage,
+  DescribeStage,
   WorkRef,
 } from './types';
 import { listWaits } from './gates/waits';
@@ -68,12 +68,11 @@ export * from './types';
  * Replicas that create the same pipeline concurrently hit a unique violation,
  * and PostgreSQL aborts one transaction of a deadlock. Both are retried.
  */
-const MAX_TRIES = 5;
+const MAX_ATTEMPTS = 5;
 
 /** Maximum number of pipelines processed per `archiveHistory` call. */
-const PIPELINES_AT_ONCE = 100;
+const ARCHIVE_BATCH_SIZE = 100;
 
-/** @internal */
 export interface StoreLimits extends stepLogs.LogLimits {
   /** Default maximum number of freight in a snapshot. */
   freight: number;
@@ -96,11 +95,9 @@ type Query<Args extends unknown[], Result> = (
  * Timestamps are returned as ISO 8601 in UTC with milliseconds. Cursors are
  * opaque: one from another list throws `InputError`, as does a value that the
  * database cannot store, such as a name with a NUL character.
- *
- * @internal
  */
 export class Store {
-  readonly #snapshots = new KeptSnapshots();
+  readonly #snapshots = new SnapshotCache();
 
   private constructor(
     /** For the stores that read across all pipelines. */
@@ -131,15 +128,15 @@ export class Store {
   // Pipelines
   savePipelineDocument = this.writeWithRetry(documents.savePipelineDocument);
   listReadings = this.single(documents.listReadings);
-  noteRead = this.single(documents.noteRead);
+  markDocumentsRead = this.single(documents.markDocumentsRead);
   archivePipelines = this.writeWithRetry(documents.archivePipelines);
   listPipelineEntities = this.single(pipelines.listPipelineEntities);
   getPipeline = this.single(pipelines.getPipeline);
-  openPipeline = this.single(pipelines.openPipeline);
+  getPipelineWithDocument = this.single(pipelines.getPipelineWithDocument);
   getPipelineDocument = this.single(pipelines.getPipelineDocument);
   listPipelines = this.single(pipelines.listPipelines);
   listStageNames = this.single(listStageNames);
-  restPipelines = this.single(conditions.restPipelines);
+  postponeWakeUps = this.single(conditions.postponeWakeUps);
   duePipelines = this.single(pipelines.duePipelines);
   nextWakeAt = this.single(pipelines.nextWakeAt);
   wakePipelines = this.writeWithRetry(wakePipelines);
@@ -150,7 +147,7 @@ export class Store {
   // Freight
   getFreight = this.read(freight.getFreight);
   takenFreightNames = this.single(freight.takenNames);
-  placeFreight = this.single(placeStoredFreight);
+  backfillSortKeys = this.single(backfillSortKeys);
   listFreight = this.read(freight.listFreight);
   listFreightIds = this.single(freight.listFreightIds);
   countFreight = this.single(freight.countFreight);
@@ -161,8 +158,8 @@ export class Store {
   getPromotion = this.single(promotions.getPromotion);
   findPromotionByIdempotencyKey = this.single(promotions.findByIdempotencyKey);
   listPromotions = this.single(promotions.listPromotions);
-  readFollowed = this.single(readFollowed);
-  readMade = this.single(readMade);
+  readPromotionOutcomes = this.single(readPromotionOutcomes);
+  readCreatedBySteps = this.single(readCreatedBySteps);
   countOpenPromotions = this.single(promotions.countOpenPromotions);
   getRun = this.read(runs.getRun);
   listRuns = this.single(runs.listRuns);
@@ -178,31 +175,31 @@ export class Store {
   readWorkFacts = this.single(readWorkFacts);
   changePinnedInputs = this.write(changePinnedInputs);
   markWroteToEnvironment = this.single(promotions.markWroteToEnvironment);
-  saveLeftOutside = this.write(saveLeftOutside);
+  saveOutsideRevisions = this.write(saveOutsideRevisions);
   listLog = this.single(stepLogs.listLog);
 
   // Deployment events
   findDeclared = this.single(declared.findDeclared);
   readDeclared = this.single(declared.readDeclared);
   entitiesOfDocuments = this.single(declared.entitiesOfDocuments);
-  knownEvents = this.single(events.knownEvents);
-  takeEvents = this.writeWithRetry(events.takeEvents);
-  readReported = this.single(senderPolls.readReported);
-  noteAsked = this.single(senderPolls.noteAsked);
-  readAsked = this.single(senderPolls.readAsked);
+  findDuplicateEvents = this.single(events.findDuplicateEvents);
+  insertEvents = this.writeWithRetry(events.insertEvents);
+  readTargetReports = this.single(senderPolls.readTargetReports);
+  saveSenderPoll = this.single(senderPolls.saveSenderPoll);
+  readSenderPolls = this.single(senderPolls.readSenderPolls);
 
   // Probes and conditions
   claimProbes = this.single(probes.claimProbes);
   settleProbes = this.single(probes.settleProbes);
   makeProbesDue = this.single(probes.makeProbesDue);
-  forgetProbes = this.single(probes.forgetProbes);
+  deleteStaleProbes = this.single(probes.deleteStaleProbes);
   extendConditions = this.single(conditions.extendConditions);
   listHealthChecks = this.single(listHealthChecks);
   listConditionTransitions = this.single(listConditionTransitions);
 
   // Outbox and history
   claimOutbox = this.write(outbox.claimOutbox);
-  noteReached = this.single(outbox.noteReached);
+  saveReachedAudiences = this.single(outbox.saveReachedAudiences);
   settleOutbox = this.single(outbox.settleOutbox);
   deferOutbox = this.single(outbox.deferOutbox);
   listTimeline = this.single(listTimeline);
@@ -211,9 +208,9 @@ export class Store {
   readLag = this.read(readLag);
 
   // Scheduled jobs
-  noteRunning = this.single(jobs.noteRunning);
-  listRunning = this.single(jobs.listRunning);
-  forgetRunning = this.single(jobs.forgetRunning);
+  saveRunningJob = this.single(jobs.saveRunningJob);
+  listRunningJobs = this.single(jobs.listRunningJobs);
+  deleteRunningJob = this.single(jobs.deleteRunningJob);
 
   // Administration
   getOverride = this.single(getOverride);
@@ -257,18 +254,19 @@ export class Store {
     options?: Partial<SnapshotOptions>,
   ): Promise<StoredSnapshot | undefined> {
     const { freightLimit = this.limits.freight } = options ?? {};
-    const wanted = { ...options, freightLimit };
-    if (wanted.toShow) {
-      const kept = await this.database.single(knex =>
-        this.#snapshots.find(knex, id, wanted),
+    const resolved = { ...options, freightLimit };
+    if (resolved.toShow) {
+      const cached = await this.database.single(knex =>
+        this.#snapshots.find(knex, id, resolved),
       );
       return (
-        kept ?? this.database.read(tx => this.#snapshots.read(tx, id, wanted))
+        cached ??
+        this.database.read(tx => this.#snapshots.read(tx, id, resolved))
       );
     }
     return this.database.read(async tx => {
-      const row = await readDecidedRow(tx, id);
-      return row && readSnapshot(tx, row, wanted);
+      const row = await readDecisionRow(tx, id);
+      return row && readSnapshot(tx, row, resolved);
     });
   }
 
@@ -337,20 +335,24 @@ export class Store {
     const { after = '', limit } = options;
     const before = toMillis(options.before);
     const ids = await this.database.single(tx =>
-      archive.pipelinesAfter(tx, after, PIPELINES_AT_ONCE),
+      archive.pipelinesAfter(tx, after, ARCHIVE_BATCH_SIZE),
     );
     const archivePipeline = this.writeWithRetry(archive.archivePipeline);
     let moved = 0;
     for (const [index, id] of ids.entries()) {
-      const left = limit - moved;
-      moved += await archivePipeline(id, { ...options, before, limit: left });
+      const remaining = limit - moved;
+      moved += await archivePipeline(id, {
+        ...options,
+        before,
+        limit: remaining,
+      });
       if (moved >= limit) {
         // This pipeline may have more to archive.
         return { moved, next: index > 0 ? ids[index - 1] : after };
       }
     }
-    const through = ids.length < PIPELINES_AT_ONCE;
-    return { moved, ...(!through && { next: ids[ids.length - 1] }) };
+    const isLastBatch = ids.length < ARCHIVE_BATCH_SIZE;
+    return { moved, ...(!isLastBatch && { next: ids[ids.length - 1] }) };
   }
 
   private single<Args extends unknown[], Result>(query: Query<Args, Result>) {
@@ -375,8 +377,8 @@ export class Store {
         try {
           return await write(...args);
         } catch (error) {
-          const lost = isUniqueViolation(error) || isLostRace(error);
-          if (!lost || attempt >= MAX_TRIES) {
+          const isRetryable = isUniqueViolation(error) || isLostRace(error);
+          if (!isRetryable || attempt >= MAX_ATTEMPTS) {
             throw error;
           }
         }
@@ -390,7 +392,11 @@ export class Store {
    */
   private writeRule<Rule, Result>(query: Query<[Rule, RuleChange], Result>) {
     const write = this.writeWithRetry(query);
-    return async (rule: Rule, now: Date, tell?: TellStage) =>
-      write(rule, { now, tell, environments: await this.readEnvironments() });
+    return async (rule: Rule, now: Date, describeStage?: DescribeStage) =>
+      write(rule, {
+        now,
+        tell: describeStage,
+        environments: await this.readEnvironments(),
+      });
   }
 }

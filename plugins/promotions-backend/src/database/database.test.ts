@@ -7,11 +7,11 @@ import { Store } from './Store';
 describeSqlite('Store', databases => {
   it('yields to the event loop between queries', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    let turns = 0;
-    let over = false;
+    let ticks = 0;
+    let done = false;
     const count = () => {
-      turns += 1;
-      if (!over) {
+      ticks += 1;
+      if (!done) {
         setImmediate(count);
       }
     };
@@ -21,8 +21,8 @@ describeSqlite('Store', databases => {
       await store.duePipelines(when(1), 10);
       await store.wakePipelines(when(1), [id]);
     }
-    over = true;
-    expect(turns).toBeGreaterThan(20);
+    done = true;
+    expect(ticks).toBeGreaterThan(20);
   });
 });
 

@@ -4,16 +4,15 @@ import { setImmediate } from 'node:timers/promises';
 import { assertSupported, isPostgres } from './sql/dialect';
 import { takeDue } from './scheduling/due';
 import { toStoreError } from './sql/errors';
-import { placeStoredFreight } from './freight/freightOrder';
+import { backfillSortKeys } from './freight/freightOrder';
 import { migrate } from './migrations/migrate';
-import { isNotPrepared, prepareWithin } from './sql/preparedStatements';
+import {
+  isNotPrepared,
+  enablePreparedStatements,
+} from './sql/preparedStatements';
 import { Enqueue } from './types';
 
-/**
- * The plugin's database connection and its transaction helpers.
- *
- * @internal
- */
+/** The plugin's database connection and its transaction helpers. */
 export class Database {
   /** Whether connections retain prepared statements. PostgreSQL only. */
   #prepares = true;
@@ -34,12 +33,12 @@ export class Database {
     const knex = await database.getClient();
     assertSupported(knex);
     if (!isPostgres(knex)) {
-      await commitQuickly(knex);
+      await enableWriteAheadLog(knex);
     }
     if (!database.migrations?.skip) {
       await migrate(knex);
     }
-    await placeStoredFreight(knex);
+    await backfillSortKeys(knex);
     return new Database(knex, enqueue);
   }
 
@@ -56,7 +55,7 @@ export class Database {
       this.transaction(
         tx => {
           if (prepare) {
-            prepareWithin(tx);
+            enablePreparedStatements(tx);
           }
           return work(tx);
         },
@@ -75,7 +74,7 @@ export class Database {
 
   /** Runs a single statement, which needs no explicit transaction. */
   async single<T>(work: (knex: Knex) => Promise<T>): Promise<T> {
-    await this.letOthersIn();
+    await this.yieldToEventLoop();
     try {
       return await work(this.knex);
     } catch (error) {
@@ -102,7 +101,7 @@ export class Database {
     work: (tx: Knex.Transaction) => Promise<T>,
     config: Knex.TransactionConfig,
   ): Promise<T> {
-    await this.letOthersIn();
+    await this.yieldToEventLoop();
     try {
       return await this.knex.transaction(work, config);
     } catch (error) {
@@ -114,7 +113,7 @@ export class Database {
    * SQLite is synchronous, so back-to-back queries would starve requests and
    * timers.
    */
-  private async letOthersIn(): Promise<void> {
+  private async yieldToEventLoop(): Promise<void> {
     if (!isPostgres(this.knex)) {
       await setImmediate();
     }
@@ -126,7 +125,7 @@ export class Database {
  * several times. Commits remain durable. Has no effect if the database is in
  * memory or in use by another process.
  */
-async function commitQuickly(knex: Knex): Promise<void> {
+async function enableWriteAheadLog(knex: Knex): Promise<void> {
   await knex.raw('pragma journal_mode = wal').catch(() => undefined);
   await knex.raw('pragma synchronous = full');
 }

@@ -32,7 +32,7 @@ export interface BoardPermissions {
 export interface EventSender {
   name: string;
   /** Whether the sender may report for the entity's pipelines. */
-  maySpeakFor(entity: Record<string, unknown>): boolean;
+  mayReportFor(entity: Record<string, unknown>): boolean;
 }
 
 /** The response to a deployment event. */

@@ -26,7 +26,7 @@ import {
 } from './administration/rules';
 import { startedWork } from './startedWork';
 import { withTraces } from './traces';
-import { Holder } from './work/holder';
+import { LeaseRef } from './work/leaseRef';
 import { ForgeReports } from '../database/forges/reports';
 import { wokenSteps } from './wokenSteps';
 
@@ -65,8 +65,8 @@ export interface PipelineAccess extends RulesAccess {
 }
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
-const MAX_TRIES = 25;
-const RETRY_SPREAD_MS = 10;
+const MAX_ATTEMPTS = 25;
+const RETRY_JITTER_MS = 10;
 
 /** Limits how much of a pipeline is read. */
 interface ReadOptions {
@@ -142,7 +142,7 @@ export async function changePipeline<T>(
     snapshot: EngineSnapshot,
     now: Date,
   ) => Change<T> | Promise<Change<T>>,
-  { holder, ...options }: ReadOptions & { holder?: Holder } = {},
+  { holder, ...options }: ReadOptions & { holder?: LeaseRef } = {},
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     const before = await readSnapshot(access, pipelineId, options);
@@ -163,10 +163,10 @@ export async function changePipeline<T>(
       : pass ?? { wakeAt: null };
     // Write even if nothing changed, so that a worker learns that it lost its
     // lease.
-    const isNothing =
+    const isUnchanged =
       Object.keys(changes).length === 0 && !(holder && next !== before);
     if (
-      isNothing &&
+      isUnchanged &&
       wakeAt === before.wakeAt &&
       restsUntil === before.restsUntil
     ) {
@@ -208,7 +208,7 @@ export async function changePipeline<T>(
         throw error;
       }
       access.telemetry?.count('conflicts');
-      if (attempt >= MAX_TRIES) {
+      if (attempt >= MAX_ATTEMPTS) {
         throw new ConflictError(
           'Too many concurrent changes to the pipeline. Try again.',
           error,
@@ -221,7 +221,7 @@ export async function changePipeline<T>(
 
 /** Adds jitter, so that the writers that lost do not collide again. */
 export function pauseAfterConflict(attempt: number): Promise<void> {
-  return sleep(Math.random() * RETRY_SPREAD_MS * attempt);
+  return sleep(Math.random() * RETRY_JITTER_MS * attempt);
 }
 
 /**

@@ -11,7 +11,7 @@ import { changePipeline, PipelineAccess } from './changePipeline';
 import * as commands from './commands';
 import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
-import { EventIntake, IntakeLimits, isRepeated } from './events/EventIntake';
+import { EventIntake, IntakeLimits, isDuplicate } from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
@@ -67,7 +67,7 @@ export function createEngine(
     now: access.now,
     limits: options.intake,
     logger: options.logger,
-    taken: (pipelineId, stages) =>
+    onStored: (pipelineId, stages) =>
       stages.forEach(stage => hooks.stageTouched(pipelineId, stage)),
   });
   const calls = Object.fromEntries(
@@ -124,10 +124,10 @@ export function createEngine(
       event: IncomingDeployment,
       sender: EventSender,
     ): Promise<EventOutcome> {
-      const outcome = await intake.take(event, sender);
+      const outcome = await intake.accept(event, sender);
       if (outcome.status === 202) {
         access.telemetry?.count('events', {
-          outcome: isRepeated(outcome) ? 'repeated' : 'accepted',
+          outcome: isDuplicate(outcome) ? 'repeated' : 'accepted',
         });
       }
       return outcome;

@@ -11,7 +11,7 @@ export function checksWith(
   added: ConditionWatch[],
 ): ConditionWatch[] {
   const entry = current.find(
-    known => known.stage === stage && known.freight === freight,
+    existing => existing.stage === stage && existing.freight === freight,
   );
   const keys = new Set(added.map(keyOf));
   const kept = (entry?.healthChecks ?? []).filter(
@@ -28,14 +28,14 @@ export function isOver(
   { conditions }: Pick<PipelineSnapshot, 'conditions'>,
   { stage, watch }: { stage: string; watch: ConditionWatch },
 ): boolean {
-  const known = conditions.find(
+  const existing = conditions.find(
     condition => condition.stage === stage && keyOf(condition) === keyOf(watch),
   );
   return (
     watch.until !== undefined &&
-    known !== undefined &&
-    (known.status === watch.until ||
-      (watch.about !== undefined && known.url !== watch.about))
+    existing !== undefined &&
+    (existing.status === watch.until ||
+      (watch.about !== undefined && existing.url !== watch.about))
   );
 }
 
@@ -60,9 +60,9 @@ export function hasResolved(
 export function checksAfter(
   snapshot: Pick<PipelineSnapshot, 'conditions' | 'current'>,
   { stage, origin }: { stage: string; origin: string },
-  asked: ConditionWatch[],
+  requested: ConditionWatch[],
 ): ConditionWatch[] {
-  const keys = new Set(asked.map(keyOf));
+  const keys = new Set(requested.map(keyOf));
   const before = snapshot.current
     .filter(entry => entry.stage === stage && entry.origin === origin)
     .flatMap(({ healthChecks = [] }) => healthChecks);
@@ -73,7 +73,7 @@ export function checksAfter(
         !keys.has(keyOf(watch)) &&
         !isOver(snapshot, { stage, watch }),
     ),
-    ...asked,
+    ...requested,
   ];
 }
 

@@ -23,7 +23,7 @@ export interface Registry extends PromotionsExtensionPoint {
 /**
  * A valid `uses` name. It excludes colons, because `task:` refers to a bundle.
  */
-const NAME = /^[A-Za-z][\w.-]{0,99}$/;
+const USES_PATTERN = /^[A-Za-z][\w.-]{0,99}$/;
 
 /**
  * Creates an empty registry. Registering an invalid name or invalid defaults
@@ -68,23 +68,23 @@ export function createRegistry(
 }
 
 function add<T extends { uses: string; description: string }>(
-  known: Map<string, T>,
+  registered: Map<string, T>,
   kind: string,
   added: T[],
 ): void {
   for (const one of added) {
-    if (!NAME.test(one.uses)) {
+    if (!USES_PATTERN.test(one.uses)) {
       throw new InputError(
         `Invalid name '${one.uses}' for one of the ${kind} ("${one.description}"). Use letters, digits, dashes, dots and underscores, and start with a letter.`,
       );
     }
-    const other = known.get(one.uses);
+    const other = registered.get(one.uses);
     if (other) {
       throw new ConflictError(
         `Two ${kind} are named '${one.uses}': "${other.description}" and "${one.description}". Remove one of the modules that provide them.`,
       );
     }
-    known.set(one.uses, one);
+    registered.set(one.uses, one);
   }
 }
 

@@ -4,7 +4,7 @@ import {
   plannedWork,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges, WorkRef } from '../database/Store';
-import { withoutStatus } from './lookUp';
+import { withoutStatus } from './lookup';
 import { inputsOwner } from './work/facts';
 
 /**

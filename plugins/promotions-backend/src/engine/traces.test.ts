@@ -7,10 +7,10 @@ import {
 } from '@promotions/testkit/engine';
 
 /** Telemetry that returns numbered traces. */
-function numbered() {
-  const asked: string[] = [];
+function numberedTraces() {
+  const triggers: string[] = [];
   return {
-    asked,
+    asked: triggers,
     count: () => {},
     timed: <T>(_: string, work: () => Promise<T>) => work(),
     traceOf: async ({
@@ -18,8 +18,8 @@ function numbered() {
     }: {
       trigger: string;
     }): Promise<TraceContext> => {
-      asked.push(trigger);
-      const n = String(asked.length).padStart(32, '0');
+      triggers.push(trigger);
+      const n = String(triggers.length).padStart(32, '0');
       return { traceparent: `00-${n}-${'1'.repeat(16)}-01` };
     },
   };
@@ -40,7 +40,7 @@ describeSqlite('the trace of a promotion', databases => {
       };
     }
     const fixture = await createTestEngine(databases, { pipeline, automatic });
-    const telemetry = numbered();
+    const telemetry = numberedTraces();
     Object.assign(fixture.access, { telemetry });
     const traceOf = async (id: string) =>
       (await fixture.store.getPromotion(id))?.plan.trace?.traceparent;
@@ -82,10 +82,10 @@ describeSqlite('the trace of a promotion', databases => {
     );
     await freight('1.0.0');
     await engine.reconcile(id);
-    const [made] = await promotions('dev');
+    const [promotion] = await promotions('dev');
 
-    expect(made.trigger).toBe('policy');
-    expect(await traceOf(made.id)).toMatch(/-0{31}1-/);
+    expect(promotion.trigger).toBe('policy');
+    expect(await traceOf(promotion.id)).toMatch(/-0{31}1-/);
     expect(telemetry.asked).toEqual(['policy']);
   });
 
@@ -101,7 +101,7 @@ describeSqlite('the trace of a promotion', databases => {
         revision: '2.0.0',
         phase: 'Succeeded',
       },
-      { name: 'cluster', maySpeakFor: () => true },
+      { name: 'cluster', mayReportFor: () => true },
     );
     await engine.reconcile(id);
 

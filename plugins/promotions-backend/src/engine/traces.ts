@@ -28,13 +28,13 @@ export async function withTraces(
   ) {
     return changes;
   }
-  const known = new Map<string, TraceContext | undefined>();
+  const traces = new Map<string, TraceContext | undefined>();
   const promotions = [];
   for (const created of appended.promotions) {
     const { promotion, plan } = created;
     const trace =
       plan.trace ?? (await telemetry.traceOf(promotion, pipelineId));
-    known.set(promotion.id, trace);
+    traces.set(promotion.id, trace);
     promotions.push({ ...created, plan: { ...plan, trace } });
   }
   const tasks = [];
@@ -42,12 +42,12 @@ export async function withTraces(
     const { task, plan } = created;
     // Without a promotion, the tasks of a run share one trace.
     const key = task.promotionId ?? task.runId;
-    if (!known.has(key)) {
+    if (!traces.has(key)) {
       const promotion =
         task.promotionId === undefined
           ? undefined
           : await store.getPromotion(task.promotionId);
-      known.set(
+      traces.set(
         key,
         promotion?.plan.trace ??
           (await telemetry.traceOf(
@@ -56,7 +56,7 @@ export async function withTraces(
           )),
       );
     }
-    tasks.push({ ...created, plan: { ...plan, trace: known.get(key) } });
+    tasks.push({ ...created, plan: { ...plan, trace: traces.get(key) } });
   }
   return { ...changes, appended: { ...appended, promotions, tasks } };
 }

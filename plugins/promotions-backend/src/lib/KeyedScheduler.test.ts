@@ -20,11 +20,11 @@ describe('KeyedScheduler', () => {
   it('runs all jobs within the concurrency limit', async () => {
     const scheduler = new KeyedScheduler(2);
     let running = 0;
-    let most = 0;
+    let maxRunning = 0;
     const done = new Set<string>();
     const work = async (key: string) => {
       running++;
-      most = Math.max(most, running);
+      maxRunning = Math.max(maxRunning, running);
       await tick();
       running--;
       done.add(key);
@@ -37,7 +37,7 @@ describe('KeyedScheduler', () => {
       await tick();
     }
     await scheduler.stop();
-    expect(most).toBe(2);
+    expect(maxRunning).toBe(2);
     expect([...done].sort()).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 

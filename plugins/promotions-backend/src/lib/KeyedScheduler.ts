@@ -1,9 +1,9 @@
-import { LONGEST_TIMER } from './inTime';
+import { MAX_TIMER_MS } from './timeout';
 
 /** Maximum time by which a job is delayed to batch it with others. */
-const LONGEST_MOMENT = 1_024;
+const MAX_BATCH_WINDOW_MS = 1_024;
 /** Maximum batching delay as a fraction of the job's interval. */
-const MOMENT = 1 / 32;
+const BATCH_WINDOW_FRACTION = 1 / 32;
 
 /**
  * Runs keyed jobs repeatedly, each at its own interval. A key never runs
@@ -28,21 +28,21 @@ export class KeyedScheduler {
   #idle: Array<() => void> = [];
 
   /** Minimum number of free slots before a backlog is started. */
-  atOnce = 1;
+  minBatchSize = 1;
 
   /** @param concurrency - can be changed later, like `minBatchSize` */
-  constructor(public places: number) {}
+  constructor(public concurrency: number) {}
 
   /**
    * Adds or replaces a job, which is due immediately. A job that returns no
    * `nextInMs` runs once.
    */
-  set(key: string, run: Work) {
+  set(key: string, run: Job) {
     const group = this.#groups.get(groupOf(key)) ?? [];
-    const known = group.find(entry => entry.key === key);
-    if (known) {
-      known.run = run;
-      this.#makeDue(known);
+    const existing = group.find(entry => entry.key === key);
+    if (existing) {
+      existing.run = run;
+      this.#makeDue(existing);
       return;
     }
     const entry: Entry = { key, run, state: 'idle', at: 0 };
@@ -108,9 +108,10 @@ export class KeyedScheduler {
 
   #drop(entry: Entry) {
     const name = groupOf(entry.key);
-    const left = this.#groups.get(name)?.filter(other => other !== entry) ?? [];
-    if (left.length > 0) {
-      this.#groups.set(name, left);
+    const remaining =
+      this.#groups.get(name)?.filter(other => other !== entry) ?? [];
+    if (remaining.length > 0) {
+      this.#groups.set(name, remaining);
     } else {
       this.#groups.delete(name);
     }
@@ -136,12 +137,12 @@ export class KeyedScheduler {
   }
 
   #startDue() {
-    const room = this.places - this.#running;
-    if (room < Math.min(this.atOnce, this.#due.size)) {
+    const freeSlots = this.concurrency - this.#running;
+    if (freeSlots < Math.min(this.minBatchSize, this.#due.size)) {
       return;
     }
     for (const entry of this.#due) {
-      if (this.#running >= this.places) {
+      if (this.#running >= this.concurrency) {
         return;
       }
       this.#due.delete(entry);
@@ -180,8 +181,11 @@ export class KeyedScheduler {
   }
 
   #wait(entry: Entry, ms: number) {
-    const moment = Math.min(LONGEST_MOMENT, Math.max(1, ms * MOMENT));
-    const grain = 2 ** Math.floor(Math.log2(moment));
+    const windowMs = Math.min(
+      MAX_BATCH_WINDOW_MS,
+      Math.max(1, ms * BATCH_WINDOW_FRACTION),
+    );
+    const grain = 2 ** Math.floor(Math.log2(windowMs));
     entry.at = Math.ceil((performance.now() + ms) / grain) * grain;
     const others = this.#waiting.get(entry.at) ?? new Set();
     this.#waiting.set(entry.at, others.add(entry));
@@ -202,7 +206,7 @@ export class KeyedScheduler {
       this.#timerAt = at;
       this.#timer = setTimeout(
         () => this.#wakeUp(),
-        Math.min(Math.ceil(at - performance.now()), LONGEST_TIMER),
+        Math.min(Math.ceil(at - performance.now()), MAX_TIMER_MS),
       );
     }
   }
@@ -230,11 +234,11 @@ function groupOf(key: string): string {
 }
 
 /** Never throws. */
-type Work = () => Promise<{ nextInMs: number } | undefined>;
+type Job = () => Promise<{ nextInMs: number } | undefined>;
 
 interface Entry {
   readonly key: string;
-  run: Work;
+  run: Job;
   /** `again`: became due while running. */
   state: 'idle' | 'running' | 'again' | 'dropped';
   /** Due time on the `performance.now()` clock. */

@@ -16,14 +16,16 @@ const MAX_CAUSES = 10;
  * Retries once if the connection was lost: Node.js may close an idle connection
  * just as a request is sent. Use only for requests without side effects.
  */
-export async function askAgain<T>(ask: () => Promise<T>): Promise<T> {
+export async function retryOnLostConnection<T>(
+  request: () => Promise<T>,
+): Promise<T> {
   try {
-    return await ask();
+    return await request();
   } catch (error) {
     if (!hasCode(error, LOST)) {
       throw error;
     }
-    return ask();
+    return request();
   }
 }
 
@@ -33,12 +35,12 @@ export function isUnreachable(error: unknown): boolean {
 }
 
 function hasCode(error: unknown, codes: string[]): boolean {
-  let each = error as { code?: unknown; cause?: unknown } | undefined;
-  for (let n = 0; each && n < MAX_CAUSES; n++) {
-    if (typeof each.code === 'string' && codes.includes(each.code)) {
+  let current = error as { code?: unknown; cause?: unknown } | undefined;
+  for (let n = 0; current && n < MAX_CAUSES; n++) {
+    if (typeof current.code === 'string' && codes.includes(current.code)) {
       return true;
     }
-    each = each.cause as typeof each;
+    current = current.cause as typeof current;
   }
   return false;
 }

@@ -1,11 +1,11 @@
 import { ExpressionError } from '@promotions/backstage-plugin-promotions-common/engine';
 
-const MAX_MESSAGE = 2_000;
+const MAX_MESSAGE_LENGTH = 2_000;
 /** Maximum number of nested errors to inspect. */
 const MAX_ERRORS = 10;
 
 /** Causes that add no information. */
-const SAY_NOTHING: readonly unknown[] = ['AbortError', 'TimeoutError'];
+const UNINFORMATIVE_CAUSES: readonly unknown[] = ['AbortError', 'TimeoutError'];
 
 type ErrorLike = Partial<
   Record<'message' | 'name' | 'code' | 'cause' | 'errors', unknown>
@@ -21,25 +21,31 @@ export function messageOf(
   error: unknown,
   clean: (text: string) => string = text => text,
 ): string {
-  const told = tell(error, [], { seen: new Set(), told: [] });
-  return shorten(withoutCredentials(clean(told || withoutMessage(error))));
+  const messages = describeError(error, [], { seen: new Set(), messages: [] });
+  return shorten(withoutCredentials(clean(messages || fallbackMessage(error))));
 }
 
 /** Truncates a message and removes NUL characters, which databases reject. */
 export function shorten(message: string): string {
   const text = message.replaceAll('\0', '');
-  return text.length > MAX_MESSAGE ? `${text.slice(0, MAX_MESSAGE)}…` : text;
+  return text.length > MAX_MESSAGE_LENGTH
+    ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…`
+    : text;
 }
 
 interface Walk {
   seen: Set<unknown>;
-  told: string[];
+  messages: string[];
 }
 
 /** @param outer - messages of the errors that wrap this one */
-function tell(error: unknown, around: readonly string[], walk: Walk): string {
+function describeError(
+  error: unknown,
+  outer: readonly string[],
+  walk: Walk,
+): string {
   if (typeof error === 'string') {
-    return addition({ message: error }, around, walk);
+    return newMessage({ message: error }, outer, walk);
   }
   if (
     !isErrorLike(error) ||
@@ -49,7 +55,7 @@ function tell(error: unknown, around: readonly string[], walk: Walk): string {
     return '';
   }
   walk.seen.add(error);
-  const own = addition(error, around, walk);
+  const own = newMessage(error, outer, walk);
   if (error instanceof ExpressionError) {
     // Its cause only repeats the message in a library's terms.
     return own;
@@ -57,11 +63,11 @@ function tell(error: unknown, around: readonly string[], walk: Walk): string {
   const { cause, code, errors } = error;
   const inner = [cause, ...(Array.isArray(errors) ? errors : [])]
     .slice(0, MAX_ERRORS)
-    .map(each => tell(each, [...around, own], walk))
+    .map(each => describeError(each, [...outer, own], walk))
     .filter(text => text !== '')
     .join('; ');
   if (own === '' && inner === '') {
-    return error.message === '' ? addition({ message: code }, [], walk) : '';
+    return error.message === '' ? newMessage({ message: code }, [], walk) : '';
   }
   if (own === '' || inner === '') {
     return own || inner;
@@ -70,20 +76,21 @@ function tell(error: unknown, around: readonly string[], walk: Walk): string {
 }
 
 /** Returns the error's own message, unless an earlier one already covers it. */
-function addition(
+function newMessage(
   { message, name, code }: ErrorLike,
-  around: readonly string[],
-  { told }: Walk,
+  outer: readonly string[],
+  { messages }: Walk,
 ): string {
   const text = typeof message === 'string' ? message.trim() : '';
-  const isKnown =
-    told.some(said => said.includes(text)) ||
-    (typeof code === 'string' && around.some(said => said.includes(code))) ||
-    (around.length > 0 && SAY_NOTHING.includes(name));
-  if (text === '' || isKnown) {
+  const isRedundant =
+    messages.some(earlier => earlier.includes(text)) ||
+    (typeof code === 'string' &&
+      outer.some(earlier => earlier.includes(code))) ||
+    (outer.length > 0 && UNINFORMATIVE_CAUSES.includes(name));
+  if (text === '' || isRedundant) {
     return '';
   }
-  told.push(text);
+  messages.push(text);
   return text;
 }
 
@@ -96,7 +103,7 @@ function isErrorLike(error: unknown): error is ErrorLike {
   );
 }
 
-function withoutMessage(error: unknown): string {
+function fallbackMessage(error: unknown): string {
   if (isErrorLike(error)) {
     return 'Unknown error without a message.';
   }

@@ -9,7 +9,10 @@ export function withCauses(logger: LoggerService): LoggerService {
   const write =
     (level: 'error' | 'warn' | 'info' | 'debug'): LoggerService['info'] =>
     (message, meta) =>
-      logger[level](message, meta instanceof Error ? explained(meta) : meta);
+      logger[level](
+        message,
+        meta instanceof Error ? withCauseInMessage(meta) : meta,
+      );
   return {
     error: write('error'),
     warn: write('warn'),
@@ -20,7 +23,7 @@ export function withCauses(logger: LoggerService): LoggerService {
 }
 
 /** Copies the error, with its cause moved into the message. */
-function explained(error: Error): Error {
+function withCauseInMessage(error: Error): Error {
   const { cause: _cause, ...own } = Object.getOwnPropertyDescriptors(error);
   return Object.create(Object.getPrototypeOf(error), {
     ...own,

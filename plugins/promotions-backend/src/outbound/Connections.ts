@@ -4,9 +4,9 @@ import { Socket } from 'node:net';
 import { AddressRules } from './addresses';
 
 /** About the TTL of the DNS cache, so that address changes are picked up. */
-const LONGEST_MS = 60_000;
+const MAX_AGE_MS = 60_000;
 /** Across all hosts, because each socket uses memory. */
-const MOST = 500;
+const MAX_SOCKETS = 500;
 
 /**
  * Pool of keep-alive connections. The address is only checked on connect, so
@@ -40,14 +40,14 @@ function createAgent(protocol: string): http.Agent {
 
     override keepSocketAlive(socket: Socket) {
       const now = performance.now();
-      const begun = since.get(socket) ?? now;
-      since.set(socket, begun);
+      const startedAt = since.get(socket) ?? now;
+      since.set(socket, startedAt);
       return (
-        this.totalSocketCount <= MOST &&
-        now - begun < LONGEST_MS &&
+        this.totalSocketCount <= MAX_SOCKETS &&
+        now - startedAt < MAX_AGE_MS &&
         super.keepSocketAlive(socket)
       );
     }
   }
-  return new BoundedAgent({ keepAlive: true, timeout: LONGEST_MS });
+  return new BoundedAgent({ keepAlive: true, timeout: MAX_AGE_MS });
 }

@@ -10,11 +10,11 @@ function outboundTo({ host }: TestServer) {
 describe('HostLimits', () => {
   it('limits concurrent requests per host', async () => {
     let running = 0;
-    let most = 0;
+    let maxRunning = 0;
     const busy = await TestServer.start(async () => {
       running += 1;
-      most = Math.max(most, running);
-      while (most < 8) {
+      maxRunning = Math.max(maxRunning, running);
+      while (maxRunning < 8) {
         await sleep(5);
       }
       await sleep(20);
@@ -26,7 +26,7 @@ describe('HostLimits', () => {
       Array.from({ length: 30 }, () => outbound.fetch(busy.url, {})),
     );
     await busy.stop();
-    expect(most).toBe(8);
+    expect(maxRunning).toBe(8);
   });
 
   it('aborts a queued request with its signal', async () => {

@@ -24,7 +24,7 @@ export class HostLimits {
     };
     this.#hosts.set(host, entry);
     entry.calls += 1;
-    const turn = entry
+    const result = entry
       .limit(() => {
         signal?.throwIfAborted();
         return call();
@@ -36,6 +36,6 @@ export class HostLimits {
           this.#hosts.delete(host);
         }
       });
-    return signal ? abortable(turn, signal) : turn;
+    return signal ? abortable(result, signal) : result;
   }
 }

@@ -50,19 +50,23 @@ export function coversCluster(part: ClusterPart, place: ClusterPlace): boolean {
  * name
  */
 function overlaps(part: ClusterPart, place: ClusterPlace, unnamed: boolean) {
-  const among = (all: string[] | undefined, name: string) =>
+  const matchesAny = (all: string[] | undefined, name: string) =>
     all?.some(pattern => matchesGlob(pattern, name)) ?? true;
   return (
     matchesGlob(part.cluster, place.cluster) &&
-    among(part.namespaces, place.namespace) &&
+    matchesAny(part.namespaces, place.namespace) &&
     (place.name === undefined
       ? unnamed || part.names === undefined
-      : among(part.names, place.name))
+      : matchesAny(part.names, place.name))
   );
 }
 
 /** Describes a resource for messages, without the leading "the". */
-export function shownPlace({ cluster, namespace, name }: ClusterPlace): string {
+export function describeClusterResource({
+  cluster,
+  namespace,
+  name,
+}: ClusterPlace): string {
   const object = name === undefined ? '' : `object ${name} in the `;
   return `${object}namespace ${namespace} of the cluster ${cluster}`;
 }

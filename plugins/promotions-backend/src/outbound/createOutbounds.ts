@@ -160,7 +160,7 @@ export function createOutbounds(options: {
     permissionsFor(entity, { ...config, integrations });
 
   /** Resolves the grants and environments that apply to the stages. */
-  async function reachOf(
+  async function resolveAccess(
     entity: Record<string, unknown>,
     of?: ReachedBy,
   ): Promise<{
@@ -205,12 +205,17 @@ export function createOutbounds(options: {
   }
 
   async function repository(
-    { permissions, reach, guard, own }: Awaited<ReturnType<typeof reachOf>>,
+    {
+      permissions,
+      reach,
+      guard,
+      own,
+    }: Awaited<ReturnType<typeof resolveAccess>>,
     text: string,
     onOwnedWrite?: () => void,
   ): Promise<GrantedRepository> {
     const { url, rules, credentials } = allowed(permissions.repository(text));
-    assertReached(reach.repository(url));
+    assertAllowed(reach.repository(url));
     const addresses = await checkedAddresses(url, rules, lookup);
     return {
       url: url.href,
@@ -238,13 +243,13 @@ export function createOutbounds(options: {
       { for: stages, beforeEffect, onOwnedWrite } = {},
     ) => ({
       repository: async url =>
-        repository(await reachOf(entity, stages), url, onOwnedWrite),
+        repository(await resolveAccess(entity, stages), url, onOwnedWrite),
       cluster: async (place, { write = false } = {}) => {
-        const { permissions, reach, guard, own } = await reachOf(
+        const { permissions, reach, guard, own } = await resolveAccess(
           entity,
           stages,
         );
-        assertReached(
+        assertAllowed(
           permissions.clusterRefusal(place) ??
             reach.cluster(place) ??
             (write ? guard?.cluster(place) : undefined),
@@ -254,7 +259,7 @@ export function createOutbounds(options: {
         }
       },
       fetch: async (text, request) => {
-        const { permissions, reach, guard, own } = await reachOf(
+        const { permissions, reach, guard, own } = await resolveAccess(
           entity,
           stages,
         );
@@ -267,7 +272,7 @@ export function createOutbounds(options: {
         );
         // Access to a forge API is checked against the repository.
         const check = (to: URL) =>
-          assertReached(
+          assertAllowed(
             (request.forge ? undefined : reach.url(to)) ??
               guard?.request(to, request),
           );
@@ -286,7 +291,7 @@ export function createOutbounds(options: {
           () =>
             checkedFetch(
               url,
-              { ...request, ...within(request, config.limits) },
+              { ...request, ...withDefaultLimits(request, config.limits) },
               { rules, rulesOf, lookup, beforeEffect, check, connections },
             ),
           request.signal,
@@ -310,7 +315,7 @@ export function createOutbounds(options: {
         environments: cachedEnvironments().withAliases([environment]),
       }).forgeEnvironment(url),
     topicRefusal: async (entity, stages, topic) => {
-      const { permissions, reach, guard } = await reachOf(entity, stages);
+      const { permissions, reach, guard } = await resolveAccess(entity, stages);
       return (
         permissions.topicRefusal(topic) ??
         reach.topic(topic) ??
@@ -318,7 +323,7 @@ export function createOutbounds(options: {
       );
     },
     secretsFor: async (entity, stages) => {
-      const { permissions, reach, guard } = await reachOf(entity, stages);
+      const { permissions, reach, guard } = await resolveAccess(entity, stages);
       const { secrets, secretRefusal } = permissions;
       const withheld = (name: string) =>
         reach.secret(name) ?? guard?.secret(name);
@@ -331,7 +336,7 @@ export function createOutbounds(options: {
 }
 
 /** Applies the configured limits as defaults. */
-function within(
+function withDefaultLimits(
   { maxBytes, timeoutMs }: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'>,
   limits: { callBytes?: number; callTimeout?: number },
 ) {
@@ -348,7 +353,7 @@ function allowed(permission: Permission) {
   return permission;
 }
 
-function assertReached(refusal: string | undefined) {
+function assertAllowed(refusal: string | undefined) {
   if (refusal !== undefined) {
     throw new TerminalError(refusal);
   }

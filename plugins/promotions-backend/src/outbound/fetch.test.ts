@@ -191,9 +191,9 @@ describe('fetch', () => {
 
   it('connects to the checked address, even if DNS changes', async () => {
     const answers = [['127.0.0.1'], ['fe80::1']];
-    let looked = 0;
+    let lookups = 0;
     const lookup: LookupAll = async name => {
-      looked += 1;
+      lookups += 1;
       return resolvingTo(...(answers.shift() ?? []))(name);
     };
     const outbound = outbounds(
@@ -210,7 +210,7 @@ describe('fetch', () => {
       {},
     );
     expect(response.status).toBe(201);
-    expect(looked).toBe(1);
+    expect(lookups).toBe(1);
     expect(requests[0].headers.host).toBe(`rebind.example.com:${port}`);
   });
 
@@ -218,9 +218,9 @@ describe('fetch', () => {
     const name = 'kept.example.com';
     /** Only one of two pipelines may reach loopback through this hostname. */
     const setUp = () => {
-      let looked = 0;
+      let lookups = 0;
       const lookup: LookupAll = async () => {
-        looked += 1;
+        lookups += 1;
         return resolvingTo('127.0.0.1')(name);
       };
       const grant = (kind: string, allowLoopback: boolean) => ({
@@ -237,19 +237,19 @@ describe('fetch', () => {
           `http://${name}:${port}${path}`,
           request,
         );
-      return { fetch, looked: () => looked };
+      return { fetch, looked: () => lookups };
     };
     const ports = () => requests.map(({ socket }) => socket.remotePort);
 
     it('reuses it without another DNS lookup', async () => {
-      const { fetch, looked } = setUp();
+      const { fetch, looked: lookups } = setUp();
       await fetch('/echo');
       await fetch('/none');
-      expect(looked()).toBe(1);
+      expect(lookups()).toBe(1);
       expect(new Set(ports()).size).toBe(1);
       // Writes use a new connection, so that they are never sent twice.
       await fetch('/echo', { method: 'POST' });
-      expect(looked()).toBe(2);
+      expect(lookups()).toBe(2);
       expect(new Set(ports()).size).toBe(2);
     });
 

@@ -8,7 +8,12 @@ import { isIP, LookupFunction } from 'node:net';
 import { AddressRules } from './addresses';
 import { Connections } from './Connections';
 import { checkHeaders, checkMethod } from './headers';
-import { checkedAddresses, checking, LookupAll, pinned } from './lookup';
+import {
+  checkedAddresses,
+  checkedLookup,
+  LookupAll,
+  pinnedLookup,
+} from './lookup';
 import { CheckedRequest, send } from './request';
 import { hostnameOf, parseHttpUrl } from './urls';
 
@@ -60,16 +65,16 @@ export async function checkedFetch(
   return withDeadline(request, async signal => {
     let next: Prepared = { ...prepared, signal };
     for (let hops = 0; hops <= MAX_REDIRECTS; hops++) {
-      const onlyLooks = ['GET', 'HEAD'].includes(next.method);
+      const isReadOnly = ['GET', 'HEAD'].includes(next.method);
       const route = await routeTo(next.url, {
         ...options,
         rules:
           next.url.origin === url.origin
             ? options.rules
             : options.rulesOf?.(next.url) ?? NOT_GRANTED,
-        connections: onlyLooks ? options.connections : undefined,
+        connections: isReadOnly ? options.connections : undefined,
       });
-      if (!onlyLooks) {
+      if (!isReadOnly) {
         await options.beforeEffect?.();
       }
       signal.throwIfAborted();
@@ -102,13 +107,13 @@ async function routeTo(
   const { rules, lookup, connections } = options;
   if (connections && !isIP(hostnameOf(url))) {
     return {
-      lookup: checking(url, rules, lookup),
+      lookup: checkedLookup(url, rules, lookup),
       agent: connections.for(url, rules),
     };
   }
   const addresses = await checkedAddresses(url, rules, lookup);
   return {
-    lookup: pinned(addresses),
+    lookup: pinnedLookup(addresses),
     agent: connections?.for(url, rules) ?? false,
   };
 }
@@ -177,21 +182,21 @@ async function withDeadline<T>(
   const controller = new AbortController();
   const stop = () => controller.abort(signal?.reason);
   signal?.addEventListener('abort', stop, { once: true });
-  let isLate = false;
+  let timedOut = false;
   const timer = setTimeout(() => {
-    isLate = true;
+    timedOut = true;
     controller.abort();
   }, timeoutMs);
   try {
     return await call(controller.signal);
   } catch (error) {
     signal?.throwIfAborted();
-    if (isLate) {
+    if (timedOut) {
       throw new Error(`Request timed out after ${timeoutMs / 1000} s.`, {
         cause: error,
       });
     }
-    throw inWords(error);
+    throw toReadableError(error);
   } finally {
     // Clear it early: there may be thousands of timers.
     clearTimeout(timer);
@@ -200,7 +205,7 @@ async function withDeadline<T>(
 }
 
 /** Replaces messages that contain the address, which not every user may see. */
-const WORDS: Readonly<Record<string, string>> = {
+const NETWORK_ERRORS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'Connection refused',
   ECONNRESET: 'Connection closed by the server',
   EHOSTUNREACH: 'Host unreachable',
@@ -208,9 +213,9 @@ const WORDS: Readonly<Record<string, string>> = {
   ETIMEDOUT: 'Connection timed out',
 };
 
-function inWords(error: unknown): unknown {
+function toReadableError(error: unknown): unknown {
   const code = String((error as NodeJS.ErrnoException | undefined)?.code);
-  return Object.hasOwn(WORDS, code)
-    ? new Error(`${WORDS[code]}: ${code}.`, { cause: error })
+  return Object.hasOwn(NETWORK_ERRORS, code)
+    ? new Error(`${NETWORK_ERRORS[code]}: ${code}.`, { cause: error })
     : error;
 }

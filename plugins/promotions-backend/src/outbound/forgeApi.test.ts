@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
 });
 
 const repository = 'https://git.example.com/team/deploy.git';
@@ -76,7 +76,7 @@ describe('a forge API', () => {
     await expect(outbound(base()).fetch(url(), { forge })).rejects.toThrow(
       'is not part of the forge API of https://git.example.com/team/deploy.git',
     );
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('requires an integration with an API base URL', async () => {
@@ -118,7 +118,7 @@ describe('a forge API', () => {
     await expect(
       fenced.fetch(`${base()}/repos`, { forge, method: 'POST' }),
     ).rejects.toThrow('Lease lost');
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
     await fenced.fetch(`${base()}/repos`, { forge });
   });
 });

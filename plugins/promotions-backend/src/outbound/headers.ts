@@ -2,7 +2,7 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 
 /** Transport and routing headers, which callers cannot set. */
-const OWN = new Set([
+const RESERVED_HEADERS = new Set([
   'accept-encoding',
   'connection',
   'content-length',
@@ -52,7 +52,7 @@ export function checkHeaders(
   };
   for (const [name, value] of Object.entries(headers)) {
     const lower = name.toLowerCase();
-    if (OWN.has(lower)) {
+    if (RESERVED_HEADERS.has(lower)) {
       throw new TerminalError(`The header ${name} cannot be set. Remove it.`);
     }
     try {

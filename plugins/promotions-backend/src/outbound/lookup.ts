@@ -68,14 +68,14 @@ export async function checkedAddresses(
  * A socket lookup that checks the addresses on connect. Use only for hostnames:
  * IP addresses skip the lookup.
  */
-export function checking(
+export function checkedLookup(
   url: URL,
   rules: AddressRules,
   lookup: LookupAll,
 ): LookupFunction {
   return (name, options, callback) => {
     checkedAddresses(url, rules, lookup).then(
-      addresses => pinned(addresses)(name, options, callback),
+      addresses => pinnedLookup(addresses)(name, options, callback),
       error => callback(error, ''),
     );
   };
@@ -85,7 +85,7 @@ export function checking(
  * A socket lookup that returns only the checked addresses, to prevent DNS
  * rebinding.
  */
-export function pinned(addresses: LookupAddress[]): LookupFunction {
+export function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
   return (_, options, callback) => {
     const wanted = addresses.filter(
       ({ family }) => !options.family || options.family === family,

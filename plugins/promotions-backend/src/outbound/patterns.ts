@@ -33,10 +33,10 @@ export function mayCoverRepository(pattern: string, repository: URL): boolean {
 /** Whether a host pattern (`host`, `host:port` or `*.host`) matches a URL. */
 export function coversHost(pattern: string, url: URL): boolean {
   const [, name, port] = /^(.*?)(?::(\d+))?$/.exec(pattern.toLowerCase()) ?? [];
-  const asked = hostnameOf(url).toLowerCase();
+  const hostname = hostnameOf(url).toLowerCase();
   const covered = name.startsWith('*.')
-    ? asked.endsWith(name.slice(1)) && asked.length > name.length - 1
-    : asked === name;
+    ? hostname.endsWith(name.slice(1)) && hostname.length > name.length - 1
+    : hostname === name;
   return covered && portOf(url) === (port ?? defaultPort(url));
 }
 

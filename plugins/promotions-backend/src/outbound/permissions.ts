@@ -1,24 +1,24 @@
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { ScmIntegrationRegistry } from '@backstage/integration';
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
-import { listed } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
   ownRepository,
 } from '@promotions/backstage-plugin-promotions-node';
 import { GrantOptions } from './grants';
 import { AddressRules } from './addresses';
-import { coversCluster, shownPlace } from './clusters';
+import { coversCluster, describeClusterResource } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { forgeApi, isBelow } from './forgeApi';
 import { coversHost, coversRepository } from './patterns';
 import { servesRegistry } from './registries';
-import { coversTopic, isOwnTopic } from './topics';
+import { coversTopic, isReservedTopic } from './topics';
 import {
   hostProblem,
   parseHttpUrl,
   parseRepositoryUrl,
-  shownUrl,
+  redactUrl,
 } from './urls';
 
 /** An allowed URL with its rules, or the reason for refusal. */
@@ -80,16 +80,17 @@ export function permissionsFor(
       grant.environments.some(name => environments.has(name)),
   );
   const secretNames = () => new Set(grants.flatMap(grant => grant.secrets));
-  const lacks = (what: string, key: string) => {
+  const notGranted = (action: string, key: string) => {
     const elsewhere = selecting
       .filter(grant => !grants.includes(grant))
       .map(
-        grant => `"${grant.name}" only in ${listed(grant.environments ?? [])}`,
+        grant =>
+          `"${grant.name}" only in ${formatList(grant.environments ?? [])}`,
       );
     const found = [...grants.map(grant => `"${grant.name}"`), ...elsewhere];
     return `The pipelines of ${refOf(
       entity,
-    )} may not ${what}. Ask an administrator to add it to \`${key}\` in a grant of \`promotions.grants\` that selects this entity (${
+    )} may not ${action}. Ask an administrator to add it to \`${key}\` in a grant of \`promotions.grants\` that selects this entity (${
       found.length > 0 ? `selected by ${found.join(', ')}` : 'selected by none'
     }).`;
   };
@@ -98,23 +99,23 @@ export function permissionsFor(
       .flatMap(({ hosts }) => hosts)
       .find(({ host }) => coversHost(host, url));
     return grant
-      ? checked(url, grant)
-      : { refusal: lacks(`reach the host ${url.host}`, 'hosts') };
+      ? checkHost(url, grant)
+      : { refusal: notGranted(`reach the host ${url.host}`, 'hosts') };
   };
   const repository = (text: string, { orOwn = true } = {}) =>
-    reading(text, parseRepositoryUrl, url => {
+    withParsedUrl(text, parseRepositoryUrl, url => {
       const grant = grants
         .flatMap(({ repositories }) => repositories)
         .find(({ url: pattern }) => coversRepository(pattern, url));
       if (grant) {
-        return checked(url, grant, grant.credentials);
+        return checkHost(url, grant, grant.credentials);
       }
       const own = orOwn && ownRepository(entity, options.integrations);
       return own && coversRepository(own.href, url)
-        ? checked(url, { allowLoopback: false })
+        ? checkHost(url, { allowLoopback: false })
         : {
-            refusal: lacks(
-              `reach the repository ${shownUrl(url)}`,
+            refusal: notGranted(
+              `reach the repository ${redactUrl(url)}`,
               'repositories',
             ),
           };
@@ -136,14 +137,14 @@ export function permissionsFor(
       if ('refusal' in granted) {
         return granted;
       }
-      return reading(text, parseHttpUrl, url => {
+      return withParsedUrl(text, parseHttpUrl, url => {
         const api = forgeApi(granted.url, options.integrations);
         return api && isBelow(api, url)
-          ? checked(url, granted.rules)
+          ? checkHost(url, granted.rules)
           : {
-              refusal: `${shownUrl(
+              refusal: `${redactUrl(
                 url,
-              )} is not part of the forge API of ${shownUrl(
+              )} is not part of the forge API of ${redactUrl(
                 granted.url,
               )}. Ask an administrator to set \`apiBaseUrl\` in the integration for ${
                 granted.url.host
@@ -156,13 +157,13 @@ export function permissionsFor(
       if ('refusal' in granted) {
         return granted;
       }
-      return reading(text, parseHttpUrl, url =>
+      return withParsedUrl(text, parseHttpUrl, url =>
         servesRegistry(url, granted.url)
-          ? checked(url, granted.rules)
+          ? checkHost(url, granted.rules)
           : byHost(url),
       );
     },
-    url: text => reading(text, parseHttpUrl, byHost),
+    url: text => withParsedUrl(text, parseHttpUrl, byHost),
     get secrets() {
       const names = secretNames();
       return new Map([...options.secrets].filter(([name]) => names.has(name)));
@@ -170,26 +171,26 @@ export function permissionsFor(
     secretRefusal: name =>
       options.secrets.has(name) && secretNames().has(name)
         ? undefined
-        : lacks(`use the secret ${name}`, 'secrets'),
+        : notGranted(`use the secret ${name}`, 'secrets'),
     clusterRefusal: place =>
       grants.some(grant =>
         grant.clusters?.some(part => coversCluster(part, place)),
       )
         ? undefined
-        : lacks(`reach the ${shownPlace(place)}`, 'clusters'),
+        : notGranted(`reach the ${describeClusterResource(place)}`, 'clusters'),
     topicRefusal: topic => {
-      if (isOwnTopic(topic)) {
+      if (isReservedTopic(topic)) {
         return `Pipelines may not publish to the topic ${topic}: it is reserved for this plugin. Use another topic.`;
       }
       const topics = grants.flatMap(grant => grant.topics ?? []);
       return topics.some(granted => coversTopic(granted, topic))
         ? undefined
-        : lacks(`publish to the topic ${topic}`, 'topics');
+        : notGranted(`publish to the topic ${topic}`, 'topics');
     },
   };
 }
 
-function reading(
+function withParsedUrl(
   text: string,
   parse: (text: string) => URL,
   decide: (url: URL) => Permission,
@@ -206,7 +207,7 @@ function reading(
   return decide(url);
 }
 
-function checked(
+function checkHost(
   url: URL,
   { allowLoopback }: AddressRules,
   credentials?: RepositoryCredentials,

@@ -2,10 +2,10 @@ import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import { OutboundRequest } from '@promotions/backstage-plugin-promotions-node';
 import { EnvironmentReach, Environments } from './environments/Environments';
 import { ownsRepository } from './environments/ownership';
-import { shownPlace } from './clusters';
+import { describeClusterResource } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { Permissions } from './permissions';
-import { parseRepositoryUrl, shownUrl } from './urls';
+import { parseRepositoryUrl, redactUrl } from './urls';
 
 type Change = Parameters<EnvironmentReach['change']>[0] & {
   /** The credentials of the grant that allowed the repository. */
@@ -45,8 +45,8 @@ export function readOnlyGuard(
   const forge = (repository: string) => {
     const url = parseRepositoryUrl(repository);
     return environments.all.some(one => ownsRepository(one, url, 'part'))
-      ? `An environment owns files or branches of ${shownUrl(url)}. ${reason}`
-      : reserved(shownUrl(url), 'refusal' in common.repository(repository));
+      ? `An environment owns files or branches of ${redactUrl(url)}. ${reason}`
+      : reserved(redactUrl(url), 'refusal' in common.repository(repository));
   };
 
   return {
@@ -69,14 +69,17 @@ export function readOnlyGuard(
       return (
         reach.change(change) ??
         reserved(
-          shownUrl(change.url),
+          redactUrl(change.url),
           'refusal' in granted || granted.credentials !== credentials,
         )
       );
     },
     cluster: (place: ClusterPlace) =>
       reach.cluster(place) ??
-      reserved(`The ${shownPlace(place)}`, common.clusterRefusal(place)),
+      reserved(
+        `The ${describeClusterResource(place)}`,
+        common.clusterRefusal(place),
+      ),
     topic: (topic: string) =>
       reach.topic(topic) ??
       reserved(`The topic ${topic}`, common.topicRefusal(topic)),

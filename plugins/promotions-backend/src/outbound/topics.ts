@@ -11,11 +11,11 @@ export const GRANTED_TOPIC_PATTERN =
 /**
  * Reserved for the plugin's own events, so that pipelines cannot forge them.
  */
-const OWN = 'promotions';
+const RESERVED_TOPIC = 'promotions';
 
 /** Whether the topic is reserved and cannot be granted. */
-export function isOwnTopic(topic: string): boolean {
-  return topic === OWN || topic.startsWith(`${OWN}.`);
+export function isReservedTopic(topic: string): boolean {
+  return topic === RESERVED_TOPIC || topic.startsWith(`${RESERVED_TOPIC}.`);
 }
 
 /** @param granted - a topic or pattern from a grant */

@@ -9,8 +9,8 @@ import { addressProblem, AddressRules } from './addresses';
  * @throws TerminalError if the URL is invalid
  */
 export function parseHttpUrl(text: string): URL {
-  const refuse = (why: string) =>
-    new TerminalError(`The address ${shownUrl(text)} ${why}`);
+  const refuse = (reason: string) =>
+    new TerminalError(`The address ${redactUrl(text)} ${reason}`);
   // The URL parser silently drops or converts these characters.
   if (/[\s\\]|\p{Cc}/u.test(text)) {
     throw refuse('has spaces, backslashes or control characters. Remove them.');
@@ -41,8 +41,8 @@ export function parseHttpUrl(text: string): URL {
  */
 export function parseRepositoryUrl(text: string): URL {
   const url = parseHttpUrl(text);
-  const refuse = (why: string) =>
-    new TerminalError(`The repository ${shownUrl(text)} ${why}`);
+  const refuse = (reason: string) =>
+    new TerminalError(`The repository ${redactUrl(text)} ${reason}`);
   const written = text.replace(/^[^/]*\/\/[^/?#]*/, '').split(/[?#]/)[0];
   if (url.search || /[?#]/.test(text)) {
     throw refuse('has a query or fragment. Remove it.');
@@ -64,7 +64,7 @@ export function parseRepositoryUrl(text: string): URL {
 }
 
 /** Redacts the credentials and query of a URL for display. */
-export function shownUrl(url: string | URL): string {
+export function redactUrl(url: string | URL): string {
   return String(url)
     .replace(/\/\/[^/@]*@/, '//***@')
     .replace(/\?.*$/s, '?…')

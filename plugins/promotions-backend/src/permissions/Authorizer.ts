@@ -23,7 +23,7 @@ import {
   Environments,
   noEnvironments,
 } from '../outbound/environments/Environments';
-import { askAgain } from '../lib/lostConnections';
+import { retryOnLostConnection } from '../lib/lostConnections';
 import { actorOf } from './actorOf';
 import { Caller } from './Caller';
 import { CallerRelations } from './CallerRelations';
@@ -77,7 +77,7 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
    * Services can see all entities, but a restricted token cannot be forwarded
    * to the catalog, so use the plugin's own credentials for them.
    */
-  const readerOf = async (credentials: BackstageCredentials) =>
+  const catalogCredentialsFor = async (credentials: BackstageCredentials) =>
     auth.isPrincipal(credentials, 'service')
       ? auth.getOwnServiceCredentials()
       : credentials;
@@ -93,11 +93,11 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
         appliesToStage,
         relations: new CallerRelations(
           catalog,
-          () => readerOf(credentials),
+          () => catalogCredentialsFor(credentials),
           () => ownershipOf(credentials),
         ),
         decide: async needed => {
-          const decisions = await askAgain(() =>
+          const decisions = await retryOnLostConnection(() =>
             permissions.authorizeConditional(
               needed.map(permission => ({ permission })),
               { credentials },
@@ -107,14 +107,14 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
           return decisions;
         },
         allows: async permission => {
-          const [{ result }] = await askAgain(() =>
+          const [{ result }] = await retryOnLostConnection(() =>
             permissions.authorize([{ permission }], { credentials }),
           );
           return result === AuthorizeResult.ALLOW;
         },
         owners: async entityRefs => {
-          const reader = await readerOf(credentials);
-          const { items } = await askAgain(() =>
+          const reader = await catalogCredentialsFor(credentials);
+          const { items } = await retryOnLostConnection(() =>
             catalog.getEntitiesByRefs(
               { entityRefs, fields: ['kind', 'relations'] },
               { credentials: reader },
@@ -125,7 +125,7 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
         entitiesOf: async decision =>
           entitiesOwnedBy(
             catalog,
-            await readerOf(credentials),
+            await catalogCredentialsFor(credentials),
             conditionsOf(decision, conditions =>
               ownersIn(filterOf(conditions)),
             ),
@@ -134,11 +134,11 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
   };
 }
 
-type Conditional = Extract<PolicyDecision, { conditions: unknown }>;
+type ConditionalDecision = Extract<PolicyDecision, { conditions: unknown }>;
 
 function conditionsOf<T>(
   decision: PolicyDecision,
-  use: (conditions: Conditional['conditions']) => T,
+  use: (conditions: ConditionalDecision['conditions']) => T,
 ): T | undefined {
   return decision.result === AuthorizeResult.CONDITIONAL
     ? use(decision.conditions)
@@ -153,7 +153,7 @@ async function entitiesOwnedBy(
   if (owners === undefined || owners.length === 0) {
     return owners;
   }
-  const { items } = await askAgain(() =>
+  const { items } = await retryOnLostConnection(() =>
     catalog.getEntities(
       {
         filter: { [`relations.${RELATION_OWNED_BY}`]: owners },

@@ -24,17 +24,17 @@ import {
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Actor, BoardPermissions } from '../engine/callers';
-import { knownOfAnyStage } from './anyStage';
+import { evaluateForAnyStage } from './anyStage';
 import {
   CallerSources,
   NamedStage,
   PromotionsPermission,
 } from './CallerSources';
-import { allowsWhatever } from './criteria';
+import { alwaysAllows } from './criteria';
 import { PipelineResource } from './resources';
 import {
   Environments,
-  membershipOf,
+  describeMembership,
 } from '../outbound/environments/Environments';
 import { StageView } from './StageView';
 
@@ -53,7 +53,7 @@ export const boardPermissions: PromotionsPermission[] = [
 ];
 
 /** The pipeline fields that permission checks need. */
-type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'> & {
+type PipelineIdentity = Pick<PipelineSummary, 'id' | 'entityRef'> & {
   /**
    * Owners of an archived pipeline. Skips the check that the caller may read
    * the entity.
@@ -69,10 +69,10 @@ type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'> & {
 export class Caller {
   readonly actor: Actor;
   readonly #sources: CallerSources;
-  readonly #wanted = new Map<string, PromotionsPermission>();
+  readonly #pending = new Map<string, PromotionsPermission>();
   readonly #decisions = new Map<string, Promise<PolicyDecision>>();
   readonly #owners = new Map<string, string[] | undefined>();
-  #knownEnvironments?: Promise<Environments>;
+  #cachedEnvironments?: Promise<Environments>;
 
   constructor(actor: Actor, sources: CallerSources) {
     this.actor = actor;
@@ -90,15 +90,15 @@ export class Caller {
   prepare(permissions: PromotionsPermission[]): void {
     for (const permission of permissions) {
       if (!this.#decisions.has(permission.name)) {
-        this.#wanted.set(permission.name, permission);
+        this.#pending.set(permission.name, permission);
       }
     }
   }
 
   /** Filters pipelines to those that the caller may see, preserving order. */
-  async readable<P extends KnownPipeline>(pipelines: P[]): Promise<P[]> {
+  async readable<P extends PipelineIdentity>(pipelines: P[]): Promise<P[]> {
     this.prepare([pipelineReadPermission]);
-    this.#decideWanted();
+    this.#decidePending();
     await this.#load(pipelines.map(pipeline => pipeline.entityRef));
     const may = await Promise.all(
       pipelines.map(pipeline =>
@@ -128,7 +128,7 @@ export class Caller {
 
   /** Returns the stages of a document with their environments assigned. */
   async stagesOf(
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
     document: Pipeline | undefined,
   ): Promise<Stage[]> {
     const environments = await this.#environments();
@@ -142,7 +142,7 @@ export class Caller {
    * pipeline.
    */
   async stageView(
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
     stages: NamedStage[],
   ): Promise<StageView> {
     const may = await this.#stageCheck(stageReadPermission, pipeline);
@@ -156,13 +156,13 @@ export class Caller {
    * Whether the caller may see every past, present and future stage of the
    * pipeline.
    */
-  async seesEverything(pipeline: KnownPipeline): Promise<boolean> {
+  async seesEverything(pipeline: PipelineIdentity): Promise<boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(stageReadPermission);
     return (
       resource !== undefined &&
-      allowsWhatever(decision, condition =>
-        knownOfAnyStage(condition, resource, this.#sources.appliesToStage),
+      alwaysAllows(decision, condition =>
+        evaluateForAnyStage(condition, resource, this.#sources.appliesToStage),
       )
     );
   }
@@ -216,14 +216,14 @@ export class Caller {
       throw new NotAllowedError(
         `Permission denied: requires ${permission.name} in stage ${
           stage.name
-        }.${environment ? ` ${membershipOf(environment)}` : ''}`,
+        }.${environment ? ` ${describeMembership(environment)}` : ''}`,
       );
     }
   }
 
   async mayInStage(
     permission: StagePermission,
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
     stage: NamedStage,
   ): Promise<boolean> {
     const may = await this.#stageCheck(permission, pipeline);
@@ -268,8 +268,8 @@ export class Caller {
   }
 
   #environments(): Promise<Environments> {
-    this.#knownEnvironments ??= this.#sources.environments();
-    return this.#knownEnvironments;
+    this.#cachedEnvironments ??= this.#sources.environments();
+    return this.#cachedEnvironments;
   }
 
   async #stageChecks(pipeline: PipelineSummary) {
@@ -289,7 +289,7 @@ export class Caller {
 
   async #mayInPipeline(
     permission: PipelinePermission,
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
   ): Promise<boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(permission);
@@ -301,7 +301,7 @@ export class Caller {
 
   async #stageCheck(
     permission: StagePermission,
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
   ): Promise<(stage: NamedStage) => boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(permission);
@@ -318,16 +318,16 @@ export class Caller {
 
   async #decision(permission: PromotionsPermission): Promise<PolicyDecision> {
     this.prepare([permission]);
-    this.#decideWanted();
+    this.#decidePending();
     return this.#decisions.get(permission.name)!;
   }
 
-  #decideWanted(): void {
-    const wanted = [...this.#wanted.values()];
-    this.#wanted.clear();
-    if (wanted.length > 0) {
-      const all = this.#sources.decide(wanted);
-      wanted.forEach(({ name }, index) => {
+  #decidePending(): void {
+    const pending = [...this.#pending.values()];
+    this.#pending.clear();
+    if (pending.length > 0) {
+      const all = this.#sources.decide(pending);
+      pending.forEach(({ name }, index) => {
         const decision = all.then(decisions => decisions[index]);
         // Prevent an unhandled rejection if the decision is never awaited.
         decision.catch(() => {});
@@ -337,7 +337,7 @@ export class Caller {
   }
 
   async #resource(
-    pipeline: KnownPipeline,
+    pipeline: PipelineIdentity,
   ): Promise<PipelineResource | undefined> {
     const { id, entityRef } = pipeline;
     await this.#load([entityRef]);

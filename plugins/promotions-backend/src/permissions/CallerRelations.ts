@@ -5,10 +5,10 @@ import {
   stringifyEntityRef,
 } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { askAgain } from '../lib/lostConnections';
+import { retryOnLostConnection } from '../lib/lostConnections';
 
 /** Returns the refs of the systems or domains that the entity is part of. */
-export function wholesOf(
+export function partOfRefs(
   { relations = [] }: Pick<Entity, 'relations'>,
   kind: 'system' | 'domain',
 ): string[] {
@@ -25,14 +25,14 @@ export class CallerRelations {
       CatalogService,
       'getEntities' | 'getEntitiesByRefs'
     >,
-    private readonly reader: () => Promise<BackstageCredentials>,
+    private readonly getCredentials: () => Promise<BackstageCredentials>,
     /** Returns the refs of the caller and their groups. Empty for a service. */
     readonly ownership: () => Promise<string[]>,
   ) {}
 
   async systemsIn(domains: string[]): Promise<string[]> {
-    const credentials = await this.reader();
-    const { items } = await askAgain(() =>
+    const credentials = await this.getCredentials();
+    const { items } = await retryOnLostConnection(() =>
       this.catalog.getEntities(
         {
           filter: {
@@ -48,13 +48,15 @@ export class CallerRelations {
   }
 
   async domainsOf(systems: string[]): Promise<string[]> {
-    const credentials = await this.reader();
-    const { items } = await askAgain(() =>
+    const credentials = await this.getCredentials();
+    const { items } = await retryOnLostConnection(() =>
       this.catalog.getEntitiesByRefs(
         { entityRefs: systems, fields: ['kind', 'relations'] },
         { credentials },
       ),
     );
-    return items.flatMap(system => (system ? wholesOf(system, 'domain') : []));
+    return items.flatMap(system =>
+      system ? partOfRefs(system, 'domain') : [],
+    );
   }
 }

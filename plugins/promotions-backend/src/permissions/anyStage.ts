@@ -12,7 +12,7 @@ const { hasStage, isEntityOwner } = promotionsStageRules;
  * Evaluates a condition for every possible stage of a pipeline. Returns
  * undefined if the result depends on the stage.
  */
-export function knownOfAnyStage(
+export function evaluateForAnyStage(
   condition: PermissionCondition,
   pipeline: PipelineResource,
   applies: CallerSources['appliesToStage'],

@@ -3,7 +3,7 @@ import {
   PermissionCriteria,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
-import { allowsWhatever, ownersIn } from './criteria';
+import { alwaysAllows, ownersIn } from './criteria';
 
 const rule = (name: string) => ({ rule: name, resourceType: 'x', params: {} });
 const [yes, no, unknown] = ['YES', 'NO', 'UNKNOWN'].map(rule);
@@ -34,12 +34,12 @@ describe('alwaysAllows', () => {
     [{ not: { anyOf: [no, unknown] } }, false],
     [{ not: { allOf: [no, unknown] } }, true],
   ])('for %j returns %s', (criteria, expected) => {
-    expect(allowsWhatever(conditional(criteria), known)).toBe(expected);
+    expect(alwaysAllows(conditional(criteria), known)).toBe(expected);
   });
 
   it('returns the result of an unconditional decision', () => {
     const allows = (result: AuthorizeResult.ALLOW | AuthorizeResult.DENY) =>
-      allowsWhatever({ result }, known);
+      alwaysAllows({ result }, known);
 
     expect(allows(AuthorizeResult.ALLOW)).toBe(true);
     expect(allows(AuthorizeResult.DENY)).toBe(false);

@@ -12,7 +12,7 @@ import {
 import { PipelineFilter } from './filters';
 
 /** A truth value in three-valued logic. */
-type Answer = 'yes' | 'no' | 'unknown';
+type Ternary = 'yes' | 'no' | 'unknown';
 
 /**
  * Whether a decision allows access regardless of the rules that cannot be
@@ -21,56 +21,60 @@ type Answer = 'yes' | 'no' | 'unknown';
  * @param known - returns whether a rule matches, or undefined if that is
  * unknown
  */
-export function allowsWhatever(
+export function alwaysAllows(
   decision: PolicyDecision,
-  known: (condition: PermissionCondition) => boolean | undefined,
+  evaluateRule: (condition: PermissionCondition) => boolean | undefined,
 ): boolean {
   if (decision.result !== AuthorizeResult.CONDITIONAL) {
     return decision.result === AuthorizeResult.ALLOW;
   }
-  return answer(decision.conditions, known) === 'yes';
+  return evaluate(decision.conditions, evaluateRule) === 'yes';
 }
 
-function answer(
+function evaluate(
   criteria: PermissionCriteria<PermissionCondition>,
-  known: (condition: PermissionCondition) => boolean | undefined,
-): Answer {
+  evaluateRule: (condition: PermissionCondition) => boolean | undefined,
+): Ternary {
   if (isAndCriteria(criteria)) {
-    return decided(
-      criteria.allOf.map(each => answer(each, known)),
+    return combine(
+      criteria.allOf.map(each => evaluate(each, evaluateRule)),
       'no',
       'yes',
     );
   }
   if (isOrCriteria(criteria)) {
-    return decided(
-      criteria.anyOf.map(each => answer(each, known)),
+    return combine(
+      criteria.anyOf.map(each => evaluate(each, evaluateRule)),
       'yes',
       'no',
     );
   }
   if (isNotCriteria(criteria)) {
-    const opposite = answer(criteria.not, known);
-    if (opposite === 'unknown') {
-      return opposite;
+    const inner = evaluate(criteria.not, evaluateRule);
+    if (inner === 'unknown') {
+      return inner;
     }
-    return opposite === 'yes' ? 'no' : 'yes';
+    return inner === 'yes' ? 'no' : 'yes';
   }
-  const holds = known(criteria as PermissionCondition);
-  if (holds === undefined) {
+  const matches = evaluateRule(criteria as PermissionCondition);
+  if (matches === undefined) {
     return 'unknown';
   }
-  return holds ? 'yes' : 'no';
+  return matches ? 'yes' : 'no';
 }
 
 /**
  * One dominant result decides the outcome. Otherwise, all results must agree.
  */
-function decided(answers: Answer[], alone: Answer, together: Answer): Answer {
-  if (answers.includes(alone)) {
-    return alone;
+function combine(
+  results: Ternary[],
+  dominant: Ternary,
+  unanimous: Ternary,
+): Ternary {
+  if (results.includes(dominant)) {
+    return dominant;
   }
-  return answers.every(each => each === together) ? together : 'unknown';
+  return results.every(each => each === unanimous) ? unanimous : 'unknown';
 }
 
 /**

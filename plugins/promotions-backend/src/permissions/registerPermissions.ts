@@ -62,8 +62,8 @@ export function registerPermissions(options: {
     if (!pipeline) {
       return undefined;
     }
-    const known = await environments();
-    const stage = known
+    const allEnvironments = await environments();
+    const stage = allEnvironments
       .assign(declared, pipeline)
       .pipeline.stages.find(candidate => candidate.name === name.join('/'));
     return (
@@ -71,7 +71,7 @@ export function registerPermissions(options: {
         pipeline,
         name: stage.name,
         labels: stage.labels,
-        environment: known.find(stage.environment),
+        environment: allEnvironments.find(stage.environment),
       }
     );
   }

@@ -27,12 +27,12 @@ export async function assertMayReject(
   if (allStages.length === 0) {
     throw new NotAllowedError('The pipeline has no stages yet.');
   }
-  const may = await Promise.all(
+  const allowed = await Promise.all(
     allStages.map(each =>
       caller.mayInStage(freightRejectPermission, summary, each),
     ),
   );
-  if (!may.every(Boolean)) {
+  if (!allowed.every(Boolean)) {
     throw new NotAllowedError(
       `Permission denied: a pipeline-wide rejection requires ${freightRejectPermission.name} in every stage.`,
     );
@@ -56,8 +56,11 @@ export async function assertMayLift(
     !allStages.some(({ name }) => name === stage);
   await assertMayReject(caller, pipeline, isRemoved ? undefined : stage);
   for (const environment of rejection?.environments ?? []) {
-    const there = allStages.filter(each => each.environment === environment);
-    const successor = there.find(({ name }) => name === stage) ?? there[0];
+    const inEnvironment = allStages.filter(
+      each => each.environment === environment,
+    );
+    const successor =
+      inEnvironment.find(({ name }) => name === stage) ?? inEnvironment[0];
     await caller.assertInStage(
       freightRejectPermission,
       summary,

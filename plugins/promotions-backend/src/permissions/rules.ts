@@ -56,7 +56,7 @@ const environmentFilter = (params: { names: string[] }): StageFilter => ({
   environments: params.names,
 });
 
-const releaserFilter = (params: { claims: string[] }): StageFilter => ({
+const environmentOwnerFilter = (params: { claims: string[] }): StageFilter => ({
   environmentOwners: params.claims,
 });
 
@@ -115,8 +115,8 @@ const isEnvironmentOwner = createPermissionRule({
   description: 'Allow stages of environments that have one of the owners',
   resourceRef: promotionsStageResourceRef,
   paramsSchema: claims,
-  apply: (stage, params) => matchesStage(releaserFilter(params), stage),
-  toQuery: releaserFilter,
+  apply: (stage, params) => matchesStage(environmentOwnerFilter(params), stage),
+  toQuery: environmentOwnerFilter,
 });
 
 /**

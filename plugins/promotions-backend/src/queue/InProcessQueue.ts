@@ -1,14 +1,14 @@
 import { Knex } from 'knex';
 import { WakeRef } from '../database/Store';
 import { KeyedScheduler } from '../lib/KeyedScheduler';
-import { Agenda } from './Agenda';
+import { DueWorkScanner } from './DueWorkScanner';
 import { QueueOptions } from './QueueOptions';
 import { runHandler } from './runHandler';
 import { DueWork, WorkHandler, WorkHandlers, WorkQueue } from './WorkQueue';
 
 /** Single-process queue, used with SQLite. */
 export class InProcessQueue implements WorkQueue {
-  readonly #agenda: Agenda;
+  readonly #scanner: DueWorkScanner;
   #pools?: Record<
     WakeRef['kind'],
     { handler: WorkHandler; scheduler: KeyedScheduler }
@@ -20,7 +20,7 @@ export class InProcessQueue implements WorkQueue {
       'logger' | 'now' | 'scanIntervalMs'
     >,
   ) {
-    this.#agenda = new Agenda({
+    this.#scanner = new DueWorkScanner({
       ...options,
       intervalMs: options.scanIntervalMs,
       found: work => work.forEach(ref => this.wake(ref)),
@@ -45,14 +45,14 @@ export class InProcessQueue implements WorkQueue {
       promotion: pool(handlers.promotion),
       task: pool(handlers.task),
     };
-    this.#agenda.start(due);
+    this.#scanner.start(due);
   }
 
   async stop() {
     const pools = Object.values(this.#pools ?? {});
     this.#pools = undefined;
     await Promise.all([
-      this.#agenda.stop(),
+      this.#scanner.stop(),
       ...pools.map(({ scheduler }) => scheduler.stop()),
     ]);
   }
@@ -70,20 +70,20 @@ export class InProcessQueue implements WorkQueue {
     scheduler.set(id, async () => {
       const at = await runHandler({ kind, handler, logger }, id);
       if (at !== undefined) {
-        this.#agenda.schedule(at);
+        this.#scanner.schedule(at);
       }
       if (!scheduler.hasBacklog) {
-        this.#agenda.drained();
+        this.#scanner.drained();
       }
       return undefined;
     });
   }
 
   schedule(at: string) {
-    this.#agenda.schedule(at);
+    this.#scanner.schedule(at);
   }
 
-  lookAround() {
-    this.#agenda.lookAround();
+  scanNow() {
+    this.#scanner.scanNow();
   }
 }

@@ -11,7 +11,7 @@ import { SharedJobs } from './SharedJobs';
 /** Just before and just after a run, while the scheduler holds the job. */
 type Moment = 'reserved' | 'done';
 
-const LOOK_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
 describeEachDatabase('a shared job', databases => {
   const cleanups: Array<() => void> = [];
@@ -33,7 +33,7 @@ describeEachDatabase('a shared job', databases => {
       const reach = (moment: Moment) => {
         replica.isGone ||= moment === options.goesAt;
       };
-      const whileThere = <T>(act: () => T): T => {
+      const ifAlive = <T>(act: () => T): T => {
         if (replica.isGone) {
           throw new Error('Gone');
         }
@@ -43,7 +43,7 @@ describeEachDatabase('a shared job', databases => {
         database: {
           getClient: async () =>
             new Proxy(knex, {
-              apply: (...call) => whileThere(() => Reflect.apply(...call)),
+              apply: (...call) => ifAlive(() => Reflect.apply(...call)),
             }),
         },
         logger: mockServices.logger.mock(),
@@ -67,14 +67,14 @@ describeEachDatabase('a shared job', databases => {
       const jobs = new SharedJobs({
         scheduler,
         store: {
-          listRunning: () => store.listRunning(),
-          forgetRunning: async job =>
-            whileThere(() => store.forgetRunning(job)),
-          noteRunning: async job => whileThere(() => store.noteRunning(job)),
+          listRunningJobs: () => store.listRunningJobs(),
+          deleteRunningJob: async job =>
+            ifAlive(() => store.deleteRunningJob(job)),
+          saveRunningJob: async job => ifAlive(() => store.saveRunningJob(job)),
         },
         logger,
         beatMs: 100,
-        lookMs: LOOK_MS,
+        lookMs: CHECK_INTERVAL_MS,
       });
       await jobs.schedule({
         id: 'read',
@@ -104,7 +104,7 @@ describeEachDatabase('a shared job', databases => {
         await until(async () => first.runs > 0);
         const other = await start();
         await other.watch();
-        await sleep(3 * LOOK_MS);
+        await sleep(3 * CHECK_INTERVAL_MS);
         expect(other.warn).not.toHaveBeenCalled();
 
         first.isGone = true;
@@ -145,7 +145,7 @@ describeEachDatabase('a shared job', databases => {
       const only = await start();
       await only.watch();
       await until(async () => only.runs > 0);
-      await sleep(3 * LOOK_MS);
+      await sleep(3 * CHECK_INTERVAL_MS);
 
       expect(only.runs).toBe(1);
       expect(only.warn).not.toHaveBeenCalled();
@@ -176,38 +176,38 @@ describe('the heartbeat timeout', () => {
     });
     await jobs.watch();
     const [{ fn }] = scheduler.scheduleTask.mock.lastCall!;
-    const lookAfter = async (ms: number) => {
+    const checkAfter = async (ms: number) => {
       jest.advanceTimersByTime(ms);
       await fn(new AbortController().signal);
     };
-    return { store, lookAfter };
+    return { store, lookAfter: checkAfter };
   }
 
   it('excludes the time of a slow database read', async () => {
-    const { store, lookAfter } = await setUp();
+    const { store, lookAfter: checkAfter } = await setUp();
     store.listRunning.mockImplementation(async () => {
       jest.advanceTimersByTime(10_000);
       return BEATS;
     });
 
-    await lookAfter(0);
-    await lookAfter(0);
+    await checkAfter(0);
+    await checkAfter(0);
     expect(store.forgetRunning).not.toHaveBeenCalled();
 
-    await lookAfter(10_000);
+    await checkAfter(10_000);
     expect(store.forgetRunning).toHaveBeenCalledTimes(1);
   });
 
   it('restarts after a database outage', async () => {
-    const { store, lookAfter } = await setUp();
-    await lookAfter(0);
+    const { store, lookAfter: checkAfter } = await setUp();
+    await checkAfter(0);
     store.listRunning.mockRejectedValueOnce(new Error('Away'));
-    await expect(lookAfter(10_000)).rejects.toThrow('Away');
+    await expect(checkAfter(10_000)).rejects.toThrow('Away');
 
-    await lookAfter(10_000);
+    await checkAfter(10_000);
     expect(store.forgetRunning).not.toHaveBeenCalled();
 
-    await lookAfter(10_000);
+    await checkAfter(10_000);
     expect(store.forgetRunning).toHaveBeenCalledTimes(1);
   });
 });
@@ -222,9 +222,9 @@ describe('work announced while its job is ending', () => {
     const jobs = new SharedJobs({
       scheduler,
       store: {
-        noteRunning: jest.fn(),
-        listRunning: jest.fn(),
-        forgetRunning: jest.fn(),
+        saveRunningJob: jest.fn(),
+        listRunningJobs: jest.fn(),
+        deleteRunningJob: jest.fn(),
       },
       logger: mockServices.logger.mock(),
     });

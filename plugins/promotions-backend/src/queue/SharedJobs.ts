@@ -9,11 +9,11 @@ import { Store } from '../database/Store';
 import { messageOf } from '../lib/messageOf';
 
 /** Heartbeat interval of a running job. */
-const BEAT_MS = 3_000;
+const HEARTBEAT_INTERVAL_MS = 3_000;
 /** How often replicas check the heartbeats. */
-const LOOK_MS = 10_000;
+const CHECK_INTERVAL_MS = 10_000;
 /** How long the scheduler may take to release a finished job. */
-const ENDING_MS = 3_000;
+const RELEASE_DELAY_MS = 3_000;
 /** Prefix of a run's last heartbeat. With a UUID, it fills the column. */
 const ENDED = 'end:';
 
@@ -25,7 +25,7 @@ interface Job extends SchedulerServiceTaskInvocationDefinition {
 }
 
 /** The last heartbeat that this replica observed for a job. */
-interface Seen {
+interface ObservedJob {
   everyMs: number;
   beat?: string;
   /** Monotonic time. Undefined until a check succeeds. */
@@ -49,7 +49,7 @@ export interface SharedJobsOptions {
  * the job is restarted when its next run is overdue.
  */
 export class SharedJobs {
-  readonly #seen = new Map<string, Seen>();
+  readonly #seen = new Map<string, ObservedJob>();
 
   constructor(private readonly options: SharedJobsOptions) {}
 
@@ -75,13 +75,13 @@ export class SharedJobs {
    */
   async announceWork(id: string): Promise<void> {
     if (!(await this.#start(id))) {
-      setTimeout(() => this.#start(id), ENDING_MS).unref();
+      setTimeout(() => this.#start(id), RELEASE_DELAY_MS).unref();
     }
   }
 
   /** Starts monitoring the jobs of all replicas. */
   async watch(): Promise<void> {
-    const { scheduler, lookMs = LOOK_MS } = this.options;
+    const { scheduler, lookMs = CHECK_INTERVAL_MS } = this.options;
     await scheduler.scheduleTask({
       id: 'restart-jobs',
       frequency: { milliseconds: lookMs },
@@ -103,32 +103,34 @@ export class SharedJobs {
   }
 
   async #run({ id: job, fn }: Job, signal: AbortSignal): Promise<void> {
-    const { store, logger, beatMs = BEAT_MS } = this.options;
-    const note = (prefix = '') =>
-      store.noteRunning({ job, beat: prefix + randomUUID() }).catch(error => {
-        logger.debug(`Failed to write the heartbeat of ${job}`, error);
-      });
-    let noted = note();
+    const { store, logger, beatMs = HEARTBEAT_INTERVAL_MS } = this.options;
+    const sendHeartbeat = (prefix = '') =>
+      store
+        .saveRunningJob({ job, beat: prefix + randomUUID() })
+        .catch(error => {
+          logger.debug(`Failed to write the heartbeat of ${job}`, error);
+        });
+    let lastWrite = sendHeartbeat();
     const timer = setInterval(() => {
-      noted = noted.then(() => note());
+      lastWrite = lastWrite.then(() => sendHeartbeat());
     }, beatMs);
     try {
       await fn(signal);
     } finally {
       clearInterval(timer);
-      await noted;
+      await lastWrite;
       // Without a final heartbeat, an aborted job is restarted before its next
       // scheduled run.
       if (!signal.aborted) {
-        await note(ENDED);
+        await sendHeartbeat(ENDED);
       }
     }
   }
 
   async #restartAbandoned(): Promise<void> {
-    const { store, lookMs = LOOK_MS } = this.options;
-    const askedAt = performance.now();
-    const beats = await store.listRunning().catch(error => {
+    const { store, lookMs = CHECK_INTERVAL_MS } = this.options;
+    const checkedAt = performance.now();
+    const beats = await store.listRunningJobs().catch(error => {
       // Heartbeats could not be written either, so restart the timeout.
       for (const seen of this.#seen.values()) {
         seen.since = undefined;
@@ -139,11 +141,11 @@ export class SharedJobs {
       const beat = beats.find(one => one.job === job)?.beat;
       const isRunning = beat !== undefined && !beat.startsWith(ENDED);
       // Checks are unevenly spaced, so allow the next one to be slightly early.
-      const patienceMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
+      const timeoutMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
       if (seen.since === undefined || beat !== seen.beat) {
         seen.beat = beat;
         seen.since = performance.now();
-      } else if (askedAt - seen.since > patienceMs) {
+      } else if (checkedAt - seen.since > timeoutMs) {
         seen.since = performance.now();
         await this.#restart(job, beat);
       }
@@ -152,7 +154,7 @@ export class SharedJobs {
 
   async #restart(job: string, beat: string | undefined): Promise<void> {
     const { store, scheduler, logger } = this.options;
-    if (beat !== undefined && !(await store.forgetRunning({ job, beat }))) {
+    if (beat !== undefined && !(await store.deleteRunningJob({ job, beat }))) {
       // The job is alive, or another replica is restarting it.
       return;
     }

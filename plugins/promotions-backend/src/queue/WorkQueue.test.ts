@@ -1,7 +1,7 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { A_WHILE, QueueBench } from './__testUtils__/queueBench';
+import { SETTLE_MS, QueueBench } from './__testUtils__/queueBench';
 
 const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });
 const promotion = (id: string) => ({ kind: 'promotion' as const, id });
@@ -21,7 +21,7 @@ describeEachDatabase('the work queue', databases => {
     await bench.due(pipeline('later'), Date.now() + 60_000);
     await bench.started();
     await until(() => bench.runs.length >= 3);
-    await sleep(A_WHILE);
+    await sleep(SETTLE_MS);
     expect(new Set(bench.runs.map(({ kind, id }) => `${kind} ${id}`))).toEqual(
       new Set(['pipeline a', 'promotion b', 'task c']),
     );
@@ -30,7 +30,7 @@ describeEachDatabase('the work queue', databases => {
   it('runs enqueued work right after the commit', async () => {
     const queue = await bench.started();
     let seen: unknown;
-    bench.look = async ref => {
+    bench.onRun = async ref => {
       seen = await bench.database
         .knex('due_things')
         .where({ id: ref.id })
@@ -40,7 +40,7 @@ describeEachDatabase('the work queue', databases => {
       await bench.due(pipeline('a'), Date.now(), tx);
       await queue.enqueue(tx, [pipeline('a')]);
       if (databases.client === 'pg') {
-        await sleep(A_WHILE);
+        await sleep(SETTLE_MS);
       }
       expect(bench.runs).toEqual([]);
     });
@@ -59,7 +59,7 @@ describeEachDatabase('the work queue', databases => {
     await expect(rolledBack).rejects.toThrow('no');
     await bench.enqueue(queue, pipeline('c'));
     await until(() => bench.runs.length >= 1);
-    await sleep(A_WHILE);
+    await sleep(SETTLE_MS);
     expect(bench.ids()).toEqual(['c']);
   });
 
@@ -92,17 +92,17 @@ describeEachDatabase('the work queue', databases => {
       queue.wake(pipeline('a'));
       await bench.enqueue(queue, pipeline('a'));
     }
-    await sleep(A_WHILE);
+    await sleep(SETTLE_MS);
     gate.open();
     await until(() => bench.runs.length >= 2);
-    await sleep(A_WHILE);
+    await sleep(SETTLE_MS);
     expect(bench.overlaps).toBe(0);
     expect(bench.ids()).toEqual(['a', 'a']);
   });
 
   it('notifies running work when it is woken', async () => {
     const queue = await bench.started();
-    bench.look = async () => {
+    bench.onRun = async () => {
       await until(() => bench.woken.length > 0);
     };
     await bench.enqueue(queue, promotion('p'));
@@ -129,7 +129,7 @@ describeEachDatabase('the work queue', databases => {
   it('runs again at the time that the handler returns', async () => {
     const queue = await bench.started();
     const at = Date.now() + 400;
-    bench.look = async ref => {
+    bench.onRun = async ref => {
       if (bench.runs.length === 1) {
         await bench.due(ref, at);
         return new Date(at).toISOString();
@@ -143,7 +143,7 @@ describeEachDatabase('the work queue', databases => {
 
   it('continues after a failed run, and retries it', async () => {
     const queue = await bench.started({ scanIntervalMs: 500 });
-    bench.look = async ({ id }) => {
+    bench.onRun = async ({ id }) => {
       if (id === 'bad' && bench.ids().filter(i => i === 'bad').length === 1) {
         throw new Error('no');
       }
@@ -161,7 +161,7 @@ describeEachDatabase('the work queue', databases => {
   it('finds due work on an explicit scan', async () => {
     const queue = await bench.started();
     await bench.due(pipeline('a'), 0);
-    queue.lookAround();
+    queue.scanNow();
     await until(() => bench.runs.length >= 1);
     expect(bench.ids()).toEqual(['a']);
   });
@@ -184,7 +184,7 @@ describeEachDatabase('the work queue', databases => {
   it('waits for running work on stop, and takes no new work', async () => {
     const queue = await bench.started({ concurrency: 1 });
     let ended = false;
-    bench.look = async () => {
+    bench.onRun = async () => {
       await sleep(200);
       ended = true;
     };
@@ -194,8 +194,8 @@ describeEachDatabase('the work queue', databases => {
     expect(ended).toBe(true);
     await bench.enqueue(queue, pipeline('c'));
     queue.wake(pipeline('d'));
-    queue.lookAround();
-    await sleep(A_WHILE);
+    queue.scanNow();
+    await sleep(SETTLE_MS);
     expect(bench.runs).toHaveLength(1);
   });
 });

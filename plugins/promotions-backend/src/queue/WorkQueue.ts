@@ -38,7 +38,7 @@ export interface WorkQueue {
   /** Schedules a scan for a due time that is already stored. */
   schedule(at: string): void;
   /** Scans for due work immediately. */
-  lookAround(): void;
+  scanNow(): void;
   start(options: { due: DueWork; handlers: WorkHandlers }): void;
   /**
    * Stops taking work, waits for running work, and leaves the rest to other

@@ -14,7 +14,7 @@ export function dueWork(
 ): DueWork {
   return {
     due: async (now, limit) => {
-      await store.restPipelines(now);
+      await store.postponeWakeUps(now);
       const [pipelines, work] = await Promise.all([
         store.duePipelines(now, limit),
         store.claimableWork(now, limit),

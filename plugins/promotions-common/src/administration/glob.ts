@@ -6,29 +6,32 @@
  * @public
  */
 export function matchesGlob(pattern: string, text: string): boolean {
-  let at = 0;
-  let position = 0;
+  let patternIndex = 0;
+  let textIndex = 0;
   /** Index of the last `*`, and the end of the text that it has consumed. */
-  let star = -1;
-  let reach = 0;
-  while (position < text.length) {
-    if (pattern[at] === '*') {
-      star = at;
-      reach = position;
-      at += 1;
-    } else if (pattern[at] === '?' || pattern[at] === text[position]) {
-      at += 1;
-      position += 1;
-    } else if (star >= 0) {
-      reach += 1;
-      position = reach;
-      at = star + 1;
+  let starIndex = -1;
+  let starMatchEnd = 0;
+  while (textIndex < text.length) {
+    if (pattern[patternIndex] === '*') {
+      starIndex = patternIndex;
+      starMatchEnd = textIndex;
+      patternIndex += 1;
+    } else if (
+      pattern[patternIndex] === '?' ||
+      pattern[patternIndex] === text[textIndex]
+    ) {
+      patternIndex += 1;
+      textIndex += 1;
+    } else if (starIndex >= 0) {
+      starMatchEnd += 1;
+      textIndex = starMatchEnd;
+      patternIndex = starIndex + 1;
     } else {
       return false;
     }
   }
-  while (pattern[at] === '*') {
-    at += 1;
+  while (pattern[patternIndex] === '*') {
+    patternIndex += 1;
   }
-  return at === pattern.length;
+  return patternIndex === pattern.length;
 }

@@ -22,7 +22,7 @@ import * as model from '../model';
 import * as schemas from './schemas';
 import { errorSchema, refusedSchema } from './schemas/errors';
 
-const named: Record<string, z.ZodType> = {
+const namedSchemas: Record<string, z.ZodType> = {
   ApproveRequest: schemas.approveSchema,
   ArchivePage: archivePageSchema,
   ArchivedRecord: schemas.archivedRecordSchema,
@@ -115,19 +115,21 @@ const uri = (name: string) => `#/components/schemas/${name}`;
 export const componentSchemas = {
   toJson(): JsonObject {
     const registry = z.registry<{ id: string }>();
-    for (const [id, schema] of Object.entries(named)) {
+    for (const [id, schema] of Object.entries(namedSchemas)) {
       registry.add(schema, { id });
     }
-    const made = z.toJSONSchema(registry, { uri, io: 'input' }).schemas;
+    const generated = z.toJSONSchema(registry, { uri, io: 'input' }).schemas;
     return Object.fromEntries(
-      Object.entries(made).map(([name, { $schema, $id, ...schema }]) => [
+      Object.entries(generated).map(([name, { $schema, $id, ...schema }]) => [
         name,
         schema as JsonObject,
       ]),
     );
   },
   reference(schema: z.ZodType): JsonObject {
-    const entry = Object.entries(named).find(([, known]) => known === schema);
+    const entry = Object.entries(namedSchemas).find(
+      ([, candidate]) => candidate === schema,
+    );
     if (!entry) {
       throw new Error(
         'An API schema is not registered as an OpenAPI component',

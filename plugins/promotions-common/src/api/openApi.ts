@@ -5,7 +5,7 @@ import { operations } from './operations';
 import { Operation } from './operations/operation';
 import { errorSchema } from './schemas/errors';
 
-const refusalMeanings: Record<number, string> = {
+const errorDescriptions: Record<number, string> = {
   400: 'Invalid request. The message lists the invalid fields.',
   401: 'Missing or invalid credentials.',
   403: 'You can read the resource, but lack permission for this action.',
@@ -96,34 +96,34 @@ function operationObject(operation: Operation): JsonObject {
   return object;
 }
 
-function parameters(place: string, schema: z.ZodObject): JsonObject[] {
+function parameters(location: string, schema: z.ZodObject): JsonObject[] {
   return Object.entries(schema.shape).map(([name, field]) => {
-    const { $schema, ...described } = z.toJSONSchema(field as z.ZodType, {
+    const { $schema, ...fieldSchema } = z.toJSONSchema(field as z.ZodType, {
       io: 'output',
     });
     return {
       name,
-      in: place,
+      in: location,
       required: !(field as z.ZodType).safeParse(undefined).success,
-      schema: described as JsonObject,
+      schema: fieldSchema as JsonObject,
     };
   });
 }
 
 function responses(operation: Operation): JsonObject {
-  const answers: Record<string, JsonObject> = {};
+  const byStatus: Record<string, JsonObject> = {};
   for (const [status, description] of Object.entries(operation.success)) {
-    answers[status] = operation.result
+    byStatus[status] = operation.result
       ? { description, content: json(operation.result) }
       : { description };
   }
   for (const [status, description] of Object.entries(refusals(operation))) {
-    answers[status] = {
+    byStatus[status] = {
       description,
       content: json((status === '409' && operation.conflict) || errorSchema),
     };
   }
-  return answers;
+  return byStatus;
 }
 
 function refusals(operation: Operation): Record<number, string> {
@@ -134,7 +134,7 @@ function refusals(operation: Operation): Record<number, string> {
     ...(Object.keys(operation.params.shape).length > 0 ? [404] : []),
   ];
   return {
-    ...Object.fromEntries(statuses.map(s => [s, refusalMeanings[s]])),
+    ...Object.fromEntries(statuses.map(s => [s, errorDescriptions[s]])),
     ...operation.refusals,
   };
 }

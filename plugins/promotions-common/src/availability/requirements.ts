@@ -6,23 +6,26 @@ import {
   Requirement,
   Stage,
 } from '../model';
-import { listed, personName, sentence } from '../support/sentences';
+import { formatList, personName, sentence } from '../support/sentences';
 import { toInstant, toMillis } from '../time/instant';
 import { AvailabilityFacts, UpstreamFacts } from './assess';
 import { ApplyingRejection } from './rejections';
 import { soakRequirement } from './soakRequirement';
 import { UpstreamProgress } from './upstreams';
 
-function notAsked(id: 'upstream' | 'soak', message: string): Requirement {
+function notEvaluated(id: 'upstream' | 'soak', message: string): Requirement {
   return Object.freeze({ id, kind: id, status: 'NotEvaluated', message });
 }
 
 const WHILE_REJECTED = {
-  upstream: notAsked('upstream', 'Evaluated once the rejection is withdrawn.'),
-  soak: notAsked('soak', 'Evaluated once the rejection is withdrawn.'),
+  upstream: notEvaluated(
+    'upstream',
+    'Evaluated once the rejection is withdrawn.',
+  ),
+  soak: notEvaluated('soak', 'Evaluated once the rejection is withdrawn.'),
 };
 
-const SOAK_NOT_ASKED = notAsked(
+const SOAK_NOT_EVALUATED = notEvaluated(
   'soak',
   'Evaluated once enough upstream stages have verified it.',
 );
@@ -70,7 +73,7 @@ export function availabilityRequirements(
     if (soak) {
       requirements.push(soakRequirement(soak, now));
     } else if (soaks) {
-      requirements.push(SOAK_NOT_ASKED);
+      requirements.push(SOAK_NOT_EVALUATED);
     }
   }
   return requirements;
@@ -80,12 +83,12 @@ const metOrigins = new WeakMap<Stage, Map<string, Requirement>>();
 
 /** Cached, because it is the same for all freight. */
 function originMet(stage: Stage, { origin }: FreightRequest): Requirement {
-  let ofStage = metOrigins.get(stage);
-  if (!ofStage) {
-    ofStage = new Map();
-    metOrigins.set(stage, ofStage);
+  let byOrigin = metOrigins.get(stage);
+  if (!byOrigin) {
+    byOrigin = new Map();
+    metOrigins.set(stage, byOrigin);
   }
-  let requirement = ofStage.get(origin);
+  let requirement = byOrigin.get(origin);
   if (!requirement) {
     requirement = Object.freeze({
       id: 'origin',
@@ -93,16 +96,16 @@ function originMet(stage: Stage, { origin }: FreightRequest): Requirement {
       status: 'Met',
       message: `${stage.name} accepts versions of ${originName(origin)}.`,
     });
-    ofStage.set(origin, requirement);
+    byOrigin.set(origin, requirement);
   }
   return requirement;
 }
 
 function originUnmet(stage: Stage, freight: FreightWithStatus): Requirement {
   const requested = stage.freight.map(({ origin }) => origin);
-  const takes =
+  const accepted =
     requested.length > 0
-      ? `It accepts versions of ${listed(requested.map(originName))}.`
+      ? `It accepts versions of ${formatList(requested.map(originName))}.`
       : 'It accepts no versions.';
   return {
     id: 'origin',
@@ -110,7 +113,7 @@ function originUnmet(stage: Stage, freight: FreightWithStatus): Requirement {
     status: 'Unmet',
     message: `${stage.name} does not accept versions of ${originName(
       freight.origin,
-    )}. ${takes}`,
+    )}. ${accepted}`,
     details: { origin: freight.origin, requested },
   };
 }
@@ -194,14 +197,14 @@ function direct(
 }
 
 /** Cache shared by all freight with the same upstream progress. */
-const told = new WeakMap<UpstreamProgress, Requirement>();
+const upstreamRequirements = new WeakMap<UpstreamProgress, Requirement>();
 
 function upstreamRequirement(
   { sources }: FreightRequest,
   { progress, enoughAt }: UpstreamFacts,
 ): Requirement {
   const { required, verified, missing } = progress;
-  let requirement = told.get(progress);
+  let requirement = upstreamRequirements.get(progress);
   if (!requirement) {
     const met = verified.length >= required;
     requirement = Object.freeze({
@@ -217,7 +220,7 @@ function upstreamRequirement(
         missing,
       },
     });
-    told.set(progress, requirement);
+    upstreamRequirements.set(progress, requirement);
   }
   return enoughAt === undefined
     ? requirement
@@ -240,9 +243,9 @@ function upstreamMessage(
   }
   const share = `Verified in ${verified.length} of ${count} upstream stages`;
   if (verified.length >= required) {
-    return `${share}: ${listed(verified)}.`;
+    return `${share}: ${formatList(verified)}.`;
   }
   const needed = required < count ? `, ${required} required` : '';
 
-  return `${share}${needed}; not yet verified in ${listed(missing)}.`;
+  return `${share}${needed}; not yet verified in ${formatList(missing)}.`;
 }

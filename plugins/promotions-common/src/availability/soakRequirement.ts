@@ -1,5 +1,5 @@
 import { Requirement } from '../model';
-import { listed, roughly } from '../support/sentences';
+import { formatList, formatRoundedDuration } from '../support/sentences';
 import { toInstant } from '../time/instant';
 import { SoakFacts, StageSoak } from './soak';
 
@@ -52,11 +52,12 @@ function soakMessage(
   { stages, requiredMs, required, enoughAt }: SoakFacts,
   now: number,
 ): string {
-  const asked = roughly(requiredMs);
-  const names = (soaks: StageSoak[]) => listed(soaks.map(({ stage }) => stage));
+  const duration = formatRoundedDuration(requiredMs);
+  const names = (soaks: StageSoak[]) =>
+    formatList(soaks.map(({ stage }) => stage));
   const soaked = stages.filter(({ soakedAt }) => soakedAt <= now);
   if (enoughAt <= now) {
-    return `Soaked for ${asked} in ${names(soaked)}.`;
+    return `Soaked for ${duration} in ${names(soaked)}.`;
   }
   const soaking = stages.filter(
     ({ soakedAt }) => soakedAt > now && soakedAt !== Infinity,
@@ -66,13 +67,13 @@ function soakMessage(
     required > 1 ? `Soaked in ${soaked.length} of ${required} stages. ` : '';
   return `${share}${[
     ...(soaking.length > 0
-      ? [`Soaking for ${asked} in ${names(soaking)}.`]
+      ? [`Soaking for ${duration} in ${names(soaking)}.`]
       : []),
     ...gone.map(
       ({ stage, heldMs }) =>
-        `Replaced in ${stage} after ${roughly(
+        `Replaced in ${stage} after ${formatRoundedDuration(
           heldMs,
-        )} of the ${asked} soak time.`,
+        )} of the ${duration} soak time.`,
     ),
   ].join(' ')}`;
 }

@@ -18,10 +18,13 @@ export function requiredUpstreams(
   strategy: AvailabilityStrategy,
   count: number,
 ): number {
-  return Math.max(1, asked(strategy, count));
+  return Math.max(1, countForStrategy(strategy, count));
 }
 
-function asked(strategy: AvailabilityStrategy, count: number): number {
+function countForStrategy(
+  strategy: AvailabilityStrategy,
+  count: number,
+): number {
   if (typeof strategy === 'object') {
     return 'quorum' in strategy
       ? strategy.quorum

@@ -23,14 +23,14 @@ export interface Upstreams {
   progress(verifiedBy: string): UpstreamProgress;
 }
 
-const known = new WeakMap<FreightRequest, Upstreams>();
+const cache = new WeakMap<FreightRequest, Upstreams>();
 
 /** Cached per request, because thousands of freight share it. */
 export function upstreamsOf(request: FreightRequest): Upstreams {
-  let upstreams = known.get(request);
+  let upstreams = cache.get(request);
   if (!upstreams) {
     upstreams = makeUpstreams(request);
-    known.set(request, upstreams);
+    cache.set(request, upstreams);
   }
   return upstreams;
 }

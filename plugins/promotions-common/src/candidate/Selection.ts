@@ -10,7 +10,7 @@ import {
   Stage,
 } from '../model';
 import { mayOvertake } from '../steps/superseding';
-import { listed } from '../support/sentences';
+import { formatList } from '../support/sentences';
 import { compareInstants, compareText } from '../time/instant';
 
 /** Queries for selecting freight for a stage, on one snapshot at one time. */
@@ -45,11 +45,11 @@ export class Selection {
 
   /** The current freight of the origin in this stage. */
   current(origin: string): FreightWithStatus | undefined {
-    return this.runs(this.stage.name, origin);
+    return this.currentIn(this.stage.name, origin);
   }
 
   /** The current freight of the origin in the given stage. */
-  runs(stage: string, origin: string): FreightWithStatus | undefined {
+  currentIn(stage: string, origin: string): FreightWithStatus | undefined {
     const id = this.index.current(stage, origin);
     return id === undefined ? undefined : this.index.freight(id);
   }
@@ -68,7 +68,7 @@ export class Selection {
       .rollbacks(freight)
       .map(({ stage }) => (this.#hidden?.has(stage) ? 'another stage' : stage));
     return stages.length > 0
-      ? `${freightVersion(freight)} was rolled back in ${listed([
+      ? `${freightVersion(freight)} was rolled back in ${formatList([
           ...new Set(stages),
         ])}.`
       : undefined;
@@ -114,11 +114,11 @@ export class Selection {
     return this.index
       .promotions(this.stage.name)
       .filter(promotion => promotion.freight.includes(freight))
-      .sort(newestAsked)[0];
+      .sort(newestCreatedFirst)[0];
   }
 }
 
 /** Sorts promotions by creation time, newest first. */
-export function newestAsked(a: Promotion, b: Promotion): number {
+export function newestCreatedFirst(a: Promotion, b: Promotion): number {
   return compareInstants(b.createdAt, a.createdAt) || compareText(b.id, a.id);
 }

@@ -88,7 +88,7 @@ function matchUpstream(
     };
   }
   const name = selection.upstreamName(upstream);
-  const freight = selection.runs(upstream, origin);
+  const freight = selection.currentIn(upstream, origin);
   if (!freight) {
     return {
       message: `No version of ${originName(origin)} in ${name}.`,

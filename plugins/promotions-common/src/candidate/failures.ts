@@ -11,7 +11,7 @@ import {
 import { hasReturned } from '../state/rollbacks';
 import { personName } from '../support/sentences';
 import { compareInstants, compareText } from '../time/instant';
-import { newestAsked } from './Selection';
+import { newestCreatedFirst } from './Selection';
 
 /**
  * Lists freight whose latest attempt in a stage failed or was rolled back,
@@ -58,7 +58,7 @@ function newestAttempts(
     }
     for (const id of promotion.freight) {
       const other = newest.get(id);
-      if (!other || newestAsked(promotion, other) < 0) {
+      if (!other || newestCreatedFirst(promotion, other) < 0) {
         newest.set(id, promotion);
       }
     }

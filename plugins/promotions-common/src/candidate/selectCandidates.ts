@@ -11,7 +11,7 @@ import {
   Stage,
 } from '../model';
 import { own } from '../support/own';
-import { listed, personName, sentence } from '../support/sentences';
+import { formatList, personName, sentence } from '../support/sentences';
 import { chooseFreight } from './choose';
 import { Selection } from './Selection';
 import { nextTogether } from './together';
@@ -60,14 +60,14 @@ export function selectCandidates(options: {
   const selection = new Selection(options);
   const { stage, snapshot } = options;
   const policy = own(snapshot.autoPromotion, stage.name);
-  const ofSet =
-    stage.promotion.together && !switchedOff(selection, policy)
+  const setOutcome =
+    stage.promotion.together && !disabledReason(selection, policy)
       ? outcomeOfSet(selection, options)
       : undefined;
   return stage.freight.map(request => ({
     origin: request.origin,
     ...(policy?.policy === undefined ? {} : { policy: policy.policy }),
-    ...(ofSet?.(request) ?? outcome(selection, policy, request)),
+    ...(setOutcome?.(request) ?? outcome(selection, policy, request)),
   }));
 }
 
@@ -78,20 +78,20 @@ function outcome(
   policy: AutoPromotion | undefined,
   request: FreightRequest,
 ): Outcome {
-  const off = switchedOff(selection, policy);
+  const off = disabledReason(selection, policy);
   if (off) {
     return { promote: null, candidate: null, reason: 'policy', message: off };
   }
   const { freight, message } = chooseFreight(selection, request);
-  const passedOver =
+  const skipped =
     held(selection, request.origin) ??
     inFlight(selection, request.origin, freight) ??
     (freight
-      ? behind(selection, freight, message)
+      ? currentOrFailed(selection, freight, message)
       : { reason: 'none' as const, message });
   const candidate = freight?.id ?? null;
-  return passedOver
-    ? { promote: null, candidate, ...passedOver }
+  return skipped
+    ? { promote: null, candidate, ...skipped }
     : { promote: candidate, candidate, message };
 }
 
@@ -108,8 +108,10 @@ function outcomeOfSet(
     return undefined;
   }
   const message = `Next for ${stage.name}: ${setName(members)}.`;
-  const tried = members.map(member => behind(selection, member, message));
-  const passedOver =
+  const tried = members.map(member =>
+    currentOrFailed(selection, member, message),
+  );
+  const skipped =
     [
       ...stage.freight.map(({ origin }) => held(selection, origin)),
       ...stage.freight.map(({ origin }) =>
@@ -122,8 +124,8 @@ function outcomeOfSet(
   return ({ origin }) => {
     const id = members.find(member => member.origin === origin)?.id ?? null;
     const candidate = id ?? selection.current(origin)?.id ?? null;
-    return passedOver
-      ? { promote: null, candidate, ...passedOver }
+    return skipped
+      ? { promote: null, candidate, ...skipped }
       : { promote: id, candidate, message, ...(!id && { reason: 'current' }) };
   };
 }
@@ -132,7 +134,7 @@ function notReady(
   selection: Selection,
   options: Options,
   members: FreightWithStatus[],
-): PassedOver | undefined {
+): Skipped | undefined {
   const { stage } = options;
   const missing = stage.freight.find(
     ({ origin }) =>
@@ -152,13 +154,13 @@ function notReady(
     : { reason: 'none', message: whyNot(memberName(member), decision) };
 }
 
-interface PassedOver {
+interface Skipped {
   reason: CandidateReason;
   message: string;
 }
 
 /** Returns the reason if automatic promotion to the stage is off. */
-function switchedOff(
+function disabledReason(
   { stage, index }: Selection,
   policy: AutoPromotion | undefined,
 ): string | undefined {
@@ -181,7 +183,7 @@ function switchedOff(
 function held(
   { index, stage }: Selection,
   origin: string,
-): PassedOver | undefined {
+): Skipped | undefined {
   const hold = index.snapshot.holds.find(
     ({ stage: name, origin: of }) => name === stage.name && of === origin,
   );
@@ -200,13 +202,13 @@ function inFlight(
   selection: Selection,
   origin: string,
   candidate: FreightWithStatus | FreightWithStatus[] | undefined,
-): PassedOver | undefined {
+): Skipped | undefined {
   const { index, stage } = selection;
   const promotion = selection.inFlight(origin, candidate);
   if (!promotion) {
     return undefined;
   }
-  const names = listed(versionsIn(index.snapshot, promotion.freight));
+  const names = formatList(versionsIn(index.snapshot, promotion.freight));
   const are = promotion.freight.length === 1 ? 'is' : 'are';
   return {
     reason: 'inFlight',
@@ -218,11 +220,11 @@ function inFlight(
 }
 
 /** Skips freight that is already current or has failed before. */
-function behind(
+function currentOrFailed(
   selection: Selection,
   freight: FreightWithStatus,
   message: string,
-): PassedOver | undefined {
+): Skipped | undefined {
   const { index, stage } = selection;
   if (freight.id === selection.current(freight.origin)?.id) {
     return { reason: 'current', message };

@@ -57,7 +57,7 @@ export function suggestFreight(options: {
     return { freight, decision, current: false, message };
   }
   const origins = stage.freight.map(({ origin }) => origin);
-  const all = inOrder(origins.map(origin => selection.newer(origin)));
+  const all = mergeSorted(origins.map(origin => selection.newer(origin)));
   const newer = withoutFailed(
     options,
     all.filter(freight => !selection.index.isSuspect(freight)),
@@ -102,7 +102,7 @@ function withoutFailed(
 }
 
 /** Maximum number of older freight to evaluate in `requestable`. */
-const MAX_ASKED = 20;
+const MAX_EVALUATED = 20;
 
 /**
  * Picks the newest of the ineligible freight. If that is blocked, prefers the
@@ -115,9 +115,9 @@ function requestable(
   const decision = selection.decide(newest);
   if (decision.verdict === 'Blocked') {
     const reaches = selection.index.reaching(selection.stage);
-    for (const freight of older.filter(reaches).slice(0, MAX_ASKED)) {
+    for (const freight of older.filter(reaches).slice(0, MAX_EVALUATED)) {
       const other = selection.decide(freight);
-      if (other.verdict === 'Waiting' && waitsForPeople(other)) {
+      if (other.verdict === 'Waiting' && waitsOnlyForApproval(other)) {
         return { freight, decision: other };
       }
     }
@@ -125,14 +125,14 @@ function requestable(
   return { freight: newest, decision };
 }
 
-function waitsForPeople({ requirements }: Decision): boolean {
+function waitsOnlyForApproval({ requirements }: Decision): boolean {
   return requirements.every(
     ({ kind, status }) => status !== 'Waiting' || kind === 'approval',
   );
 }
 
 /** Merges lists that are already sorted. */
-function inOrder(
+function mergeSorted(
   lists: ReadonlyArray<readonly FreightWithStatus[]>,
 ): readonly FreightWithStatus[] {
   return lists.length === 1 ? lists[0] : lists.flat().sort(compareFreight);

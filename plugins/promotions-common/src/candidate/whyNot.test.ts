@@ -9,9 +9,9 @@ describe('toldByName', () => {
     ['soak', 'Not now.'],
     ['window', 'office: Not now.'],
     ['freeze', 'office: Not now.'],
-  ])('formats a %s requirement as %s', (kind, told) => {
+  ])('formats a %s requirement as %s', (kind, expected) => {
     expect(
       toldByName({ id: 'office', kind, status: 'Unmet', message: 'Not now.' }),
-    ).toBe(told);
+    ).toBe(expected);
   });
 });

@@ -1,4 +1,4 @@
-import { toldHere } from '../decision/toldHere';
+import { toldHere } from '../decision/redactedMessage';
 import { freightVersion } from '../freight';
 import { Decision, Freight, Requirement, Stage } from '../model';
 
@@ -55,8 +55,8 @@ export function openRequirement({ requirements }: Decision): string {
  * @public
  */
 export function toldByName(requirement: Requirement): string {
-  const told = toldHere(requirement);
+  const message = toldHere(requirement);
   return AVAILABILITY.includes(requirement.kind)
-    ? told
-    : `${requirement.id}: ${told}`;
+    ? message
+    : `${requirement.id}: ${message}`;
 }

@@ -17,7 +17,7 @@ const decision: Decision = {
   eligibleAt: null,
 };
 
-function answering(status: number, body?: unknown) {
+function mockFetch(status: number, body?: unknown) {
   const requests: Array<{ url: string; init: RequestInit }> = [];
   const fetchApi = {
     fetch: async (url: any, init: any) => {
@@ -33,7 +33,7 @@ function answering(status: number, body?: unknown) {
 
 describe('PromotionsClient', () => {
   it('sends only the defined query parameters', async () => {
-    const { requests, fetchApi } = answering(200, { items: [] });
+    const { requests, fetchApi } = mockFetch(200, { items: [] });
     const client = new PromotionsClient({ discoveryApi, fetchApi });
 
     const page = await client.listPipelines({
@@ -50,7 +50,7 @@ describe('PromotionsClient', () => {
   });
 
   it('encodes path parameters', async () => {
-    const { requests, fetchApi } = answering(204);
+    const { requests, fetchApi } = mockFetch(204);
     const client = new PromotionsClient({ discoveryApi, fetchApi });
 
     await client.liftHold('p1', { stage: 'a/b?c', origin: 'ä' });
@@ -63,7 +63,7 @@ describe('PromotionsClient', () => {
 
   it('promotes with an idempotency key', async () => {
     const answer = { outcome: 'created', decision, steps: [] };
-    const { requests, fetchApi } = answering(201, answer);
+    const { requests, fetchApi } = mockFetch(201, answer);
     const client = new PromotionsClient({ discoveryApi, fetchApi });
     const request = { stage: 'prod', freight: 'f1' };
 
@@ -83,7 +83,7 @@ describe('PromotionsClient', () => {
   });
 
   it('throws PromotionRefusedError with the decision', async () => {
-    const { fetchApi } = answering(409, {
+    const { fetchApi } = mockFetch(409, {
       error: { name: 'PromotionRefusedError', message: 'Not now.' },
       response: { statusCode: 409 },
       decision,
@@ -106,7 +106,7 @@ describe('PromotionsClient', () => {
       error: { name: 'ConflictError', message: 'The key was used.' },
       response: { statusCode: 409 },
     };
-    const { fetchApi } = answering(409, body);
+    const { fetchApi } = mockFetch(409, body);
     const client = new PromotionsClient({ discoveryApi, fetchApi });
 
     const refused = client.createPromotion('p1', {
@@ -121,7 +121,7 @@ describe('PromotionsClient', () => {
   it.each(['token-1', async () => 'token-1'])(
     'sends the configured token',
     async token => {
-      const { requests, fetchApi } = answering(200, {});
+      const { requests, fetchApi } = mockFetch(200, {});
       const client = new PromotionsClient({ discoveryApi, fetchApi, token });
 
       await client.getBoard('p1');

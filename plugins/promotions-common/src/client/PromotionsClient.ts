@@ -31,7 +31,7 @@ export interface ClientApi extends Required<PromotionsApi> {
 
 /** Takes the path parameters in order, then the body or the query. */
 type Method<O extends Operation> = (
-  ...given: Array<
+  ...args: Array<
     string | OperationTypes<O>['query'] | OperationTypes<O>['body'] | undefined
   >
 ) => Promise<OperationTypes<O>['result']>;

@@ -46,41 +46,43 @@ export async function callOperation<O extends Operation>(
 ): Promise<OperationTypes<O>['result']> {
   const { discoveryApi, fetchApi = globalFetch } = options;
   const baseUrl = await discoveryApi.getBaseUrl('promotions');
-  const response = await fetchApi.fetch(baseUrl + addressOf(operation, input), {
+  const response = await fetchApi.fetch(baseUrl + buildPath(operation, input), {
     method: operation.method.toUpperCase(),
-    headers: await headersOf(options, input),
+    headers: await buildHeaders(options, input),
     body: operation.body && JSON.stringify(input.body),
   });
   if (!response.ok) {
-    throw await errorOf(operation, response);
+    throw await toError(operation, response);
   }
   return operation.result && (await response.json());
 }
 
-async function headersOf(
+async function buildHeaders(
   { token }: PromotionsClientOptions,
   input: { headers?: Record<string, unknown>; body?: unknown },
 ): Promise<Record<string, string>> {
   const authorization = typeof token === 'function' ? await token() : token;
   return {
-    ...given(input.headers),
+    ...definedStrings(input.headers),
     ...(input.body !== undefined && { 'content-type': 'application/json' }),
     ...(authorization && { authorization: `Bearer ${authorization}` }),
   };
 }
 
-function addressOf(
+function buildPath(
   operation: Operation,
   input: { params?: Record<string, unknown>; query?: Record<string, unknown> },
 ): string {
   const path = operation.path.replace(/\{(\w+)\}/g, (_, parameter) =>
     encodeURIComponent(String(input.params?.[parameter])),
   );
-  const query = new URLSearchParams(given(input.query)).toString();
+  const query = new URLSearchParams(definedStrings(input.query)).toString();
   return query ? `${path}?${query}` : path;
 }
 
-function given(values: Record<string, unknown> = {}): Record<string, string> {
+function definedStrings(
+  values: Record<string, unknown> = {},
+): Record<string, string> {
   return Object.fromEntries(
     Object.entries(values)
       .filter(([, value]) => value !== undefined)
@@ -88,7 +90,7 @@ function given(values: Record<string, unknown> = {}): Record<string, string> {
   );
 }
 
-async function errorOf(
+async function toError(
   operation: Operation,
   response: Response,
 ): Promise<Error> {

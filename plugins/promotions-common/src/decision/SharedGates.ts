@@ -1,8 +1,8 @@
-import { GateQuestion } from '../gates/GateRule';
+import { GateContext } from '../gates/GateRule';
 import { Override } from '../model';
 import { toMillis } from '../time/instant';
 import { startJointSearch } from '../windows/searchCost';
-import { GateAsker } from './GateAsker';
+import { GateEvaluator } from './GateEvaluator';
 
 /** A period in which some gate is not met. All are first met at `metAt`. */
 interface Closed {
@@ -11,7 +11,7 @@ interface Closed {
 }
 
 /** Maximum number of cached periods. */
-const KEPT = 200;
+const MAX_CACHED_PERIODS = 200;
 
 /**
  * Limits the search, which is only long if the windows of several gates rarely
@@ -24,15 +24,15 @@ const MAX_TRIES = 5_000;
  * are cached for all freight.
  */
 export class SharedGates {
-  readonly #askers: readonly GateAsker[];
+  readonly #evaluators: readonly GateEvaluator[];
   /** Cache key for the common case without overrides. */
   readonly #keyOfAll: string;
   /** Keyed by the IDs of the gates that are not overridden. */
   readonly #closed = new Map<string, Closed[]>();
 
-  constructor(askers: readonly GateAsker[]) {
-    this.#askers = askers.filter(({ gate }) => gate.sameForAllFreight);
-    this.#keyOfAll = keyOf(this.#askers);
+  constructor(evaluators: readonly GateEvaluator[]) {
+    this.#evaluators = evaluators.filter(({ gate }) => gate.sameForAllFreight);
+    this.#keyOfAll = keyOf(this.#evaluators);
   }
 
   /**
@@ -40,40 +40,45 @@ export class SharedGates {
    * not overridden are met, or Infinity if none is found.
    */
   metFrom(
-    question: GateQuestion,
+    context: GateContext,
     overrides: readonly Override[] | undefined,
   ): number {
-    if (this.#askers.length === 0) {
-      return question.now;
+    if (this.#evaluators.length === 0) {
+      return context.now;
     }
     const passed = overrides && new Set(overrides.map(({ gate }) => gate));
-    const askers = passed
-      ? this.#askers.filter(({ gate }) => !passed.has(gate.id))
-      : this.#askers;
-    const key = passed ? keyOf(askers) : this.#keyOfAll;
+    const evaluators = passed
+      ? this.#evaluators.filter(({ gate }) => !passed.has(gate.id))
+      : this.#evaluators;
+    const key = passed ? keyOf(evaluators) : this.#keyOfAll;
     const closed = this.#closed.get(key) ?? [];
-    const { now } = question;
-    const known = closed.find(({ from, metAt }) => from <= now && now <= metAt);
-    if (known) {
-      return known.metAt;
+    const { now } = context;
+    const cached = closed.find(
+      ({ from, metAt }) => from <= now && now <= metAt,
+    );
+    if (cached) {
+      return cached.metAt;
     }
-    const metAt = search(askers, question);
+    const metAt = search(evaluators, context);
     closed.push({ from: now, metAt });
-    this.#closed.set(key, closed.slice(-KEPT));
+    this.#closed.set(key, closed.slice(-MAX_CACHED_PERIODS));
     return metAt;
   }
 }
 
 /** JSON keeps the key unambiguous for any gate IDs. */
-function keyOf(askers: readonly GateAsker[]): string {
-  return JSON.stringify(askers.map(({ gate }) => gate.id));
+function keyOf(evaluators: readonly GateEvaluator[]): string {
+  return JSON.stringify(evaluators.map(({ gate }) => gate.id));
 }
 
-function search(askers: readonly GateAsker[], question: GateQuestion): number {
-  let { now } = question;
+function search(
+  evaluators: readonly GateEvaluator[],
+  context: GateContext,
+): number {
+  let { now } = context;
   const mayContinue = startJointSearch();
   for (let tries = 0; tries < MAX_TRIES && mayContinue(); tries++) {
-    const later = openAgain(askers, { ...question, now });
+    const later = openAgain(evaluators, { ...context, now });
     if (later === now || later === Infinity) {
       return later;
     }
@@ -84,13 +89,13 @@ function search(askers: readonly GateAsker[], question: GateQuestion): number {
 
 /** Returns when every unmet gate has changed, or `now` if all are met. */
 function openAgain(
-  askers: readonly GateAsker[],
-  question: GateQuestion,
+  evaluators: readonly GateEvaluator[],
+  context: GateContext,
 ): number {
-  let later = question.now;
-  for (const asker of askers) {
-    question.id = asker.gate.id;
-    const { status, until } = asker.byItself(question, 'probe');
+  let later = context.now;
+  for (const evaluator of evaluators) {
+    context.id = evaluator.gate.id;
+    const { status, until } = evaluator.withoutOverrides(context, 'probe');
     if (status !== 'Met') {
       later = Math.max(later, until === undefined ? Infinity : toMillis(until));
     }

@@ -21,8 +21,8 @@ import {
   approvalsByFreight,
   environmentRejections,
   freightById,
-  itsFreight,
-  letThrough,
+  freightOf,
+  verifiedAndCleared,
   newestByOrigin,
 } from './lists';
 import { groups, StageGroups } from './StageGroups';
@@ -93,12 +93,12 @@ export class SnapshotIndex {
         rolledBackBy,
       ),
     );
-    this.#runs = once(() => new StageGroups(snapshot.runs, itsFreight));
+    this.#runs = once(() => new StageGroups(snapshot.runs, freightOf));
     this.#approvals = once(() => approvalsByFreight(snapshot.approvals));
     this.#overrides = once(
-      () => new StageGroups(snapshot.overrides, itsFreight),
+      () => new StageGroups(snapshot.overrides, freightOf),
     );
-    this.#checks = once(() => new StageGroups(snapshot.checks, itsFreight));
+    this.#checks = once(() => new StageGroups(snapshot.checks, freightOf));
     this.#locks = once(() => groups(snapshot.locks, ({ lock }) => lock));
     this.#dependencies = once(() =>
       groups(snapshot.dependencies, ({ relation, stage }) =>
@@ -125,7 +125,7 @@ export class SnapshotIndex {
    * stage: not cleared, and verified neither upstream nor in the stage.
    */
   reaching(stage: Stage): (freight: FreightWithStatus) => boolean {
-    const { verified, cleared } = letThrough(this.snapshot.freight);
+    const { verified, cleared } = verifiedAndCleared(this.snapshot.freight);
     const requests = stage.freight.map(({ origin, sources }) => ({
       origin,
       direct: sources.direct,
@@ -275,11 +275,11 @@ function newer(a: StageRun, b: StageRun): StageRun {
   return order < 0 ? b : a;
 }
 
-function once<T extends object>(make: () => T): () => T {
-  let made: T | undefined;
+function once<T extends object>(create: () => T): () => T {
+  let value: T | undefined;
   return () => {
-    made ??= make();
-    return made;
+    value ??= create();
+    return value;
   };
 }
 

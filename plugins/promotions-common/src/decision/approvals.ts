@@ -1,6 +1,6 @@
 import { Approval, ApprovalGate, PipelineSnapshot } from '../model';
 import { toMillis } from '../time/instant';
-import { asKept } from './approvers';
+import { normalizeRef } from './approvers';
 import { snapshotIndex } from './SnapshotIndex';
 
 /** When an approval expires, in epoch milliseconds. */
@@ -18,11 +18,12 @@ export function approvalExpiry(
  */
 export function hasApprovalExpired(
   gate: Pick<ApprovalGate, 'expiresAfter'>,
-  said: Pick<Approval, 'decision' | 'at'>,
+  approval: Pick<Approval, 'decision' | 'at'>,
   now: Date,
 ): boolean {
   return (
-    said.decision === 'approve' && approvalExpiry(gate, said) <= now.getTime()
+    approval.decision === 'approve' &&
+    approvalExpiry(gate, approval) <= now.getTime()
   );
 }
 
@@ -36,14 +37,14 @@ export function hasApprovalExpired(
  */
 export function isSelfApproval(
   gate: Pick<ApprovalGate, 'preventSelfApproval'>,
-  said: Pick<Approval, 'by' | 'decision'>,
+  approval: Pick<Approval, 'by' | 'decision'>,
   requestedBy: string | undefined,
 ): boolean {
   return (
     gate.preventSelfApproval &&
-    said.decision === 'approve' &&
+    approval.decision === 'approve' &&
     requestedBy !== undefined &&
-    asKept(requestedBy) === asKept(said.by)
+    normalizeRef(requestedBy) === normalizeRef(approval.by)
   );
 }
 

@@ -42,32 +42,34 @@ export function resolveApprovers(
 ): Approvers {
   const named = [
     ...new Set(
-      from.flatMap(ref => (ref === OWNER ? people.owners : [ref])).map(asKept),
+      from
+        .flatMap(ref => (ref === OWNER ? people.owners : [ref]))
+        .map(normalizeRef),
     ),
   ];
   const users = new Set<string>();
   const unknown = new Set<string>();
-  const unknownUsers = new Set(people.unknownUsers.map(asKept));
+  const unknownUsers = new Set(people.unknownUsers.map(normalizeRef));
   const seen = new Set(named);
   // The set grows during iteration, which visits each nested group once.
   for (const ref of seen) {
     const members = own(people.members, ref);
     if (members) {
-      members.forEach(member => seen.add(asKept(member)));
+      members.forEach(member => seen.add(normalizeRef(member)));
     } else if (!ref.startsWith('user:') || unknownUsers.has(ref)) {
       unknown.add(ref);
     } else {
       users.add(ref);
     }
   }
-  const asksOwner = from.includes(OWNER);
+  const includesOwner = from.includes(OWNER);
   return {
     anyone: from.length === 0,
     users,
     named,
     unknown: [...unknown].sort(compareText),
-    owners: asksOwner ? people.owners.map(asKept) : [],
-    unowned: asksOwner && people.owners.length === 0,
+    owners: includesOwner ? people.owners.map(normalizeRef) : [],
+    unowned: includesOwner && people.owners.length === 0,
   };
 }
 
@@ -79,10 +81,10 @@ export function resolveApprovers(
  * @public
  */
 export function isApprover(approvers: Approvers, user: string): boolean {
-  return approvers.anyone || approvers.users.has(asKept(user));
+  return approvers.anyone || approvers.users.has(normalizeRef(user));
 }
 
 /** Entity refs are compared in lower case. */
-export function asKept(ref: string): string {
+export function normalizeRef(ref: string): string {
   return ref.toLocaleLowerCase('en-US');
 }

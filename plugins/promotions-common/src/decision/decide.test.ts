@@ -275,7 +275,7 @@ describe('eligibleAt', () => {
   });
 
   it('is searched once for all freight if windows never overlap', () => {
-    const lookedAt = (count: number) => {
+    const countReads = (count: number) => {
       let reads = 0;
       const gates = windows(['0 9 * * 1'], ['0 9 * * 2']).map(gate =>
         Object.defineProperty({ ...gate }, 'deny', {
@@ -295,7 +295,7 @@ describe('eligibleAt', () => {
       }
       return reads;
     };
-    expect(lookedAt(50)).toBe(lookedAt(1));
+    expect(countReads(50)).toBe(countReads(1));
   });
 });
 

@@ -1,7 +1,7 @@
 import { Decision, FreightWithStatus, PipelineSnapshot, Stage } from '../model';
 import { toInstant } from '../time/instant';
 import { requesterOf } from './approvals';
-import { FreightQuestions, stageQuestions } from './evaluate';
+import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { hideStages } from './hideStages';
 import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
@@ -62,14 +62,14 @@ export function createDecider(
   const at = now.getTime();
   const atInstant = toInstant(at);
   return (stage, freight, requestedBy) => {
-    const asked = freightQuestions(
+    const evaluator = freightEvaluator(
       index,
       stage,
       freight,
       requestedBy,
       options.actor,
     );
-    const requirements = asked.requirementsAt(at, 'full');
+    const requirements = evaluator.requirementsAt(at, 'full');
     const verdict = verdictOf(requirements);
     const decision: Decision = {
       stage: stage.name,
@@ -84,8 +84,8 @@ export function createDecider(
           ? null
           : eligibleAt(
               requirements,
-              instant => asked.requirementsAt(instant, 'probe'),
-              instant => asked.sharedMetFrom(instant),
+              instant => evaluator.requirementsAt(instant, 'probe'),
+              instant => evaluator.sharedMetFrom(instant),
             ),
     };
     return hidden && hidden.size > 0
@@ -118,7 +118,7 @@ export function createEligibility(
   };
   return (stage, freight) =>
     mayReach(stage, freight) &&
-    freightQuestions(
+    freightEvaluator(
       index,
       stage,
       freight,
@@ -127,18 +127,18 @@ export function createEligibility(
     ).isEligibleAt(at);
 }
 
-function freightQuestions(
+function freightEvaluator(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
   requestedBy: string | undefined,
   actor: string | undefined,
-): FreightQuestions {
-  const questions = stageQuestions(index, stage, freight);
-  const requester = questions.asksPeople
+): FreightEvaluator {
+  const forStage = stageEvaluators(index, stage, freight);
+  const requester = forStage.needsRequester
     ? requestedBy ??
       requesterOf(index.snapshot, stage.name, freight.id) ??
       actor
     : undefined;
-  return new FreightQuestions(questions, freight, requester);
+  return new FreightEvaluator(forStage, freight, requester);
 }

@@ -13,7 +13,7 @@ import {
 import { Gate, Override } from '../model';
 import { createDecider, createEligibility } from './decide';
 import { gateFingerprint } from './fingerprint';
-import { GateAsker } from './GateAsker';
+import { GateEvaluator } from './GateEvaluator';
 import { SnapshotIndex } from './SnapshotIndex';
 
 const never: Gate = { kind: 'expression', name: 'no', expression: 'false' };
@@ -132,12 +132,12 @@ describe('createEligibility', () => {
     const prod = aStage('prod', { gates: [always, wait, release] });
     const freight = ['f2', 'f3', 'f4'].map(id => someFreight(id));
     const snapshot = aSnapshot([prod], { freight });
-    const asked = jest.spyOn(GateAsker.prototype, 'isPassed');
+    const spy = jest.spyOn(GateEvaluator.prototype, 'isPassed');
     const mayEnter = createEligibility(snapshot, NOW);
     expect(freight.some(one => mayEnter(prod, one))).toBe(false);
     // `always` is shared by all freight, so it runs first.
-    expect(asked).toHaveBeenCalledTimes(2 * freight.length);
-    asked.mockRestore();
+    expect(spy).toHaveBeenCalledTimes(2 * freight.length);
+    spy.mockRestore();
   });
 });
 

@@ -1,9 +1,9 @@
 import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
-import { EVALUATION_CLASSES, GateQuestion } from '../gates/GateRule';
+import { EVALUATION_CLASSES, GateContext } from '../gates/GateRule';
 import { FreightWithStatus, Override, Requirement, Stage } from '../model';
 import { isStale } from '../releasePlan/binding';
-import { GateAsker, Purpose } from './GateAsker';
+import { GateEvaluator, Purpose } from './GateEvaluator';
 import { withStaleOverrides } from './overrides';
 import { Direction, directionOf, gateFor } from './returning';
 import { SharedGates } from './SharedGates';
@@ -11,72 +11,75 @@ import { SnapshotIndex } from './SnapshotIndex';
 import { ruledGates } from './stageGates';
 
 /** The gate evaluators of a stage. */
-export interface StageQuestions {
+export interface StageEvaluators {
   index: SnapshotIndex;
   stage: Stage;
   /** In evaluation order. */
-  gates: readonly GateAsker[];
+  gates: readonly GateEvaluator[];
   /** The gates whose result is the same for all freight. */
   shared: SharedGates;
   /** All gates, split so that cheap and selective ones run first. */
-  quickestFirst: { known: readonly GateAsker[]; rest: readonly GateAsker[] };
+  cheapestFirst: {
+    cheap: readonly GateEvaluator[];
+    rest: readonly GateEvaluator[];
+  };
   /** Whether any gate needs to know who requested the promotion. */
-  asksPeople: boolean;
+  needsRequester: boolean;
 }
 
-type QuestionCache = WeakMap<SnapshotIndex, Map<Stage, StageQuestions>>;
+type EvaluatorCache = WeakMap<SnapshotIndex, Map<Stage, StageEvaluators>>;
 
 /** Cached with the snapshot, so that shared gates are evaluated once. */
-const caches: Record<Direction, QuestionCache> = {
+const caches: Record<Direction, EvaluatorCache> = {
   forward: new WeakMap(),
   back: new WeakMap(),
   moved: new WeakMap(),
 };
 
 /** Returns the gates that the freight must pass to enter the stage. */
-export function stageQuestions(
+export function stageEvaluators(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
-): StageQuestions {
+): StageEvaluators {
   const direction = directionOf(index, stage, freight);
   const cache = caches[direction];
-  let ofIndex = cache.get(index);
-  if (!ofIndex) {
-    ofIndex = new Map();
-    cache.set(index, ofIndex);
+  let byStage = cache.get(index);
+  if (!byStage) {
+    byStage = new Map();
+    cache.set(index, byStage);
   }
-  let questions = ofIndex.get(stage);
-  if (!questions) {
+  let evaluators = byStage.get(stage);
+  if (!evaluators) {
     const gates = ruledGates(index.snapshot, stage).map(
-      gate => new GateAsker(gateFor(direction, gate)),
+      gate => new GateEvaluator(gateFor(direction, gate)),
     );
-    questions = {
+    evaluators = {
       index,
       stage,
       gates,
-      quickestFirst: {
-        known: gates.filter(isKnown),
-        rest: gates.filter(asker => !isKnown(asker)),
+      cheapestFirst: {
+        cheap: gates.filter(isCheap),
+        rest: gates.filter(evaluator => !isCheap(evaluator)),
       },
       shared: new SharedGates(gates),
-      asksPeople: gates.some(({ gate }) => gate.class === 'people'),
+      needsRequester: gates.some(({ gate }) => gate.class === 'people'),
     };
-    ofIndex.set(stage, questions);
+    byStage.set(stage, evaluators);
   }
-  return questions;
+  return evaluators;
 }
 
 /** Shared results are cached, and approvals are a simple lookup. */
-function isKnown({ gate }: GateAsker): boolean {
+function isCheap({ gate }: GateEvaluator): boolean {
   return gate.sameForAllFreight || gate.class === 'people';
 }
 
 /**
  * Evaluates the requirements for one freight and stage at any point in time.
  */
-export class FreightQuestions {
-  readonly #questions: StageQuestions;
+export class FreightEvaluator {
+  readonly #evaluators: StageEvaluators;
   readonly #freight: FreightWithStatus;
   readonly #requestedBy: string | undefined;
   readonly #overrides: readonly Override[] | undefined;
@@ -84,14 +87,14 @@ export class FreightQuestions {
 
   /** @param requestedBy - Entity ref of the requester. */
   constructor(
-    questions: StageQuestions,
+    evaluators: StageEvaluators,
     freight: FreightWithStatus,
     requestedBy: string | undefined,
   ) {
-    this.#questions = questions;
+    this.#evaluators = evaluators;
     this.#freight = freight;
     this.#requestedBy = requestedBy;
-    const { index, stage } = questions;
+    const { index, stage } = evaluators;
     const overrides = index.overrides(stage.name)?.get(freight.id);
     const stale = overrides?.filter(one => isStale(index.snapshot, one));
     this.#overrides = overrides?.filter(one => !stale?.includes(one));
@@ -107,29 +110,31 @@ export class FreightQuestions {
    * @param purpose - With `probe`, messages may be empty or outdated.
    */
   requirementsAt(now: number, purpose: Purpose): Requirement[] {
-    const { index, stage, gates } = this.#questions;
+    const { index, stage, gates } = this.#evaluators;
     const freight = this.#freight;
     const facts = assessAvailability(stage, freight, now, index.rejections());
     const requirements = availabilityRequirements(stage, freight, facts, now);
     if (gates.length === 0) {
       return requirements;
     }
-    const question = this.#question(now, facts.availableFrom);
+    const context = this.#context(now, facts.availableFrom);
     let met = facts.available;
-    let asked: string = EVALUATION_CLASSES[0];
+    let currentClass: string = EVALUATION_CLASSES[0];
     let open = true;
-    const isForPeople = requirements.every(({ status }) => status !== 'Unmet');
-    for (const asker of gates) {
-      const { id, class: group } = asker.gate;
-      if (group !== asked) {
-        asked = group;
+    const acceptsApprovals = requirements.every(
+      ({ status }) => status !== 'Unmet',
+    );
+    for (const evaluator of gates) {
+      const { id, class: group } = evaluator.gate;
+      if (group !== currentClass) {
+        currentClass = group;
         open = open && met;
       }
-      question.id = id;
-      const isAsked = open || (group === 'people' && isForPeople);
-      const requirement = isAsked
-        ? asker.ask(question, this.#overrides, purpose)
-        : asker.notAsked;
+      context.id = id;
+      const shouldEvaluate = open || (group === 'people' && acceptsApprovals);
+      const requirement = shouldEvaluate
+        ? evaluator.evaluate(context, this.#overrides, purpose)
+        : evaluator.notEvaluated;
       met =
         met &&
         (requirement.status === 'Met' || requirement.status === 'Overridden');
@@ -137,9 +142,9 @@ export class FreightQuestions {
         this.#staleOverrides && purpose === 'full'
           ? withStaleOverrides(
               requirement,
-              asker.gate,
+              evaluator.gate,
               this.#staleOverrides,
-              question,
+              context,
             )
           : requirement,
       );
@@ -152,10 +157,10 @@ export class FreightQuestions {
    * first and stops at the first that is not met.
    */
   isEligibleAt(now: number): boolean {
-    const { index, stage, quickestFirst } = this.#questions;
+    const { index, stage, cheapestFirst } = this.#evaluators;
     // None of these gates uses `availableFrom`.
-    const question = this.#question(now, Infinity);
-    if (!this.#passes(quickestFirst.known, question)) {
+    const context = this.#context(now, Infinity);
+    if (!this.#passes(cheapestFirst.cheap, context)) {
       return false;
     }
     const facts = assessAvailability(
@@ -164,14 +169,14 @@ export class FreightQuestions {
       now,
       index.rejections(),
     );
-    question.availableFrom = facts.availableFrom;
-    return facts.available && this.#passes(quickestFirst.rest, question);
+    context.availableFrom = facts.availableFrom;
+    return facts.available && this.#passes(cheapestFirst.rest, context);
   }
 
-  #passes(askers: readonly GateAsker[], question: GateQuestion): boolean {
-    for (const asker of askers) {
-      question.id = asker.gate.id;
-      if (!asker.isPassed(question, this.#overrides)) {
+  #passes(evaluators: readonly GateEvaluator[], context: GateContext): boolean {
+    for (const evaluator of evaluators) {
+      context.id = evaluator.gate.id;
+      if (!evaluator.isPassed(context, this.#overrides)) {
         return false;
       }
     }
@@ -180,12 +185,12 @@ export class FreightQuestions {
 
   /** See {@link SharedGates.metFrom}. */
   sharedMetFrom(now: number): number {
-    const question = this.#question(now, Infinity);
-    return this.#questions.shared.metFrom(question, this.#overrides);
+    const context = this.#context(now, Infinity);
+    return this.#evaluators.shared.metFrom(context, this.#overrides);
   }
 
-  #question(now: number, availableFrom: number): GateQuestion {
-    const { index, stage } = this.#questions;
+  #context(now: number, availableFrom: number): GateContext {
+    const { index, stage } = this.#evaluators;
     return {
       index,
       stage,

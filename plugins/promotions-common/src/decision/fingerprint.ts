@@ -14,12 +14,12 @@ const fingerprints = new WeakMap<Gate, string>();
  * @public
  */
 export function gateFingerprint(gate: Gate): string {
-  let known = fingerprints.get(gate);
-  if (known === undefined) {
-    known = fingerprint(gate);
-    fingerprints.set(gate, known);
+  let cached = fingerprints.get(gate);
+  if (cached === undefined) {
+    cached = fingerprint(gate);
+    fingerprints.set(gate, cached);
   }
-  return known;
+  return cached;
 }
 
 /**

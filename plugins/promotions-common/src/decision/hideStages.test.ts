@@ -98,7 +98,7 @@ it.each<[Partial<Gate>, string[]]>([
 describe('the decision for a set', () => {
   it('is redacted for all members', () => {
     const { decision: own } = aPromotion('prod', 'f1', 'Pending');
-    const told = hideStages(
+    const redacted = hideStages(
       {
         ...own,
         with: [
@@ -118,7 +118,7 @@ describe('the decision for a set', () => {
       },
       () => true,
     );
-    expect(told.with?.[0].requirements).toHaveLength(1);
-    expect(JSON.stringify(told)).not.toContain('vault');
+    expect(redacted.with?.[0].requirements).toHaveLength(1);
+    expect(JSON.stringify(redacted)).not.toContain('vault');
   });
 });

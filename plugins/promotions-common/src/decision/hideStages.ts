@@ -21,7 +21,7 @@ export interface NamedStage {
 export type IsHidden = (stage: NamedStage) => boolean;
 
 /** Replacements for messages that would name a hidden stage. */
-const SENTENCES: Record<Requirement['status'], string> = {
+const REDACTED_MESSAGES: Record<Requirement['status'], string> = {
   Met: 'Met by a stage that you cannot view.',
   Waiting: 'Waiting for a stage that you cannot view.',
   Unmet: 'Blocked by a stage that you cannot view.',
@@ -72,13 +72,13 @@ function withoutStages(
   }
   const { details: _details, url: _url, who, ...rest } = requirement;
   // For other pipelines, `who` lists entities rather than stages.
-  const seen = named.some(({ pipelineId }) => pipelineId !== undefined)
+  const visible = named.some(({ pipelineId }) => pipelineId !== undefined)
     ? []
     : (who ?? []).filter(stage => !isHidden({ stage }));
   return {
     ...rest,
-    message: SENTENCES[requirement.status],
-    ...(seen.length > 0 && { who: seen }),
+    message: REDACTED_MESSAGES[requirement.status],
+    ...(visible.length > 0 && { who: visible }),
   };
 }
 
@@ -87,7 +87,7 @@ type Details = Record<string, unknown>;
 const NOTHING = () => [];
 
 /** Extracts the stages that a requirement's message names from its details. */
-const NAMED: Record<
+const STAGE_EXTRACTORS: Record<
   Requirement['kind'],
   (details: Details, who: string[]) => NamedStage[]
 > = {
@@ -105,9 +105,9 @@ const NAMED: Record<
   noUpstreamFailure: (_, who) => asStages(who),
   expression: ({ expression }) => stagesRead(expression),
   check: ({ expect }) => stagesRead(expect),
-  lock: ({ holder }) => [holder].filter(isElsewhere),
+  lock: ({ holder }) => [holder].filter(isInOtherPipeline),
   dependency: ({ dependencies }) =>
-    Array.isArray(dependencies) ? dependencies.filter(isElsewhere) : [],
+    Array.isArray(dependencies) ? dependencies.filter(isInOtherPipeline) : [],
 };
 
 /**
@@ -121,7 +121,9 @@ export function stagesOfRequirement({
   who = [],
 }: Requirement): NamedStage[] {
   // A newer version may have stored other kinds.
-  return Object.hasOwn(NAMED, kind) ? NAMED[kind](details, who) : [];
+  return Object.hasOwn(STAGE_EXTRACTORS, kind)
+    ? STAGE_EXTRACTORS[kind](details, who)
+    : [];
 }
 
 /**
@@ -158,7 +160,7 @@ function asStages(names: unknown): NamedStage[] {
   return Array.isArray(names) ? names.map(stage => ({ stage })) : [];
 }
 
-function isElsewhere(value: unknown): value is NamedStage {
+function isInOtherPipeline(value: unknown): value is NamedStage {
   const { pipelineId, stage } = (value ?? {}) as Partial<NamedStage>;
   return typeof pipelineId === 'string' && typeof stage === 'string';
 }

@@ -77,7 +77,7 @@ function decision(
   });
 }
 
-const asked = (
+const lastRequirement = (
   gates: Gate[],
   overrides: Override[],
   options?: Parameters<typeof decision>[2],
@@ -87,7 +87,7 @@ const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
 describe('an override', () => {
   it('does not apply to a gate that is not evaluated', () => {
-    const requirement = asked([wait], [override(wait, 30)], {
+    const requirement = lastRequirement([wait], [override(wait, 30)], {
       status: { verifiedIn: {} },
     });
     expect(requirement.status).toBe('NotEvaluated');
@@ -115,7 +115,9 @@ describe('an override', () => {
       },
     ];
     expect(
-      asked([calendar], [override(calendar, 90)], { snapshot: { checks } }),
+      lastRequirement([calendar], [override(calendar, 90)], {
+        snapshot: { checks },
+      }),
     ).toMatchObject({ status: 'Overridden', until: minutesAgo(-90) });
   });
 
@@ -139,17 +141,19 @@ describe('an override', () => {
 
   it('ends exactly at its expiry', () => {
     const overrides = [override(never, 30)];
-    expect(asked([never], overrides, { now: after(30) - 1 }).status).toBe(
-      'Overridden',
-    );
-    expect(asked([never], overrides, { now: after(30) })).toMatchObject({
+    expect(
+      lastRequirement([never], overrides, { now: after(30) - 1 }).status,
+    ).toBe('Overridden');
+    expect(
+      lastRequirement([never], overrides, { now: after(30) }),
+    ).toMatchObject({
       status: 'Unmet',
       message: 'false is false.',
     });
   });
 
   it('is ignored if the gate is met', () => {
-    const shown = asked([always], [override(always, 30)]);
+    const shown = lastRequirement([always], [override(always, 30)]);
     expect(shown.status).toBe('Met');
     expect(shown).not.toHaveProperty('override');
     expect(shown).not.toHaveProperty('until');
@@ -157,17 +161,17 @@ describe('an override', () => {
 
   it('ends when the gate is met without it', () => {
     // Verified an hour ago, so the wait ends in an hour.
-    expect(asked([wait], [override(wait, 90)])).toMatchObject({
+    expect(lastRequirement([wait], [override(wait, 90)])).toMatchObject({
       status: 'Overridden',
       until: minutesAgo(-60),
     });
-    expect(asked([wait], [override(wait, 30)])).toMatchObject({
+    expect(lastRequirement([wait], [override(wait, 30)])).toMatchObject({
       status: 'Overridden',
       until: minutesAgo(-30),
     });
-    expect(asked([wait], [override(wait, 90)], { now: after(60) }).status).toBe(
-      'Met',
-    );
+    expect(
+      lastRequirement([wait], [override(wait, 90)], { now: after(60) }).status,
+    ).toBe('Met');
   });
 
   it.each<[string, Partial<Override>]>([
@@ -177,7 +181,9 @@ describe('an override', () => {
     ['for another stage', { stage: 'staging' }],
     ['that has expired', { expiresAt: minutesAgo(0) }],
   ])('%s is ignored', (_, other) => {
-    expect(asked([never], [override(never, 30, other)]).status).toBe('Unmet');
+    expect(lastRequirement([never], [override(never, 30, other)]).status).toBe(
+      'Unmet',
+    );
   });
 
   it('with the latest expiry wins', () => {
@@ -187,7 +193,7 @@ describe('an override', () => {
       [short, long],
       [long, short],
     ]) {
-      expect(asked([never], overrides)).toMatchObject({
+      expect(lastRequirement([never], overrides)).toMatchObject({
         until: minutesAgo(-30),
         override: { id: 'o2' },
       });
@@ -210,13 +216,13 @@ describe('an override', () => {
 
   it('is not shown on a skipped gate', () => {
     const db: Gate = { kind: 'lock', name: 'db', lock: 'db' };
-    const shown = asked([never, db], [override(db, 30)]);
+    const shown = lastRequirement([never, db], [override(db, 30)]);
     expect(shown).toMatchObject({ id: 'db', status: 'NotEvaluated' });
     expect(shown).not.toHaveProperty('override');
   });
 
   it('overrides a missing approval and a rejection', () => {
-    const said = {
+    const rejection = {
       stage: 'prod',
       freight: 'f1',
       gate: 'release',
@@ -224,13 +230,13 @@ describe('an override', () => {
       decision: 'reject' as const,
       at: minutesAgo(3),
     };
-    expect(asked([release], [override(release, 30)])).toMatchObject({
+    expect(lastRequirement([release], [override(release, 30)])).toMatchObject({
       status: 'Overridden',
       approval: { missing: 1 },
     });
     expect(
-      asked([release], [override(release, 30)], {
-        snapshot: { approvals: [said] },
+      lastRequirement([release], [override(release, 30)], {
+        snapshot: { approvals: [rejection] },
       }).status,
     ).toBe('Overridden');
   });
@@ -247,9 +253,10 @@ describe('an override', () => {
       },
     ];
     expect(
-      asked([lock], [override(lock, 30)], { snapshot: { locks } }).status,
+      lastRequirement([lock], [override(lock, 30)], { snapshot: { locks } })
+        .status,
     ).toBe('Overridden');
-    expect(asked([lock], [override(lock, 30)]).status).toBe('Met');
+    expect(lastRequirement([lock], [override(lock, 30)]).status).toBe('Met');
   });
 
   it("overrides a policy's gate only by its full ID", () => {
@@ -257,13 +264,17 @@ describe('an override', () => {
       mandatoryGates: { prod: [{ policy: 'careful', gate: never }] },
     };
     expect(
-      asked([], [override(never, 30, { gate: 'careful/no' })], { snapshot }),
+      lastRequirement([], [override(never, 30, { gate: 'careful/no' })], {
+        snapshot,
+      }),
     ).toMatchObject({
       id: 'careful/no',
       policy: 'careful',
       status: 'Overridden',
     });
-    expect(asked([], [override(never, 30)], { snapshot }).status).toBe('Unmet');
+    expect(
+      lastRequirement([], [override(never, 30)], { snapshot }).status,
+    ).toBe('Unmet');
   });
 
   it.each(['origin', 'rejected', 'upstream', 'soak'])(

@@ -1,12 +1,12 @@
 import { Override, PipelineSnapshot, Requirement, Stage } from '../model';
-import { GateQuestion } from '../gates/GateRule';
+import { GateContext } from '../gates/GateRule';
 import { changesSince, isStale } from '../releasePlan/binding';
 import { instantName, personName, sentence } from '../support/sentences';
 import { toInstant, toMillis } from '../time/instant';
 import { StageGate, stageGates } from './stageGates';
 
 /** Whether the override is unexpired and matches the gate's fingerprint. */
-function passesOver(
+function appliesTo(
   override: Override,
   gate: Pick<StageGate, 'id' | 'fingerprint'>,
   now: number,
@@ -42,7 +42,7 @@ export function overridesInForce(
     const gate = gates.get(override.gate);
     return (
       gate !== undefined &&
-      passesOver(override, gate, now.getTime()) &&
+      appliesTo(override, gate, now.getTime()) &&
       !('pipeline' in snapshot && isStale(snapshot, override))
     );
   });
@@ -53,10 +53,10 @@ export function withStaleOverrides(
   requirement: Requirement,
   gate: Pick<StageGate, 'id' | 'fingerprint'>,
   stale: readonly Override[],
-  { index, stage, freight, now }: GateQuestion,
+  { index, stage, freight, now }: GateContext,
 ): Requirement {
   const { status, message } = requirement;
-  const found = stale.filter(override => passesOver(override, gate, now));
+  const found = stale.filter(override => appliesTo(override, gate, now));
   if (found.length === 0 || (status !== 'Waiting' && status !== 'Unmet')) {
     return requirement;
   }
@@ -77,7 +77,7 @@ export function overrideOf(
   now: number,
 ): Override | undefined {
   return overrides
-    .filter(override => passesOver(override, gate, now))
+    .filter(override => appliesTo(override, gate, now))
     .reduce<Override | undefined>(
       (longest, each) =>
         longest && !lastsLonger(each, longest) ? longest : each,

@@ -4,7 +4,7 @@ import { MINUTE, NOW } from '../__testUtils__/builders';
 import { Decision, PipelineSnapshot } from '../model';
 import { World, worlds } from './__testUtils__/worlds';
 import { createDecider, createEligibility, decide } from './decide';
-import { FreightQuestions, stageQuestions } from './evaluate';
+import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { verdictOf } from './instants';
 import { snapshotIndex } from './SnapshotIndex';
 
@@ -17,8 +17,8 @@ const decideAt = ({ snapshot, stage, freight }: World, at: number) =>
 
 /** The requirements of a decision, without its slow search for `eligibleAt`. */
 const requirementsAt = ({ snapshot, stage, freight }: World, at: number) =>
-  new FreightQuestions(
-    stageQuestions(snapshotIndex(snapshot), stage, freight),
+  new FreightEvaluator(
+    stageEvaluators(snapshotIndex(snapshot), stage, freight),
     freight,
     undefined,
   ).requirementsAt(at, 'full');

@@ -1,5 +1,5 @@
 import { compareFreight } from '../freight';
-import { GateAnswer } from '../gates/GateRule';
+import { GateResult } from '../gates/GateRule';
 import { FreightWithStatus, RequirementKind, Stage } from '../model';
 import { own } from '../support/own';
 import { SnapshotIndex } from './SnapshotIndex';
@@ -19,7 +19,7 @@ const READINESS: RequirementKind[] = [
  */
 const FREE_FORM: RequirementKind[] = ['check', 'expression'];
 
-const WAIVED: GateAnswer = Object.freeze({
+const WAIVED: GateResult = Object.freeze({
   status: 'Met',
   message: 'Not required: this stage has already verified the version.',
 });

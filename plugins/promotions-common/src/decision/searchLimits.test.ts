@@ -1,8 +1,8 @@
 import { NOW } from '../__testUtils__/builders';
 import { windowStatus } from '../gates/window/rule';
 import { Requirement } from '../model';
-import { aQuestion } from './__testUtils__/question';
-import { GateAsker } from './GateAsker';
+import { aGateContext } from './__testUtils__/gateContext';
+import { GateEvaluator } from './GateEvaluator';
 import { eligibleAt } from './instants';
 import { SharedGates } from './SharedGates';
 
@@ -31,7 +31,7 @@ describe('the search for eligibleAt gives up early on expensive windows', () => 
   it('that are never open together', () => {
     const askers = [1, 3].map(
       minute =>
-        new GateAsker({
+        new GateEvaluator({
           id: `window-${minute}`,
           kind: 'window',
           class: 'static',
@@ -40,7 +40,7 @@ describe('the search for eligibleAt gives up early on expensive windows', () => 
           evaluate: ({ now }) => ({ message: '', ...probe(minute, now) }),
         }),
     );
-    const question = aQuestion({ now: NOW.getTime() });
+    const question = aGateContext({ now: NOW.getTime() });
     expect(new SharedGates(askers).metFrom(question, undefined)).toBe(Infinity);
     expect(probes).toBeGreaterThan(2);
     expect(probes).toBeLessThan(50);

@@ -1,9 +1,9 @@
 import { MINUTE, minutesAgo, NOW } from '../__testUtils__/builders';
-import { GateAnswer } from '../gates/GateRule';
+import { GateResult } from '../gates/GateRule';
 import { Override } from '../model';
 import { toInstant } from '../time/instant';
-import { aQuestion } from './__testUtils__/question';
-import { GateAsker } from './GateAsker';
+import { aGateContext } from './__testUtils__/gateContext';
+import { GateEvaluator } from './GateEvaluator';
 import { SharedGates } from './SharedGates';
 import { RuledGate } from './stageGates';
 
@@ -11,13 +11,13 @@ const start = NOW.getTime();
 const at = (minute: number) => start + minute * MINUTE;
 
 /** A gate that is met in the second half of each period. */
-function inTurns(
+function periodicGate(
   id: string,
   period: number,
   overrides: Partial<RuledGate> = {},
 ) {
-  const asked: string[] = [];
-  const answer = (now: number): GateAnswer => {
+  const calls: string[] = [];
+  const answer = (now: number): GateResult => {
     const minute = Math.floor((now - start) / MINUTE);
     const half = Math.floor(minute / (period / 2));
     return {
@@ -33,29 +33,32 @@ function inTurns(
     fingerprint: id,
     sameForAllFreight: true,
     evaluate: ({ now }) => {
-      asked.push('evaluated');
+      calls.push('evaluated');
       return answer(now);
     },
     probe: ({ now }) => {
-      asked.push('probed');
+      calls.push('probed');
       const { status, until } = answer(now);
       return { status, until };
     },
     ...overrides,
   };
-  return { asker: new GateAsker(gate), gate, asked };
+  return { asker: new GateEvaluator(gate), gate, asked: calls };
 }
 
 const MINUTES = [17, 3, 4, 9, 10, 0, 21, 5, 14, 2, 33, 12, 1, 19, 11, 7];
 
 describe('a gate that is the same for all freight', () => {
   it('returns the right result for times in any order', () => {
-    const { asker } = inTurns('a', 10);
+    const { asker: evaluator } = periodicGate('a', 10);
     for (const purpose of ['probe', 'full', 'probe'] as const) {
       for (const minute of MINUTES) {
-        const question = aQuestion({ now: at(minute) });
-        const { status, until } = asker.byItself(question, purpose);
-        const fresh = inTurns('a', 10).asker.byItself(question, 'full');
+        const context = aGateContext({ now: at(minute) });
+        const { status, until } = evaluator.withoutOverrides(context, purpose);
+        const fresh = periodicGate('a', 10).asker.withoutOverrides(
+          context,
+          'full',
+        );
         expect([minute, status, until]).toEqual([
           minute,
           fresh.status,
@@ -66,24 +69,29 @@ describe('a gate that is the same for all freight', () => {
   });
 
   it('is probed once for as long as its status holds', () => {
-    const { asker, asked } = inTurns('a', 10);
+    const { asker: evaluator, asked: calls } = periodicGate('a', 10);
     for (const minute of [7, 5, 9, 8, 5, 6]) {
-      asker.byItself(aQuestion({ now: at(minute) }), 'probe');
+      evaluator.withoutOverrides(aGateContext({ now: at(minute) }), 'probe');
     }
-    expect(asked).toEqual(['probed', 'probed']);
-    asker.byItself(aQuestion({ now: at(2) }), 'probe');
-    asker.byItself(aQuestion({ now: at(12) }), 'probe');
+    expect(calls).toEqual(['probed', 'probed']);
+    evaluator.withoutOverrides(aGateContext({ now: at(2) }), 'probe');
+    evaluator.withoutOverrides(aGateContext({ now: at(12) }), 'probe');
     for (const minute of [2, 3, 6, 9, 12, 14]) {
-      asker.byItself(aQuestion({ now: at(minute) }), 'probe');
+      evaluator.withoutOverrides(aGateContext({ now: at(minute) }), 'probe');
     }
-    expect(asked).toHaveLength(4);
+    expect(calls).toHaveLength(4);
   });
 
   it('is fully evaluated once per instant', () => {
-    const { asker, asked } = inTurns('a', 10);
-    const first = asker.byItself(aQuestion({ now: at(2) }), 'full');
-    expect(asker.byItself(aQuestion({ now: at(2) }), 'full')).toBe(first);
-    expect(asked).toEqual(['evaluated']);
+    const { asker: evaluator, asked: calls } = periodicGate('a', 10);
+    const first = evaluator.withoutOverrides(
+      aGateContext({ now: at(2) }),
+      'full',
+    );
+    expect(
+      evaluator.withoutOverrides(aGateContext({ now: at(2) }), 'full'),
+    ).toBe(first);
+    expect(calls).toEqual(['evaluated']);
     expect(first).toEqual({
       id: 'a',
       kind: 'window',
@@ -91,17 +99,17 @@ describe('a gate that is the same for all freight', () => {
       message: 'a at 2',
       until: toInstant(at(5)),
     });
-    expect(asker.byItself(aQuestion({ now: at(3) }), 'full').message).toBe(
-      'a at 3',
-    );
+    expect(
+      evaluator.withoutOverrides(aGateContext({ now: at(3) }), 'full').message,
+    ).toBe('a at 3');
   });
 
   it('stays correct when the cache overflows', () => {
-    const { asker } = inTurns('a', 2);
+    const { asker: evaluator } = periodicGate('a', 2);
     for (let round = 0; round < 2; round++) {
       for (let minute = 450; minute >= 0; minute--) {
-        const question = aQuestion({ now: at(minute) });
-        expect(asker.byItself(question, 'probe').status).toBe(
+        const context = aGateContext({ now: at(minute) });
+        expect(evaluator.withoutOverrides(context, 'probe').status).toBe(
           minute % 2 === 0 ? 'Waiting' : 'Met',
         );
       }
@@ -109,8 +117,8 @@ describe('a gate that is the same for all freight', () => {
   });
 
   it('includes its policy in the NotEvaluated result', () => {
-    const { asker } = inTurns('a', 10, { policy: 'safe' });
-    expect(asker.notAsked).toEqual({
+    const { asker: evaluator } = periodicGate('a', 10, { policy: 'safe' });
+    expect(evaluator.notEvaluated).toEqual({
       id: 'a',
       kind: 'window',
       policy: 'safe',
@@ -122,31 +130,33 @@ describe('a gate that is the same for all freight', () => {
 
 describe('a gate that depends on the freight', () => {
   it('is evaluated every time', () => {
-    const { asker, asked } = inTurns('a', 10, { sameForAllFreight: false });
+    const { asker: evaluator, asked: calls } = periodicGate('a', 10, {
+      sameForAllFreight: false,
+    });
     for (const purpose of ['probe', 'probe', 'full', 'full'] as const) {
-      asker.byItself(aQuestion({ now: at(2) }), purpose);
+      evaluator.withoutOverrides(aGateContext({ now: at(2) }), purpose);
     }
-    expect(asked).toEqual(['probed', 'probed', 'evaluated', 'evaluated']);
+    expect(calls).toEqual(['probed', 'probed', 'evaluated', 'evaluated']);
   });
 
   it('falls back to evaluate if it has no probe', () => {
-    const { asker, asked } = inTurns('a', 10, {
+    const { asker: evaluator, asked: calls } = periodicGate('a', 10, {
       sameForAllFreight: false,
       probe: undefined,
     });
-    asker.byItself(aQuestion({ now: at(2) }), 'probe');
-    expect(asked).toEqual(['evaluated']);
+    evaluator.withoutOverrides(aGateContext({ now: at(2) }), 'probe');
+    expect(calls).toEqual(['evaluated']);
   });
 
   it('reuses the requirement for a constant result', () => {
-    const answer = Object.freeze<GateAnswer>({ status: 'Met', message: 'ok' });
-    const { asker } = inTurns('a', 10, {
+    const answer = Object.freeze<GateResult>({ status: 'Met', message: 'ok' });
+    const { asker: evaluator } = periodicGate('a', 10, {
       sameForAllFreight: false,
       evaluate: () => answer,
     });
-    const first = asker.byItself(aQuestion(), 'full');
+    const first = evaluator.withoutOverrides(aGateContext(), 'full');
     expect(first).toEqual({ id: 'a', kind: 'window', ...answer });
-    expect(asker.byItself(aQuestion(), 'full')).toBe(first);
+    expect(evaluator.withoutOverrides(aGateContext(), 'full')).toBe(first);
   });
 });
 
@@ -162,7 +172,10 @@ describe('SharedGates', () => {
     at: minutesAgo(1),
     expiresAt: minutesAgo(-60),
   });
-  const fourAndSix = () => [inTurns('four', 4).asker, inTurns('six', 6).asker];
+  const fourAndSix = () => [
+    periodicGate('four', 4).asker,
+    periodicGate('six', 6).asker,
+  ];
 
   /** The first minute from the given one in which both are met. */
   const together = (minute: number): number =>
@@ -172,8 +185,8 @@ describe('SharedGates', () => {
     const gates = new SharedGates(fourAndSix());
     for (let round = 0; round < 2; round++) {
       for (const minute of MINUTES) {
-        const question = aQuestion({ now: at(minute) });
-        expect([minute, gates.metFrom(question, undefined)]).toEqual([
+        const context = aGateContext({ now: at(minute) });
+        expect([minute, gates.metFrom(context, undefined)]).toEqual([
           minute,
           at(together(minute)),
         ]);
@@ -182,41 +195,43 @@ describe('SharedGates', () => {
   });
 
   it('searches once for all freight', () => {
-    const { asker, asked } = inTurns('a', 10);
-    const gates = new SharedGates([asker]);
+    const { asker: evaluator, asked: calls } = periodicGate('a', 10);
+    const gates = new SharedGates([evaluator]);
     for (let n = 0; n < 3; n++) {
-      gates.metFrom(aQuestion({ now: at(1) }), undefined);
+      gates.metFrom(aGateContext({ now: at(1) }), undefined);
     }
-    const before = asked.length;
-    gates.metFrom(aQuestion({ now: at(4) }), undefined);
-    expect(asked).toHaveLength(before);
+    const before = calls.length;
+    gates.metFrom(aGateContext({ now: at(4) }), undefined);
+    expect(calls).toHaveLength(before);
   });
 
   it('ignores overridden gates', () => {
     const gates = new SharedGates(fourAndSix());
     const from = (...passed: string[]) =>
-      gates.metFrom(aQuestion({ now: at(0) }), passed.map(overrideOf));
+      gates.metFrom(aGateContext({ now: at(0) }), passed.map(overrideOf));
     for (let n = 0; n < 2; n++) {
       expect(from()).toBe(at(3));
       expect(from('four')).toBe(at(3));
       expect(from('six')).toBe(at(2));
       expect(from('four', 'six')).toBe(at(0));
-      expect(gates.metFrom(aQuestion({ now: at(0) }), undefined)).toBe(at(3));
+      expect(gates.metFrom(aGateContext({ now: at(0) }), undefined)).toBe(
+        at(3),
+      );
     }
   });
 
   it('uses unambiguous cache keys', () => {
     const gates = new SharedGates([
-      inTurns('a', 4).asker,
-      inTurns('all', 6).asker,
-      inTurns('b', 10).asker,
-      inTurns('ab', 2).asker,
+      periodicGate('a', 4).asker,
+      periodicGate('all', 6).asker,
+      periodicGate('b', 10).asker,
+      periodicGate('ab', 2).asker,
     ]);
-    const question = aQuestion({ now: at(0) });
+    const context = aGateContext({ now: at(0) });
     const from = (...passed: string[]) =>
-      gates.metFrom(question, passed.map(overrideOf));
+      gates.metFrom(context, passed.map(overrideOf));
     for (let n = 0; n < 2; n++) {
-      expect(gates.metFrom(question, undefined)).toBe(at(15));
+      expect(gates.metFrom(context, undefined)).toBe(at(15));
       expect(from('a', 'ab', 'b')).toBe(at(3));
       expect(from('all', 'ab')).toBe(at(6));
       expect(from('all', 'a', 'b')).toBe(at(1));
@@ -224,18 +239,18 @@ describe('SharedGates', () => {
   });
 
   it('returns Infinity if a gate is never met, and now if there are no gates', () => {
-    const never = inTurns('never', 10, {
+    const never = periodicGate('never', 10, {
       probe: () => ({ status: 'Unmet' }),
     }).asker;
-    const own = inTurns('own', 10, {
+    const own = periodicGate('own', 10, {
       sameForAllFreight: false,
       probe: () => ({ status: 'Unmet' }),
     }).asker;
-    const question = aQuestion({ now: at(1) });
+    const context = aGateContext({ now: at(1) });
     expect(
-      new SharedGates([...fourAndSix(), never]).metFrom(question, undefined),
+      new SharedGates([...fourAndSix(), never]).metFrom(context, undefined),
     ).toBe(Infinity);
-    expect(new SharedGates([own]).metFrom(question, undefined)).toBe(at(1));
-    expect(new SharedGates([]).metFrom(question, undefined)).toBe(at(1));
+    expect(new SharedGates([own]).metFrom(context, undefined)).toBe(at(1));
+    expect(new SharedGates([]).metFrom(context, undefined)).toBe(at(1));
   });
 });

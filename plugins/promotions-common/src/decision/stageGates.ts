@@ -2,8 +2,8 @@ import { freezeRule } from '../gates/freeze';
 import {
   EVALUATION_CLASSES,
   EvaluationClass,
-  GateAnswer,
-  GateQuestion,
+  GateResult,
+  GateContext,
   GateRule,
 } from '../gates/GateRule';
 import { ruleOf } from '../gates/kinds';
@@ -39,11 +39,11 @@ export interface StageGate {
 export interface RuledGate extends StageGate {
   readonly class: EvaluationClass;
   readonly sameForAllFreight: boolean;
-  readonly evaluate: (question: GateQuestion) => GateAnswer;
+  readonly evaluate: (context: GateContext) => GateResult;
   /** Evaluates only the status, without a message. */
   readonly probe?: (
-    question: GateQuestion,
-  ) => Pick<GateAnswer, 'status' | 'until'>;
+    question: GateContext,
+  ) => Pick<GateResult, 'status' | 'until'>;
 }
 
 /** IDs of the availability requirements. */
@@ -69,13 +69,13 @@ export function ruledGates(
 ): RuledGate[] {
   const taken = new Set(RESERVED);
   const all = [
-    ...stage.gates.map(gate => ofGate(unique(gate.name, taken), gate)),
+    ...stage.gates.map(gate => fromGate(unique(gate.name, taken), gate)),
     ...(own(snapshot.mandatoryGates, stage.name) ?? []).map(
       ({ policy, gate }) =>
-        ofGate(unique(`${policy}/${gate.name}`, taken), gate, policy),
+        fromGate(unique(`${policy}/${gate.name}`, taken), gate, policy),
     ),
     ...(own(snapshot.freezes, stage.name) ?? []).map(freeze =>
-      ofFreeze(unique(`freeze/${freeze.name}`, taken), freeze),
+      fromFreeze(unique(`freeze/${freeze.name}`, taken), freeze),
     ),
   ];
   return EVALUATION_CLASSES.flatMap(group =>
@@ -93,14 +93,14 @@ function unique(id: string, taken: Set<string>): string {
   return free;
 }
 
-function ofGate(id: string, gate: Gate, policy?: string): RuledGate {
+function fromGate(id: string, gate: Gate, policy?: string): RuledGate {
   const rule = ruleOf(gate);
   return {
     id,
     kind: gate.kind,
     gate,
     ...(policy === undefined ? {} : { policy }),
-    ...ruled(gate, policy === undefined ? rule : rule.mandatory ?? rule),
+    ...bindRule(gate, policy === undefined ? rule : rule.mandatory ?? rule),
     // Hashed lazily.
     get fingerprint() {
       return gateFingerprint(gate);
@@ -108,26 +108,26 @@ function ofGate(id: string, gate: Gate, policy?: string): RuledGate {
   };
 }
 
-function ofFreeze(id: string, freeze: Freeze): RuledGate {
+function fromFreeze(id: string, freeze: Freeze): RuledGate {
   return {
     id,
     kind: 'freeze',
     freeze,
-    ...ruled(freeze, freezeRule),
+    ...bindRule(freeze, freezeRule),
     get fingerprint() {
       return freezeFingerprint(freeze);
     },
   };
 }
 
-function ruled<T>(
-  asked: T,
+function bindRule<T>(
+  spec: T,
   rule: GateRule<T>,
 ): Pick<RuledGate, 'class' | 'sameForAllFreight' | 'evaluate' | 'probe'> {
   return {
     class: rule.class,
-    sameForAllFreight: rule.sameForAllFreight?.(asked) ?? false,
-    evaluate: question => rule.evaluate(asked, question),
-    probe: rule.probe?.bind(rule, asked),
+    sameForAllFreight: rule.sameForAllFreight?.(spec) ?? false,
+    evaluate: question => rule.evaluate(spec, question),
+    probe: rule.probe?.bind(rule, spec),
   };
 }

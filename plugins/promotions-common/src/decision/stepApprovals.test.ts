@@ -48,7 +48,7 @@ const asking = (
 
 const ofTask = { kind: 'task', id: 't1' } as const;
 
-const said = (
+const approvalBy = (
   by: string,
   minutes: number,
   overrides: Partial<Approval> = {},
@@ -140,62 +140,66 @@ describe('stepApprovals', () => {
 });
 
 describe('a step approval', () => {
-  const heard = (approvals: Approval[], asked?: unknown) => {
+  const evaluate = (approvals: Approval[], asked?: unknown) => {
     const snapshot = snapshotOf([asking(asked)], approvals);
     return askStepApproval(snapshot, stepApprovals(snapshot)[0], NOW);
   };
 
   it("waits for the approvers and includes the step's message", () => {
-    expect(heard([])).toMatchObject({
+    expect(evaluate([])).toMatchObject({
       id: 'step:ask',
       kind: 'approval',
       status: 'Waiting',
       details: { step: 'ask', message: 'May it go on?' },
       approval: { missing: 1 },
     });
-    expect(heard([], { gate })).not.toHaveProperty('details');
+    expect(evaluate([], { gate })).not.toHaveProperty('details');
   });
 
   it.each<[string, Approval, string]>([
-    ['counts', said('dan', 4), 'Met'],
-    ['counts an approval given when the step started', said('dan', 5), 'Met'],
+    ['counts', approvalBy('dan', 4), 'Met'],
+    [
+      'counts an approval given when the step started',
+      approvalBy('dan', 5),
+      'Met',
+    ],
     [
       'ignores an approval from before the step started',
-      said('dan', 6),
+      approvalBy('dan', 6),
       'Waiting',
     ],
     [
       'ignores an approval of another gate',
-      said('dan', 4, { gate: 'release' }),
+      approvalBy('dan', 4, { gate: 'release' }),
       'Waiting',
     ],
-    ['ignores users who are not approvers', said('zoe', 4), 'Waiting'],
+    ['ignores users who are not approvers', approvalBy('zoe', 4), 'Waiting'],
   ])('%s', (_what, approval, status) => {
-    expect(heard([approval]).status).toBe(status);
+    expect(evaluate([approval]).status).toBe(status);
   });
 
   it("ignores the requester's approval", () => {
     const asked = { gate, requestedBy: 'user:default/ada' };
-    expect(heard([said('ada', 4)], asked).status).toBe('Waiting');
-    expect(heard([said('ada', 4)], { gate }).status).toBe('Met');
+    expect(evaluate([approvalBy('ada', 4)], asked).status).toBe('Waiting');
+    expect(evaluate([approvalBy('ada', 4)], { gate }).status).toBe('Met');
   });
 
   it('reports who rejected it and why', () => {
     expect(
-      heard([
-        said('dan', 4, { decision: 'reject', comment: 'Not today.' }),
-        said('eve', 3, { decision: 'reject' }),
+      evaluate([
+        approvalBy('dan', 4, { decision: 'reject', comment: 'Not today.' }),
+        approvalBy('eve', 3, { decision: 'reject' }),
       ]),
     ).toMatchObject({
       status: 'Unmet',
       message: 'Rejected by dan (Not today) and eve.',
     });
-    expect(heard([said('dan', 4)]).message).toBe('Approved by dan.');
+    expect(evaluate([approvalBy('dan', 4)]).message).toBe('Approved by dan.');
   });
 
   it('can be wrapped in a decision', () => {
     const expiring = { gate: { ...gate, expiresAfter: 600_000 } };
-    const snapshot = snapshotOf([asking(expiring)], [said('dan', 4)]);
+    const snapshot = snapshotOf([asking(expiring)], [approvalBy('dan', 4)]);
     const [asked] = stepApprovals(snapshot);
     expect(decideStepApproval(snapshot, asked, NOW)).toEqual({
       stage: 'prod',

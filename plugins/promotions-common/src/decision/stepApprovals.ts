@@ -9,7 +9,7 @@ import {
   Stage,
   StageTask,
 } from '../model';
-import { aside, listed, personName } from '../support/sentences';
+import { parenthetical, formatList, personName } from '../support/sentences';
 import { toMillis } from '../time/instant';
 import { fingerprint } from './fingerprint';
 import { verdictOf } from './instants';
@@ -87,8 +87,8 @@ export function stepApprovals(
 ): StepApproval[] {
   return (snapshot.asking ?? []).flatMap(asking => {
     const { work, step, since } = asking;
-    const asked = askedBy(asking);
-    const place = placeOf(snapshot, asking);
+    const asked = requestOf(asking);
+    const place = locate(snapshot, asking);
     if (!asked || !place) {
       return [];
     }
@@ -138,11 +138,11 @@ export function askStepApproval(
   now: Date,
 ): Requirement {
   const { gate, since, requestedBy } = asked;
-  const said = snapshot.approvals.filter(
+  const approvals = snapshot.approvals.filter(
     ({ at }) => toMillis(at) >= toMillis(since),
   );
-  const answer = approvalRule.evaluate(gate, {
-    index: new SnapshotIndex({ ...snapshot, approvals: said }),
+  const result = approvalRule.evaluate(gate, {
+    index: new SnapshotIndex({ ...snapshot, approvals: approvals }),
     // The rule reads only the stage name and the freight ID.
     stage: { name: asked.stage } as Stage,
     freight: { id: asked.freight } as FreightWithStatus,
@@ -151,15 +151,15 @@ export function askStepApproval(
     availableFrom: toMillis(since),
     requestedBy,
   });
-  const rejections = answer.approval?.rejections ?? [];
+  const rejections = result.approval?.rejections ?? [];
   return {
     id: gate.name,
     kind: 'approval',
-    ...answer,
+    ...result,
     ...(rejections.length > 0 && {
-      message: `Rejected by ${listed(
+      message: `Rejected by ${formatList(
         rejections.map(
-          ({ by, comment }) => `${personName(by)}${aside(comment)}`,
+          ({ by, comment }) => `${personName(by)}${parenthetical(comment)}`,
         ),
       )}.`,
     }),
@@ -193,7 +193,7 @@ export function decideStepApproval(
   };
 }
 
-function placeOf(
+function locate(
   { promotions, tasks }: Pick<PipelineSnapshot, 'promotions' | 'tasks'>,
   { work }: AskingStep,
 ): { stage: string; freight: string; task?: StageTask } | undefined {
@@ -206,7 +206,7 @@ function placeOf(
 }
 
 /** Undefined until the step has written its approvers to its output. */
-function askedBy({ output }: AskingStep): AskedByStep | undefined {
+function requestOf({ output }: AskingStep): AskedByStep | undefined {
   const asked = output?.asked as Partial<AskedByStep> | undefined;
   return asked?.gate && Array.isArray(asked.gate.from)
     ? (asked as AskedByStep)

@@ -12,7 +12,7 @@ import {
 import { Condition, ConditionGate, PipelineSnapshot } from '../model';
 import { askStepCondition, StepConditionQuestion } from './stepConditions';
 
-function ask(
+function evaluate(
   gate: Partial<ConditionGate>,
   conditions: Condition[],
   more: Partial<StepConditionQuestion> = {},
@@ -50,7 +50,7 @@ const us = { ...ready, target: 'us' };
 
 describe('a condition that a step waits for', () => {
   it('is met if it satisfies the comparisons', () => {
-    expect(ask({}, [ready])).toEqual({
+    expect(evaluate({}, [ready])).toEqual({
       status: 'Met',
       message: 'Ready is True in dev.',
       condition: ready,
@@ -59,22 +59,22 @@ describe('a condition that a step waits for', () => {
 
   it('waits if it does not match or has not been reported', () => {
     const unready = { ...ready, status: 'False' };
-    expect(ask({}, [unready])).toEqual({
+    expect(evaluate({}, [unready])).toEqual({
       status: 'Waiting',
       message: 'Ready is False in dev. It must be True.',
       condition: unready,
     });
-    expect(ask({}, [])).toEqual({
+    expect(evaluate({}, [])).toEqual({
       status: 'Waiting',
       message: 'Ready has not been reported for dev.',
     });
-    expect(ask({ stage: 'qa' }, [ready]).message).toBe(
+    expect(evaluate({ stage: 'qa' }, [ready]).message).toBe(
       'Ready has not been reported for qa.',
     );
   });
 
   it('must hold for the required time', () => {
-    expect(ask({ for: 45 * MINUTE }, [ready])).toMatchObject({
+    expect(evaluate({ for: 45 * MINUTE }, [ready])).toMatchObject({
       status: 'Waiting',
       until: minutesAgo(-15),
     });
@@ -82,7 +82,7 @@ describe('a condition that a step waits for', () => {
 
   it('counts only if observed after the step started', () => {
     const at = (minutes: number) =>
-      ask({}, [ready], { observedSince: minutesAgo(minutes) }).status;
+      evaluate({}, [ready], { observedSince: minutesAgo(minutes) }).status;
     expect(at(2)).toBe('Met');
     expect(at(1)).toBe('Met');
     expect(at(0)).toBe('Waiting');
@@ -91,9 +91,9 @@ describe('a condition that a step waits for', () => {
   it("with sameFreight, counts from the freight's arrival", () => {
     const about = { ...ready, freight: 'f1' };
     const mine = { sameFreight: true, for: MINUTE };
-    expect(ask(mine, [ready]).status).toBe('Waiting');
-    expect(ask(mine, [about])).toMatchObject({ status: 'Met' });
-    expect(ask({ ...mine, for: 5 * MINUTE }, [about])).toMatchObject({
+    expect(evaluate(mine, [ready]).status).toBe('Waiting');
+    expect(evaluate(mine, [about])).toMatchObject({ status: 'Met' });
+    expect(evaluate({ ...mine, for: 5 * MINUTE }, [about])).toMatchObject({
       until: minutesAgo(-3),
     });
   });
@@ -101,7 +101,7 @@ describe('a condition that a step waits for', () => {
   it('can be about freight that is not in the snapshot', () => {
     const about = { ...ready, freight: 'old' };
     const mine = { sameFreight: true, for: 5 * MINUTE };
-    expect(ask(mine, [about], { freight: 'old' }).status).toBe('Met');
+    expect(evaluate(mine, [about], { freight: 'old' }).status).toBe('Met');
   });
 });
 
@@ -110,13 +110,13 @@ describe('failWhen', () => {
   const bad = { status: 'False', message: 'HTTP 500.' };
 
   it('fails immediately for the stage or a target', () => {
-    expect(ask({}, [{ ...ready, ...bad }], fails)).toEqual({
+    expect(evaluate({}, [{ ...ready, ...bad }], fails)).toEqual({
       status: 'Failed',
       message: 'Ready is False in dev (HTTP 500).',
       condition: { ...ready, ...bad },
     });
     expect(
-      ask({}, [eu, { ...us, status: 'False', reason: 'Crashed' }], fails),
+      evaluate({}, [eu, { ...us, status: 'False', reason: 'Crashed' }], fails),
     ).toMatchObject({
       status: 'Failed',
       message: 'Ready is False in dev/us (Crashed).',
@@ -156,15 +156,15 @@ describe('failWhen', () => {
       'Failed',
     ],
   ])('%s', (_what, gate, conditions, status) => {
-    expect(ask(gate, conditions, fails).status).toBe(status);
+    expect(evaluate(gate, conditions, fails).status).toBe(status);
   });
 
   it('treats an expired condition as Unknown', () => {
     const expired = { ...ready, ...bad, expiresAt: minutesAgo(1) };
-    expect(ask({}, [expired], fails).status).toBe('Waiting');
-    expect(ask({}, [expired], { failWhen: { equals: 'Unknown' } }).status).toBe(
-      'Failed',
-    );
+    expect(evaluate({}, [expired], fails).status).toBe('Waiting');
+    expect(
+      evaluate({}, [expired], { failWhen: { equals: 'Unknown' } }).status,
+    ).toBe('Failed');
   });
 });
 
@@ -197,16 +197,16 @@ describe.each(['Running', 'Succeeded'] as const)(
     ])(
       'counts from the start of the promotion: %s, %d minutes ago',
       (status, ago, answer) => {
-        const said = {
+        const report = {
           ...ready,
           status,
           freight: 'chart',
           observedAt: minutesAgo(ago),
         };
         expect(
-          ask(
+          evaluate(
             { sameFreight: true },
-            [said],
+            [report],
             { failWhen: { equals: 'False' } },
             state,
           ).status,

@@ -10,7 +10,7 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../model';
-import { aside } from '../support/sentences';
+import { parenthetical } from '../support/sentences';
 import { toMillis } from '../time/instant';
 import { SnapshotIndex } from './SnapshotIndex';
 
@@ -121,7 +121,7 @@ function failure(
   return (
     found && {
       status: 'Failed',
-      message: `${describeStatus(found)}${aside(
+      message: `${describeStatus(found)}${parenthetical(
         found.message ?? found.reason,
       )}.`,
       condition: found,

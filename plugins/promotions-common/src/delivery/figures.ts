@@ -2,8 +2,8 @@ import { DeliveryFigures } from '../api';
 import { toInstant } from '../time/instant';
 
 const DAY = 86_400_000;
-const USUAL_DAYS = 30;
-const MOST_DAYS = 731;
+const DEFAULT_RANGE_DAYS = 30;
+const MAX_RANGE_DAYS = 731;
 
 /**
  * A time range in epoch milliseconds; `to` is exclusive.
@@ -49,14 +49,14 @@ export function emptyTally(): DeliveryTally {
  */
 export function addTally(
   sum: DeliveryTally,
-  more: DeliveryTally,
+  addend: DeliveryTally,
 ): DeliveryTally {
-  sum.deployments += more.deployments;
-  sum.rollbacks += more.rollbacks;
-  sum.failures += more.failures;
-  sum.delivered += more.delivered;
-  more.leadTimes.forEach(ms => sum.leadTimes.push(ms));
-  more.restoreTimes.forEach(ms => sum.restoreTimes.push(ms));
+  sum.deployments += addend.deployments;
+  sum.rollbacks += addend.rollbacks;
+  sum.failures += addend.failures;
+  sum.delivered += addend.delivered;
+  addend.leadTimes.forEach(ms => sum.leadTimes.push(ms));
+  addend.restoreTimes.forEach(ms => sum.restoreTimes.push(ms));
   return sum;
 }
 
@@ -66,19 +66,21 @@ export function addTally(
  * @public
  */
 export function deliveryRange(
-  asked: { from?: string; to?: string },
+  requested: { from?: string; to?: string },
   now: Date,
 ): DeliveryRange | { problem: string } {
-  const tonight = (Math.floor(now.getTime() / DAY) + 1) * DAY;
-  const to = asked.to ? Date.parse(asked.to) : tonight;
-  const from = asked.from ? Date.parse(asked.from) : to - USUAL_DAYS * DAY;
+  const endOfToday = (Math.floor(now.getTime() / DAY) + 1) * DAY;
+  const to = requested.to ? Date.parse(requested.to) : endOfToday;
+  const from = requested.from
+    ? Date.parse(requested.from)
+    : to - DEFAULT_RANGE_DAYS * DAY;
   if (from >= to) {
     return {
       problem: `The range must start before its end (${toInstant(to)}).`,
     };
   }
-  return to - from > MOST_DAYS * DAY
-    ? { problem: `Choose a range of at most ${MOST_DAYS} days.` }
+  return to - from > MAX_RANGE_DAYS * DAY
+    ? { problem: `Choose a range of at most ${MAX_RANGE_DAYS} days.` }
     : { from, to };
 }
 
@@ -108,10 +110,10 @@ export function deliveryFigures(
   now: Date,
 ): DeliveryFigures {
   const { deployments, failures, rollbacks } = tally;
-  const begun = Math.max(1, Math.floor((now.getTime() - from) / DAY) + 1);
+  const elapsedDays = Math.max(1, Math.floor((now.getTime() - from) / DAY) + 1);
   return {
     deployments,
-    deploymentsPerDay: deployments / Math.min(begun, (to - from) / DAY),
+    deploymentsPerDay: deployments / Math.min(elapsedDays, (to - from) / DAY),
     leadTime: durations(tally.leadTimes, tally.delivered),
     failures,
     failureRate: deployments > 0 ? failures / deployments : undefined,
@@ -120,13 +122,16 @@ export function deliveryFigures(
   };
 }
 
-function durations(values: number[], of: number): DeliveryFigures['leadTime'] {
+function durations(
+  values: number[],
+  total: number,
+): DeliveryFigures['leadTime'] {
   const sorted = new Float64Array(values).sort();
   const measured = sorted.length;
   const middle = (measured - 1) / 2;
   return {
     measured,
-    unknown: of - measured,
+    unknown: total - measured,
     ...(measured > 0 && {
       medianMs: (sorted[Math.floor(middle)] + sorted[Math.ceil(middle)]) / 2,
       p90Ms: sorted[Math.ceil((measured * 9) / 10) - 1],

@@ -111,7 +111,7 @@ export function withDeployment(
     .at(0);
   const kind = kindOf(freight, find(previous?.freight), reached);
   const replaced = (one: DeploymentRecord) => ({
-    ...(kind === 'rollback' ? failed(one, 'rolledBack') : one),
+    ...(kind === 'rollback' ? markFailed(one, 'rolledBack') : one),
     latest: false,
   });
   const committedAt =
@@ -154,14 +154,14 @@ export function withProgress(
 ): DeploymentRecord[] {
   const own = recordsOf(records, promotionId);
   return records.map(record => {
-    const next = own.includes(record) && live ? goneLive(record, now) : record;
+    const next = own.includes(record) && live ? markLive(record, now) : record;
     if (own.includes(record) && failure) {
-      return failed(next, failure);
+      return markFailed(next, failure);
     }
     return verified &&
       own.some(({ origin }) => origin === next.origin) &&
       isUnrestored(next)
-      ? { ...next, restoreTimeMs: between(next.at, now) }
+      ? { ...next, restoreTimeMs: elapsedMs(next.at, now) }
       : next;
   });
 }
@@ -198,9 +198,11 @@ function oldestCommit(freight: Freight, known: Freight[], reached?: Freight) {
   if (!reached) {
     return latestTime(commitsOf(freight));
   }
-  const had = commitsOf(reached);
+  const deliveredCommits = commitsOf(reached);
   const deliveredUpTo = (name: string) =>
-    latestTime(had.filter(one => one.name === name)) ?? latestTime(had) ?? '';
+    latestTime(deliveredCommits.filter(one => one.name === name)) ??
+    latestTime(deliveredCommits) ??
+    '';
   return known
     .filter(({ origin }) => origin === freight.origin)
     .filter(one => isNewer(one, reached) && !isNewer(one, freight))
@@ -217,7 +219,7 @@ function commitsOf({ artifacts }: Freight) {
   return artifacts.filter(({ kind }) => kind === 'commit');
 }
 
-function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
+function markLive(record: DeploymentRecord, now: string): DeploymentRecord {
   const { committedAt, liveAt = now } = record;
   return {
     ...record,
@@ -225,12 +227,12 @@ function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
     // A commit time in the future indicates a wrong clock.
     leadTimeMs:
       committedAt && committedAt <= liveAt
-        ? between(committedAt, liveAt)
+        ? elapsedMs(committedAt, liveAt)
         : undefined,
   };
 }
 
-function failed(
+function markFailed(
   record: DeploymentRecord,
   failure: Deployment['failure'],
 ): DeploymentRecord {
@@ -246,6 +248,6 @@ function isNewer(a: Freight, b: Freight): boolean {
 }
 
 /** Clamped to zero because of clock skew between replicas. */
-function between(from: string, to: string): number {
+function elapsedMs(from: string, to: string): number {
   return Math.max(0, Date.parse(to) - Date.parse(from));
 }

@@ -1,7 +1,7 @@
 import { IncomingDeployment } from '../api/schemas';
 import { Artifact, PipelineSnapshot, TargetState } from '../model';
 import { impossibleDeployment } from './impossible';
-import { readReport } from './reading';
+import { resolveReport } from './resolveReport';
 
 /**
  * The effect of a deployment event on its pipeline.
@@ -36,16 +36,16 @@ export function acceptDeployment(options: {
   now: Date;
 }): DeploymentOutcome {
   const { snapshot, event } = options;
-  const why = impossibleDeployment(snapshot.pipeline, event);
-  if (why !== undefined) {
-    return { status: 422, message: why };
+  const problem = impossibleDeployment(snapshot.pipeline, event);
+  if (problem !== undefined) {
+    return { status: 422, message: problem };
   }
   const { revision = '' } = event;
   const stage = snapshot.pipeline.stages.find(s => s.name === event.stage)!;
-  const known = snapshot.targets.find(
+  const previous = snapshot.targets.find(
     target => target.stage === stage.name && target.target === event.target,
   );
-  const { message, freight, drift, target, creates } = readReport(
+  const { message, freight, drift, target, creates } = resolveReport(
     snapshot,
     { stage, target: event.target },
     {
@@ -59,14 +59,14 @@ export function acceptDeployment(options: {
       message: event.message,
       sender: options.sender,
     },
-    known,
+    previous,
   );
   return target
     ? { status: 202, message, target, creates, about: { freight, drift } }
     : {
         status: 202,
         message: `Event ignored: target ${event.target} has a newer event${
-          known ? `, from ${known.at}` : ''
+          previous ? `, from ${previous.at}` : ''
         }.`,
       };
 }

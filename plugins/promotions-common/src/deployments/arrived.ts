@@ -1,5 +1,5 @@
 import { PipelineSnapshot, PromotedRevision, TargetState } from '../model';
-import { leftFor } from './meaning';
+import { promotedRevisionsFor } from './resolveRevision';
 import { reportAbout } from './reports';
 
 /**
@@ -14,7 +14,7 @@ export function hasArrived(
   place: { stage: { name: string }; target: string },
   promotionId: string,
 ): PromotedRevision | undefined {
-  const own = leftFor(snapshot, place).filter(
+  const own = promotedRevisionsFor(snapshot, place).filter(
     one => one.promotionId === promotionId,
   );
   return own.every(({ unchanged }) => unchanged) ? own[0] : undefined;
@@ -27,19 +27,19 @@ export function hasArrived(
  *
  * @internal
  */
-export function isStillOnItsWay(
+export function isAwaitingDeployment(
   snapshot: Pick<PipelineSnapshot, 'left'>,
   place: { stage: { name: string }; target: string },
   { repository, branch }: PromotedRevision,
-  known: TargetState | undefined,
+  state: TargetState | undefined,
 ): boolean {
-  const writes = leftFor(snapshot, place).filter(
+  const writes = promotedRevisionsFor(snapshot, place).filter(
     one => one.repository === repository && one.branch === branch,
   );
   const change = writes.find(({ unchanged }) => !unchanged);
-  if (!change || (known && known.freight === undefined)) {
+  if (!change || (state && state.freight === undefined)) {
     return false;
   }
   const since = writes.slice(0, writes.indexOf(change) + 1);
-  return !since.some(({ freight }) => known && reportAbout(known, freight));
+  return !since.some(({ freight }) => state && reportAbout(state, freight));
 }

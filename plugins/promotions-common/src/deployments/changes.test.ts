@@ -36,7 +36,7 @@ const changes = (
     now: NOW,
   });
 
-const told = {
+const entry = {
   at: NOW.toISOString(),
   actor: 'sender:cluster',
   stage: 'dev',
@@ -47,7 +47,7 @@ describe('deploymentChanges', () => {
   it('records an outdated event as ignored', () => {
     expect(changes({})).toEqual({
       ...noChanges(),
-      timeline: [{ ...told, kind: 'event.ignored' }],
+      timeline: [{ ...entry, kind: 'event.ignored' }],
     });
   });
 
@@ -60,7 +60,7 @@ describe('deploymentChanges', () => {
       targets: [target],
       timeline: [
         {
-          ...told,
+          ...entry,
           kind,
           freight: 'f1',
           data: {

@@ -33,6 +33,6 @@ export function impossibleDeployment(
   return event.revision?.trim() ? undefined : 'The event has no revision.';
 }
 
-function names(things: Array<{ name: string }>): string {
-  return things.map(({ name }) => name).join(', ') || 'none';
+function names(items: Array<{ name: string }>): string {
+  return items.map(({ name }) => name).join(', ') || 'none';
 }

@@ -3,7 +3,7 @@ import { minutesAgo } from '../__testUtils__/builders';
 import { OriginReport, TargetReport, TargetState } from '../model';
 import { driftOf, reportAbout, withoutDrift, withReport } from './reports';
 
-const said = (
+const aReport = (
   freight: string | undefined,
   overrides: Partial<TargetReport> = {},
 ): TargetReport => ({
@@ -22,7 +22,7 @@ const target = (
 ): TargetState => ({
   stage: 'prod',
   target: 'eu',
-  ...said(freight, overrides),
+  ...aReport(freight, overrides),
   ...overrides,
 });
 
@@ -30,7 +30,7 @@ const of = (
   origin: string,
   freight: string,
   overrides: Partial<TargetReport> = {},
-): OriginReport => ({ ...said(freight, overrides), origin });
+): OriginReport => ({ ...aReport(freight, overrides), origin });
 
 describe('target reports', () => {
   const both = target('a1', { reports: [of('app', 'a1'), of('db', 'd1')] });
@@ -100,7 +100,7 @@ describe('drift', () => {
 });
 
 describe('a report to a stage with one origin', () => {
-  const heard = (known: TargetState | undefined, report: TargetState) =>
+  const apply = (known: TargetState | undefined, report: TargetState) =>
     withReport({
       stage: aStage('prod'),
       freight: [],
@@ -111,23 +111,23 @@ describe('a report to a stage with one origin', () => {
   const report = target('a1');
 
   it('replaces the previous state', () => {
-    expect(heard(undefined, report)).toEqual(report);
-    expect(heard(target('a0', { at: minutesAgo(6) }), report)).toEqual(report);
-    expect(heard(target('a0'), report)).toEqual(report);
+    expect(apply(undefined, report)).toEqual(report);
+    expect(apply(target('a0', { at: minutesAgo(6) }), report)).toEqual(report);
+    expect(apply(target('a0'), report)).toEqual(report);
   });
 
   it('is ignored if a newer one exists', () => {
-    expect(heard(target('a0', { at: minutesAgo(4) }), report)).toBeUndefined();
+    expect(apply(target('a0', { at: minutesAgo(4) }), report)).toBeUndefined();
   });
 
   it('of a start loses against a final phase at the same time', () => {
     const start = target('a1', { phase: 'Started' });
-    expect(heard(report, start)).toBeUndefined();
-    expect(heard(target('a1', { at: minutesAgo(6) }), start)).toEqual({
+    expect(apply(report, start)).toBeUndefined();
+    expect(apply(target('a1', { at: minutesAgo(6) }), start)).toEqual({
       ...start,
       running: 'a1',
     });
-    expect(heard(target('a0'), start)).toEqual({ ...start, running: 'a0' });
+    expect(apply(target('a0'), start)).toEqual({ ...start, running: 'a0' });
   });
 });
 
@@ -135,7 +135,7 @@ describe('a report to a stage with two origins', () => {
   const stage = aStage('prod', {
     freight: [aRequest({}, 'app'), aRequest({}, 'db')],
   });
-  const heard = (
+  const apply = (
     known: TargetState | undefined,
     report: TargetState,
     origin: string | undefined,
@@ -152,21 +152,21 @@ describe('a report to a stage with two origins', () => {
   const dbs = of('db', 'd1', { at: minutesAgo(3) });
 
   it("is stored next to the other origin's, in a stable order", () => {
-    expect(heard(undefined, target('a1'), 'app')).toEqual(apps);
+    expect(apply(undefined, target('a1'), 'app')).toEqual(apps);
     const reports = [of('app', 'a1'), dbs];
-    expect(heard(apps, db, 'db')).toEqual({ ...db, reports });
+    expect(apply(apps, db, 'db')).toEqual({ ...db, reports });
     const late = { ...db, reports: [dbs] };
-    expect(heard(late, target('a1'), 'app')).toEqual({ ...late, reports });
+    expect(apply(late, target('a1'), 'app')).toEqual({ ...late, reports });
   });
 
   it('replaces the report of the same origin', () => {
     const next = target('a2', { at: minutesAgo(3) });
-    expect(heard(apps, next, 'app')).toEqual({
+    expect(apply(apps, next, 'app')).toEqual({
       ...next,
       reports: [of('app', 'a2', { at: minutesAgo(3) })],
     });
     expect(
-      heard(
+      apply(
         { ...next, reports: [of('app', 'a2', { at: minutesAgo(3) })] },
         target('a1'),
         'app',
@@ -176,24 +176,24 @@ describe('a report to a stage with two origins', () => {
 
   it('drops origins that the stage no longer requests', () => {
     const known = { ...apps, reports: [of('app', 'a1'), of('old', 'o1')] };
-    expect(heard(known, db, 'db')?.reports).toEqual([of('app', 'a1'), dbs]);
+    expect(apply(known, db, 'db')?.reports).toEqual([of('app', 'a1'), dbs]);
   });
 
   it('keeps the report from when the stage had one origin', () => {
-    expect(heard(target('a1'), db, 'db')?.reports).toEqual([
+    expect(apply(target('a1'), db, 'db')?.reports).toEqual([
       of('app', 'a1'),
       dbs,
     ]);
-    expect(heard(target('x'), db, 'db')?.reports).toEqual([dbs]);
+    expect(apply(target('x'), db, 'db')?.reports).toEqual([dbs]);
   });
 
   it('of an unknown revision marks the target as drifted', () => {
     const unknown = target(undefined, { at: minutesAgo(3), drift: true });
-    expect(heard(undefined, unknown, undefined)).toEqual(unknown);
-    const state = heard(apps, unknown, undefined);
+    expect(apply(undefined, unknown, undefined)).toEqual(unknown);
+    const state = apply(apps, unknown, undefined);
     expect(state).toEqual({ ...unknown, reports: [of('app', 'a1')] });
-    expect(heard(state, target('a1'), undefined)).toBeUndefined();
+    expect(apply(state, target('a1'), undefined)).toBeUndefined();
     const next = target('a1', { at: minutesAgo(1) });
-    expect(heard(state, next, 'app')).toMatchObject({ drift: false });
+    expect(apply(state, next, 'app')).toMatchObject({ drift: false });
   });
 });

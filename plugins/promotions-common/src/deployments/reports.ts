@@ -127,21 +127,21 @@ export function withReport(options: {
   const report = running === undefined ? reported : { ...reported, running };
   const requested = stage.freight.map(request => request.origin);
   if (requested.length < 2 && origin !== undefined) {
-    return known && isOvertaken(known, report) ? undefined : report;
+    return known && isOutdated(known, report) ? undefined : report;
   }
   const before = known ? reportsOf(known, options.freight) : [];
   const same = before.find(one => one.origin === origin);
   const newest = origin === undefined ? known : same;
-  if (newest && isOvertaken(newest, report)) {
+  if (newest && isOutdated(newest, report)) {
     return undefined;
   }
-  const { stage: _stage, target: _target, reports: _none, ...said } = report;
+  const { stage: _stage, target: _target, reports: _none, ...fields } = report;
   const reports = [
     ...before.filter(one => one.origin !== origin),
-    ...(origin === undefined ? [] : [{ ...said, origin }]),
+    ...(origin === undefined ? [] : [{ ...fields, origin }]),
   ].filter(one => requested.includes(one.origin));
   return withReports(
-    known && isOvertaken(known, report) ? known : report,
+    known && isOutdated(known, report) ? known : report,
     reports,
   );
 }
@@ -150,7 +150,7 @@ export function withReport(options: {
  * Whether the report is older than the stored one. At the same time, a final
  * phase wins over `Started`.
  */
-function isOvertaken(known: TargetReport, report: TargetReport): boolean {
+function isOutdated(known: TargetReport, report: TargetReport): boolean {
   return (
     known.at > report.at ||
     (known.at === report.at &&
@@ -171,8 +171,8 @@ function reportsOf(
     return known.reports;
   }
   const origin = freight.find(({ id }) => id === known.freight)?.origin;
-  const { stage: _stage, target: _target, reports: _none, ...said } = known;
-  return origin === undefined ? [] : [{ ...said, origin }];
+  const { stage: _stage, target: _target, reports: _none, ...fields } = known;
+  return origin === undefined ? [] : [{ ...fields, origin }];
 }
 
 function withReports(target: TargetState, all: OriginReport[]): TargetState {

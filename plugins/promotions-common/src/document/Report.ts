@@ -6,7 +6,7 @@ import { formatPath, Path } from './path';
 export const MAX_ERRORS = 100;
 
 /** Thrown to stop validation once `MAX_ERRORS` is exceeded. */
-class EnoughErrors extends Error {}
+class TooManyErrors extends Error {}
 
 /** Maps document paths to positions in the source text. */
 export interface Positions {
@@ -25,7 +25,7 @@ export class Report {
     try {
       return yield* checks;
     } catch (error) {
-      if (error instanceof EnoughErrors) {
+      if (error instanceof TooManyErrors) {
         return undefined;
       }
       throw error;
@@ -52,7 +52,7 @@ export class Report {
         column: 0,
         message: `The document has more than ${MAX_ERRORS} errors. Fix these first.`,
       });
-      throw new EnoughErrors();
+      throw new TooManyErrors();
     }
     const position = this.source.positionOf(path, at);
     this.errors.push({ path: text, ...position, message });

@@ -1,5 +1,5 @@
-import { asKept } from '../decision/approvers';
-import { didYouMean, shown } from './suggest';
+import { normalizeRef } from '../decision/approvers';
+import { didYouMean, formatValue } from './suggest';
 
 /** The approver keyword that refers to the entity's owner. */
 export const OWNER = 'owner';
@@ -27,26 +27,28 @@ export function normalizeApprover(text: string): string {
     (text.length <= MAX_LENGTH && REF.exec(text)) || [];
   if (matched === undefined) {
     throw new Error(
-      `${shown(
+      `${formatValue(
         text,
       )} is not a user or group reference. Use a reference such as \`group:default/release\`, or \`owner\` for the entity's owner.`,
     );
   }
-  const full = asKept(`${namespace}/${name}`);
+  const full = normalizeRef(`${namespace}/${name}`);
   if (kind === undefined) {
     throw new Error(
-      `${shown(text)} must specify whether it is a user or a group.${
+      `${formatValue(text)} must specify whether it is a user or a group.${
         didYouMean(text, [OWNER]) ||
-        ` Use ${shown(`group:${full}`)} or ${shown(`user:${full}`)}.`
+        ` Use ${formatValue(`group:${full}`)} or ${formatValue(
+          `user:${full}`,
+        )}.`
       }`,
     );
   }
-  if (!['user', 'group'].includes(asKept(kind))) {
+  if (!['user', 'group'].includes(normalizeRef(kind))) {
     throw new Error(
-      `${shown(
+      `${formatValue(
         text,
       )} is not a user or group. Use a reference such as \`group:default/release\`, or \`owner\` for the entity's owner.`,
     );
   }
-  return `${asKept(kind)}:${full}`;
+  return `${normalizeRef(kind)}:${full}`;
 }

@@ -5,12 +5,9 @@ import { Cursor } from './Cursor';
  * Reads a duration in milliseconds. Returns NaN if it is invalid, so that every
  * comparison is false.
  */
-export function durationAt(
-  { text, exists }: Cursor,
-  otherwise: number,
-): number {
+export function durationAt({ text, exists }: Cursor, fallback: number): number {
   if (!exists) {
-    return otherwise;
+    return fallback;
   }
   try {
     return text === undefined ? NaN : parseDuration(text);
@@ -22,7 +19,7 @@ export function durationAt(
 /** Parses a validated duration into milliseconds. */
 export function milliseconds(
   duration: string | undefined,
-  otherwise: number,
+  fallback: number,
 ): number {
-  return duration === undefined ? otherwise : parseDuration(duration);
+  return duration === undefined ? fallback : parseDuration(duration);
 }

@@ -13,7 +13,7 @@ const gates = (...lines: string[]) =>
   );
 
 /** Returns the errors without their common path prefix. */
-const refusalsOf = (...lines: string[]) =>
+const gateErrors = (...lines: string[]) =>
   errorsOf(gates(...lines)).map(error =>
     error.replace(/^spec\.stages\[1\]\.gates/, ''),
   );
@@ -292,7 +292,7 @@ describe('reports a gate error when', () => {
       ],
     ],
   ])('%s', (_, lines, expected) => {
-    expect(refusalsOf(...lines)).toEqual(expected);
+    expect(gateErrors(...lines)).toEqual(expected);
   });
 
   it('noUpstreamFailure is used without upstream stages', () => {
@@ -339,7 +339,7 @@ describe('reports a gate error when', () => {
 
   it('a stage has too many gates', () => {
     const many = Array.from({ length: 51 }, () => '{ wait: 1m }');
-    expect(refusalsOf(...many)).toEqual([
+    expect(gateErrors(...many)).toEqual([
       ' 9:7 The number of items must be at most 50.',
     ]);
   });

@@ -6,7 +6,7 @@ import {
   offsetAt,
   readTimeZone,
 } from '../windows/clock';
-import { shown } from './suggest';
+import { formatValue } from './suggest';
 
 /** An ISO 8601 date, or a date and time with an optional offset. */
 const ISO =
@@ -18,7 +18,7 @@ const MAX_ZONE_LENGTH = 64;
 /** @throws Error with a user-facing message if the time zone is unknown */
 export function checkTimeZone(name: string): void {
   if (name.length > MAX_ZONE_LENGTH) {
-    throw new Error(`Unknown time zone ${shown(name)}.`);
+    throw new Error(`Unknown time zone ${formatValue(name)}.`);
   }
   readTimeZone(name);
 }
@@ -51,7 +51,7 @@ function readIso(text: string): DateTime {
 export function checkInstant(text: string): void {
   if (!isInstant(text)) {
     throw new Error(
-      `${shown(
+      `${formatValue(
         text,
       )} is not an ISO 8601 time. Use a value such as \`2026-12-24T18:00:00Z\` or \`2026-12-24T18:00:00+01:00\`.`,
     );
@@ -81,7 +81,7 @@ export function instantOf(text: string, zone: string): string {
   const at = instantShowing(timeZone, wall);
   if (at + offsetAt(timeZone, at) !== wall) {
     throw new Error(
-      `${shown(text)} does not exist in ${shown(
+      `${formatValue(text)} does not exist in ${formatValue(
         zone,
       )}, because the clocks go forward at that time. Use another time, or add an offset.`,
     );

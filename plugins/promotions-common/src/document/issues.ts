@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { charge, chargeValue } from '../support/budget';
 import { Path } from './path';
-import { didYouMean, listed, shown } from './suggest';
-import { gluedKey } from './yaml/causes';
+import { didYouMean, formatList, formatValue } from './suggest';
+import { missingSpaceCause } from './yaml/causes';
 
 /** A schema violation with a user-facing message. */
 export interface SchemaIssue {
@@ -124,9 +124,11 @@ function weight(issues: Issue[]): number {
 }
 
 function unknownKey(key: string, known: string[]): string {
-  const meant = didYouMean(key, known);
-  const keys = known.length ? ` Valid keys: ${listed(known)}.` : '';
-  return `Unknown key ${shown(key)}.${meant || ' Remove it.'}${keys}`;
+  const suggestion = didYouMean(key, known);
+  const keys = known.length ? ` Valid keys: ${formatList(known)}.` : '';
+  return `Unknown key ${formatValue(key)}.${
+    suggestion || ' Remove it.'
+  }${keys}`;
 }
 
 function knownKeys(inst: unknown): string[] {
@@ -141,7 +143,7 @@ function describe(issue: z.core.$ZodRawIssue): string | undefined {
   switch (issue.code) {
     case 'invalid_type':
       return (
-        tellGluedKey(input, knownKeys(issue.inst)) ??
+        missingSpaceMessage(input, knownKeys(issue.inst)) ??
         wrongType(issue.expected, input, issue.path?.at(-1))
       );
     case 'invalid_value':
@@ -151,25 +153,28 @@ function describe(issue: z.core.$ZodRawIssue): string | undefined {
         ? missing(issue.path?.at(-1))
         : `Invalid value: ${typeName(input)} is not allowed here.`;
     case 'too_small':
-      return `${amount(issue.origin)} at least ${issue.minimum}.`;
+      return `${limitPrefix(issue.origin)} at least ${issue.minimum}.`;
     case 'too_big':
-      return `${amount(issue.origin)} at most ${issue.maximum}.`;
+      return `${limitPrefix(issue.origin)} at most ${issue.maximum}.`;
     case 'invalid_format':
-      return `${shown(String(input))} is not a valid ${issue.format}.`;
+      return `${formatValue(String(input))} is not a valid ${issue.format}.`;
     default:
       return undefined;
   }
 }
 
 /** Detects a missing space, as in `name:dev`, where a map is expected. */
-function tellGluedKey(input: unknown, known: string[]): string | undefined {
+function missingSpaceMessage(
+  input: unknown,
+  known: string[],
+): string | undefined {
   return typeof input === 'string' &&
     known.some(key => input.startsWith(`${key}:`))
-    ? gluedKey(input)?.message
+    ? missingSpaceCause(input)?.message
     : undefined;
 }
 
-function amount(origin: string): string {
+function limitPrefix(origin: string): string {
   switch (origin) {
     case 'array':
     case 'set':
@@ -189,8 +194,8 @@ function wrongType(
   if (input === undefined) {
     return missing(key);
   }
-  const wanted = TYPE_NAMES[expected] ?? expected;
-  const sentence = `Expected ${wanted}, but got ${typeName(input)}.`;
+  const expectedName = TYPE_NAMES[expected] ?? expected;
+  const sentence = `Expected ${expectedName}, but got ${typeName(input)}.`;
   if (expected === 'string' && typeof input !== 'object') {
     return `${sentence} Put it in quotes.`;
   }
@@ -198,7 +203,7 @@ function wrongType(
     return `${sentence} Start each item with \`- \`.`;
   }
   if (input === null) {
-    return `Expected ${wanted}, but the value is empty. Set a value, or remove the key.`;
+    return `Expected ${expectedName}, but the value is empty. Set a value, or remove the key.`;
   }
   return sentence;
 }
@@ -213,14 +218,17 @@ function wrongValue(
       ? `Missing required key \`${String(key)}\`. Add \`${String(key)}: ${
           values[0]
         }\`.`
-      : `${missing(key)} Valid values: ${listed(values)}.`;
+      : `${missing(key)} Valid values: ${formatList(values)}.`;
   }
-  const value = typeof input === 'object' ? typeName(input) : shown(`${input}`);
+  const value =
+    typeof input === 'object' ? typeName(input) : formatValue(`${input}`);
   if (values.length === 1) {
     return `Expected \`${values[0]}\`, but got ${value}.`;
   }
-  const meant = typeof input === 'string' ? didYouMean(input, values) : '';
-  return `Expected one of ${listed(values)}, but got ${value}.${meant}`;
+  const suggestion = typeof input === 'string' ? didYouMean(input, values) : '';
+  return `Expected one of ${formatList(
+    values,
+  )}, but got ${value}.${suggestion}`;
 }
 
 function missing(key: PropertyKey | undefined): string {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NUMBER, YES_OR_NO } from './meaning/asMeant';
+import { NUMBER_STRING, BOOLEAN_STRING } from './meaning/coerce';
 import { pipelineDocumentSchema } from './schema/pipeline';
 
 type JsonSchema = Record<string, unknown>;
@@ -8,20 +8,20 @@ type JsonSchema = Record<string, unknown>;
  * Deduplicates list item schemas into `$defs`, since an item can also replace
  * its list.
  */
-class Items {
+class ItemDefinitions {
   readonly definitions: Record<string, JsonSchema> = {};
 
   refer(name: string, schema: JsonSchema): JsonSchema {
     const text = JSON.stringify(schema);
-    let free = name;
-    for (let count = 2; this.definitions[free]; count++) {
-      if (JSON.stringify(this.definitions[free]) === text) {
+    let uniqueName = name;
+    for (let count = 2; this.definitions[uniqueName]; count++) {
+      if (JSON.stringify(this.definitions[uniqueName]) === text) {
         break;
       }
-      free = `${name}${count}`;
+      uniqueName = `${name}${count}`;
     }
-    this.definitions[free] = schema;
-    return { $ref: `#/$defs/${free}` };
+    this.definitions[uniqueName] = schema;
+    return { $ref: `#/$defs/${uniqueName}` };
   }
 }
 
@@ -37,7 +37,7 @@ export function pipelineJsonSchema(): Record<string, unknown> {
     target: 'draft-2020-12',
     io: 'input',
   });
-  const items = new Items();
+  const items = new ItemDefinitions();
   return {
     ...widened(schema, 'document', items),
     $defs: { ...schema.$defs, ...items.definitions },
@@ -48,23 +48,27 @@ export function pipelineJsonSchema(): Record<string, unknown> {
 /**
  * Extends a schema with the alternative forms that `coerceToSchema` accepts.
  */
-function widened(schema: JsonSchema, name: string, items: Items): JsonSchema {
-  const within = (part: unknown, key = name) =>
+function widened(
+  schema: JsonSchema,
+  name: string,
+  items: ItemDefinitions,
+): JsonSchema {
+  const widenChild = (part: unknown, key = name) =>
     widened(part as JsonSchema, key, items);
   const wide: JsonSchema = { ...schema };
   if (schema.properties) {
     wide.properties = Object.fromEntries(
       Object.entries(schema.properties).map(([key, part]) => [
         key,
-        within(part, key),
+        widenChild(part, key),
       ]),
     );
   }
   if (typeof schema.additionalProperties === 'object') {
-    wide.additionalProperties = within(schema.additionalProperties);
+    wide.additionalProperties = widenChild(schema.additionalProperties);
   }
   if (Array.isArray(schema.anyOf)) {
-    wide.anyOf = schema.anyOf.map(part => within(part));
+    wide.anyOf = schema.anyOf.map(part => widenChild(part));
   }
   if (schema.enum || 'const' in schema) {
     return wide;
@@ -85,14 +89,18 @@ function widened(schema: JsonSchema, name: string, items: Items): JsonSchema {
       return {
         ...wide,
         type: ['boolean', 'string'],
-        pattern: YES_OR_NO.source,
+        pattern: BOOLEAN_STRING.source,
       };
     case 'integer':
     case 'number':
-      return { ...wide, type: [schema.type, 'string'], pattern: NUMBER.source };
+      return {
+        ...wide,
+        type: [schema.type, 'string'],
+        pattern: NUMBER_STRING.source,
+      };
     case 'array': {
       const { description, ...list } = wide;
-      const plain = within(schema.items);
+      const plain = widenChild(schema.items);
       const item = plain.properties ? items.refer(name, plain) : plain;
       return { description, anyOf: [{ ...list, items: item }, item] };
     }

@@ -109,8 +109,8 @@ export function normalizeStage(
 function normalizeOrigins(
   origins: PipelineDocument['spec']['origins'] = [],
 ): Origin[] {
-  const written = origins.length ? origins : [{ name: DEFAULT_ORIGIN }];
-  return written.map(({ name, subscriptions = [], creation }) => ({
+  const declared = origins.length ? origins : [{ name: DEFAULT_ORIGIN }];
+  return declared.map(({ name, subscriptions = [], creation }) => ({
     name,
     subscriptions: subscriptions.flatMap(subscription =>
       Object.entries(subscription).map(([uses, config]) => ({ uses, config })),
@@ -123,9 +123,9 @@ function normalizeRequests(
   requests: RequestDocument[] | undefined,
   { before, origins }: { before?: string; origins: string[] },
 ): FreightRequest[] {
-  const written: RequestDocument[] =
+  const declared: RequestDocument[] =
     requests ?? origins.map(origin => ({ origin }));
-  return written.map(({ origin, sources }) => {
+  return declared.map(({ origin, sources }) => {
     const { direct, stages, ...rest } = sources ?? {
       direct: before === undefined,
       stages: before === undefined ? [] : [before],
@@ -163,16 +163,16 @@ function requiredTargets(
 }
 
 function normalizeCondition(watch: ConditionDocument): ConditionWatch {
-  const given = (text: string | undefined) =>
+  const optionalDuration = (text: string | undefined) =>
     text === undefined ? undefined : parseDuration(text);
   return toConditionWatch({
     type: watch.type,
     uses: watch.uses,
     config: { ...watch.with },
     target: watch.target,
-    every: given(watch.every),
-    timeout: given(watch.timeout),
-    ttl: given(watch.ttl),
+    every: optionalDuration(watch.every),
+    timeout: optionalDuration(watch.timeout),
+    ttl: optionalDuration(watch.ttl),
   });
 }
 

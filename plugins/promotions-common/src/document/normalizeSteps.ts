@@ -82,14 +82,14 @@ function expandWithin(
 /** Resolves each parameter to the passed value, its default, or null. */
 function parametersOf(
   { parameters = {} }: BundleDocument,
-  given: Record<string, unknown> = {},
+  args: Record<string, unknown> = {},
 ): Record<string, unknown> {
   const declared = Object.entries(parameters);
   charge(declared.length / 2, 'steps');
   return Object.fromEntries(
     declared.map(([name, parameter]) => [
       name,
-      Object.hasOwn(given, name) ? given[name] : parameter.default ?? null,
+      Object.hasOwn(args, name) ? args[name] : parameter.default ?? null,
     ]),
   );
 }

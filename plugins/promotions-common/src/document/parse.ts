@@ -10,7 +10,7 @@ import { checkSizes } from './checks/steps/sizes';
 import { checkRequests } from './checks/upstreams';
 import { Cursor } from './Cursor';
 import { checkSchema } from './issues';
-import { mendDocument } from './meaning/mendDocument';
+import { coerceDocument } from './meaning/coerceDocument';
 import { normalizeInSlices } from './normalize';
 import { overrunError } from './overrun';
 import { formatPath } from './path';
@@ -23,7 +23,7 @@ import {
   PipelineDocument,
   pipelineDocumentSchema,
 } from './schema/pipeline';
-import { shown } from './suggest';
+import { formatValue } from './suggest';
 import { readYaml } from './yaml/read';
 import { SourceDocument } from './yaml/SourceDocument';
 
@@ -110,7 +110,7 @@ export function* readFile(
       taken.set(name, 'in this file');
     }
   }
-  return errors.length > 0 ? { errors: inOrder(errors) } : { pipelines };
+  return errors.length > 0 ? { errors: sortErrors(errors) } : { pipelines };
 }
 
 /**
@@ -123,20 +123,22 @@ export function* readSource(
   options: ParsePipelineOptions,
 ): Work<{ pipeline?: Pipeline; report: Report }> {
   const document = new Cursor(source.value);
-  const written = new Report(source);
-  const pipeline = yield* written.collect(
-    checkDocument(document, registry, options, written),
+  const originalReport = new Report(source);
+  const pipeline = yield* originalReport.collect(
+    checkDocument(document, registry, options, originalReport),
   );
   if (pipeline && source.inexact.length === 0) {
-    return { pipeline, report: written };
+    return { pipeline, report: originalReport };
   }
   const report = new Report(source);
-  const isOther = yield* report.collect(mendDocument(source, registry, report));
-  if (isOther === false) {
-    return { pipeline, report: written };
+  const wasCoerced = yield* report.collect(
+    coerceDocument(source, registry, report),
+  );
+  if (wasCoerced === false) {
+    return { pipeline, report: originalReport };
   }
   const check = checkDocument(document, registry, options, report);
-  return { report, pipeline: isOther && (yield* report.collect(check)) };
+  return { report, pipeline: wasCoerced && (yield* report.collect(check)) };
 }
 
 function* checkDocument(
@@ -191,7 +193,7 @@ function checkName(
   if (where !== undefined) {
     report.add(
       name.path,
-      `A pipeline named ${shown(
+      `A pipeline named ${formatValue(
         name.text ?? '',
       )} already exists ${where}. Use another name.`,
     );
@@ -232,7 +234,7 @@ function withConfigurations(
 }
 
 /** Sorts errors by position, with whole-file errors last. */
-function inOrder(errors: DocumentError[]): DocumentError[] {
+function sortErrors(errors: DocumentError[]): DocumentError[] {
   const rank = ({ line }: DocumentError) => (line === 0 ? Infinity : line);
   return errors.sort((a, b) =>
     rank(a) === rank(b) ? a.column - b.column : rank(a) - rank(b),

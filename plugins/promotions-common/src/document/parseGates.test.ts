@@ -53,7 +53,7 @@ describe('parseGates', () => {
 
   it('reports all errors with their paths', () => {
     expect(
-      refused(
+      gateErrors(
         [
           { wait: '15m' },
           { name: 'release', aproval: {} },
@@ -83,7 +83,7 @@ describe('parseGates', () => {
     ['soak', 'gates Expected a list, but got text.'],
     [null, undefined],
   ])('validates the top-level value %j', (value, error) => {
-    expect(refused(value)[0]?.slice(0, error?.length)).toBe(error);
+    expect(gateErrors(value)[0]?.slice(0, error?.length)).toBe(error);
   });
 
   it('coerces shorthand forms', () => {
@@ -96,18 +96,18 @@ describe('parseGates', () => {
       { name: 'release', in: ['2'], for: 3_600_000 },
     ]);
     expect(typed.condition.in).toBe(2);
-    expect(refused({ name: 'x', lock: 1.1 })).toEqual([
+    expect(gateErrors({ name: 'x', lock: 1.1 })).toEqual([
       'gates[0].lock Expected text, but got the number 1.1. Put it in quotes.',
     ]);
   });
 
   it('limits errors and rejects `__proto__`', () => {
     const many = Array.from({ length: 20_000 }, (_, i) => ({ [`k${i}`]: 1 }));
-    expect(refused(many).length).toBeLessThanOrEqual(101);
+    expect(gateErrors(many).length).toBeLessThanOrEqual(101);
     const polluted = JSON.parse(
       '[{ "name": "a", "__proto__": { "wait": "1m" } }]',
     );
-    expect(refused(polluted).length).toBeGreaterThan(0);
+    expect(gateErrors(polluted).length).toBeGreaterThan(0);
   });
 });
 
@@ -169,7 +169,7 @@ describe('parseTimeWindows', () => {
 });
 
 /** Returns each error as `path message`. */
-function refused(value: unknown, path?: string): string[] {
+function gateErrors(value: unknown, path?: string): string[] {
   const { errors = [] } = parseGates(value, { registry, path });
   return errors.map(error => `${error.path} ${error.message}`);
 }

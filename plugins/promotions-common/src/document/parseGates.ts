@@ -10,7 +10,7 @@ import { Gate, TimeWindow } from '../model';
 import { runToEnd, Work } from '../support/budget';
 import { Cursor } from './Cursor';
 import { checkSchema } from './issues';
-import { asMeant } from './meaning/asMeant';
+import { coerceToSchema } from './meaning/coerce';
 import { Path } from './path';
 import { DocumentReach, DocumentRegistry } from './registry';
 import { Report } from './Report';
@@ -50,7 +50,7 @@ const freezeWindowsSchema = timeWindowsSchema.min(1, {
 });
 
 /** JSON values have no source text, so errors have line and column 0. */
-const nowhere = { positionOf: () => ({ line: 0, column: 0 }) };
+const noPositions = { positionOf: () => ({ line: 0, column: 0 }) };
 
 /**
  * Parses gates outside a pipeline document, such as the mandatory gates of a
@@ -133,25 +133,25 @@ function check<T>(
 ):
   | { result: T; errors?: undefined }
   | { errors: DocumentError[]; result?: undefined } {
-  const report = new Report(nowhere);
-  const { value: meant } = runToEnd(
-    asMeant(options.schema, structuredClone(value), wholeNumber),
+  const report = new Report(noPositions);
+  const { value: coerced } = runToEnd(
+    coerceToSchema(options.schema, structuredClone(value), wholeNumber),
   );
-  const checked = checkSchema(options.schema, meant);
+  const checked = checkSchema(options.schema, coerced);
   function* checks(): Work {
     for (const { path, message, at } of checked.issues ?? []) {
       report.add(path, message, at);
     }
     yield;
-    options.checks(new Cursor(meant).items(), report);
+    options.checks(new Cursor(coerced).items(), report);
   }
   runToEnd(report.collect(checks()));
   return checked.issues || report.errors.length > 0
-    ? { errors: report.errors.map(error => below(options.path, error)) }
+    ? { errors: report.errors.map(error => prefixPath(options.path, error)) }
     : { result: checked.data };
 }
 
-function below(path: string, error: DocumentError): DocumentError {
-  const joint = error.path === '' || error.path.startsWith('[') ? '' : '.';
-  return { ...error, path: `${path}${joint}${error.path}` };
+function prefixPath(path: string, error: DocumentError): DocumentError {
+  const separator = error.path === '' || error.path.startsWith('[') ? '' : '.';
+  return { ...error, path: `${path}${separator}${error.path}` };
 }

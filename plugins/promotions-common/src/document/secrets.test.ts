@@ -8,7 +8,7 @@ const reach = {
     name === 'granted' ? undefined : `No grant for ${name}.`,
 };
 
-const HANDED_ON =
+const FORWARD_ONLY =
   'Secrets cannot be inspected or transformed. Use `secrets.<name>` on its own, joined to text with `+`, or selected with `? :`.';
 
 /** Builds a stage with one step on line 9. */
@@ -32,10 +32,10 @@ describe('secrets in a document', () => {
   it.each([
     ['https://h/${{ secrets.other }}', 'No grant for other.'],
     ['https://h/${{ secrets.granted + secrets.other }}', 'No grant for other.'],
-    ['https://h/${{ secrets[vars.name] }}', HANDED_ON],
-    ['https://h/${{ secrets }}', HANDED_ON],
-    ['https://h/${{ size(secrets) }}', HANDED_ON],
-    ['https://h/${{ secrets.granted.substring(1) }}', HANDED_ON],
+    ['https://h/${{ secrets[vars.name] }}', FORWARD_ONLY],
+    ['https://h/${{ secrets }}', FORWARD_ONLY],
+    ['https://h/${{ size(secrets) }}', FORWARD_ONLY],
+    ['https://h/${{ secrets.granted.substring(1) }}', FORWARD_ONLY],
   ])('are rejected in %s', (url, message) => {
     expect(errorsOf(step(url), { reach })).toEqual([
       `spec.stages[0].promotion.steps[0].with.url 9:40 ${message}`,

@@ -32,7 +32,7 @@ function commitSteps(promotion: PromotionDocument): StepDocument[] {
     {
       uses: 'git-commit',
       id: 'commit',
-      with: { message: message ?? `${place(promotion, ' ')}: ${ALIAS}` },
+      with: { message: message ?? `${destination(promotion, ' ')}: ${ALIAS}` },
     },
   ];
 }
@@ -41,7 +41,7 @@ function pullRequestSteps(promotion: PromotionDocument): StepDocument[] {
   const { repository, branch = DEFAULT_BRANCH, message, merge } = promotion;
   // One branch per promotion, so that leftovers of an earlier promotion of the
   // same freight are not reused.
-  const source = `promotions/\${{ pipeline.name }}/${place(
+  const source = `promotions/\${{ pipeline.name }}/${destination(
     promotion,
     '/',
   )}/${ALIAS}-\${{ promotion.id }}`;
@@ -60,7 +60,7 @@ function pullRequestSteps(promotion: PromotionDocument): StepDocument[] {
         repository,
         sourceBranch: source,
         targetBranch: branch,
-        title: message ?? `${place(promotion, ' ')}: ${ALIAS}`,
+        title: message ?? `${destination(promotion, ' ')}: ${ALIAS}`,
       },
     },
     ...(merge
@@ -112,7 +112,7 @@ const FIELDS: Record<string, Record<string, Path>> = {
  * @param path - relative to the step
  * @returns the path relative to `promotion`
  */
-export function placeInStrategy(step: string | undefined, path: Path): Path {
+export function strategyErrorPath(step: string | undefined, path: Path): Path {
   const fields = FIELDS[step ?? ''] ?? {};
   const [first, key, ...rest] = path;
   if (first === 'with' && typeof key === 'string') {
@@ -129,7 +129,7 @@ export function placeInStrategy(step: string | undefined, path: Path): Path {
 }
 
 /** Template for the stage name, plus the target name with `forEachTarget`. */
-function place(
+function destination(
   { forEachTarget }: PromotionDocument,
   separator: string,
 ): string {

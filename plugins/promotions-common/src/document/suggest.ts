@@ -1,5 +1,5 @@
 import { charge } from '../support/budget';
-import { revealed } from './yaml/characters';
+import { revealInvisible } from './yaml/characters';
 
 /**
  * Returns the closest known word within an edit distance of a third of the
@@ -33,8 +33,8 @@ export function suggest(
  * @public
  */
 export function didYouMean(word: string, known: Iterable<string>): string {
-  const meant = suggest(word, known);
-  return meant === undefined ? '' : ` Did you mean \`${meant}\`?`;
+  const suggestion = suggest(word, known);
+  return suggestion === undefined ? '' : ` Did you mean \`${suggestion}\`?`;
 }
 
 /**
@@ -43,21 +43,21 @@ export function didYouMean(word: string, known: Iterable<string>): string {
  *
  * @param advice - appended if there is no similar name
  */
-export function noSuch(
-  what: string,
+export function unknownNameMessage(
+  noun: string,
   name: string,
   known: Iterable<string>,
   advice: string,
 ): string {
   const all = [...known];
-  const available = all.length > 0 ? ` Available: ${listed(all)}.` : '';
-  return `Unknown ${what} ${shown(name)}.${
+  const available = all.length > 0 ? ` Available: ${formatList(all)}.` : '';
+  return `Unknown ${noun} ${formatValue(name)}.${
     didYouMean(name, all) || `${available} ${advice}`
   }`;
 }
 
 /** Formats words as `a`, `b` and `c` in code style, truncated after 30. */
-export function listed(words: Iterable<string>): string {
+export function formatList(words: Iterable<string>): string {
   const quoted = [...words].map(word => `\`${word}\``);
   if (quoted.length > 30) {
     return `${quoted.slice(0, 30).join(', ')} and ${quoted.length - 30} more`;
@@ -71,8 +71,8 @@ export function listed(words: Iterable<string>): string {
  * Formats a value for a message: on one line, truncated, and with invisible
  * characters revealed.
  */
-export function shown(text: string): string {
-  const line = revealed(text).replace(/\s+/g, ' ');
+export function formatValue(text: string): string {
+  const line = revealInvisible(text).replace(/\s+/g, ' ');
   return `\`${line.length > 80 ? `${line.slice(0, 77)}…` : line}\``;
 }
 

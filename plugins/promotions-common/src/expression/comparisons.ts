@@ -27,13 +27,13 @@ export function comparisonsOf(
   expression: string,
   variable: string,
 ): Comparison[] | undefined {
-  const parts = partsOf(parseExpression(expression).root);
+  const parts = conjuncts(parseExpression(expression).root);
   const found = parts.flatMap(part => comparisonOf(part, variable) ?? []);
   return found.length === parts.length ? found : undefined;
 }
 
-function partsOf(node: Expr): Expr[] {
-  return operandsOf(node, '_&&_')?.flatMap(partsOf) ?? [node];
+function conjuncts(node: Expr): Expr[] {
+  return operandsOf(node, '_&&_')?.flatMap(conjuncts) ?? [node];
 }
 
 function comparisonOf(node: Expr, variable: string): Comparison | undefined {
@@ -55,8 +55,8 @@ function comparisonOf(node: Expr, variable: string): Comparison | undefined {
       return compare(sides[0], operator, constantOf(sides[1]));
     }
   }
-  const denied = operandsOf(node, '!_')?.[0];
-  return compare(denied ?? node, '==', !denied);
+  const negated = operandsOf(node, '!_')?.[0];
+  return compare(negated ?? node, '==', !negated);
 }
 
 function operandsOf(

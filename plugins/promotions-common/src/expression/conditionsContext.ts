@@ -1,14 +1,14 @@
 import { conditionAt, expiryOf } from '../conditions';
 import { Condition, PipelineSnapshot } from '../model';
-import { markUnchanging } from './values';
+import { markImmutable } from './values';
 
 type ConditionsOfStage = Record<string, Record<string, unknown>>;
 
 /** The conditions during an interval in which none expires. */
-interface Era {
+interface Interval {
   byStage: Record<string, ConditionsOfStage>;
   /** The `conditions` variable of each stage's gates, by stage name. */
-  seenFrom: Map<string, Record<string, unknown>>;
+  variableByStage: Map<string, Record<string, unknown>>;
 }
 
 /**
@@ -18,7 +18,7 @@ interface Era {
 export class ConditionsContext {
   readonly #snapshot: PipelineSnapshot;
   readonly #expiries: number[];
-  readonly #intervals = new Map<number, Era>();
+  readonly #intervals = new Map<number, Interval>();
 
   constructor(snapshot: PipelineSnapshot) {
     this.#snapshot = snapshot;
@@ -29,24 +29,30 @@ export class ConditionsContext {
 
   /** @param now - Epoch milliseconds. */
   at(now: number, stage: string): Record<string, unknown> {
-    const { byStage, seenFrom } = this.#interval(now);
-    let conditions = seenFrom.get(stage);
+    const { byStage, variableByStage } = this.#interval(now);
+    let conditions = variableByStage.get(stage);
     if (!conditions) {
-      conditions = markUnchanging({ ...byStage[stage], ...byStage });
-      seenFrom.set(stage, conditions);
+      conditions = markImmutable({ ...byStage[stage], ...byStage });
+      variableByStage.set(stage, conditions);
     }
     return conditions;
   }
 
-  #interval(now: number): Era {
+  #interval(now: number): Interval {
     // The number of expired conditions identifies the interval.
-    const number = this.#expiries.reduce((n, at) => (at <= now ? n + 1 : n), 0);
-    let era = this.#intervals.get(number);
-    if (!era) {
-      era = { byStage: byStageAt(this.#snapshot, now), seenFrom: new Map() };
-      this.#intervals.set(number, era);
+    const expiredCount = this.#expiries.reduce(
+      (n, at) => (at <= now ? n + 1 : n),
+      0,
+    );
+    let interval = this.#intervals.get(expiredCount);
+    if (!interval) {
+      interval = {
+        byStage: byStageAt(this.#snapshot, now),
+        variableByStage: new Map(),
+      };
+      this.#intervals.set(expiredCount, interval);
     }
-    return era;
+    return interval;
   }
 }
 
@@ -67,7 +73,7 @@ function byStageAt(
   return Object.fromEntries(
     Array.from(stages, ([name, types]) => [
       name,
-      markUnchanging(Object.fromEntries(types)),
+      markImmutable(Object.fromEntries(types)),
     ]),
   );
 }

@@ -14,7 +14,7 @@ import { fromJson, toJson } from './values';
 export const STATUS = 'status';
 
 /** Maximum number of names listed in an error message. */
-const MOST_NAMES = 20;
+const MAX_LISTED_NAMES = 20;
 
 /** Type identifiers, as in `type(x) == string`. */
 const TYPE_NAMES = new Set([
@@ -136,9 +136,9 @@ export function checkExpression(
 ): void {
   const { root, names } = parseExpression(expression);
   for (const name of names.functions) {
-    if (!known().has(name) && !scope.functions?.includes(name)) {
+    if (!builtinFunctions().has(name) && !scope.functions?.includes(name)) {
       throw new ExpressionError(
-        `Unknown function '${name}'.${insteadOf(name)}`,
+        `Unknown function '${name}'.${kargoHint(name)}`,
       );
     }
   }
@@ -166,15 +166,15 @@ export function checkExpression(
 }
 
 /** Kargo functions, and the `freight` fields that replace them. */
-const KARGO: Readonly<Record<string, string>> = {
+const KARGO_FUNCTIONS: Readonly<Record<string, string>> = {
   imageFrom: 'images',
   chartFrom: 'charts',
   commitFrom: 'commits',
 };
 
-function insteadOf(name: string): string {
-  return Object.hasOwn(KARGO, name)
-    ? ` Use \`freight.${KARGO[name]}.<name>\`, or \`freight.origins.<origin>.${KARGO[name]}.<name>\` for a specific origin.`
+function kargoHint(name: string): string {
+  return Object.hasOwn(KARGO_FUNCTIONS, name)
+    ? ` Use \`freight.${KARGO_FUNCTIONS[name]}.<name>\`, or \`freight.origins.<origin>.${KARGO_FUNCTIONS[name]}.<name>\` for a specific origin.`
     : '';
 }
 
@@ -183,7 +183,7 @@ function checkMembers(expression: string, { members = {} }: ExpressionScope) {
     for (const name of memberNames(expression, variable)) {
       if (name !== ANY_MEMBER && !names.includes(name)) {
         throw new ExpressionError(
-          `Unknown field '${variable}.${name}'. ${thereAre(names)}`,
+          `Unknown field '${variable}.${name}'. ${availableNames(names)}`,
         );
       }
     }
@@ -201,26 +201,26 @@ function checkStatus(
   for (const id of argumentsOf(expression, STATUS)) {
     if (id !== undefined && steps && !steps.includes(id.split('/')[0])) {
       throw new ExpressionError(
-        `No earlier step has the id '${id}'. ${thereAre(steps)}`,
+        `No earlier step has the id '${id}'. ${availableNames(steps)}`,
       );
     }
   }
 }
 
 /** Lists the available names for an error message. */
-function thereAre(names: readonly string[]): string {
-  const more = names.length - MOST_NAMES;
-  const shown = names.slice(0, MOST_NAMES).join(', ');
+function availableNames(names: readonly string[]): string {
+  const more = names.length - MAX_LISTED_NAMES;
+  const shown = names.slice(0, MAX_LISTED_NAMES).join(', ');
   return names.length === 0
     ? 'None are available here.'
     : `Available: ${shown}${more > 0 ? ` and ${more} more` : ''}.`;
 }
 
-let knownNames: Set<string> | undefined;
+let builtinNames: Set<string> | undefined;
 
-function known(): Set<string> {
-  knownNames ??= callableNames();
-  return knownNames;
+function builtinFunctions(): Set<string> {
+  builtinNames ??= callableNames();
+  return builtinNames;
 }
 
 /** Converts variables lazily, and meters loops. */

@@ -1,7 +1,7 @@
 import { freightVersion } from '../freight';
 import { Artifact, Freight } from '../model';
-import { listed } from '../support/sentences';
-import { Untold } from './values';
+import { formatList } from '../support/sentences';
+import { UnreadableValue } from './values';
 
 /**
  * Builds the `freight` variable of expressions. It has the alias, id, origin,
@@ -65,12 +65,12 @@ const GROUPS = {
 } as const satisfies Record<Artifact['kind'], string>;
 
 function byName(
-  [promoted, ...kept]: readonly Freight[],
+  [promoted, ...otherFreight]: readonly Freight[],
   kind: Artifact['kind'],
 ): Record<string, unknown> {
   const others = new Map<string, Map<string, unknown>>();
-  for (const freight of kept) {
-    for (const [name, artifact] of namedIn(freight, kind)) {
+  for (const freight of otherFreight) {
+    for (const [name, artifact] of artifactEntries(freight, kind)) {
       const origins = others.get(name) ?? new Map<string, unknown>();
       others.set(name, origins.set(freight.origin, artifact));
     }
@@ -78,16 +78,16 @@ function byName(
   return Object.fromEntries([
     ...[...others].map(([name, origins]) => [
       name,
-      theOne(origins, `${GROUPS[kind]}${memberOf(name)}`),
+      unambiguous(origins, `${GROUPS[kind]}${accessor(name)}`),
     ]),
-    ...namedIn(promoted, kind),
+    ...artifactEntries(promoted, kind),
   ]);
 }
 
 /**
  * Reversed so that the first artifact with a name wins in `Object.fromEntries`.
  */
-function namedIn(
+function artifactEntries(
   { artifacts }: Freight,
   kind: Artifact['kind'],
 ): Array<[string, unknown]> {
@@ -101,24 +101,27 @@ function namedIn(
  * An artifact name shared by several origins resolves only if the values are
  * equal.
  */
-function theOne(byOrigin: ReadonlyMap<string, unknown>, path: string): unknown {
+function unambiguous(
+  byOrigin: ReadonlyMap<string, unknown>,
+  path: string,
+): unknown {
   const [first, ...rest] = byOrigin.values();
   const text = JSON.stringify(first);
   if (rest.every(other => JSON.stringify(other) === text)) {
     return first;
   }
   const origins = [...byOrigin.keys()];
-  return new Untold(
-    `\`${path}\` differs between origins ${listed(
+  return new UnreadableValue(
+    `\`${path}\` differs between origins ${formatList(
       origins,
-    )}. Specify the origin, as in \`freight.origins${memberOf(
+    )}. Specify the origin, as in \`freight.origins${accessor(
       origins[0],
     )}.${path}\`.`,
   );
 }
 
 /** Formats a CEL field access. */
-function memberOf(name: string): string {
+function accessor(name: string): string {
   return /^[a-z_]\w*$/i.test(name) ? `.${name}` : `['${name}']`;
 }
 

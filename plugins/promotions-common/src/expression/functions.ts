@@ -16,14 +16,19 @@ import {
 import { strings } from '@bufbuild/cel/ext';
 import { costOf, keyCost } from './costs';
 import { Meter } from './limits';
-import { INDEX, MADE, RANGE } from './metering';
-import { CHARACTERS, concatenate, weightOf, withEveryKey } from './values';
+import { INDEX, LITERAL, RANGE } from './metering';
+import {
+  CHARACTERS_PER_WEIGHT,
+  concatenate,
+  weightOf,
+  withNullKeys,
+} from './values';
 
 const { DOUBLE, DYN, INT, STRING } = CelScalar;
 const LIST = listType(DYN);
 
 /** Units of work charged for creating an error value. */
-const ERROR = 10;
+const ERROR_COST = 10;
 
 /** The library's string functions whose result size is bounded. */
 const TEXT_FUNCTIONS = new Set([
@@ -52,7 +57,7 @@ export function meteredFunctions(meter: () => Meter): CelFunc[] {
     ...[...standard, ...text, ...mixedArithmetic(), replace(meter)].map(func =>
       metered(func, meter),
     ),
-    ...ownFunctions(meter),
+    ...internalFunctions(meter),
   ];
 }
 
@@ -71,7 +76,7 @@ function metered(func: CelFunc, meter: () => Meter): CelFunc {
     meter().charge(costOf(func.name, values));
     const result = func.call(0, target, args);
     if (result === undefined || isCelError(result)) {
-      meter().charge(ERROR);
+      meter().charge(ERROR_COST);
       throw result ?? new Error(`no such overload of ${func.name}`);
     }
     meter().checkWeight(weightOf(result));
@@ -95,12 +100,12 @@ function metered(func: CelFunc, meter: () => Meter): CelFunc {
 /**
  * Internal functions for the metered tree, and overrides of library functions.
  */
-function ownFunctions(meter: () => Meter): CelFunc[] {
+function internalFunctions(meter: () => Meter): CelFunc[] {
   return [
-    celFunc(MADE, [DYN], DYN, value => {
+    celFunc(LITERAL, [DYN], DYN, value => {
       const weight = weightOf(value);
       meter().checkWeight(weight);
-      return isCelMap(value) ? withEveryKey(value) : value;
+      return isCelMap(value) ? withNullKeys(value) : value;
     }),
     celFunc(RANGE, [DYN], DYN, value => {
       meter().charge(sizeOf(value) / 4);
@@ -193,7 +198,8 @@ function replace(meter: () => Meter): CelFunc {
     function method(search, replacement) {
       const parts = this.split(search);
       meter().checkWeight(
-        (this.length + parts.length * replacement.length) / CHARACTERS,
+        (this.length + parts.length * replacement.length) /
+          CHARACTERS_PER_WEIGHT,
       );
       return parts.join(replacement);
     },
@@ -201,7 +207,7 @@ function replace(meter: () => Meter): CelFunc {
 }
 
 /** Declares a custom function. */
-export function givenFunction(
+export function customFunction(
   name: string,
   parameters: number,
   run: (args: CelValue[]) => CelInput,

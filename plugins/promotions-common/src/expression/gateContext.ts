@@ -7,7 +7,7 @@ import {
 import { own } from '../support/own';
 import { ConditionsContext } from './conditionsContext';
 import { freightContext } from './freightContext';
-import { markUnchanging } from './values';
+import { markImmutable } from './values';
 
 /**
  * Builds the variables of a gate expression:
@@ -41,8 +41,8 @@ export function gateContext(input: {
   const { snapshot, stage, freight, now } = input;
   const shared = sharedContext(snapshot);
   return {
-    freight: shared.freight.of(freight),
-    stage: shared.stage.of(stage),
+    freight: shared.freight.get(freight),
+    stage: shared.stage.get(stage),
     pipeline: shared.pipeline,
     entity: shared.entity,
     // Computed lazily, because few expressions use them.
@@ -89,21 +89,21 @@ export function pipelineContext(pipeline: {
 /**
  * Caches one variable per object, so that it is built and converted only once.
  */
-class Kept<T extends object> {
-  readonly #make: (thing: T) => Record<string, unknown>;
+class VariableCache<T extends object> {
+  readonly #make: (key: T) => Record<string, unknown>;
   readonly #cache = new Map<T, Record<string, unknown>>();
 
-  constructor(make: (thing: T) => Record<string, unknown>) {
+  constructor(make: (key: T) => Record<string, unknown>) {
     this.#make = make;
   }
 
-  of(thing: T): Record<string, unknown> {
-    let made = this.#cache.get(thing);
-    if (!made) {
-      made = markUnchanging(this.#make(thing));
-      this.#cache.set(thing, made);
+  get(key: T): Record<string, unknown> {
+    let variable = this.#cache.get(key);
+    if (!variable) {
+      variable = markImmutable(this.#make(key));
+      this.#cache.set(key, variable);
     }
-    return made;
+    return variable;
   }
 }
 
@@ -111,8 +111,8 @@ interface SharedContext {
   pipeline: Record<string, unknown>;
   entity: Record<string, unknown>;
   conditions: ConditionsContext;
-  freight: Kept<FreightWithStatus>;
-  stage: Kept<Stage>;
+  freight: VariableCache<FreightWithStatus>;
+  stage: VariableCache<Stage>;
   /** Aliases by freight id. */
   aliases: Map<string, string>;
   /** Current freight by stage name. */
@@ -126,17 +126,17 @@ function sharedContext(snapshot: PipelineSnapshot): SharedContext {
   let shared = contexts.get(snapshot);
   if (!shared) {
     shared = {
-      pipeline: markUnchanging(
+      pipeline: markImmutable(
         pipelineContext({
           id: snapshot.pipelineId,
           name: snapshot.pipeline.name,
           entityRef: snapshot.entityRef,
         }),
       ),
-      entity: markUnchanging(snapshot.entity),
+      entity: markImmutable(snapshot.entity),
       conditions: new ConditionsContext(snapshot),
-      freight: new Kept(freight => freightContext([freight])),
-      stage: new Kept<Stage>(stageContext),
+      freight: new VariableCache(freight => freightContext([freight])),
+      stage: new VariableCache<Stage>(stageContext),
       aliases: new Map(snapshot.freight.map(({ id, alias }) => [id, alias])),
       current: new Map(),
     };

@@ -27,7 +27,7 @@ export const limits = {
 } as const;
 
 /** Thrown to abort an evaluation. */
-class WorkUsedUpError extends Error {}
+class WorkLimitError extends Error {}
 
 /**
  * Tracks the cost of one evaluation, and aborts it at the limit.
@@ -54,7 +54,7 @@ export class Meter {
     this.#remaining -= units;
     // Negated so that NaN also aborts the evaluation.
     if (!(this.#remaining >= 0)) {
-      this.giveUp(
+      this.abort(
         'it exceeds the work limit. Iterate over fewer items, or split it into several expressions',
       );
     }
@@ -63,13 +63,13 @@ export class Meter {
 
   checkWeight(weight: number): void {
     if (!(weight <= limits.weight)) {
-      this.giveUp('it builds a value that is too large');
+      this.abort('it builds a value that is too large');
     }
   }
 
-  giveUp(reason: string): never {
+  abort(reason: string): never {
     this.#reason ??= reason;
-    throw new WorkUsedUpError(reason);
+    throw new WorkLimitError(reason);
   }
 }
 

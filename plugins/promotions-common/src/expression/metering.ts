@@ -5,7 +5,7 @@ import { childrenOf, Expr, Loop, loopBody } from './syntax';
  * CEL identifiers cannot start with `@`.
  */
 export const COST = '@cost:';
-export const MADE = '@made';
+export const LITERAL = '@made';
 export const RANGE = '@range';
 export const INDEX = '@index';
 
@@ -35,7 +35,7 @@ export function meter(node: Expr): void {
   ) {
     // Copy the literal, and turn the original node into the call.
     const literal: Expr = { ...node };
-    node.exprKind = call(node.id, MADE, [literal]).exprKind;
+    node.exprKind = call(node.id, LITERAL, [literal]).exprKind;
   }
 }
 

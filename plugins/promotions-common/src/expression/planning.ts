@@ -2,17 +2,17 @@ import { CelFunc, celEnv, CelResult, CelValue, plan } from '@bufbuild/cel';
 import { LRUCache } from 'lru-cache';
 import { oncePerBudget } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
-import { givenFunction, meteredFunctions } from './functions';
+import { customFunction, meteredFunctions } from './functions';
 import { Meter } from './limits';
 import { meter as addMeter } from './metering';
-import { chargeParsing, Names, parseAnew } from './syntax';
+import { chargeParsing, Names, parseUncached } from './syntax';
 import { fromJson, toJson } from './values';
 import { withoutStackTraces } from '../support/withoutStackTraces';
 
 /** Custom functions that take and return JSON. */
 export type Functions = Record<string, (...args: unknown[]) => unknown>;
 
-interface Running {
+interface Evaluation {
   meter: Meter;
   functions: Functions;
 }
@@ -21,7 +21,7 @@ interface Running {
  * The current evaluation. Plans are shared between evaluations, which is safe
  * because evaluation is synchronous.
  */
-let running: Running = { meter: new Meter(0), functions: {} };
+let running: Evaluation = { meter: new Meter(0), functions: {} };
 
 /** An expression that is ready to be evaluated. */
 export interface Planned {
@@ -30,18 +30,18 @@ export interface Planned {
 }
 
 /** Size of the LRU cache of plans. */
-const PLANS = 500;
-const plans = new LRUCache<string, Planned>({ max: PLANS });
+const MAX_CACHED_PLANS = 500;
+const plans = new LRUCache<string, Planned>({ max: MAX_CACHED_PLANS });
 const environments = new Map<string, ReturnType<typeof celEnv>>();
 
 /** Evaluates a planned expression with the given functions and meter. */
 export function runPlanned(
   planned: Planned,
   variables: Record<string, CelValue>,
-  now: Running,
+  evaluation: Evaluation,
 ): CelResult {
   const outer = running;
-  running = now;
+  running = evaluation;
   try {
     // Errors are ordinary CEL values, and a loop can create thousands.
     return withoutStackTraces(() => planned.run(variables));
@@ -75,7 +75,7 @@ export function planExpression(
 }
 
 function makePlan(expression: string, env: ReturnType<typeof celEnv>): Planned {
-  const { root, names } = parseAnew(expression);
+  const { root, names } = parseUncached(expression);
   addMeter(root);
   try {
     return { run: plan(env, root), names };
@@ -93,19 +93,19 @@ function environment(
 ): ReturnType<typeof celEnv> {
   let env = environments.get(signatures);
   if (!env) {
-    const given = Object.entries(functions).map(([name, func]) =>
-      callOfRunning(name, func.length),
+    const custom = Object.entries(functions).map(([name, func]) =>
+      delegateToCurrent(name, func.length),
     );
     env = celEnv({
-      funcs: [...meteredFunctions(() => running.meter), ...given],
+      funcs: [...meteredFunctions(() => running.meter), ...custom],
     });
     environments.set(signatures, env);
   }
   return env;
 }
 
-function callOfRunning(name: string, parameters: number): CelFunc {
-  return givenFunction(name, parameters, args => {
+function delegateToCurrent(name: string, parameters: number): CelFunc {
+  return customFunction(name, parameters, args => {
     running.meter.charge(1);
     return fromJson(running.functions[name](...args.map(toJson))) ?? null;
   });

@@ -3,7 +3,13 @@ import { PARAMETERS, SECRETS } from './secrets';
 
 const TARGET = 'target';
 const ORIGINS = 'freight.origins';
-const ABOUT_PROMOTION = ['freight', 'stage', 'pipeline', 'entity', 'promotion'];
+const PROMOTION_VARIABLES = [
+  'freight',
+  'stage',
+  'pipeline',
+  'entity',
+  'promotion',
+];
 
 /**
  * The scope of a gate expression; see `gateContext`.
@@ -63,7 +69,7 @@ export function varsScopeIn({
   origins,
 }: StepSurroundings): ExpressionScope {
   return {
-    variables: [...ABOUT_PROMOTION, ...(target ? [TARGET] : [])],
+    variables: [...PROMOTION_VARIABLES, ...(target ? [TARGET] : [])],
     members: { ...(origins && { [ORIGINS]: origins }) },
   };
 }
@@ -75,7 +81,7 @@ export function varsScopeIn({
  * @public
  */
 export function stepScopeIn(surroundings: StepSurroundings): ExpressionScope {
-  const { variables, ...rest } = aboutStep(surroundings);
+  const { variables, ...rest } = baseStepScope(surroundings);
   return {
     ...rest,
     variables: [...variables, SECRETS],
@@ -92,13 +98,13 @@ export function stepConditionScopeIn(
   surroundings: StepSurroundings,
 ): ExpressionScope {
   return {
-    ...aboutStep(surroundings),
+    ...baseStepScope(surroundings),
     functions: ['always', 'success', 'failure', STATUS],
     steps: surroundings.earlier,
   };
 }
 
-function aboutStep({
+function baseStepScope({
   target,
   parameters,
   vars,
@@ -109,7 +115,7 @@ function aboutStep({
     variables: [
       'vars',
       'outputs',
-      ...ABOUT_PROMOTION,
+      ...PROMOTION_VARIABLES,
       ...(target ? [TARGET] : []),
       ...(parameters ? [PARAMETERS] : []),
     ],

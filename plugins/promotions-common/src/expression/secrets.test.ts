@@ -10,7 +10,7 @@ import { templateSecrets } from './template';
 
 const stepScope = stepScopeIn({});
 
-const refused = 'Secrets cannot be inspected or transformed.';
+const FORWARD_ONLY = 'Secrets cannot be inspected or transformed.';
 
 describe('secrets in expressions', () => {
   it.each([
@@ -47,8 +47,10 @@ describe('secrets in expressions', () => {
     '["x"].map(secrets, secrets)',
     '[1].map(secrets, .secrets.token)',
   ])('rejects %s', expression => {
-    expect(() => checkExpression(expression, stepScope)).toThrow(refused);
-    expect(() => templateSecrets(`\${{ ${expression} }}`)).toThrow(refused);
+    expect(() => checkExpression(expression, stepScope)).toThrow(FORWARD_ONLY);
+    expect(() => templateSecrets(`\${{ ${expression} }}`)).toThrow(
+      FORWARD_ONLY,
+    );
   });
 
   it.each([

@@ -27,13 +27,13 @@ export function secretNames(
   holding: ReadonlySet<string> = NO_PARAMETERS,
 ): Set<string> {
   const names = new Set<string>();
-  visit(root, true, { names, holding });
+  visit(root, true, { names, secretParameters: holding });
   return names;
 }
 
 interface Walk {
   names: Set<string>;
-  holding: ReadonlySet<string>;
+  secretParameters: ReadonlySet<string>;
 }
 
 /** @param whole - whether the node's result is forwarded unchanged */
@@ -54,13 +54,16 @@ function visit(node: Expr, whole: boolean, walk: Walk): void {
     walk.names.add(kind.value.field);
     return;
   }
-  if (walk.holding.size > 0 && checkParameter(node, whole, walk.holding)) {
+  if (
+    walk.secretParameters.size > 0 &&
+    checkParameter(node, whole, walk.secretParameters)
+  ) {
     return;
   }
   const called = kind.case === 'callExpr' ? kind.value.function : undefined;
   childrenOf(node).forEach((child, index) => {
-    const handedOn = called === '_+_' || (called === '_?_:_' && index > 0);
-    visit(child, whole && handedOn, walk);
+    const forwarded = called === '_+_' || (called === '_?_:_' && index > 0);
+    visit(child, whole && forwarded, walk);
   });
 }
 

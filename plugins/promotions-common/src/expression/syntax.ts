@@ -1,6 +1,6 @@
 import { parse } from '@bufbuild/cel';
 import { charge, oncePerBudget } from '../support/budget';
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 import { ExpressionError } from './ExpressionError';
 import { checkSourceLength, limits } from './limits';
 
@@ -28,7 +28,7 @@ export interface Names {
  *
  * @throws ExpressionError
  */
-export function parseAnew(expression: string): {
+export function parseUncached(expression: string): {
   root: Expr;
   names: Names;
 } {
@@ -53,7 +53,7 @@ export function parseAnew(expression: string): {
   return { root, names };
 }
 
-const parseCached = keptByText(500, parseAnew);
+const parseCached = memoize(500, parseUncached);
 
 /**
  * Parses with a cache, because the pipelines of one template share their
@@ -61,7 +61,7 @@ const parseCached = keptByText(500, parseAnew);
  */
 export function parseExpression(
   expression: string,
-): ReturnType<typeof parseAnew> {
+): ReturnType<typeof parseUncached> {
   // The caller walks the tree.
   charge(1 + expression.length / 20);
   return oncePerBudget(parseExpression, expression, () => {
@@ -75,7 +75,7 @@ export function chargeParsing({ length }: string): void {
   charge(length > limits.source ? 0 : 30 + 6 * length, 'expressions');
 }
 
-interface Place {
+interface Nesting {
   depth: number;
   loops: number;
   bound: string[];
@@ -86,24 +86,24 @@ interface Walk {
   nodes: number;
 }
 
-function visit(node: Expr, place: Place, walk: Walk): void {
+function visit(node: Expr, nesting: Nesting, walk: Walk): void {
   walk.nodes += 1;
   if (walk.nodes > limits.nodes) {
     throw new ExpressionError(
       `The expression has more than ${limits.nodes} nodes. Split it into several.`,
     );
   }
-  if (place.depth > limits.depth || place.loops > limits.loops) {
+  if (nesting.depth > limits.depth || nesting.loops > limits.loops) {
     throw tooDeep();
   }
-  collectNames(node, place, walk.names);
-  const inside = { ...place, depth: place.depth + 1 };
+  collectNames(node, nesting, walk.names);
+  const inside = { ...nesting, depth: nesting.depth + 1 };
   if (node.exprKind.case === 'comprehensionExpr') {
     const loop = node.exprKind.value;
     const body = {
       ...inside,
-      loops: place.loops + 1,
-      bound: [...place.bound, loop.iterVar, loop.accuVar],
+      loops: nesting.loops + 1,
+      bound: [...nesting.bound, loop.iterVar, loop.accuVar],
     };
     loopHead(loop).forEach(child => visit(child, inside, walk));
     loopBody(loop).forEach(child => visit(child, body, walk));
@@ -112,11 +112,11 @@ function visit(node: Expr, place: Place, walk: Walk): void {
   }
 }
 
-function collectNames(node: Expr, place: Place, names: Names): void {
+function collectNames(node: Expr, nesting: Nesting, names: Names): void {
   const kind = node.exprKind;
   if (kind.case === 'identExpr') {
     const name = kind.value.name.replace(/^\./, '');
-    if (!place.bound.includes(name) && !names.variables.has(name)) {
+    if (!nesting.bound.includes(name) && !names.variables.has(name)) {
       names.variables.set(name, node.id);
     }
   } else if (kind.case === 'callExpr' && /^\w+$/.test(kind.value.function)) {

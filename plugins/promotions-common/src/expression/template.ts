@@ -39,7 +39,7 @@ export function renderTemplate(
 ): unknown {
   const evaluate = evaluator(context, options, limits.templateWork);
   return mapText(value, [], (text, path) =>
-    at(path, () => renderText(text, evaluate)),
+    withErrorPath(path, () => renderText(text, evaluate)),
   );
 }
 
@@ -55,7 +55,7 @@ export function templateExpressions(
 ): Array<{ path: TemplatePath; expression: string }> {
   const found: Array<{ path: TemplatePath; expression: string }> = [];
   mapText(value, [], (text, path) => {
-    for (const part of at(path, () => parseTemplate(text))) {
+    for (const part of withErrorPath(path, () => parseTemplate(text))) {
       if (part.kind === 'expression') {
         found.push({ path, expression: part.source });
       }
@@ -175,7 +175,7 @@ function mapText(
   return value;
 }
 
-function at<T>(path: TemplatePath, run: () => T): T {
+function withErrorPath<T>(path: TemplatePath, run: () => T): T {
   try {
     return run();
   } catch (error) {

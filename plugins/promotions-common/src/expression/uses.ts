@@ -1,20 +1,20 @@
 import { Condition } from '../model';
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 import { ExpressionError } from './ExpressionError';
 import { planExpression } from './planning';
 import { childrenOf, Expr, parseExpression } from './syntax';
 
 const CONDITIONS = 'conditions';
 
-const KEPT = 500;
+const CACHE_SIZE = 500;
 
 /**
  * Returns the variables that an expression uses, or none if it is invalid.
  *
  * @internal
  */
-export const variablesOf = keptByText(
-  KEPT,
+export const variablesOf = memoize(
+  CACHE_SIZE,
   (expression): ReadonlySet<string> => {
     try {
       return new Set(planExpression(expression, {}).names.variables.keys());
@@ -43,7 +43,7 @@ export interface ConditionUses {
  *
  * @internal
  */
-export const conditionsNamed = keptByText(KEPT, expression =>
+export const conditionsNamed = memoize(CACHE_SIZE, expression =>
   asUses(pathsOf(expression, CONDITIONS)),
 );
 
@@ -155,17 +155,19 @@ export function pathOf(node: Expr, variable: string): string[] | undefined {
     return kind.value.name.replace(/^\./, '') === variable ? [] : undefined;
   }
   if (kind.case === 'selectExpr') {
-    return below(kind.value.operand, kind.value.field, variable);
+    return appendField(kind.value.operand, kind.value.field, variable);
   }
   if (kind.case === 'callExpr' && kind.value.function === '_[_]') {
     const [collection, key] = kind.value.args;
     const name = key && textOf(key);
-    return name !== undefined ? below(collection, name, variable) : undefined;
+    return name !== undefined
+      ? appendField(collection, name, variable)
+      : undefined;
   }
   return undefined;
 }
 
-function below(
+function appendField(
   node: Expr | undefined,
   name: string,
   variable: string,

@@ -11,7 +11,7 @@ import {
 import { ExpressionError } from './ExpressionError';
 
 /** Number of characters or bytes per unit of weight. */
-export const CHARACTERS = 16;
+export const CHARACTERS_PER_WEIGHT = 16;
 
 const weights = new WeakMap<CelList | CelMap, number>();
 const items = new WeakMap<CelList, readonly CelValue[]>();
@@ -22,7 +22,7 @@ const items = new WeakMap<CelList, readonly CelValue[]>();
  */
 export function weightOf(value: CelValue): number {
   if (typeof value === 'string' || value instanceof Uint8Array) {
-    return 1 + value.length / CHARACTERS;
+    return 1 + value.length / CHARACTERS_PER_WEIGHT;
   }
   if (!isCelList(value) && !isCelMap(value)) {
     return 1;
@@ -47,12 +47,12 @@ export function weightOf(value: CelValue): number {
  * Returns the elements of a list. The array is shared and must not be modified.
  */
 export function itemsOf(list: CelList): readonly CelValue[] {
-  let known = items.get(list);
-  if (known === undefined) {
-    known = Array.from(list);
-    items.set(list, known);
+  let cached = items.get(list);
+  if (cached === undefined) {
+    cached = Array.from(list);
+    items.set(list, cached);
   }
-  return known;
+  return cached;
 }
 
 /**
@@ -68,11 +68,11 @@ export function concatenate(left: CelList, right: CelList): CelList {
 }
 
 const converted = new WeakMap<object, CelValue>();
-const unchanging = new WeakSet<object>();
+const immutable = new WeakSet<object>();
 
 /** Marks a value as immutable, so that its conversion to CEL is cached. */
-export function markUnchanging<T extends object>(value: T): T {
-  unchanging.add(value);
+export function markImmutable<T extends object>(value: T): T {
+  immutable.add(value);
   return value;
 }
 
@@ -95,14 +95,14 @@ export function fromJson(value: unknown): CelValue | undefined {
 }
 
 function fromJsonObject(value: object): CelValue {
-  const known = converted.get(value);
-  if (known !== undefined) {
-    return known;
+  const cached = converted.get(value);
+  if (cached !== undefined) {
+    return cached;
   }
   const result = Array.isArray(value)
     ? celList(value.map(item => fromJson(item) ?? null))
-    : withEveryKey(fromJsonMap(value));
-  if (unchanging.has(value)) {
+    : withNullKeys(fromJsonMap(value));
+  if (immutable.has(value)) {
     converted.set(value, result);
   }
   return result;
@@ -112,24 +112,24 @@ function fromJsonObject(value: object): CelValue {
  * Makes `in` and `has()` true for keys whose value is `null`, as the CEL
  * specification requires. The library treats such keys as absent.
  */
-export function withEveryKey(map: CelMap): CelMap {
+export function withNullKeys(map: CelMap): CelMap {
   return Object.assign(map, {
     has: (key: Parameters<CelMap['has']>[0]) => map.get(key) !== undefined,
   });
 }
 
 /** A map value that throws an error when it is read. */
-export class Untold {
-  /** @param why - the error message, for the author of the expression */
-  constructor(readonly why: string) {}
+export class UnreadableValue {
+  /** @param message - the error message, for the author of the expression */
+  constructor(readonly message: string) {}
 }
 
 function fromJsonMap(value: object): CelMap {
   const members = new Map<string, CelValue>();
-  const untold = new Map<unknown, string>();
+  const unreadable = new Map<unknown, string>();
   for (const [key, member] of Object.entries(value)) {
-    if (member instanceof Untold) {
-      untold.set(key, member.why);
+    if (member instanceof UnreadableValue) {
+      unreadable.set(key, member.message);
       continue;
     }
     const result = fromJson(member);
@@ -138,16 +138,19 @@ function fromJsonMap(value: object): CelMap {
     }
   }
   const map = celMap(members);
-  return untold.size === 0 ? map : withUntold(map, untold);
+  return unreadable.size === 0 ? map : withUnreadable(map, unreadable);
 }
 
-function withUntold(map: CelMap, untold: ReadonlyMap<unknown, string>): CelMap {
+function withUnreadable(
+  map: CelMap,
+  unreadable: ReadonlyMap<unknown, string>,
+): CelMap {
   const get = map.get.bind(map);
   return Object.assign(map, {
     get: (key: Parameters<CelMap['get']>[0]) => {
-      const why = untold.get(key);
-      if (why !== undefined) {
-        throw new ExpressionError(why);
+      const message = unreadable.get(key);
+      if (message !== undefined) {
+        throw new ExpressionError(message);
       }
       return get(key);
     },

@@ -1,17 +1,17 @@
-const AT_END = /^[^\n]* \(#(\d+)\)(?:\n|$)/;
+const SUBJECT_SUFFIX = /^[^\n]* \(#(\d+)\)(?:\n|$)/;
 
 /**
  * Patterns for change request numbers in commit messages, by Backstage
  * integration type. A number anywhere else may refer to an issue.
  */
-const FORMS: Record<string, RegExp[]> = {
-  github: [/^Merge pull request #(\d+) from /, AT_END],
+const PATTERNS: Record<string, RegExp[]> = {
+  github: [/^Merge pull request #(\d+) from /, SUBJECT_SUFFIX],
   gitlab: [/^See merge request \S*!(\d{1,15})\s*$/m],
   bitbucketCloud: [/^Merged in .+ \(pull request #(\d+)\)/],
   bitbucketServer: [/^(?:Merge pull|Pull) request #(\d+)(?: in |: )/],
   gitea: [
     /^Merge pull request '.*' \(#(\d+)\) from /,
-    AT_END,
+    SUBJECT_SUFFIX,
     /^Reviewed-on: \S+\/pulls\/(\d+)\s*$/m,
   ],
   azure: [/^Merged PR (\d+): /, /^Merge pull request (\d+) from \S+ into /],
@@ -22,7 +22,7 @@ const FORMS: Record<string, RegExp[]> = {
  *
  * @internal
  */
-export interface RequestedCommit {
+export interface CommitInfo {
   commit: string;
   /** Subject and body. */
   message: string;
@@ -41,12 +41,12 @@ export function changeRequestIn(
   message: string,
   forge: string | undefined,
 ): string | undefined {
-  const forms =
-    forge !== undefined && Object.hasOwn(FORMS, forge)
-      ? FORMS[forge]
-      : Object.values(FORMS).flat();
-  for (const form of forms) {
-    const number = form.exec(message)?.[1];
+  const patterns =
+    forge !== undefined && Object.hasOwn(PATTERNS, forge)
+      ? PATTERNS[forge]
+      : Object.values(PATTERNS).flat();
+  for (const pattern of patterns) {
+    const number = pattern.exec(message)?.[1];
     if (number) {
       return number;
     }
@@ -64,17 +64,17 @@ export function changeRequestIn(
  * @internal
  */
 export function changeRequestsOf(
-  commits: readonly RequestedCommit[],
+  commits: readonly CommitInfo[],
   forge: string | undefined,
 ): Map<string, string> {
-  const known = new Map(commits.map(each => [each.commit, each]));
-  const main = new Set<string>();
+  const byHash = new Map(commits.map(each => [each.commit, each]));
+  const firstParents = new Set<string>();
   for (
-    let next: RequestedCommit | undefined = commits[0];
+    let next: CommitInfo | undefined = commits[0];
     next;
-    next = known.get(next.parents[0])
+    next = byHash.get(next.parents[0])
   ) {
-    main.add(next.commit);
+    firstParents.add(next.commit);
   }
   const found = new Map<string, string>();
   for (const { commit, message } of commits) {
@@ -87,12 +87,12 @@ export function changeRequestsOf(
   // it.
   for (const { commit, parents } of [...commits].reverse()) {
     const number = found.get(commit);
-    const brought = number ? parents.slice(1) : [];
-    for (const hash of brought) {
-      const next = known.get(hash);
-      if (next && !main.has(hash) && !found.has(hash)) {
+    const merged = number ? parents.slice(1) : [];
+    for (const hash of merged) {
+      const next = byHash.get(hash);
+      if (next && !firstParents.has(hash) && !found.has(hash)) {
         found.set(hash, number!);
-        brought.push(...next.parents);
+        merged.push(...next.parents);
       }
     }
   }

@@ -65,21 +65,21 @@ export function repositoryLinks(
   if (!pagesOf || !/^https?:\/\//i.test(repository)) {
     return undefined;
   }
-  const url = pageOf(forge, repository);
+  const url = webUrl(forge, repository);
   return url ? { url, ...pagesOf(url) } : undefined;
 }
 
-function pageOf(forge: string, repository: string): string | undefined {
+function webUrl(forge: string, repository: string): string | undefined {
   if (!URL.canParse(repository)) {
     return undefined;
   }
   const { origin, pathname } = new URL(repository);
   const path = pathname.replace(/\/+$/, '').replace(/\.git$/, '');
-  return `${origin}${forge === 'bitbucketServer' ? browsed(path) : path}`;
+  return `${origin}${forge === 'bitbucketServer' ? browsePath(path) : path}`;
 }
 
 /** Bitbucket Server uses different paths for browsing and cloning. */
-function browsed(path: string): string {
+function browsePath(path: string): string {
   return path.replace(
     /\/scm\/(~?)([^/]+)\/([^/]+)$/,
     (_, personal, owner, name) =>

@@ -2,7 +2,7 @@ import { InputError } from '@backstage/errors';
 import { Artifact } from '../model';
 
 /** Length of an abbreviated commit hash or digest. */
-const SHORT = 8;
+const SHORT_HASH_LENGTH = 8;
 
 /**
  * Returns the display version of an artifact: its tag or version, or else a
@@ -15,14 +15,14 @@ export function artifactVersion(artifact: Artifact): string {
     case 'image':
       return artifact.tag ?? shortDigest(artifact.digest) ?? artifact.name;
     case 'commit':
-      return artifact.tag ?? artifact.commit.slice(0, SHORT);
+      return artifact.tag ?? artifact.commit.slice(0, SHORT_HASH_LENGTH);
     default:
       return artifact.version;
   }
 }
 
 function shortDigest(digest: string | undefined): string | undefined {
-  return digest?.replace(/^[^:]*:/, '').slice(0, SHORT);
+  return digest?.replace(/^[^:]*:/, '').slice(0, SHORT_HASH_LENGTH);
 }
 
 /**

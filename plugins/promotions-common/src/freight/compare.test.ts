@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { cpuTime } from '../__testUtils__/cpuTime';
 import { Artifact, Freight } from '../model';
-import { compareFreight, freightOrder, placeFreight } from '.';
+import { compareFreight, freightOrder, withMadeAt } from '.';
 
 const at = (minute: number) =>
   new Date(Date.UTC(2026, 8, 1, 12, minute)).toISOString();
@@ -16,10 +16,10 @@ const image = (tag: string, built?: string, name = 'app'): Artifact => ({
 });
 
 let count = 0;
-const made = (
+const createFreight = (
   createdAt: string,
   artifacts: Artifact[],
-  more: Partial<Freight> = {},
+  overrides: Partial<Freight> = {},
 ): Freight => ({
   id: `id-${count++}`,
   origin: 'app',
@@ -29,52 +29,53 @@ const made = (
   labels: {},
   createdAt,
   createdBy: 'user:default/ada',
-  ...more,
+  ...overrides,
 });
 
 /** Adds the freight in order, and returns the aliases newest first. */
 function order(freight: Freight[]): string[] {
   const all: Freight[] = [];
   for (const one of freight) {
-    all.push(placeFreight(one, all));
+    all.push(withMadeAt(one, all));
   }
   return all.sort(compareFreight).map(({ alias }) => alias);
 }
 
 describe('ordering freight', () => {
   it('prefers the build time to the creation time', () => {
-    const older = made(at(9), [image('1.0.0', at(1))]);
-    const newer = made(at(8), [image('0.9.0', at(2))]);
+    const older = createFreight(at(9), [image('1.0.0', at(1))]);
+    const newer = createFreight(at(8), [image('0.9.0', at(2))]);
     expect(order([newer, older])).toEqual(['0.9.0', '1.0.0']);
   });
 
   it('uses the version for equal build times', () => {
     const tags = ['v1.1.0-rc.10', 'v1.1.0', 'v1.1.0-rc.9', 'v1.1.0+p2'];
-    expect(order(tags.map(tag => made(at(5), [image(tag, at(1))])))).toEqual([
-      'v1.1.0+p2',
-      'v1.1.0',
-      'v1.1.0-rc.10',
-      'v1.1.0-rc.9',
-    ]);
+    expect(
+      order(tags.map(tag => createFreight(at(5), [image(tag, at(1))]))),
+    ).toEqual(['v1.1.0+p2', 'v1.1.0', 'v1.1.0-rc.10', 'v1.1.0-rc.9']);
   });
 
   it('uses the version if there is no build time', () => {
     const pushed = ['1.9.0', '1.10.0', '1.8.5', '1.9.1', 'main', '1.11.0'];
     expect(
-      order(pushed.map((tag, minute) => made(at(minute), [image(tag)]))),
+      order(
+        pushed.map((tag, minute) => createFreight(at(minute), [image(tag)])),
+      ),
     ).toEqual(['1.11.0', 'main', '1.10.0', '1.9.1', '1.9.0', '1.8.5']);
   });
 
   it('uses the creation time if versions are not comparable', () => {
     const pushed = ['0cc9a84', 'latest', 'fffffff', 'api-2.0.0', '1.0.0'];
     expect(
-      order(pushed.map((tag, minute) => made(at(minute), [image(tag)]))),
+      order(
+        pushed.map((tag, minute) => createFreight(at(minute), [image(tag)])),
+      ),
     ).toEqual([...pushed].reverse());
   });
 
   it('uses the creation time for hashes, including numeric ones', () => {
     const pushed = ['9', '1'].map((digit, minute) =>
-      made(at(minute), [
+      createFreight(at(minute), [
         {
           kind: 'commit',
           name: 'app',
@@ -84,44 +85,56 @@ describe('ordering freight', () => {
       ]),
     );
     const [first, second] = pushed;
-    expect(placeFreight(second, [first])).toEqual(second);
+    expect(withMadeAt(second, [first])).toEqual(second);
     expect(compareFreight(second, first)).toBeLessThan(0);
   });
 
   it('uses the creation time across version lines and origins', () => {
-    const old = made(at(1), [image('2026.09.30')]);
-    expect(order([old, made(at(2), [image('1.0.0')])])[0]).toBe('1.0.0');
-    const elsewhere = made(at(2), [image('2026.09.29')], { origin: 'x' });
+    const old = createFreight(at(1), [image('2026.09.30')]);
+    expect(order([old, createFreight(at(2), [image('1.0.0')])])[0]).toBe(
+      '1.0.0',
+    );
+    const elsewhere = createFreight(at(2), [image('2026.09.29')], {
+      origin: 'x',
+    });
     expect(order([old, elsewhere])[0]).toBe('2026.09.29');
   });
 
   it('uses the creation time for freight from deployment events', () => {
-    const old = made(at(1), [image('1.1.0')]);
-    const back = made(at(2), [image('1.0.1')], { createdBy: 'sender:eu' });
+    const old = createFreight(at(1), [image('1.1.0')]);
+    const back = createFreight(at(2), [image('1.0.1')], {
+      createdBy: 'sender:eu',
+    });
     expect(order([old, back])).toEqual(['1.0.1', '1.1.0']);
   });
 
   it('uses the latest known build time of the artifacts', () => {
-    const first = made(at(9), [image('1', at(5)), image('9', undefined, 'b')]);
-    const second = made(at(8), [image('2', at(3)), image('3', at(6), 'b')]);
+    const first = createFreight(at(9), [
+      image('1', at(5)),
+      image('9', undefined, 'b'),
+    ]);
+    const second = createFreight(at(8), [
+      image('2', at(3)),
+      image('3', at(6), 'b'),
+    ]);
     expect(order([first, second])).toEqual(['2 3', '1 9']);
   });
 
   it('ignores build times in the future or from reproducible builds', () => {
-    const ahead = made(at(1), [image('1', '2099-01-01T00:00:00Z')]);
-    const next = made(at(2), [image('2', at(2))]);
+    const ahead = createFreight(at(1), [image('1', '2099-01-01T00:00:00Z')]);
+    const next = createFreight(at(2), [image('2', at(2))]);
     expect(order([ahead, next])).toEqual(['2', '1']);
-    const jib = made(at(3), [image('3', '1970-01-01T00:00:00Z')]);
-    const pack = made(at(4), [image('4', '1980-01-01T00:00:01Z')]);
+    const jib = createFreight(at(3), [image('3', '1970-01-01T00:00:00Z')]);
+    const pack = createFreight(at(4), [image('4', '1980-01-01T00:00:01Z')]);
     expect(order([ahead, next, jib, pack])).toEqual(['4', '3', '2', '1']);
   });
 
   it('supports every timestamp notation', () => {
     const list = [
-      made(at(9), [image('1', '2026-09-01T14:05:00+02:00')]),
-      made(at(9), [image('2', '2026-09-01T12:05:00.000000001Z')]),
-      made(at(9), [image('3', '2026-09-01T12:04Z')]),
-      made(at(9), [image('4', 'yesterday')]),
+      createFreight(at(9), [image('1', '2026-09-01T14:05:00+02:00')]),
+      createFreight(at(9), [image('2', '2026-09-01T12:05:00.000000001Z')]),
+      createFreight(at(9), [image('3', '2026-09-01T12:04Z')]),
+      createFreight(at(9), [image('4', 'yesterday')]),
     ];
     expect(order(list)).toEqual(['4', '2', '1', '3']);
   });
@@ -131,7 +144,7 @@ it('orders thousands of freight quickly', () => {
   const started = cpuTime();
   const all: Freight[] = [];
   for (let minor = 0; minor < 3_000; minor++) {
-    all.push(placeFreight(made(at(9), [image(`1.${minor}`)]), all));
+    all.push(withMadeAt(createFreight(at(9), [image(`1.${minor}`)]), all));
   }
   expect(cpuTime() - started).toBeLessThan(5_000);
 });
@@ -154,7 +167,11 @@ describe('the order of freight', () => {
       fc.option(instant, { nil: undefined }),
     )
     .map(([createdAt, artifacts, madeAt]) =>
-      made(createdAt, artifacts, madeAt === undefined ? {} : { madeAt }),
+      createFreight(
+        createdAt,
+        artifacts,
+        madeAt === undefined ? {} : { madeAt },
+      ),
     );
 
   it('is a total order', () => {
@@ -179,7 +196,7 @@ describe('the order of freight', () => {
     fc.assert(
       fc.property(versions, minors => {
         const list = minors.map((minor, minute) =>
-          made(at(minute), [image(`1.${minor}`)]),
+          createFreight(at(minute), [image(`1.${minor}`)]),
         );
         expect(order(list)).toEqual(
           [...minors].sort((a, b) => b - a).map(minor => `1.${minor}`),

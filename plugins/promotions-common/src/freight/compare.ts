@@ -35,7 +35,7 @@ export function freightOrder(freight: OrderedFreight): string {
   if (order === undefined) {
     const { artifacts = [], createdAt } = freight;
     order = `${freightMadeAt(freight)} ${versionsOf(artifacts)?.key ?? ''} ${
-      written(createdAt) ?? createdAt
+      normalizeTimestamp(createdAt) ?? createdAt
     }`;
     orders.set(freight, order);
   }
@@ -52,24 +52,24 @@ export function freightOrder(freight: OrderedFreight): string {
  *
  * @public
  */
-export function placeFreight<T extends Freight>(
+export function withMadeAt<T extends Freight>(
   freight: T,
   others: readonly Freight[],
 ): T {
-  const versions = decidingVersions(freight);
+  const versions = orderingVersions(freight);
   if (!versions) {
     return freight;
   }
   let next: { key: string; madeAt: string } | undefined;
   for (const other of others) {
-    const known =
-      other.origin === freight.origin ? decidingVersions(other) : undefined;
+    const otherVersions =
+      other.origin === freight.origin ? orderingVersions(other) : undefined;
     if (
-      known?.line === versions.line &&
-      known.key > versions.key &&
-      (!next || known.key < next.key)
+      otherVersions?.line === versions.line &&
+      otherVersions.key > versions.key &&
+      (!next || otherVersions.key < next.key)
     ) {
-      next = { key: known.key, madeAt: freightMadeAt(other) };
+      next = { key: otherVersions.key, madeAt: freightMadeAt(other) };
     }
   }
   return next && next.madeAt < freightMadeAt(freight)
@@ -78,22 +78,22 @@ export function placeFreight<T extends Freight>(
 }
 
 /** Cached, because each new freight is compared with all existing freight. */
-const deciding = new WeakMap<Freight, Versions | undefined>();
+const orderingVersionsCache = new WeakMap<Freight, Versions | undefined>();
 
 /**
  * Returns undefined if the freight is ordered by time rather than by version.
  */
-function decidingVersions(freight: Freight): Versions | undefined {
-  if (!deciding.has(freight)) {
+function orderingVersions(freight: Freight): Versions | undefined {
+  if (!orderingVersionsCache.has(freight)) {
     const { artifacts, createdBy } = freight;
-    deciding.set(
+    orderingVersionsCache.set(
       freight,
       createdBy.startsWith('sender:') || latestTime(artifacts)
         ? undefined
         : versionsOf(artifacts),
     );
   }
-  return deciding.get(freight);
+  return orderingVersionsCache.get(freight);
 }
 
 /**
@@ -105,13 +105,15 @@ function decidingVersions(freight: Freight): Versions | undefined {
  * @public
  */
 export function freightMadeAt(freight: OrderedFreight): string {
-  const cameAt = written(freight.createdAt) ?? freight.createdAt;
-  const said = freight.madeAt ?? latestTime(freight.artifacts ?? []);
-  return said !== undefined && said < cameAt ? said : cameAt;
+  const createdAt = normalizeTimestamp(freight.createdAt) ?? freight.createdAt;
+  const buildTime = freight.madeAt ?? latestTime(freight.artifacts ?? []);
+  return buildTime !== undefined && buildTime < createdAt
+    ? buildTime
+    : createdAt;
 }
 
 /** Reproducible builds date images to 1970 or 1980; such times are ignored. */
-const SAYS_NOTHING = '1981';
+const MIN_BUILD_YEAR = '1981';
 
 /**
  * Returns the latest build time of the artifacts, if any has one.
@@ -121,8 +123,9 @@ const SAYS_NOTHING = '1981';
 export function latestTime(artifacts: readonly Artifact[]): string | undefined {
   let latest: string | undefined;
   for (const { createdAt } of artifacts) {
-    const at = createdAt === undefined ? undefined : written(createdAt);
-    if (at !== undefined && at > (latest ?? SAYS_NOTHING)) {
+    const at =
+      createdAt === undefined ? undefined : normalizeTimestamp(createdAt);
+    if (at !== undefined && at > (latest ?? MIN_BUILD_YEAR)) {
       latest = at;
     }
   }
@@ -132,16 +135,16 @@ export function latestTime(artifacts: readonly Artifact[]): string | undefined {
 /**
  * Length of `2026-09-01T12:00:00.000Z`. Timestamps in this format sort as text.
  */
-const LENGTH = 24;
+const TIMESTAMP_LENGTH = 24;
 
 /** Normalizes a timestamp, or returns undefined if it is invalid. */
-function written(instant: string): string | undefined {
-  if (instant.length === LENGTH && instant.endsWith('Z')) {
+function normalizeTimestamp(instant: string): string | undefined {
+  if (instant.length === TIMESTAMP_LENGTH && instant.endsWith('Z')) {
     return instant;
   }
   const ms = toMillis(instant);
   const text = Number.isNaN(ms) ? '' : toInstant(ms);
-  return text.length === LENGTH ? text : undefined;
+  return text.length === TIMESTAMP_LENGTH ? text : undefined;
 }
 
 /** The combined version of several artifacts. */
@@ -153,7 +156,7 @@ type Versions = Pick<Version, 'key' | 'line'>;
 function versionsOf(artifacts: readonly Artifact[]): Versions | undefined {
   const found = artifacts
     .flatMap(artifact => {
-      const version = readVersion(givenVersion(artifact) ?? '');
+      const version = readVersion(declaredVersion(artifact) ?? '');
       const name = `${artifact.kind}/${artifact.name}`;
       return version ? [{ name, version }] : [];
     })
@@ -169,7 +172,7 @@ function versionsOf(artifacts: readonly Artifact[]): Versions | undefined {
 }
 
 /** Excludes hashes and digests, which can consist of digits only. */
-function givenVersion(artifact: Artifact): string | undefined {
+function declaredVersion(artifact: Artifact): string | undefined {
   return artifact.kind === 'image' || artifact.kind === 'commit'
     ? artifact.tag
     : artifact.version;

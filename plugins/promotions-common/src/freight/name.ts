@@ -1,5 +1,5 @@
 import { Freight } from '../model';
-import { listed } from '../support/sentences';
+import { formatList } from '../support/sentences';
 import { artifactVersion } from './artifact';
 
 /**
@@ -91,7 +91,7 @@ export function memberName(freight: Freight): string {
 export function setName(members: readonly Freight[]): string {
   return members.length === 1
     ? freightVersion(members[0])
-    : listed(members.map(memberName));
+    : formatList(members.map(memberName));
 }
 
 /**
@@ -108,7 +108,7 @@ export function setNameIn(
   );
   return found.length === ids.length
     ? setName(found)
-    : listed(versionsIn(snapshot, ids));
+    : formatList(versionsIn(snapshot, ids));
 }
 
 /**

@@ -168,7 +168,7 @@ describe('outsideLikeness', () => {
     ['v1.4.2', '1.4.2', 1],
     ['v1.4.2', `v1.4.2@sha1:${commit}`, 2],
     ['staging', 'prod', 0],
-  ])('scores %s against %s as %s', (left, revision, likeness) => {
-    expect(outsideLikeness(left, revision)).toBe(likeness);
+  ])('scores %s against %s as %s', (published, revision, likeness) => {
+    expect(outsideLikeness(published, revision)).toBe(likeness);
   });
 });

@@ -28,10 +28,10 @@ const TAG_WITH_BUILD = /^(v?\d+\.\d+\.\d+[^_+]*)_/i;
  * Flux replaces a chart's build metadata with its source hash. Does not match
  * dates.
  */
-const BUILD_OF_SOURCE = /\+(?=\d*[a-f])[0-9a-f]{12}(?:\.\d+)?$/i;
+const SOURCE_HASH_BUILD = /\+(?=\d*[a-f])[0-9a-f]{12}(?:\.\d+)?$/i;
 
 /** Lengths of full SHA-1 and SHA-256 commit hashes. */
-const WHOLE = [40, 64];
+const FULL_HASH_LENGTHS = [40, 64];
 
 interface ParsedRevision {
   /** Plain names that the revision can refer to, as written. */
@@ -114,7 +114,7 @@ export function revisionNames(revision: string): string[] {
  */
 export function shortHash(revision: string): string | undefined {
   const { hash } = parseRevision(revision);
-  return hash && !WHOLE.includes(hash.length) ? hash : undefined;
+  return hash && !FULL_HASH_LENGTHS.includes(hash.length) ? hash : undefined;
 }
 
 /**
@@ -124,7 +124,7 @@ export function shortHash(revision: string): string | undefined {
  */
 export function commitOf(revision: string): string | undefined {
   const { hash, of } = parseRevision(revision);
-  return hash && of !== 'digest' && WHOLE.includes(hash.length)
+  return hash && of !== 'digest' && FULL_HASH_LENGTHS.includes(hash.length)
     ? hash
     : undefined;
 }
@@ -185,10 +185,10 @@ export function freightMatchesRevision(
  *
  * @public
  */
-export function outsideLikeness(left: string, revision: string): Likeness {
-  const { hash, names } = parseRevision(left);
+export function outsideLikeness(published: string, revision: string): Likeness {
+  const { hash, names } = parseRevision(published);
   const reported = parseRevision(revision);
-  return hash && reported.hash && WHOLE.includes(hash.length)
+  return hash && reported.hash && FULL_HASH_LENGTHS.includes(hash.length)
     ? likenessOfHash(hash, reported.hash)
     : likenessOfNames(names, reported);
 }
@@ -201,8 +201,9 @@ function likenessOf(artifact: Artifact, revision: ParsedRevision): Likeness {
     return likenessOfNames(names, revision);
   }
   const same = likenessOfHash(own, hash);
-  const decides = of === (artifact.kind === 'commit' ? 'commit' : 'digest');
-  return decides || same ? same : likenessOfNames(names, revision);
+  const isAuthoritative =
+    of === (artifact.kind === 'commit' ? 'commit' : 'digest');
+  return isAuthoritative || same ? same : likenessOfNames(names, revision);
 }
 
 function hashOf(artifact: Artifact): string | undefined {
@@ -237,10 +238,12 @@ function likenessOfNames(
   if (versions.length === 0) {
     return 0;
   }
-  const isRebuilt = versions.some(version => BUILD_OF_SOURCE.test(version));
-  const isMeant = (version: string) =>
+  const isRebuilt = versions.some(version => SOURCE_HASH_BUILD.test(version));
+  const matchesVersion = (version: string) =>
     versions.includes(isRebuilt ? withoutBuild(version) : version);
-  return own.some(name => VERSION.test(name) && isMeant(plainVersion(name)))
+  return own.some(
+    name => VERSION.test(name) && matchesVersion(plainVersion(name)),
+  )
     ? 1
     : 0;
 }

@@ -33,11 +33,11 @@ export function shipsAllOf(freight: Freight, other: Freight): boolean {
   );
   return artifactKeys(other).every((keys, n) => {
     const artifact = other.artifacts[n];
-    const isLeftOut =
+    const isOmitted =
       hasBuilds &&
       artifact.kind === 'commit' &&
       !commitsOf.includes(repositoryKey(artifact.repository));
-    return isLeftOut || keys.some(key => own.has(key));
+    return isOmitted || keys.some(key => own.has(key));
   });
 }
 

@@ -1,5 +1,5 @@
 import { Range, satisfies, validRange } from 'semver';
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 
 /**
  * A version parsed from a tag, image or chart.
@@ -26,7 +26,7 @@ export interface Version {
  * In order of precedence: three or more numbers anywhere; a date; two numbers
  * at the start of a word; numbers separated by `_`; a single number.
  */
-const FORMS = [
+const FORMATS = [
   /^(|.*?[^0-9.]\.?)(\d+(?:\.\d+){2,})(.*)$/s,
   /^(|.*?[^0-9.])((?:19|20)\d\d[-_]\d\d[-_]\d\d)(?!\d)(.*)$/s,
   /^((?:|.*?[^0-9A-Za-z.])(?:[A-Za-z]+\.?)?)(\d+\.\d+)(.*)$/s,
@@ -50,10 +50,10 @@ const COUNTER = /^(?:[-._]w?|T)[0-9a-f]+(?:[-._][0-9a-f]+)*Z?$/i;
 const DATE = /^(?:19|20)\d\d(?:\d{4}|\d{8}|\d{10})?(?:\D|$)/;
 
 /** The same freight versions are parsed repeatedly. */
-const KEPT = 10_000;
+const CACHE_SIZE = 10_000;
 
-const read = keptByText(KEPT, (text): Readonly<Version> | null => {
-  const found = FORMS.map(form => form.exec(text)).find(Boolean);
+const parseCached = memoize(CACHE_SIZE, (text): Readonly<Version> | null => {
+  const found = FORMATS.map(form => form.exec(text)).find(Boolean);
   if (!found || HASH.test(text)) {
     return null;
   }
@@ -92,7 +92,7 @@ const read = keptByText(KEPT, (text): Readonly<Version> | null => {
  * @public
  */
 export function readVersion(text: string): Version | undefined {
-  return read(text) ?? undefined;
+  return parseCached(text) ?? undefined;
 }
 
 /**

@@ -6,7 +6,7 @@ import { Gate } from '../model';
 import { GateRule } from './GateRule';
 
 /** Context for validating the gates of a document or policy. */
-export interface GateSurroundings {
+export interface GateValidationContext {
   report: Report;
   registry: Pick<DocumentRegistry, 'conditionSources'>;
   /** Optional. Without it, outbound access is not validated. */
@@ -28,11 +28,14 @@ export interface GateKind<
    * Reports problems that the schema cannot detect. Called for every gate, so
    * the value may be missing or malformed.
    */
-  check?(asked: Cursor, surroundings: GateSurroundings): void;
+  check?(spec: Cursor, context: GateValidationContext): void;
   /**
    * Like `check`, for all gates in a list at once. Some values may be missing.
    */
-  checkAll?(asked: readonly Cursor[], surroundings: GateSurroundings): void;
+  checkAll?(
+    asked: readonly Cursor[],
+    surroundings: GateValidationContext,
+  ): void;
   /** Applies defaults and converts durations to milliseconds. */
   normalize(asked: z.output<TSchema>): Omit<TGate, 'kind' | 'name'>;
   rule: GateRule<TGate>;

@@ -22,7 +22,7 @@ export const EVALUATION_CLASSES = [
 export type EvaluationClass = (typeof EVALUATION_CLASSES)[number];
 
 /** Input for evaluating a gate. */
-export interface GateQuestion {
+export interface GateContext {
   index: SnapshotIndex;
   /** The stage that the freight would enter. */
   stage: Stage;
@@ -41,7 +41,7 @@ export interface GateQuestion {
 }
 
 /** A requirement without the fields that come from the gate itself. */
-export type GateAnswer = Omit<
+export type GateResult = Omit<
   Requirement,
   'id' | 'kind' | 'status' | 'policy' | 'override'
 > & {
@@ -54,26 +54,26 @@ export type GateAnswer = Omit<
  * when its status changes, or indefinitely without one. Its message must stay
  * true for that long. A constant result can be a shared frozen object.
  */
-export interface GateRule<TAsked> {
+export interface GateRule<TSpec> {
   class: EvaluationClass;
   /**
    * Whether the result is independent of the freight and the requester, and so
    * can be cached. Defaults to false.
    */
-  sameForAllFreight?(asked: TAsked): boolean;
-  evaluate(asked: TAsked, question: GateQuestion): GateAnswer;
+  sameForAllFreight?(spec: TSpec): boolean;
+  evaluate(asked: TSpec, context: GateContext): GateResult;
   /**
    * The rule for a gate that a policy adds, if this one takes its subject from
    * the document, whose editor could then make it trivially true.
    */
-  mandatory?: GateRule<TAsked>;
+  mandatory?: GateRule<TSpec>;
   /**
    * Evaluates only the status. Useful if messages are expensive, because
    * searching for `eligibleAt` can evaluate a gate thousands of times. Defaults
    * to `evaluate`.
    */
   probe?(
-    asked: TAsked,
-    question: GateQuestion,
-  ): Pick<GateAnswer, 'status' | 'until'>;
+    asked: TSpec,
+    question: GateContext,
+  ): Pick<GateResult, 'status' | 'until'>;
 }

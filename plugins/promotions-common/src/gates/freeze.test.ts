@@ -1,5 +1,5 @@
 import { HOUR } from '../__testUtils__/builders';
-import { aQuestion } from '../decision/__testUtils__/question';
+import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { Freeze } from '../model';
 import { freezeRule } from './freeze';
 
@@ -20,12 +20,12 @@ const aFreeze = (options: Partial<Freeze> = {}): Freeze => ({
   ...options,
 });
 
-const ask = (now: string, options: Partial<Freeze> = {}) =>
-  freezeRule.evaluate(aFreeze(options), aQuestion({ now: Date.parse(now) }));
+const evaluate = (now: string, options: Partial<Freeze> = {}) =>
+  freezeRule.evaluate(aFreeze(options), aGateContext({ now: Date.parse(now) }));
 
 describe('a freeze', () => {
   it('is met until it starts', () => {
-    expect(ask('2026-12-24T17:59:59Z')).toEqual({
+    expect(evaluate('2026-12-24T17:59:59Z')).toEqual({
       status: 'Met',
       message: 'Freeze holidays starts Thu 24 Dec 2026 18:00 UTC.',
       until: '2026-12-24T18:00:00.000Z',
@@ -44,7 +44,7 @@ describe('a freeze', () => {
   });
 
   it('waits while active, and reports who, why and until when', () => {
-    expect(ask('2026-12-24T18:00:00Z')).toMatchObject({
+    expect(evaluate('2026-12-24T18:00:00Z')).toMatchObject({
       status: 'Waiting',
       message:
         'Frozen by ada until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
@@ -53,7 +53,7 @@ describe('a freeze', () => {
   });
 
   it('is met again at its end', () => {
-    const answer = ask('2027-01-04T06:00:00Z');
+    const answer = evaluate('2027-01-04T06:00:00Z');
     expect(answer).toMatchObject({
       status: 'Met',
       message: 'Freeze holidays has ended.',
@@ -62,7 +62,7 @@ describe('a freeze', () => {
   });
 
   it('is unmet if it has no end', () => {
-    const answer = ask('2026-12-25T00:00:00Z', {
+    const answer = evaluate('2026-12-25T00:00:00Z', {
       windows: [{ from: '2026-12-24T18:00:00Z' }],
     });
     expect(answer).toMatchObject({
@@ -81,7 +81,7 @@ describe('a freeze', () => {
         timeZone: 'America/New_York',
       },
     ];
-    expect(ask('2026-01-15T12:00:00Z', { windows })).toMatchObject({
+    expect(evaluate('2026-01-15T12:00:00Z', { windows })).toMatchObject({
       status: 'Met',
       message:
         'Freeze holidays starts Fri 16 Jan 2026 16:00 America/New_York (21:00 UTC).',
@@ -89,20 +89,20 @@ describe('a freeze', () => {
     });
     const once = { from: '2026-02-02T05:00:00Z', to: '2026-02-03T05:00:00Z' };
     expect(
-      ask('2026-01-15T12:00:00Z', { windows: [...windows, once] }).details
+      evaluate('2026-01-15T12:00:00Z', { windows: [...windows, once] }).details
         ?.windows,
     ).toEqual([
       'Fridays 16:00 for 2d16h, America/New_York',
       'Mon 2 Feb 2026 00:00 America/New_York (05:00 UTC) to Tue 3 Feb 2026 00:00 America/New_York (05:00 UTC)',
     ]);
-    expect(ask('2026-01-16T21:00:00Z', { windows })).toMatchObject({
+    expect(evaluate('2026-01-16T21:00:00Z', { windows })).toMatchObject({
       status: 'Waiting',
       until: '2026-01-19T13:00:00.000Z',
     });
   });
 
   it('from the configuration has no author', () => {
-    const answer = ask('2026-12-25T00:00:00Z', {
+    const answer = evaluate('2026-12-25T00:00:00Z', {
       createdBy: undefined,
       source: 'configuration',
     });
@@ -115,7 +115,7 @@ describe('a freeze', () => {
 
   it('blocks if its windows are invalid', () => {
     expect(
-      ask('2026-12-25T00:00:00Z', { windows: [{ from: 'Christmas' }] }),
+      evaluate('2026-12-25T00:00:00Z', { windows: [{ from: 'Christmas' }] }),
     ).toMatchObject({
       status: 'Unmet',
       message: expect.stringMatching(

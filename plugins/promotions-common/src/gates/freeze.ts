@@ -2,7 +2,7 @@ import { Freeze } from '../model';
 import { personName, sentence } from '../support/sentences';
 import { describeWindow, evaluateWindows, WindowsState } from '../windows';
 import { describeInstant, timeZoneOf } from '../windows/describeInstant';
-import { GateAnswer, GateRule } from './GateRule';
+import { GateResult, GateRule } from './GateRule';
 import { statusOf, windowStatus } from './window/rule';
 
 /**
@@ -14,7 +14,7 @@ export const freezeRule: GateRule<Freeze> = {
   sameForAllFreight: () => true,
   evaluate(freeze, { now }) {
     try {
-      return { ...answer(freeze, now), ...who(freeze) };
+      return { ...evaluateFreeze(freeze, now), ...who(freeze) };
     } catch (error) {
       const text = error instanceof Error ? error.message : String(error);
       return {
@@ -51,7 +51,7 @@ export function isFreezeOver(
   }
 }
 
-function answer(freeze: Freeze, now: number): GateAnswer {
+function evaluateFreeze(freeze: Freeze, now: number): GateResult {
   const { name, windows } = freeze;
   const state = evaluateWindows({ allow: [], deny: windows, now });
   const timeZone = timeZoneOf(windows);
@@ -90,7 +90,7 @@ function messageOf(
 }
 
 /** A freeze from the app configuration can only be ended there. */
-function who({ source }: Freeze): Pick<GateAnswer, 'who'> {
+function who({ source }: Freeze): Pick<GateResult, 'who'> {
   return source === 'database'
     ? { who: ['permission:promotions.freeze.manage'] }
     : {};

@@ -21,13 +21,13 @@ describe('nextStatusChange', () => {
   });
 
   it('returns the next time once the limit is reached', () => {
-    const looked: number[] = [];
+    const evaluated: number[] = [];
     const at = (instant: number) => {
-      looked.push(instant);
+      evaluated.push(instant);
       return 'open';
     };
     const open = { now: 0, status: 'open' };
     expect(nextStatusChange(open, [1, 2, 3, 4], at, 2)).toBe(3);
-    expect(looked).toEqual([1, 2]);
+    expect(evaluated).toEqual([1, 2]);
   });
 });

@@ -1,5 +1,8 @@
 import { HOUR, MINUTE, minutesAgo, NOW } from '../__testUtils__/builders';
-import { anApproval, aQuestion } from '../decision/__testUtils__/question';
+import {
+  anApproval,
+  aGateContext,
+} from '../decision/__testUtils__/gateContext';
 import { Approval, ApprovalGate, PipelineSnapshot } from '../model';
 import { approvalRule } from './approval/rule';
 import { isFreezeOver } from './freeze';
@@ -97,22 +100,25 @@ describe('probing an approval gate', () => {
       undefined,
       { status: 'Unmet' },
     ],
-  ])('agrees with evaluate if %s', (_when, gate, approvals, people, told) => {
-    const asked: ApprovalGate = {
-      kind: 'approval',
-      name: 'release',
-      count: 1,
-      from: [],
-      preventSelfApproval: true,
-      ...gate,
-    };
-    const question = () =>
-      aQuestion({ snapshot: { approvals, ...(people && { people }) } });
-    const whole = approvalRule.evaluate(asked, question());
-    expect(whole).toMatchObject(told);
-    expect(whole.until).toBe(told.until);
-    expect(approvalRule.probe?.(asked, question())).toMatchObject(told);
-  });
+  ])(
+    'agrees with evaluate if %s',
+    (_when, gate, approvals, people, expected) => {
+      const subject: ApprovalGate = {
+        kind: 'approval',
+        name: 'release',
+        count: 1,
+        from: [],
+        preventSelfApproval: true,
+        ...gate,
+      };
+      const question = () =>
+        aGateContext({ snapshot: { approvals, ...(people && { people }) } });
+      const whole = approvalRule.evaluate(subject, question());
+      expect(whole).toMatchObject(expected);
+      expect(whole.until).toBe(expected.until);
+      expect(approvalRule.probe?.(subject, question())).toMatchObject(expected);
+    },
+  );
 
   it('prefers a rejection at the same time, in any order', () => {
     const both = [
@@ -128,7 +134,7 @@ describe('probing an approval gate', () => {
         preventSelfApproval: true,
       };
       expect(
-        approvalRule.evaluate(gate, aQuestion({ snapshot: { approvals } })),
+        approvalRule.evaluate(gate, aGateContext({ snapshot: { approvals } })),
       ).toMatchObject({
         status: 'Unmet',
         message: 'Rejected by dan. Blocked until every rejection is withdrawn.',
@@ -146,7 +152,7 @@ describe('probing an approval gate', () => {
           from,
           preventSelfApproval: true,
         },
-        aQuestion({
+        aGateContext({
           snapshot: { approvals: names.map(name => anApproval(name)) },
         }),
       ).message;
@@ -177,7 +183,7 @@ describe('probing an approval gate', () => {
 
 describe('windowStatus', () => {
   const now = NOW.getTime();
-  const asked = (windows: Parameters<typeof windowStatus>[0]['allow']) =>
+  const subject = (windows: Parameters<typeof windowStatus>[0]['allow']) =>
     windowStatus({ allow: windows, deny: [], now });
 
   it.each([
@@ -190,11 +196,11 @@ describe('windowStatus', () => {
     ['never opens again', between(9, 5), { status: 'Unmet' }],
     ['is invalid', unreadable, { status: 'Unmet' }],
   ])('handles a window that %s', (_when, window, status) => {
-    expect(asked([window])).toEqual(status);
+    expect(subject([window])).toEqual(status);
   });
 
   it('is Met without windows', () => {
-    expect(asked([])).toEqual({ status: 'Met' });
+    expect(subject([])).toEqual({ status: 'Met' });
   });
 });
 

@@ -138,14 +138,14 @@ describe('the deploy phase', () => {
   const deployed = [target('eu', 'Succeeded'), target('us', 'Succeeded')];
 
   it('then waits for the health conditions', () => {
-    const asked = { healthy: ['Healthy'], conditions: [watchHealthy] };
-    expect(deploy({ stage: asked, targets: deployed })).toMatchObject({
+    const definition = { healthy: ['Healthy'], conditions: [watchHealthy] };
+    expect(deploy({ stage: definition, targets: deployed })).toMatchObject({
       state: 'Progressing',
       message: 'Waiting for a new Healthy report.',
     });
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [healthy({ status: 'False', message: 'HTTP 503' })],
       }),
@@ -154,15 +154,15 @@ describe('the deploy phase', () => {
       message: 'Waiting for Healthy, currently False (HTTP 503).',
     });
     expect(
-      deploy({ stage: asked, targets: deployed, conditions: [healthy()] }),
+      deploy({ stage: definition, targets: deployed, conditions: [healthy()] }),
     ).toMatchObject({ state: 'Succeeded', since: at(60) });
   });
 
   it('reports the targets first, then each condition', () => {
-    const asked = { healthy: ['Healthy', 'Smoke'] };
+    const definition = { healthy: ['Healthy', 'Smoke'] };
     const smoke = healthy({ type: 'Smoke', lastTransitionAt: at(70) });
     const message = (targets: TargetState[], conditions: Condition[]) =>
-      deploy({ stage: asked, targets, conditions }).message;
+      deploy({ stage: definition, targets, conditions }).message;
     expect(message([], [])).toBe('Deployed to 0 of 3 targets (2 required).');
     expect(message(deployed, [smoke])).toBe(
       'Waiting for a new Healthy report.',
@@ -170,7 +170,7 @@ describe('the deploy phase', () => {
     expect(message(deployed, [healthy()])).toBe(
       'Waiting for a new Smoke report.',
     );
-    const both = { stage: asked, targets: deployed };
+    const both = { stage: definition, targets: deployed };
     expect(deploy({ ...both, conditions: [smoke, healthy()] })).toEqual({
       state: 'Succeeded',
       message: 'Deployed to 2 of 3 targets.',
@@ -230,10 +230,10 @@ describe('the deploy phase', () => {
   });
 
   it('ignores health observed before the deployment', () => {
-    const asked = { healthy: ['Healthy'], conditions: [watchHealthy] };
+    const definition = { healthy: ['Healthy'], conditions: [watchHealthy] };
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [
           healthy({ observedAt: at(9), lastTransitionAt: at(-999) }),
@@ -242,7 +242,7 @@ describe('the deploy phase', () => {
     ).toBe('Progressing');
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [
           healthy({ observedAt: at(10), lastTransitionAt: at(-999) }),
@@ -252,7 +252,7 @@ describe('the deploy phase', () => {
   });
 
   it('checks every watched target', () => {
-    const asked = {
+    const definition = {
       healthy: ['Healthy'],
       conditions: [
         { ...watchHealthy, target: 'eu' },
@@ -261,14 +261,14 @@ describe('the deploy phase', () => {
     };
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [healthy({ target: 'eu' })],
       }).state,
     ).toBe('Progressing');
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [healthy({ target: 'eu' }), healthy({ target: 'us' })],
       }).state,
@@ -276,14 +276,14 @@ describe('the deploy phase', () => {
   });
 
   it('includes the health checks of steps', () => {
-    const asked = { healthy: ['Healthy'] };
+    const definition = { healthy: ['Healthy'] };
     const healthChecks = [
       { ...watchHealthy, target: 'eu' },
       { ...watchHealthy, target: 'us' },
     ];
     const state = (conditions: Condition[]) =>
       evaluateDeploy({
-        stage: stage(asked),
+        stage: stage(definition),
         freight: 'f1',
         since: ENTERED,
         targets: deployed,
@@ -297,13 +297,13 @@ describe('the deploy phase', () => {
   });
 
   it('accepts an externally reported condition', () => {
-    const asked = { healthy: ['SmokeTest'] };
-    expect(deploy({ stage: asked, targets: deployed }).state).toBe(
+    const definition = { healthy: ['SmokeTest'] };
+    expect(deploy({ stage: definition, targets: deployed }).state).toBe(
       'Progressing',
     );
     expect(
       deploy({
-        stage: asked,
+        stage: definition,
         targets: deployed,
         conditions: [healthy({ type: 'SmokeTest' })],
       }).state,

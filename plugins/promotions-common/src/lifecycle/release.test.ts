@@ -2,7 +2,7 @@ import { aPromotion } from '../__testUtils__/builders';
 import { Promotion, StageRun } from '../model';
 import { releaseOutcome } from './release';
 
-const through: StageRun = {
+const succeeded: StageRun = {
   id: 'r1',
   stage: 'prod',
   freight: 'f1',
@@ -15,7 +15,7 @@ const through: StageRun = {
   startedAt: '2026-01-10T11:00:00.000Z',
 };
 
-const goes = { state: 'Progressing', promotionTasks: 'Pending' } as const;
+const inProgress = { state: 'Progressing', promotionTasks: 'Pending' } as const;
 
 function stateOf(
   phase: Promotion['phase'],
@@ -24,7 +24,7 @@ function stateOf(
 ) {
   return releaseOutcome({
     promotion: aPromotion('prod', 'f1', phase, { message: 'How it is.' }),
-    run: run && { ...through, ...run },
+    run: run && { ...succeeded, ...run },
     rollback,
   });
 }
@@ -46,11 +46,15 @@ describe('releaseOutcome', () => {
     ['has a warning', { verification: 'Warning' }, 'Succeeded'],
     [
       'waits for targets',
-      { ...goes, deploy: 'Progressing', verification: 'Pending' },
+      { ...inProgress, deploy: 'Progressing', verification: 'Pending' },
       'Deploying',
     ],
-    ['is verifying', { ...goes, verification: 'Progressing' }, 'Verifying'],
-    ['runs its promotion tasks', goes, 'Finishing'],
+    [
+      'is verifying',
+      { ...inProgress, verification: 'Progressing' },
+      'Verifying',
+    ],
+    ['runs its promotion tasks', inProgress, 'Finishing'],
     [
       'failed to deploy',
       { state: 'Failed', deploy: 'Failed', verification: 'Deprecated' },

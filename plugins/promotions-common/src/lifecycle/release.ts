@@ -20,7 +20,7 @@ const BEFORE_RUN: Record<Promotion['phase'], ReleaseState> = {
   Aborted: 'Aborted',
 };
 
-const WHILE: Record<(typeof PHASES)[number], ReleaseState> = {
+const STATE_BY_PHASE: Record<(typeof PHASES)[number], ReleaseState> = {
   deploy: 'Deploying',
   verification: 'Verifying',
   promotionTasks: 'Finishing',
@@ -61,15 +61,18 @@ export function releaseOutcome(options: {
 }): ReleaseOutcome {
   const { promotion, run, rollback } = options;
   if (promotion.phase === 'Aborted' && supersededBy(promotion) !== undefined) {
-    return told('Superseded', promotion.message);
+    return outcome('Superseded', promotion.message);
   }
   if (promotion.phase !== 'Succeeded' || !run) {
-    return told(BEFORE_RUN[promotion.phase], promotion.message);
+    return outcome(BEFORE_RUN[promotion.phase], promotion.message);
   }
   return {
     ...(rollback
-      ? told('RolledBack', rollback.reason ?? takenBack(run, rollback.by))
-      : told(stateOf(run), messageOf(run))),
+      ? outcome(
+          'RolledBack',
+          rollback.reason ?? rollbackMessage(run, rollback.by),
+        )
+      : outcome(stateOf(run), messageOf(run))),
     runId: run.id,
   };
 }
@@ -78,7 +81,9 @@ function stateOf(run: StageRun): ReleaseState {
   if (run.state === 'Failed' || failedPhase(run)) {
     return 'Failed';
   }
-  return run.state === 'Progressing' ? WHILE[presentPhase(run)] : run.state;
+  return run.state === 'Progressing'
+    ? STATE_BY_PHASE[presentPhase(run)]
+    : run.state;
 }
 
 /** Distinguishes aborted checks from an aborted promotion. */
@@ -89,7 +94,7 @@ function messageOf({ abortedBy, message }: StageRun): string {
 }
 
 /** Keeps a failure message, but drops a success message. */
-function takenBack(run: StageRun, by: string | undefined): string {
+function rollbackMessage(run: StageRun, by: string | undefined): string {
   return [
     stateOf(run) === 'Failed' && messageOf(run),
     by && `Rolled back by ${personName(by)}.`,
@@ -98,6 +103,6 @@ function takenBack(run: StageRun, by: string | undefined): string {
     .join(' ');
 }
 
-function told(state: ReleaseState, message?: string): ReleaseOutcome {
+function outcome(state: ReleaseState, message?: string): ReleaseOutcome {
   return message ? { state, message } : { state };
 }

@@ -56,9 +56,9 @@ const rerunnable = (
     phase,
   });
 
-const GONE =
+const NOT_CURRENT =
   'The version is no longer current in prod. Promote it again instead.';
-const UNDER_WAY =
+const STILL_RUNNING =
   'Tasks are still running. Wait for them to finish, or abort them.';
 
 describe('canRerun', () => {
@@ -76,18 +76,18 @@ describe('canRerun', () => {
   ])('refuses if the current entry is %s', (_what, current) => {
     expect(rerunnable({}, { current: [current] })).toEqual({
       possible: false,
-      reason: GONE,
+      reason: NOT_CURRENT,
     });
   });
 
   it('refuses a superseded run', () => {
-    expect(rerunnable({ state: 'Superseded' }).reason).toBe(GONE);
+    expect(rerunnable({ state: 'Superseded' }).reason).toBe(NOT_CURRENT);
   });
 
   it('refuses while the run or its tasks are in progress', () => {
-    expect(rerunnable({ state: 'Progressing' }).reason).toBe(UNDER_WAY);
+    expect(rerunnable({ state: 'Progressing' }).reason).toBe(STILL_RUNNING);
     const tasks = [{ ...task, state: 'Progressing' as const }];
-    expect(rerunnable({}, { tasks }).reason).toBe(UNDER_WAY);
+    expect(rerunnable({}, { tasks }).reason).toBe(STILL_RUNNING);
   });
 
   it('refuses before the freight is deployed', () => {

@@ -136,7 +136,7 @@ describe('a stage run', () => {
       deploy: 'Failed',
       verification: 'Deprecated',
     });
-    const mended = evaluateRun({
+    const recovered = evaluateRun({
       run: failed.run,
       stage: stage(),
       targets,
@@ -144,8 +144,8 @@ describe('a stage run', () => {
       tasks: [],
       now: NOW,
     });
-    expect(mended.run.state).toBe('Succeeded');
-    expect(mended.verifiedAt).toBe(at(10));
+    expect(recovered.run.state).toBe('Succeeded');
+    expect(recovered.verifiedAt).toBe(at(10));
   });
 
   it('does not change once it has succeeded or was superseded', () => {

@@ -1,6 +1,6 @@
 import { StageTask, TaskPhase, TaskState } from '../model';
 import { at } from './__testUtils__/deployed';
-import { assessTasks, tasksOf, tookTooLong } from './tasks';
+import { assessTasks, tasksOf, timeoutMessage } from './tasks';
 
 function aTask(
   name: string,
@@ -124,9 +124,9 @@ describe('assessTasks', () => {
   });
 
   it('names the timeout', () => {
-    expect(tookTooLong({ verification: { tasks: [], timeout: 60_000 } })).toBe(
-      'Verification timed out after 1m.',
-    );
+    expect(
+      timeoutMessage({ verification: { tasks: [], timeout: 60_000 } }),
+    ).toBe('Verification timed out after 1m.');
   });
 });
 

@@ -1,5 +1,5 @@
 import { Stage, StageTask, TaskPhase, TaskState } from '../model';
-import { aside, listed, sentence } from '../support/sentences';
+import { parenthetical, formatList, sentence } from '../support/sentences';
 import { formatDuration } from '../time';
 import { toInstant, toMillis } from '../time/instant';
 import { aggregatePhase } from './phase';
@@ -12,7 +12,7 @@ import { aggregatePhase } from './phase';
 export const TASK_PHASES = ['verification', 'promotionTasks'] as const;
 
 /** Names for use in messages. */
-const WORDS: Record<TaskPhase, { one: string; many: string }> = {
+const TASK_NOUNS: Record<TaskPhase, { one: string; many: string }> = {
   verification: { one: 'verification task', many: 'verification tasks' },
   promotionTasks: { one: 'promotion task', many: 'promotion tasks' },
 };
@@ -102,24 +102,24 @@ function describe(
   phase: TaskPhase,
   tasks: readonly StageTask[],
 ): string {
-  const { one, many } = WORDS[phase];
+  const { one, many } = TASK_NOUNS[phase];
   // Tasks that were cancelled after a failure are not its cause.
   const failed = tasks.filter(isFailure);
   const reasons =
-    failed.length > 0 && `The ${counted(failed, one, many)} failed`;
+    failed.length > 0 && `The ${describeTasks(failed, one, many)} failed`;
   switch (state) {
     case 'Failed': {
       const [first] = failed;
       if (failed.length === 1 && first.message) {
         return `The ${one} ${nameOf(first)} failed. ${sentence(first.message)}`;
       }
-      const left = tasks.filter(task => task.state === 'Deprecated');
+      const cancelled = tasks.filter(task => task.state === 'Deprecated');
       return reasons
         ? `${reasons}.`
-        : `The ${counted(left, one, many)} did not finish.`;
+        : `The ${describeTasks(cancelled, one, many)} did not finish.`;
     }
     case 'Warning':
-      return `The ${counted(
+      return `The ${describeTasks(
         tasks.filter(task => task.state !== 'Succeeded'),
         one,
         many,
@@ -131,15 +131,15 @@ function describe(
     default: {
       const open = tasks.filter(isUnfinished);
       if (reasons) {
-        return `${reasons}; waiting for ${listed(open.map(nameOf))}.`;
+        return `${reasons}; waiting for ${formatList(open.map(nameOf))}.`;
       }
       return open.length === tasks.length
-        ? `Waiting for the ${open.length === 1 ? one : many} ${listed(
+        ? `Waiting for the ${open.length === 1 ? one : many} ${formatList(
             open.map(nameOf),
           )}.`
         : `${tasks.length - open.length} of ${
             tasks.length
-          } ${many} finished; waiting for ${listed(open.map(nameOf))}.`;
+          } ${many} finished; waiting for ${formatList(open.map(nameOf))}.`;
     }
   }
 }
@@ -160,13 +160,13 @@ export function failsFast(
 }
 
 /** For example "verification tasks a (reason) and b". */
-function counted(
+function describeTasks(
   tasks: readonly StageTask[],
   one: string,
   many: string,
 ): string {
-  return `${tasks.length === 1 ? one : many} ${listed(
-    tasks.map(task => `${nameOf(task)}${aside(task.message)}`),
+  return `${tasks.length === 1 ? one : many} ${formatList(
+    tasks.map(task => `${nameOf(task)}${parenthetical(task.message)}`),
   )}`;
 }
 
@@ -196,7 +196,7 @@ export function verificationEndsAt(
  *
  * @internal
  */
-export function tookTooLong(stage: Pick<Stage, 'verification'>): string {
+export function timeoutMessage(stage: Pick<Stage, 'verification'>): string {
   const limit = formatDuration(stage.verification?.timeout ?? 0);
   return `Verification timed out after ${limit}.`;
 }

@@ -31,7 +31,7 @@ const id = text.describe(
   'A ULID, or `config:<name>` if defined in the configuration.',
 );
 
-const origin = {
+const auditFields = {
   source: z.enum(['configuration', 'database']),
   createdBy: text.optional(),
   createdAt: timestamp.optional(),
@@ -76,7 +76,7 @@ export const policyFields = {
       'Order among the policies in the database: lowest first, then oldest first.',
     ),
   warnings,
-  ...origin,
+  ...auditFields,
 };
 
 /**
@@ -133,7 +133,7 @@ export const freezeFields = {
   selection: selection.optional(),
   windows: z.array(timeWindow),
   warnings,
-  ...origin,
+  ...auditFields,
 };
 
 /**

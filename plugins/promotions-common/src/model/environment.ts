@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Fields, Schema, text, timestamp } from './fields';
 
-const list = (what: string) => z.array(text).describe(what);
+const list = (description: string) => z.array(text).describe(description);
 
 /** @public */
 export const ownedRepositoryFields = {

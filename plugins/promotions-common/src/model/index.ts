@@ -14,4 +14,4 @@ export * from './rollback';
 export * from './snapshot';
 export * from './stage';
 export * from './timeline';
-export * from './made';
+export * from './stepResults';

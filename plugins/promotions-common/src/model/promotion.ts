@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { decisionSchema } from './decision';
 import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
-import { madeByStepsSchema } from './made';
+import { madeByStepsSchema } from './stepResults';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { releaseOutcomeSchema } from './release';
 import { rollbackSchema } from './rollback';

@@ -224,10 +224,10 @@ describe('freight that enters a stage', () => {
   });
 
   it('is created only once', () => {
-    const { status: _none, ...made } = someFreight('f3');
-    const { status: _old, ...known } = someFreight('f1');
+    const { status: _none, ...created } = someFreight('f3');
+    const { status: _old, ...existing } = someFreight('f1');
     const next = apply({
-      freightCreated: [made, known],
+      freightCreated: [created, existing],
       entered: [runs('dev', 'f3', at)],
     });
     expect(next.freight.map(({ id }) => id)).toEqual(['f1', 'f2', 'f3']);
@@ -237,7 +237,7 @@ describe('freight that enters a stage', () => {
     });
     expect(statusOf('f1', next)?.verifiedIn).toHaveProperty('dev');
     expect(
-      apply({ freightCreated: [made] }).freight.map(({ id }) => id),
+      apply({ freightCreated: [created] }).freight.map(({ id }) => id),
     ).toEqual(['f1', 'f2', 'f3']);
   });
 

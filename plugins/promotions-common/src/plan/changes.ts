@@ -24,7 +24,7 @@ import {
   SettledEvent,
   withSettledEvents,
   TaskUpdate,
-  tell,
+  appendTimeline,
   withPromotionUpdates,
   withTaskUpdates,
   Verified,
@@ -115,5 +115,5 @@ export function applyToSnapshot<S extends PipelineSnapshot>(
     withNewPromotions(next, changes.promotionsCreated),
     changes.promotionsUpdated,
   );
-  return tell(next, ...changes.timeline);
+  return appendTimeline(next, ...changes.timeline);
 }

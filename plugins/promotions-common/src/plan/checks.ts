@@ -62,7 +62,7 @@ export function findQuestion(
   const freight = snapshot.freight.find(({ id }) => id === ask.freight);
   const check = stage && gateOf(snapshot, stage, 'check', ask.gate);
   const key = checkKey(ask);
-  const known = snapshot.checks.find(kept => checkKey(kept) === key);
+  const known = snapshot.checks.find(stored => checkKey(stored) === key);
   return stage &&
     freight &&
     check &&
@@ -127,7 +127,7 @@ const GRACE_MS = 30_000;
  *
  * @internal
  */
-export function asking(
+export function claimCheck(
   key: Pick<CheckAnswer, 'stage' | 'freight' | 'gate'>,
   check: CheckGate,
   known: CheckAnswer | undefined,

@@ -31,14 +31,14 @@ const run = (id: string, overrides: Partial<StageRun> = {}): StageRun => ({
 
 const stage = aStage('prod', { targets: ['prod', 'eu'] });
 
-function told(
+function conditionsOf(
   progress: StageRun[],
   targets: TargetState[] = [],
-  known: Condition[] = [],
+  stored: Condition[] = [],
 ) {
   return stageConditions({
     stage,
-    snapshot: aSnapshot([stage], { conditions: known }),
+    snapshot: aSnapshot([stage], { conditions: stored }),
     targets,
     runs: progress.map(each => ({
       run: each,
@@ -59,7 +59,7 @@ describe('stageConditions', () => {
       [run('new'), older],
     ]) {
       expect(
-        told(all).map(({ type, freight, status, reason }) => [
+        conditionsOf(all).map(({ type, freight, status, reason }) => [
           type,
           freight,
           status,
@@ -79,7 +79,7 @@ describe('stageConditions', () => {
     ['Deprecated', 'False'],
     ['Pending', 'Unknown'],
   ] as const)('maps a %s phase to %s', (verification, status) => {
-    expect(told([run('f1', { verification })])[1]).toMatchObject({
+    expect(conditionsOf([run('f1', { verification })])[1]).toMatchObject({
       type: 'Verified',
       status,
       reason: verification,
@@ -97,7 +97,7 @@ describe('stageConditions', () => {
       observedAt: at,
       lastTransitionAt: at,
     };
-    expect(told([], [report, drifted])).toEqual([
+    expect(conditionsOf([], [report, drifted])).toEqual([
       {
         ...place,
         target: 'prod',
@@ -119,13 +119,17 @@ describe('stageConditions', () => {
 
   describe('for stored conditions', () => {
     const report = reported('prod', 'f1');
-    const [before] = told([], [report]);
-    const known = { ...before, lastTransitionAt: minutesAgo(60) };
+    const [before] = conditionsOf([], [report]);
+    const stored = { ...before, lastTransitionAt: minutesAgo(60) };
 
     it('returns only those that changed', () => {
-      expect(told([], [report], [known])).toEqual([]);
-      expect(told([], [report], [{ ...known, stage: 'dev' }])).toHaveLength(1);
-      expect(told([], [report], [{ ...known, target: 'eu' }])).toHaveLength(1);
+      expect(conditionsOf([], [report], [stored])).toEqual([]);
+      expect(
+        conditionsOf([], [report], [{ ...stored, stage: 'dev' }]),
+      ).toHaveLength(1);
+      expect(
+        conditionsOf([], [report], [{ ...stored, target: 'eu' }]),
+      ).toHaveLength(1);
     });
 
     it.each<[Partial<Condition>, string]>([
@@ -135,7 +139,7 @@ describe('stageConditions', () => {
       [{ freight: 'f0' }, minutesAgo(60)],
       [{ url: 'https://old' }, minutesAgo(60)],
     ])('replaces %j with transition time %s', (other, since) => {
-      expect(told([], [report], [{ ...known, ...other }])).toEqual([
+      expect(conditionsOf([], [report], [{ ...stored, ...other }])).toEqual([
         { ...before, lastTransitionAt: since },
       ]);
     });
@@ -143,7 +147,7 @@ describe('stageConditions', () => {
 });
 
 describe('newPromotion', () => {
-  const made = (rollbackOf?: string) => {
+  const create = (rollbackOf?: string) => {
     const prod = aStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'db')],
     });
@@ -168,12 +172,12 @@ describe('newPromotion', () => {
   };
 
   it('records the freight that it replaces', () => {
-    expect(made().plan.replaces).toEqual(['f0']);
+    expect(create().plan.replaces).toEqual(['f0']);
   });
 
   it('records the freight that it rolls back', () => {
-    expect(made('f9').promotion.rollbackOf).toBe('f9');
-    expect(made().promotion).not.toHaveProperty('rollbackOf');
+    expect(create('f9').promotion.rollbackOf).toBe('f9');
+    expect(create().promotion).not.toHaveProperty('rollbackOf');
   });
 });
 

@@ -1,4 +1,4 @@
-import { whyNotUnderstood } from '../deployments/reading';
+import { whyUnresolved } from '../deployments/resolveReport';
 import { driftOf } from '../deployments/reports';
 import { declaredTasks } from '../lifecycle';
 import {
@@ -9,7 +9,7 @@ import {
   TaskState,
 } from '../model';
 import { ENGINE_ACTOR } from './context';
-import { RunProgress } from './runOn';
+import { RunProgress } from './advanceRun';
 
 /** The phases of a run and their condition types. */
 const PHASES = [
@@ -41,9 +41,9 @@ export function stageConditions(options: {
     lastTransitionAt: at,
   };
   const here = snapshot.conditions.filter(c => c.stage === stage.name);
-  const known = ({ type, target }: Pick<Condition, 'target' | 'type'>) =>
+  const stored = ({ type, target }: Pick<Condition, 'target' | 'type'>) =>
     here.find(c => c.type === type && c.target === target);
-  const wanted: Condition[] = [];
+  const desired: Condition[] = [];
   const [newest] = [...options.runs].sort((a, b) =>
     b.run.startedAt.localeCompare(a.run.startedAt),
   );
@@ -51,24 +51,28 @@ export function stageConditions(options: {
   for (const [phase, type] of newest ? PHASES : []) {
     const { run, messages } = newest;
     const about = { ...base, type, freight: run.freight };
-    const before = known(about);
+    const before = stored(about);
     // A pending phase shows the message of the phase before it.
     message = messages[phase] ?? message;
     if (phase === 'promotionTasks' && !before && !hasPromotionTasks(stage)) {
       continue;
     }
-    const told = describe(run[phase]);
-    const kept =
-      before?.freight === run.freight && before.reason === told.reason
+    const phaseStatus = describe(run[phase]);
+    const previousMessage =
+      before?.freight === run.freight && before.reason === phaseStatus.reason
         ? before.message
         : undefined;
-    wanted.push({ ...about, ...told, message: message ?? kept ?? run.message });
+    desired.push({
+      ...about,
+      ...phaseStatus,
+      message: message ?? previousMessage ?? run.message,
+    });
   }
   for (const state of targets) {
     const { target } = state;
     const drift = driftOf(state);
     const { freight, url, revision } = drift ?? state;
-    wanted.push({
+    desired.push({
       ...base,
       type: 'Drifted',
       target,
@@ -78,13 +82,13 @@ export function stageConditions(options: {
       reason: drift ? 'NotPromoted' : 'AsPromoted',
       message: drift
         ? (freight === undefined &&
-            whyNotUnderstood(snapshot, { stage, target }, state)) ||
+            whyUnresolved(snapshot, { stage, target }, state)) ||
           `${target} reports ${revision}, which was not promoted to ${stage.name}.`
         : `${target} reports ${revision}.`,
     });
   }
-  return wanted.flatMap(condition => {
-    const before = known(condition);
+  return desired.flatMap(condition => {
+    const before = stored(condition);
     if (!before) {
       return [condition];
     }

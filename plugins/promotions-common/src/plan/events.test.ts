@@ -321,8 +321,10 @@ describe('a stage with two origins', () => {
       ],
       current: [runs('prod', 'a1'), { ...runs('prod', 'd1'), origin: 'db' }],
     });
-  const events = (...said: Array<[string, string, Partial<PendingEvent>?]>) =>
-    said.map(([target, revision, more], n) =>
+  const events = (
+    ...reports: Array<[string, string, Partial<PendingEvent>?]>
+  ) =>
+    reports.map(([target, revision, more], n) =>
       anEvent('prod', revision, {
         target,
         at: minutesAgo(9 - n),

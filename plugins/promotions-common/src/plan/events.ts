@@ -19,7 +19,7 @@ export const EVENTS_IN_SNAPSHOT = 500;
 
 /** Maximum number of decisions that one pass makes while processing events. */
 const PASS_BUDGET = 100_000;
-const MOST_WAVES = 100;
+const MAX_WAVES = 100;
 
 /**
  * Processes the next wave of events in arrival order. A wave reports one
@@ -47,7 +47,7 @@ export function planEvents(context: PassContext): PassChanges {
  */
 export function wavesInPass({ pipeline, freight }: PipelineSnapshot): number {
   const decisions = pipeline.stages.length * Math.max(1, freight.length);
-  return Math.max(1, Math.min(MOST_WAVES, Math.floor(PASS_BUDGET / decisions)));
+  return Math.max(1, Math.min(MAX_WAVES, Math.floor(PASS_BUDGET / decisions)));
 }
 
 function nextWave(events: PendingEvent[]): PendingEvent[] {

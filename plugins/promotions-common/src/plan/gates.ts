@@ -34,14 +34,14 @@ export function hasGate(
 
 type GatesById = ReadonlyMap<string, StageGate>;
 
-const known = new WeakMap<PipelineSnapshot, Map<Stage, GatesById>>();
+const cache = new WeakMap<PipelineSnapshot, Map<Stage, GatesById>>();
 
 /** Cached per snapshot. */
 function gatesOf(snapshot: PipelineSnapshot, stage: Stage): GatesById {
-  let stages = known.get(snapshot);
+  let stages = cache.get(snapshot);
   if (!stages) {
     stages = new Map();
-    known.set(snapshot, stages);
+    cache.set(snapshot, stages);
   }
   let gates = stages.get(stage);
   if (!gates) {

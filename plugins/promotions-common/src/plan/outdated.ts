@@ -30,10 +30,12 @@ export function planOutdated(context: PassContext): PassChanges {
     const { id, stage, freight } = promotion;
     const members = freight.flatMap(member => index.freight(member) ?? []);
     const ending = [
-      ...members.map(member => overtaken(context, promotion, member)),
-      ...members.map(member => discredited(promotion, member)),
-      ...members.map(member => misdirected(context, promotion, member)),
-      calledOff(context, promotion, members),
+      ...members.map(member => superseded(context, promotion, member)),
+      ...members.map(member => rolledBackSince(promotion, member)),
+      ...members.map(member =>
+        rollbackTargetRejected(context, promotion, member),
+      ),
+      rollbackCancelled(context, promotion, members),
     ].find(Boolean);
     if (ending) {
       changes.promotionsUpdated.push({
@@ -63,7 +65,7 @@ export function planOutdated(context: PassContext): PassChanges {
  * A newer version has entered the stage since the request. A rollback is
  * superseded by any version that it was not meant to replace.
  */
-function overtaken(
+function superseded(
   { snapshot }: PassContext,
   promotion: Promotion,
   member: FreightWithStatus,
@@ -77,11 +79,11 @@ function overtaken(
   if (!current || current === member || from.includes(current.id)) {
     return undefined;
   }
-  const isOvertaken =
+  const isSuperseded =
     happenedSince(promotion, entry.since) &&
     (from.length > 0 || compareFreight(current, member) < 0);
   const [version] = versionsIn(snapshot, [current.id, member.id]);
-  return isOvertaken
+  return isSuperseded
     ? {
         abortRequestedBy: supersedingActor({ id: entry.promotionId ?? '' }),
         message: `Superseded by ${version}.`,
@@ -90,16 +92,16 @@ function overtaken(
 }
 
 /** The version was rolled back after the request. */
-function discredited(
+function rolledBackSince(
   promotion: Promotion,
   { status }: FreightWithStatus,
 ): Ending | undefined {
   const isManualRollback =
     promotion.rollback !== undefined && promotion.trigger !== 'policy';
-  const isNews = Object.values(status.rolledBackFrom ?? {}).some(
+  const wasRolledBack = Object.values(status.rolledBackFrom ?? {}).some(
     ({ at }) => compareInstants(at, promotion.createdAt) > 0,
   );
-  return isNews && !isManualRollback
+  return wasRolledBack && !isManualRollback
     ? {
         abortRequestedBy: ENGINE_ACTOR,
         message:
@@ -112,7 +114,7 @@ function discredited(
  * Aborts an automatic rollback to a rejected version, so that another is
  * chosen.
  */
-function misdirected(
+function rollbackTargetRejected(
   { snapshot }: PassContext,
   { stage: name, rollbackOf }: Promotion,
   member: FreightWithStatus,
@@ -130,7 +132,7 @@ function misdirected(
  * An automatic rollback was disabled or put on hold, or the stage has
  * recovered.
  */
-function calledOff(
+function rollbackCancelled(
   { snapshot }: PassContext,
   promotion: Promotion,
   members: FreightWithStatus[],

@@ -7,7 +7,7 @@ import {
   verificationEndsAt,
 } from '../lifecycle';
 import { PipelineSnapshot, StageRun, TaskPhase } from '../model';
-import { always, look, runOf } from './__testUtils__/stories';
+import { always, runPass, runOf } from './__testUtils__/scenarios';
 
 const inPhase = (
   { tasks: all }: PipelineSnapshot,
@@ -18,14 +18,14 @@ const inPhase = (
 describe('in any scenario', () => {
   it('a second pass has nothing to do', () => {
     always(({ after }) => {
-      expect(Object.values(look(after).changes).flat()).toEqual([]);
+      expect(Object.values(runPass(after).changes).flat()).toEqual([]);
     });
   });
 
   it('the order of tasks and runs does not matter', () => {
     const byId = (a: { id: string }, b: { id: string }) =>
       a.id.localeCompare(b.id);
-    const sorted = ({ snapshot }: ReturnType<typeof look>) => ({
+    const sorted = ({ snapshot }: ReturnType<typeof runPass>) => ({
       runs: [...snapshot.runs].sort(byId),
       tasks: [...snapshot.tasks].sort(byId),
       freight: [...snapshot.freight].sort(byId),
@@ -41,7 +41,7 @@ describe('in any scenario', () => {
         runs: [...snapshot.runs].reverse(),
         conditions: [...snapshot.conditions].reverse(),
       };
-      const other = look({ snapshot: turned, now });
+      const other = runPass({ snapshot: turned, now });
       expect(sorted(other)).toEqual(sorted(planned));
       expect(other.wakeAt).toBe(planned.wakeAt);
       expect(other.changes.timeline.map(({ kind }) => kind).sort()).toEqual(

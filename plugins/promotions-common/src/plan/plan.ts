@@ -1,7 +1,7 @@
 import { createDecider } from '../decision';
 import { HistoryQuestion } from '../deployments';
 import { PipelineSnapshot, Wait } from '../model';
-import { planAsks } from './asks';
+import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
 import {
   applyToSnapshot,
@@ -21,14 +21,14 @@ import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
 import { historyQuestions, planTargets } from './targets';
 import { waitsOf } from './waits';
-import { Waking, waking } from './wake';
+import { Waking, nextWake } from './wake';
 import { watchedDecisions } from './watched';
 
 /**
  * The planners that run after each wave of events, in order, until none adds
  * changes.
  */
-const PARTS = [
+const PLANNERS = [
   planExpiry,
   planTargets,
   planStageRuns,
@@ -81,8 +81,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
     decide: createDecider(snapshot, now),
     takenAliases,
   });
-  const plan = (part: (of: PassContext) => PassChanges) => {
-    const planned = part(context());
+  const plan = (planner: (of: PassContext) => PassChanges) => {
+    const planned = planner(context());
     if (!isEmpty(planned)) {
       changes = mergeChanges(changes, planned);
       snapshot = applyToSnapshot(snapshot, planned);
@@ -95,7 +95,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   const settle = () => {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;
-      PARTS.forEach(plan);
+      PLANNERS.forEach(plan);
       if (snapshot === before) {
         return;
       }
@@ -111,16 +111,16 @@ export function planPass<S extends PipelineSnapshot>(options: {
   const more =
     snapshot.events.length > 0 ||
     options.snapshot.events.length >= EVENTS_IN_SNAPSHOT;
-  const unasked = snapshot;
+  const beforeChecks = snapshot;
   let watched = watchedDecisions(context());
-  plan(of => planAsks(of, watched));
-  if (snapshot !== unasked) {
+  plan(of => planDueChecks(of, watched));
+  if (snapshot !== beforeChecks) {
     watched = watchedDecisions(context());
   }
   return {
     changes,
     snapshot,
-    ...(more ? { wakeAt: now.toISOString() } : waking(context(), watched)),
+    ...(more ? { wakeAt: now.toISOString() } : nextWake(context(), watched)),
     waits: waitsOf(context(), watched),
     asks: changes.checks.map(({ stage, freight, gate, askAgainAt }) => ({
       stage,

@@ -25,7 +25,7 @@ import {
   stageWithTasks,
   statusOf,
   tasksIn,
-  through,
+  succeeded,
   withTask,
 } from './__testUtils__/tasks';
 import { rerunRun } from './reruns';
@@ -57,7 +57,7 @@ describe('rerunning', () => {
   });
 
   it('keeps the first verification', () => {
-    let { snapshot } = rerun(through(), 'verification');
+    let { snapshot } = rerun(succeeded(), 'verification');
     expect(snapshot.freight[0].status.verifiedIn).toHaveProperty('prod');
     snapshot = after(snapshot, 'smoke', 'Succeeded');
     const done = pass(withTask(snapshot, 'load', 'Succeeded'));
@@ -71,7 +71,7 @@ describe('rerunning', () => {
   });
 
   it('can restart only the promotion tasks', () => {
-    const again = rerun(through(), 'promotionTasks');
+    const again = rerun(succeeded(), 'promotionTasks');
     expect(runIn(again.snapshot)).toMatchObject({
       state: 'Progressing',
       verification: 'Succeeded',
@@ -86,11 +86,11 @@ describe('rerunning', () => {
 
   it('uses the tasks of the current document', () => {
     const bad = failed();
-    const mended = {
+    const fixed = {
       ...bad,
       pipeline: { ...bad.pipeline, stages: [stageWithTasks('prod', {})] },
     };
-    const { changes, snapshot } = rerun(mended, 'verification');
+    const { changes, snapshot } = rerun(fixed, 'verification');
     expect(runIn(snapshot).state).toBe('Succeeded');
     expect(changes.verified).toEqual([
       { stage: 'prod', freight: 'f1', at: later(MINUTE).toISOString() },
@@ -125,8 +125,8 @@ describe('rerunning', () => {
 
   it('is possible for a finished run', () => {
     expect(reasonAgainst(failed())).toBeUndefined();
-    expect(reasonAgainst(through())).toBeUndefined();
-    expect(reasonAgainst(through(), 'promotionTasks')).toBeUndefined();
+    expect(reasonAgainst(succeeded())).toBeUndefined();
+    expect(reasonAgainst(succeeded(), 'promotionTasks')).toBeUndefined();
   });
 
   it('is refused while tasks are running', () => {

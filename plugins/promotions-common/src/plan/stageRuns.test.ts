@@ -24,7 +24,7 @@ import {
   runIn,
   stageWithTasks,
   tasksIn,
-  through,
+  succeeded,
   withTask,
 } from './__testUtils__/tasks';
 
@@ -260,6 +260,6 @@ describe('the timeline of a run', () => {
   });
 
   it('reports nothing more for a finished run', () => {
-    expect(kinds(pass(through()))).toEqual([]);
+    expect(kinds(pass(succeeded()))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { withoutDrift } from '../deployments/reports';
 import { freightVersion, versionIn } from '../freight';
-import { currentSets, toldMembers } from '../freight/together';
+import { currentSets, timelineMembers } from '../freight/sets';
 import { isUnfinished, isVerifiedIn, TASK_PHASES, tasksOf } from '../lifecycle';
 import { hasFailure } from '../lifecycle/tasks';
 import {
@@ -18,7 +18,7 @@ import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { ENGINE_ACTOR, isRunOf, PassContext } from './context';
 import { hasReachedEnvironment } from './reachedEnvironment';
-import { RunProgress, runOn } from './runOn';
+import { RunProgress, advanceRun } from './advanceRun';
 import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
 
@@ -42,14 +42,17 @@ export function planStageRuns(context: PassContext): PassChanges {
     context.snapshot.runs.filter(
       run => !stages.some(({ name }) => name === run.stage),
     ),
-    run => goneMessage(context, run),
+    run => removedStageMessage(context, run),
     changes,
   );
   return changes;
 }
 
 /** Explains why a stage no longer has runs. */
-function goneMessage({ snapshot }: PassContext, { stage }: StageRun): string {
+function removedStageMessage(
+  { snapshot }: PassContext,
+  { stage }: StageRun,
+): string {
   return snapshot.pipeline.stages.some(({ name }) => name === stage)
     ? `${stage} is now a control-flow stage.`
     : `Stage ${stage} no longer exists.`;
@@ -90,20 +93,20 @@ function planSet(
   }: { stage: Stage; set: CurrentFreight[]; targets: TargetState[] },
   changes: PassChanges,
 ): RunProgress {
-  const known = set.map(entry =>
+  const stored = set.map(entry =>
     context.snapshot.runs.find(run => isRunOf(run, entry)),
   );
-  const fresh = set.filter((_, n) => !known[n]);
+  const fresh = set.filter((_, n) => !stored[n]);
   const ids = runIds(fresh, context.newId);
   const runs = set.map(
     (entry, n) =>
-      known[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)]),
+      stored[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)]),
   );
   const lead = leadingRun({ runs, current: set }, runs[0]);
-  const progress = runOn(context, {
+  const progress = advanceRun(context, {
     stage,
     targets: targetsOfSet(targets, set, lead),
-    run: goOn(context, lead),
+    run: resume(context, lead),
     healthChecks: set[runs.indexOf(lead)].healthChecks,
   });
   changes.tasksCreated.push(...progress.tasksCreated);
@@ -115,12 +118,12 @@ function planSet(
   const members = [lead, ...runs.filter(run => run !== lead)];
   set.forEach((entry, n) => {
     const run = { ...progress.run, id: runs[n].id, freight: entry.freight };
-    if (JSON.stringify(known[n]) !== JSON.stringify(run)) {
+    if (JSON.stringify(stored[n]) !== JSON.stringify(run)) {
       changes.runs.push(run);
     }
     verify(context, entry, { ...progress, run }, changes);
     changes.timeline.push(
-      ...told(context, members, known[n], { ...progress, run }),
+      ...timelineEntries(context, members, stored[n], { ...progress, run }),
     );
   });
   return progress;
@@ -179,7 +182,7 @@ function supersede(
  * Resumes a superseded run of current freight, which exists only if its stage
  * was removed and added again. Starts a new round if the run had tasks.
  */
-function goOn({ snapshot }: PassContext, run: StageRun): StageRun {
+function resume({ snapshot }: PassContext, run: StageRun): StageRun {
   if (run.state !== 'Superseded') {
     return run;
   }
@@ -204,16 +207,16 @@ function superseded(
   message: string,
   now: Date,
 ): StageRun {
-  const left = (phase: 'deploy' | TaskPhase) =>
+  const finalState = (phase: 'deploy' | TaskPhase) =>
     isUnfinished({ state: run[phase] }) ? 'Deprecated' : run[phase];
-  const leftOf = (phase: TaskPhase) =>
-    hasFailure(tasksOf(tasks, run, phase)) ? 'Failed' : left(phase);
+  const finalTaskState = (phase: TaskPhase) =>
+    hasFailure(tasksOf(tasks, run, phase)) ? 'Failed' : finalState(phase);
   return {
     ...run,
     state: 'Superseded',
-    deploy: left('deploy'),
-    verification: leftOf('verification'),
-    promotionTasks: leftOf('promotionTasks'),
+    deploy: finalState('deploy'),
+    verification: finalTaskState('verification'),
+    promotionTasks: finalTaskState('promotionTasks'),
     message,
     finishedAt: now.toISOString(),
   };
@@ -235,12 +238,13 @@ function verify(
   }
   const again = isVerifiedIn(freight.status, stage);
   const { environment } = run;
-  const known = own(freight.status.verifiedIn, stage);
-  const isSamePlace = environment === known?.environment;
+  const stored = own(freight.status.verifiedIn, stage);
+  const isSamePlace = environment === stored?.environment;
   const deployed =
-    (isSamePlace && known?.deployed) || hasReachedEnvironment(snapshot, run);
+    (isSamePlace && stored?.deployed) || hasReachedEnvironment(snapshot, run);
   const isNewPlace =
-    environment !== undefined && !(isSamePlace && deployed === known?.deployed);
+    environment !== undefined &&
+    !(isSamePlace && deployed === stored?.deployed);
   if (!again || isNewPlace || hasReturned(freight.status, stage)) {
     changes.verified.push({
       stage,
@@ -267,7 +271,7 @@ function verify(
 /**
  * Timeline entries for a run that failed or a phase that ended with a warning.
  */
-function told(
+function timelineEntries(
   { snapshot, now }: PassContext,
   members: StageRun[],
   before: StageRun | undefined,
@@ -279,7 +283,7 @@ function told(
     stage: run.stage,
     freight: run.freight,
     promotionId: run.promotionId,
-    data: { run: run.id, round: run.round, ...toldMembers(members) },
+    data: { run: run.id, round: run.round, ...timelineMembers(members) },
   };
   const version = versionIn(snapshot, run.freight);
   const entries: PassChanges['timeline'] = [];

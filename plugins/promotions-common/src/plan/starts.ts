@@ -1,5 +1,5 @@
 import { decideTogether, memberDecisions } from '../decision';
-import { toldHere } from '../decision/toldHere';
+import { toldHere } from '../decision/redactedMessage';
 import { memberName, namesOfChange, setNameIn } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
 import { planToRun } from '../releasePlan/pending';
@@ -30,7 +30,7 @@ export function planStarts(context: PassContext): PassChanges {
     const declared = snapshot.pipeline.stages.find(s => s.name === stage);
     const running = here.find(p => p.phase === 'Running');
     let taken = running !== undefined;
-    let givenWay = false;
+    let superseded = false;
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
@@ -79,11 +79,11 @@ export function planStarts(context: PassContext): PassChanges {
       if (
         running &&
         !obsolete &&
-        !givenWay &&
+        !superseded &&
         decision?.verdict === 'Eligible' &&
         isSuperseding(snapshot, promotion, running)
       ) {
-        givenWay = true;
+        superseded = true;
         supersede(changes, context, running, promotion);
       }
       const message = obsolete ?? whyPending(snapshot, stage, decision);

@@ -21,7 +21,7 @@ const pushed = (more: Partial<PromotedRevision> = {}): PromotedRevision => ({
   ...more,
 });
 
-const said = (more: Partial<TargetState> = {}): TargetState => ({
+const aReport = (more: Partial<TargetState> = {}): TargetState => ({
   stage: 'dev',
   target: 'dev',
   revision: other,
@@ -40,7 +40,7 @@ const world = (more: Partial<PipelineSnapshot>) =>
   });
 
 describe('an unresolved report', () => {
-  const reported = world({ left: [pushed()], targets: [said()] });
+  const reported = world({ left: [pushed()], targets: [aReport()] });
 
   it('triggers a history lookup and a retry after a minute', () => {
     const { questions, changes, wakeAt } = pass(reported);
@@ -60,7 +60,7 @@ describe('an unresolved report', () => {
       histories: { [other]: [commit] },
     });
     expect(questions).toEqual([]);
-    expect(snapshot.targets).toEqual([said({ freight: 'f1' })]);
+    expect(snapshot.targets).toEqual([aReport({ freight: 'f1' })]);
     expect(changes.verified).toEqual([
       expect.objectContaining({ stage: 'dev', freight: 'f1' }),
     ]);
@@ -76,41 +76,41 @@ describe('an unresolved report', () => {
       histories: { [other]: [] },
     });
     expect(changes.timeline[0]).toMatchObject({ kind: 'target.drifted' });
-    expect(snapshot.targets).toEqual([said({ drift: true })]);
+    expect(snapshot.targets).toEqual([aReport({ drift: true })]);
     const { changes: none, questions } = pass(snapshot);
     expect(none.targets).toEqual([]);
     expect(questions).toEqual([]);
   });
 
   it('is also looked up if it arrived before the push', () => {
-    const targets = [said({ drift: true })];
+    const targets = [aReport({ drift: true })];
     expect(pass(world({ targets })).questions).toEqual([]);
     const { snapshot, questions } = pass(world({ targets, left: [pushed()] }));
     expect(questions).toHaveLength(1);
     expect(
       pass({ ...snapshot, histories: { [other]: [commit] } }).snapshot.targets,
-    ).toEqual([said({ freight: 'f1' })]);
+    ).toEqual([aReport({ freight: 'f1' })]);
   });
 
   it('resolves once its freight exists', () => {
     const freight = someFreight('f1', {
       artifacts: [{ kind: 'generic', name: 'app', version: '2.0.0' }],
     });
-    const early = said({ revision: '2.0.0', drift: true });
+    const early = aReport({ revision: '2.0.0', drift: true });
     expect(
       pass(world({ freight: [freight], targets: [early] })).snapshot.targets,
     ).toEqual([{ ...early, freight: 'f1', drift: false }]);
   });
 
   it('never creates freight later', () => {
-    const snapshot = world({ freight: [], current: [], targets: [said()] });
+    const snapshot = world({ freight: [], current: [], targets: [aReport()] });
     snapshot.pipeline.stages[0].promotion.steps = [];
     expect(pass(snapshot).changes.freightCreated).toEqual([]);
   });
 });
 
 describe('a report that arrives before the push is recorded', () => {
-  const early = said({ revision: commit, freight: 'f0' });
+  const early = aReport({ revision: commit, freight: 'f0' });
   const before = pushed({
     promotionId: 'p0',
     freight: 'f0',
@@ -138,7 +138,7 @@ describe('freight whose promotion changed nothing', () => {
   it('counts as deployed', () => {
     const { changes, snapshot } = pass(world({ left }));
     expect(snapshot.targets).toEqual([
-      said({
+      aReport({
         revision: commit,
         freight: 'f1',
         at: NOW.toISOString(),
@@ -154,7 +154,7 @@ describe('freight whose promotion changed nothing', () => {
 
   it("inherits the phase of the target's last report", () => {
     const targets = [
-      said({ freight: 'f0', phase: 'Failed', receivedAt: minutesAgo(9) }),
+      aReport({ freight: 'f0', phase: 'Failed', receivedAt: minutesAgo(9) }),
     ];
     expect(pass(world({ left, targets })).snapshot.targets).toMatchObject([
       { freight: 'f1', phase: 'Failed' },
@@ -163,7 +163,7 @@ describe('freight whose promotion changed nothing', () => {
 
   it('does not override a later report', () => {
     for (const more of [{ drift: true }, { freight: 'f0', drift: true }]) {
-      const targets = [said(more)];
+      const targets = [aReport(more)];
       const { changes } = pass(world({ left, targets, histories: {} }));
       expect(changes.targets).toEqual([]);
     }
@@ -197,7 +197,7 @@ describe('a promotion that finds its change already pushed', () => {
     pass(
       world({
         left: [pushed({ unchanged: true }), pushed({ promotionId: 'failed' })],
-        targets: [said({ freight: reported, receivedAt: minutesAgo(600) })],
+        targets: [aReport({ freight: reported, receivedAt: minutesAgo(600) })],
       }),
     ).changes.verified;
 

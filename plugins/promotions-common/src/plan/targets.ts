@@ -1,11 +1,11 @@
-import { hasArrived, isStillOnItsWay } from '../deployments/arrived';
+import { hasArrived, isAwaitingDeployment } from '../deployments/arrived';
 import {
   HistoryQuestion,
-  leftFor,
-  meaningOf,
+  promotedRevisionsFor,
+  resolveRevision,
   ReportedPlace,
-} from '../deployments/meaning';
-import { readReport } from '../deployments/reading';
+} from '../deployments/resolveRevision';
+import { resolveReport } from '../deployments/resolveReport';
 import { reportAbout, withReport } from '../deployments/reports';
 import { commitOf, versionIn } from '../freight';
 import { PipelineSnapshot, TargetState } from '../model';
@@ -23,10 +23,11 @@ import { ENGINE_ACTOR, PassContext } from './context';
 export function planTargets(context: PassContext): PassChanges {
   const changes = noChanges();
   for (const place of placesOf(context.snapshot)) {
-    const told = readAgain(context, place) ?? arrival(context, place);
-    if (told) {
+    const update =
+      resolveAgain(context, place) ?? unchangedArrival(context, place);
+    if (update) {
       const { stage, target } = place;
-      const { state, message } = told;
+      const { state, message } = update;
       changes.targets.push(state);
       changes.timeline.push({
         at: context.now.toISOString(),
@@ -60,8 +61,8 @@ export function historyQuestions(
     if (!known || known.freight !== undefined) {
       return [];
     }
-    const meaning = meaningOf(snapshot, place, known.revision);
-    return meaning.kind === 'open' ? [meaning.question] : [];
+    const resolved = resolveRevision(snapshot, place, known.revision);
+    return resolved.kind === 'open' ? [resolved.question] : [];
   });
 }
 
@@ -87,7 +88,7 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
  * the step that pushed it has finished, in which case it resolved to older
  * freight.
  */
-function isOpen(
+function needsResolving(
   snapshot: PipelineSnapshot,
   place: Place,
   { revision, freight }: TargetState,
@@ -96,37 +97,41 @@ function isOpen(
   return (
     freight === undefined ||
     (commit !== undefined &&
-      leftFor(snapshot, place).some(
-        left => left.revision === commit && left.freight !== freight,
+      promotedRevisionsFor(snapshot, place).some(
+        promoted =>
+          promoted.revision === commit && promoted.freight !== freight,
       ))
   );
 }
 
-interface Told {
+interface TargetUpdate {
   state: TargetState;
   message: string;
 }
 
-function readAgain({ snapshot }: PassContext, place: Place): Told | undefined {
+function resolveAgain(
+  { snapshot }: PassContext,
+  place: Place,
+): TargetUpdate | undefined {
   const { known } = place;
-  if (!known || !isOpen(snapshot, place, known)) {
+  if (!known || !needsResolving(snapshot, place, known)) {
     return undefined;
   }
-  const { freight: before, drift, reports: _others, ...said } = known;
-  const reading = readReport(snapshot, place, said, known);
-  const isNews =
-    reading.freight === undefined
-      ? reading.drift && !drift
-      : reading.freight !== before ||
-        tellsMoreOfSet(snapshot, known, reading.target);
+  const { freight: before, drift, reports: _others, ...raw } = known;
+  const result = resolveReport(snapshot, place, raw, known);
+  const hasChanged =
+    result.freight === undefined
+      ? result.drift && !drift
+      : result.freight !== before ||
+        addsSetMembers(snapshot, known, result.target);
   // Only an incoming event creates freight.
-  return reading.target && isNews && !reading.creates
-    ? { state: reading.target, message: reading.message }
+  return result.target && hasChanged && !result.creates
+    ? { state: result.target, message: result.message }
     : undefined;
 }
 
 /** A set's first member can be unchanged while other members are new. */
-function tellsMoreOfSet(
+function addsSetMembers(
   { promotions }: PipelineSnapshot,
   known: TargetState,
   read: TargetState | undefined,
@@ -145,25 +150,25 @@ function tellsMoreOfSet(
  * If a promotion changed nothing, the target's last report also applies to the
  * new freight. A report received since then takes precedence.
  */
-function arrival(
+function unchangedArrival(
   { snapshot, now }: PassContext,
   { stage, target, known }: Place,
-): Told | undefined {
+): TargetUpdate | undefined {
   for (const { freight, origin, promotionId, since } of snapshot.current.filter(
     entry => entry.stage === stage.name,
   )) {
-    const isTold =
+    const hasReported =
       known &&
       (reportAbout(known, freight) ||
         compareInstants(known.receivedAt, since) > 0);
-    const left =
-      promotionId === undefined || isTold
+    const promoted =
+      promotionId === undefined || hasReported
         ? undefined
         : hasArrived(snapshot, { stage, target }, promotionId);
     const at = now.toISOString();
     const state =
-      left &&
-      !isStillOnItsWay(snapshot, { stage, target }, left, known) &&
+      promoted &&
+      !isAwaitingDeployment(snapshot, { stage, target }, promoted, known) &&
       withReport({
         stage,
         freight: snapshot.freight,
@@ -172,7 +177,7 @@ function arrival(
         report: {
           stage: stage.name,
           target,
-          revision: left.revision,
+          revision: promoted.revision,
           phase: known?.phase ?? 'Succeeded',
           freight,
           drift: false,

@@ -1,6 +1,6 @@
 import { decide } from '../decision';
 import { freightById } from '../decision/lists';
-import { toldHere } from '../decision/toldHere';
+import { toldHere } from '../decision/redactedMessage';
 import { declaredTasks } from '../lifecycle';
 import {
   Freight,

@@ -7,7 +7,7 @@ import {
   MINUTE,
   someFreight,
 } from '../__testUtils__/builders';
-import { currentSets } from '../freight/together';
+import { currentSets } from '../freight/sets';
 import { isUnfinished } from '../lifecycle/tasks';
 import type { PipelineSnapshot } from '../model';
 import { withRejection } from '../state';
@@ -23,7 +23,7 @@ const stage = stageWithTasks(
 );
 stage.promotion.together = true;
 
-const HAPPENINGS = [
+const EVENTS = [
   'app',
   'chart',
   'both',
@@ -35,11 +35,11 @@ const HAPPENINGS = [
   'reject',
   'lift',
 ] as const;
-type Happening = (typeof HAPPENINGS)[number];
+type ScenarioEvent = (typeof EVENTS)[number];
 
-function happen(
+function applyEvent(
   snapshot: PipelineSnapshot,
-  what: Happening,
+  what: ScenarioEvent,
   at: string,
 ): PipelineSnapshot {
   const write = (changes: Partial<PassChanges>) =>
@@ -115,10 +115,10 @@ function originOf(id: string) {
 
 type Check = (planned: ReturnType<typeof pass>, now: Date) => void;
 
-function tell(story: Happening[], check?: Check) {
-  return story.reduce((snapshot, what, n) => {
+function runScenario(scenario: ScenarioEvent[], check?: Check) {
+  return scenario.reduce((snapshot, what, n) => {
     const now = later(n * MINUTE);
-    const planned = pass(happen(snapshot, what, now.toISOString()), now);
+    const planned = pass(applyEvent(snapshot, what, now.toISOString()), now);
     check?.(planned, now);
     return planned.snapshot;
   }, aSnapshot([stage], { autoPromotion: automatic('prod'), autoRollback: automatic('prod') }));
@@ -128,11 +128,11 @@ const always = (check: Check) =>
   fc.assert(
     fc.property(
       fc.array(
-        fc.constantFrom<Happening[]>(...HAPPENINGS, 'succeed', 'succeed'),
+        fc.constantFrom<ScenarioEvent[]>(...EVENTS, 'succeed', 'succeed'),
         { minLength: 15, maxLength: 40 },
       ),
-      story => {
-        tell(['both', 'succeed', 'verify', ...story], check);
+      scenario => {
+        runScenario(['both', 'succeed', 'verify', ...scenario], check);
       },
     ),
     { numRuns: propertyRuns(60) },
@@ -182,7 +182,7 @@ describe('in any scenario, for a stage with `together`', () => {
   it('a set is rolled back as a whole', () => {
     always(({ snapshot, changes }) => {
       for (const { promotion } of changes.promotionsCreated.filter(
-        made => made.promotion.rollbackOf,
+        created => created.promotion.rollbackOf,
       )) {
         const set = currentSets(snapshot.current, stage).find(
           ([first]) => first.freight === promotion.rollbackOf,
@@ -195,11 +195,15 @@ describe('in any scenario, for a stage with `together`', () => {
   });
 
   it('an open pull request yields only to a set with all its origins', () => {
-    const [first, second] = tell(['both', 'propose', 'chart']).promotions;
+    const [first, second] = runScenario([
+      'both',
+      'propose',
+      'chart',
+    ]).promotions;
     expect(second.freight).toEqual(['app-0', 'chart-2']);
     expect(first.abortRequestedBy).toBe(`promotion:${second.id}`);
 
-    const open = tell(['both', 'propose']);
+    const open = runScenario(['both', 'propose']);
     const alone = { ...second, freight: ['app-0'] };
     const { snapshot } = pass(
       { ...open, promotions: [...open.promotions, alone] },

@@ -98,16 +98,16 @@ describe('verification', () => {
       promotionTasks: 'Deprecated',
     });
     expect(kinds(bad)).toEqual(['stage.failed']);
-    const mended = pass({
+    const recovered = pass({
       ...bad.snapshot,
       targets: [reported('prod', 'f1')],
     }).snapshot;
-    expect(runIn(mended)).toMatchObject({
+    expect(runIn(recovered)).toMatchObject({
       state: 'Progressing',
       verification: 'Pending',
     });
-    expect(runIn(mended).finishedAt).toBeUndefined();
-    expect(tasksIn(mended)).toEqual({ smoke: 'Pending' });
+    expect(runIn(recovered).finishedAt).toBeUndefined();
+    expect(tasksIn(recovered)).toEqual({ smoke: 'Pending' });
   });
 
   it('keeps its tasks when the document changes', () => {

@@ -258,9 +258,9 @@ describe('the waits of a pipeline', () => {
 
 describe('an approval by a user who is no longer an approver', () => {
   const team = 'group:default/team';
-  const asked = { ...release, from: [team] };
+  const teamGate = { ...release, from: [team] };
   const snapshot = (people: Partial<PeopleDirectory>, by: string) => ({
-    ...gated([asked], pending('f1')),
+    ...gated([teamGate], pending('f1')),
     approvals: [
       {
         stage: 'prod',
@@ -291,7 +291,8 @@ describe('an approval by a user who is no longer an approver', () => {
   });
 
   it('is not polled if it is ignored for another reason', () => {
-    const requester = gated([asked], pending('f1')).promotions[0]?.requestedBy;
+    const requester = gated([teamGate], pending('f1')).promotions[0]
+      ?.requestedBy;
     const own = snapshot(
       { members: { [team]: ['user:default/uma', requester] } },
       requester,

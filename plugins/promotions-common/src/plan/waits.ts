@@ -31,29 +31,34 @@ export function waitsOf(
       const found: Wait[] =
         requirement.kind === 'approval'
           ? [{ kind: 'approval', key, ...at }]
-          : outside(context, stage, requirement).map(on => ({ ...on, ...at }));
+          : externalDependencies(context, stage, requirement).map(on => ({
+              ...on,
+              ...at,
+            }));
       for (const wait of found) {
-        const people = wait.kind === 'approval';
+        const isApproval = wait.kind === 'approval';
         const id = JSON.stringify([
           wait.kind,
           wait.key,
           wait.stage,
           wait.gate,
-          people && wait.freight,
+          isApproval && wait.freight,
         ]);
-        if ((next || !people) && !waits.has(id)) {
+        if ((next || !isApproval) && !waits.has(id)) {
           waits.set(id, wait);
         }
       }
     }
   }
-  return [...waits.values(), ...askedBySteps(context)];
+  return [...waits.values(), ...stepApprovalWaits(context)];
 }
 
 /** Approvals that running steps wait for. */
-function askedBySteps({ snapshot, now }: PassContext): Wait[] {
+function stepApprovalWaits({ snapshot, now }: PassContext): Wait[] {
   return stepApprovals(snapshot)
-    .filter(asked => askStepApproval(snapshot, asked, now).status === 'Waiting')
+    .filter(
+      approval => askStepApproval(snapshot, approval, now).status === 'Waiting',
+    )
     .map(({ stage, freight, gate }) => ({
       kind: 'approval',
       key: '',
@@ -64,7 +69,7 @@ function askedBySteps({ snapshot, now }: PassContext): Wait[] {
 }
 
 /** The locks and stages that a requirement depends on. */
-function outside(
+function externalDependencies(
   { snapshot }: PassContext,
   stage: Stage,
   { id }: Requirement,

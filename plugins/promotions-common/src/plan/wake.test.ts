@@ -84,15 +84,15 @@ describe('a pipeline with an expiring condition', () => {
   });
 
   it('polls every minute if an expression reads observedAt', () => {
-    const asks = (expression: string) =>
+    const withExpression = (expression: string) =>
       waiting({ kind: 'expression', name: 'fresh', expression });
-    const { wakeAt } = asks(
+    const { wakeAt } = withExpression(
       "conditions.dev.Healthy.observedAt > '2999-01-01T00:00:00Z'",
     );
     expect(wakeAt).toBe(later(MINUTE).toISOString());
-    expect(asks("conditions.dev.Healthy.status == 'False'").wakeAt).toBe(
-      healthy.expiresAt,
-    );
+    expect(
+      withExpression("conditions.dev.Healthy.status == 'False'").wakeAt,
+    ).toBe(healthy.expiresAt);
   });
 });
 
@@ -136,7 +136,7 @@ describe('a pipeline with a verification wakes', () => {
 describe('a pipeline that waits for approval wakes', () => {
   const unavailable = 'The catalog does not answer.';
 
-  const asked = (gate: Gate, people: object, approvals: Approval[] = []) =>
+  const wakeAtFor = (gate: Gate, people: object, approvals: Approval[] = []) =>
     pass({
       ...gated([gate], {
         freight: [someFreight('f1')],
@@ -146,7 +146,10 @@ describe('a pipeline that waits for approval wakes', () => {
       people: { owners: [], members: {}, unknownUsers: [], ...people },
     }).wakeAt;
 
-  const said = (by: string, decision: Approval['decision'] = 'approve') => ({
+  const decisionBy = (
+    by: string,
+    decision: Approval['decision'] = 'approve',
+  ) => ({
     stage: 'prod',
     freight: 'f1',
     gate: 'release',
@@ -157,20 +160,26 @@ describe('a pipeline that waits for approval wakes', () => {
 
   it('soon if the approvers cannot be resolved, but not for other gates', () => {
     const soon = later(30_000).toISOString();
-    expect(asked(release, { unavailable })).toBe(soon);
-    expect(asked(rest, { unavailable })).toBe(later(2 * HOUR).toISOString());
+    expect(wakeAtFor(release, { unavailable })).toBe(soon);
+    expect(wakeAtFor(rest, { unavailable })).toBe(
+      later(2 * HOUR).toISOString(),
+    );
   });
 
   it('in five minutes if a non-approver has approved', () => {
     const inAWhile = later(5 * MINUTE).toISOString();
     const members = { [TEAM]: [ADA] };
-    expect(asked(release, { members }, [said(RITA)])).toBe(inAWhile);
-    expect(asked(release, { members }, [said(ADA), said(RITA)])).toBe(inAWhile);
+    expect(wakeAtFor(release, { members }, [decisionBy(RITA)])).toBe(inAWhile);
+    expect(
+      wakeAtFor(release, { members }, [decisionBy(ADA), decisionBy(RITA)]),
+    ).toBe(inAWhile);
   });
 
   it("not for a non-approver's rejection or a self-approval", () => {
     const members = { [TEAM]: [ADA] };
-    expect(asked(release, { members }, [said(RITA, 'reject')])).toBeNull();
-    expect(asked(release, { members }, [said(ADA)])).toBeNull();
+    expect(
+      wakeAtFor(release, { members }, [decisionBy(RITA, 'reject')]),
+    ).toBeNull();
+    expect(wakeAtFor(release, { members }, [decisionBy(ADA)])).toBeNull();
   });
 });

@@ -2,21 +2,21 @@ import { isApprover, resolveApprovers } from '../decision';
 import { isUnfinished, tasksOf, verificationEndsAt } from '../lifecycle';
 import { isControlFlow, Requirement, Stage } from '../model';
 import { compareInstants } from '../time/instant';
-import { askInstants } from './asks';
+import { checkDueTimes } from './dueChecks';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
-import { graceInstants } from './rollback';
+import { gracePeriodEnds } from './rollback';
 import { historyQuestions } from './targets';
 import { Watched } from './watched';
 
 /** Retry interval while group membership cannot be resolved. */
-const PEOPLE_AGAIN_MS = 30_000;
+const PEOPLE_RETRY_MS = 30_000;
 /** Interval for checking whether an ignored approver has become eligible. */
-const MEMBERS_AGAIN_MS = 5 * 60_000;
+const MEMBERSHIP_POLL_MS = 5 * 60_000;
 /** Retry interval for commit lookups. */
-const HISTORY_AGAIN_MS = 60_000;
+const HISTORY_RETRY_MS = 60_000;
 /** Poll interval for gates whose expression reads `observedAt`. */
-const OBSERVED_AGAIN_MS = 60_000;
+const OBSERVED_AT_POLL_MS = 60_000;
 
 /**
  * When a pipeline needs its next pass.
@@ -41,7 +41,7 @@ export interface Waking {
  *
  * @internal
  */
-export function waking(
+export function nextWake(
   context: PassContext,
   watched: readonly Watched[],
 ): Waking {
@@ -59,10 +59,10 @@ export function waking(
   );
   const others = [
     ...instants,
-    ...askInstants(context, watched),
+    ...checkDueTimes(context, watched),
     ...peopleInstants(context, watched),
     ...timeouts(context),
-    ...graceInstants(context),
+    ...gracePeriodEnds(context),
     ...historyInstants(context),
     ...observedInstants(context, watched),
   ];
@@ -88,22 +88,22 @@ function observedInstants(
     ),
   );
   return isNamed
-    ? [new Date(now.getTime() + OBSERVED_AGAIN_MS).toISOString()]
+    ? [new Date(now.getTime() + OBSERVED_AT_POLL_MS).toISOString()]
     : [];
 }
 
 function historyInstants({ snapshot, now }: PassContext): string[] {
   return historyQuestions(snapshot).length > 0
-    ? [new Date(now.getTime() + HISTORY_AGAIN_MS).toISOString()]
+    ? [new Date(now.getTime() + HISTORY_RETRY_MS).toISOString()]
     : [];
 }
 
 /** When running verifications time out. */
 function timeouts({ snapshot }: PassContext): string[] {
-  const underWay = snapshot.runs.filter(run =>
+  const running = snapshot.runs.filter(run =>
     tasksOf(snapshot.tasks, run, 'verification').some(isUnfinished),
   );
-  return underWay.flatMap(run => {
+  return running.flatMap(run => {
     const stage = snapshot.pipeline.stages.find(s => s.name === run.stage);
     return (stage && verificationEndsAt(stage, run)) ?? [];
   });
@@ -124,21 +124,24 @@ function peopleInstants(
   if (people.unavailable !== undefined) {
     const waits = watched.some(({ decision }) =>
       decision.requirements.some(
-        asked => isOpen(asked) && (asked.approval?.from.length ?? 0) > 0,
+        requirement =>
+          isOpen(requirement) && (requirement.approval?.from.length ?? 0) > 0,
       ),
     );
-    return waits ? after(PEOPLE_AGAIN_MS) : [];
+    return waits ? after(PEOPLE_RETRY_MS) : [];
   }
   const mayCount = watched.some(({ stage, decision }) =>
     decision.requirements.some(
-      asked => isOpen(asked) && hasStrangers(context, stage, asked),
+      requirement =>
+        isOpen(requirement) &&
+        hasIneligibleApprovals(context, stage, requirement),
     ),
   );
-  return mayCount ? after(MEMBERS_AGAIN_MS) : [];
+  return mayCount ? after(MEMBERSHIP_POLL_MS) : [];
 }
 
 /** Whether a user who is currently not an approver has approved. */
-function hasStrangers(
+function hasIneligibleApprovals(
   { snapshot }: PassContext,
   stage: Stage,
   { id, approval }: Requirement,

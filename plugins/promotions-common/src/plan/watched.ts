@@ -48,12 +48,12 @@ const MAX_NEXT = 20;
 export function watchedDecisions(context: PassContext): Watched[] {
   return context.snapshot.pipeline.stages.flatMap(stage => {
     const pending = watchPending(context, stage);
-    const known = new Set(pending.map(({ freight }) => freight.id));
+    const watchedIds = new Set(pending.map(({ freight }) => freight.id));
     const moving =
       stage.promotion.together && !isControlFlow(stage)
-        ? watchNextSet(context, stage, known)
+        ? watchNextSet(context, stage, watchedIds)
         : stage.freight.flatMap(request =>
-            watchMoving(context, stage, request, known),
+            watchMoving(context, stage, request, watchedIds),
           );
     return [...pending, ...withSuggested(context, stage, pending, moving)];
   });
@@ -162,7 +162,7 @@ function watchMoving(
     : policyActor(own(context.snapshot.autoPromotion, stage.name)?.policy);
   const now = context.now.getTime();
   const watched: Watched[] = [];
-  let left = MAX_NEXT;
+  let remaining = MAX_NEXT;
   for (const freight of movingFreight(context, stage, request)) {
     const { available, availableFrom } = assessAvailability(
       stage,
@@ -174,13 +174,13 @@ function watchMoving(
       continue;
     }
     const decision = context.decide(stage, freight, requestedBy);
-    const next = available && left > 0;
+    const next = available && remaining > 0;
     watched.push({ stage, freight, decision, next, checked: next });
     if (!all && decision.verdict === 'Eligible') {
       break;
     }
     if (next) {
-      left = all || decision.verdict === 'Blocked' ? left - 1 : 0;
+      remaining = all || decision.verdict === 'Blocked' ? remaining - 1 : 0;
     }
   }
   return watched;

@@ -2,7 +2,7 @@ import { ExpressionError, templateExpressions } from '../expression';
 import { pathsOf } from '../expression/uses';
 import { Stage } from '../model';
 import { bundlesAround, isCondition } from '../steps/scope';
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 import { own } from '../support/own';
 import { declaredSteps } from './definition';
 
@@ -14,7 +14,7 @@ const MAX_CACHED_EXPRESSIONS = 2_000;
 /** A variable, followed by the names of members. */
 export type InputPath = readonly string[];
 
-const pathsIn = keptByText(MAX_CACHED_EXPRESSIONS, expression =>
+const pathsIn = memoize(MAX_CACHED_EXPRESSIONS, expression =>
   MUTABLE_VARIABLES.filter(variable => expression.includes(variable)).flatMap(
     variable => pathsOf(expression, variable).map(path => [variable, ...path]),
   ),

@@ -49,8 +49,8 @@ export const NONE = '-';
  * @public
  */
 export function artifactTerms(artifact: Artifact): string[] {
-  const whole = wholeHash(artifact);
-  const names = artifactRevisions(artifact).filter(name => name !== whole);
+  const full = fullHash(artifact);
+  const names = artifactRevisions(artifact).filter(name => name !== full);
   const hashes = names.flatMap(
     name =>
       commitOf(name) ??
@@ -61,12 +61,12 @@ export function artifactTerms(artifact: Artifact): string[] {
       .map(plainVersion)
       .flatMap(version => [version, withoutBuild(version)])
       .map(version => term('version', version)),
-    ...[...hashes, ...(whole ? [whole] : [])].map(hashTerm),
+    ...[...hashes, ...(full ? [full] : [])].map(hashTerm),
     ...repositoryTerms(artifact),
   ];
 }
 
-function wholeHash(artifact: Artifact): string | undefined {
+function fullHash(artifact: Artifact): string | undefined {
   if (artifact.kind === 'image') {
     return artifact.digest;
   }

@@ -88,7 +88,7 @@ export interface Appended {
   events: SettledEvent[];
 }
 
-const NOTHING: Appended = {
+const EMPTY: Appended = {
   timeline: [],
   stays: [],
   transitions: [],
@@ -106,7 +106,7 @@ export function append<S extends PipelineSnapshot, K extends keyof Appended>(
   if (items.length === 0) {
     return snapshot;
   }
-  const { appended = NOTHING } = snapshot;
+  const { appended = EMPTY } = snapshot;
   return {
     ...snapshot,
     appended: { ...appended, [kind]: [...appended[kind], ...items] },
@@ -118,7 +118,7 @@ export function append<S extends PipelineSnapshot, K extends keyof Appended>(
  *
  * @public
  */
-export function tell<S extends PipelineSnapshot>(
+export function appendTimeline<S extends PipelineSnapshot>(
   snapshot: S,
   ...entries: Appended['timeline']
 ): S {

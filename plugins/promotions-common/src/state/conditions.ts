@@ -32,11 +32,11 @@ export function expiredCondition(
   condition: Condition,
   now: Date,
 ): Condition | undefined {
-  const counts = conditionAt(condition, now.getTime());
-  if (counts === condition) {
+  const effective = conditionAt(condition, now.getTime());
+  if (effective === condition) {
     return undefined;
   }
-  const { expiresAt: _over, ...expired } = counts;
+  const { expiresAt: _expiresAt, ...expired } = effective;
   return expired;
 }
 
@@ -54,12 +54,12 @@ export function withConditions<S extends PipelineSnapshot>(
   if (reported.length === 0) {
     return snapshot;
   }
-  const known = new Map(snapshot.conditions.map(c => [conditionKey(c), c]));
+  const byKey = new Map(snapshot.conditions.map(c => [conditionKey(c), c]));
   const transitions: NewTransition[] = [];
   const report = (condition: Condition) => {
-    const before = known.get(conditionKey(condition));
+    const before = byKey.get(conditionKey(condition));
     const changed = before?.status !== condition.status;
-    known.set(
+    byKey.set(
       conditionKey(condition),
       changed
         ? condition
@@ -70,7 +70,7 @@ export function withConditions<S extends PipelineSnapshot>(
     }
   };
   for (const condition of reported) {
-    const before = known.get(conditionKey(condition));
+    const before = byKey.get(conditionKey(condition));
     const expired =
       before && expiredCondition(before, new Date(condition.observedAt));
     if (expired) {
@@ -79,7 +79,7 @@ export function withConditions<S extends PipelineSnapshot>(
     report(condition);
   }
   return append(
-    { ...snapshot, conditions: [...known.values()] },
+    { ...snapshot, conditions: [...byKey.values()] },
     'transitions',
     transitions,
   );

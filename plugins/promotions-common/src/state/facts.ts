@@ -83,7 +83,9 @@ export function withoutApproval<S extends PipelineSnapshot>(
   const key = approvalKey(withdrawn);
   return {
     ...snapshot,
-    approvals: snapshot.approvals.filter(said => approvalKey(said) !== key),
+    approvals: snapshot.approvals.filter(
+      approval => approvalKey(approval) !== key,
+    ),
   };
 }
 
@@ -135,12 +137,12 @@ export function withTargets<S extends PipelineSnapshot>(
   }
   const keyOf = ({ stage, target }: TargetState) =>
     JSON.stringify([stage, target]);
-  const known = new Map(snapshot.targets.map(state => [keyOf(state), state]));
+  const byKey = new Map(snapshot.targets.map(state => [keyOf(state), state]));
   for (const state of targets) {
-    const before = known.get(keyOf(state));
+    const before = byKey.get(keyOf(state));
     if (!before || compareInstants(before.at, state.at) <= 0) {
-      known.set(keyOf(state), state);
+      byKey.set(keyOf(state), state);
     }
   }
-  return { ...snapshot, targets: [...known.values()] };
+  return { ...snapshot, targets: [...byKey.values()] };
 }

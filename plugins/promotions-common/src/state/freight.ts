@@ -105,11 +105,11 @@ export function withoutRejection<S extends PipelineSnapshot>(
   const isOther = ({ stage }: { stage?: string }) => stage !== lifted.stage;
   return changeStatus(snapshot, freight, status => {
     const { rejections, liftedRejections = [] } = status;
-    const left = rejections.filter(isOther);
-    return left.length === rejections.length
+    const remaining = rejections.filter(isOther);
+    return remaining.length === rejections.length
       ? status
       : {
-          rejections: left,
+          rejections: remaining,
           liftedRejections: [...liftedRejections.filter(isOther), lifted],
         };
   });

@@ -34,11 +34,11 @@ export function updateEach<T extends { id: string }>(
   const byId = new Map(items.map(item => [item.id, item]));
   for (const update of updates) {
     const item = byId.get(update.id);
-    const said = Object.entries(update).filter(
+    const definedFields = Object.entries(update).filter(
       ([, value]) => value !== undefined,
     );
     if (item && mayChange(item)) {
-      byId.set(item.id, { ...item, ...Object.fromEntries(said) });
+      byId.set(item.id, { ...item, ...Object.fromEntries(definedFields) });
     }
   }
   return [...byId.values()];

@@ -91,7 +91,7 @@ class StaysInStages {
       status.currentlyIn[stage] = { since };
     });
     if (!older) {
-      this.#current.set(key, watched(entry));
+      this.#current.set(key, withoutEmptyChecks(entry));
     }
   }
 
@@ -114,7 +114,7 @@ class StaysInStages {
         };
       }
       if (hasReturned(status, stage)) {
-        const { [stage]: _over, ...others } = status.rolledBackFrom ?? {};
+        const { [stage]: _mark, ...others } = status.rolledBackFrom ?? {};
         status.rolledBackFrom = others;
         if (Object.keys(others).length === 0) {
           delete status.rolledBackFrom;
@@ -232,14 +232,17 @@ export function withHealthChecks<S extends PipelineSnapshot>(
     ...snapshot,
     current: snapshot.current.map(entry =>
       entry.stage === where.stage && entry.freight === where.freight
-        ? watched({ ...entry, healthChecks })
+        ? withoutEmptyChecks({ ...entry, healthChecks })
         : entry,
     ),
   };
 }
 
 /** Omits an empty list of health checks. */
-function watched({ healthChecks, ...entry }: CurrentFreight): CurrentFreight {
+function withoutEmptyChecks({
+  healthChecks,
+  ...entry
+}: CurrentFreight): CurrentFreight {
   return { ...entry, ...(healthChecks?.length && { healthChecks }) };
 }
 

@@ -3,7 +3,7 @@ import { Condition } from '../model';
 /** Condition types for which `True` is bad. */
 const ADVERSE = new Set(['Drifted']);
 /** Condition types for which no status is good or bad. */
-const PLAIN = new Set(['PullRequestOpen']);
+const NEUTRAL = new Set(['PullRequestOpen']);
 
 /**
  * Whether a condition reports an automatic rollback.
@@ -33,7 +33,7 @@ export function isPresentRollback(
 export function goodStatus(
   condition: Pick<Condition, 'type'>,
 ): 'True' | 'False' | undefined {
-  if (isRollback(condition) || PLAIN.has(condition.type)) {
+  if (isRollback(condition) || NEUTRAL.has(condition.type)) {
     return undefined;
   }
   return ADVERSE.has(condition.type) ? 'False' : 'True';

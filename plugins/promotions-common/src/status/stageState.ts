@@ -29,7 +29,7 @@ const FAILED: Record<Phase, StageStatus> = {
   promotionTasks: 'tasksFailed',
 };
 
-const PRESENT: Record<Phase, StageStatus> = {
+const IN_PROGRESS: Record<Phase, StageStatus> = {
   deploy: 'deploying',
   verification: 'verifying',
   promotionTasks: 'finishing',
@@ -60,13 +60,17 @@ export function stageState(stage: StageFacts): [StageStatus, string?] {
     return [FAILED[failedPhase(run) ?? 'promotionTasks'], run.message];
   }
   if (run?.state === 'Progressing') {
-    return [PRESENT[presentPhase(run)], run.message];
+    return [IN_PROGRESS[presentPhase(run)], run.message];
   }
-  return worstNews(stage) ?? [isVerified(run) ? 'verified' : 'running'];
+  return (
+    postReleaseProblem(stage) ?? [isVerified(run) ? 'verified' : 'running']
+  );
 }
 
 /** Finds problems that arose after a successful release. */
-function worstNews(stage: StageFacts): [StageStatus, string?] | undefined {
+function postReleaseProblem(
+  stage: StageFacts,
+): [StageStatus, string?] | undefined {
   const bad = unhealthyCondition(stage);
   if (bad) {
     return ['unhealthy', bad.message ?? bad.reason];

@@ -4,7 +4,7 @@ describe('abortedBy', () => {
   it.each([
     ['user:default/rita', 'Aborted by rita.'],
     ['promotions', 'Aborted by promotions.'],
-  ])('names the actor: %s', (actor, told) => {
-    expect(abortedBy(actor)).toBe(told);
+  ])('names the actor: %s', (actor, expected) => {
+    expect(abortedBy(actor)).toBe(expected);
   });
 });

@@ -46,7 +46,10 @@ export function decideStart(work: StepWork, index: number): StartDecision {
   }
   const place = placeOfStep(definitions, index);
   if (isCondition(step.if)) {
-    return ask(work, place, { condition: step.if, of: 'the step' });
+    return evaluateCondition(work, place, {
+      condition: step.if,
+      of: 'the step',
+    });
   }
   return hasFailure(earlierSteps(definitions, work.steps, place))
     ? skipped('An earlier step failed.')
@@ -69,13 +72,13 @@ function decideBundle(
   }
   const place = placeOfBundle(definitions, bundle, target);
   const of = `bundle '${bundle.id}'`;
-  const decision = ask(work, place, { condition: bundle.if, of });
+  const decision = evaluateCondition(work, place, { condition: bundle.if, of });
   return !decision.start && decision.state === 'Errored' && place.index < index
     ? skipped(`The condition of ${of} is invalid.`)
     : decision;
 }
 
-function ask(
+function evaluateCondition(
   work: StepWork,
   place: StepPlace,
   { condition, of }: { condition: string; of: string },

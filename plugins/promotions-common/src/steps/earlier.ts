@@ -1,8 +1,8 @@
 import { StepDefinition, StepRecord, StepState } from '../model';
 import {
-  beginOf,
+  targetStartedAt,
   endedBefore,
-  isPassedOverAt,
+  isFailureIgnoredAt,
   StepOutcome,
   worstOf,
 } from './phase';
@@ -28,15 +28,17 @@ export function earlierSteps(
   records: readonly StepRecord[],
   place: StepPlace,
 ): StepOutcome[] {
-  const asked = bundlesAround(place).find(bundle => isCondition(bundle.if));
-  const begun = beginOf(definitions, records, place.target);
+  const conditional = bundlesAround(place).find(bundle =>
+    isCondition(bundle.if),
+  );
+  const startedAt = targetStartedAt(definitions, records, place.target);
   return definitions.slice(0, place.index).flatMap((step, index) =>
-    (step.target !== place.target && !endedBefore(records[index], begun)) ||
-    (asked && !isWithin(step, asked, place.target))
+    (step.target !== place.target && !endedBefore(records[index], startedAt)) ||
+    (conditional && !isWithin(step, conditional, place.target))
       ? []
       : {
           state: records[index].state,
-          failureIgnored: isPassedOverAt(step, place),
+          failureIgnored: isFailureIgnoredAt(step, place),
         },
   );
 }
@@ -53,26 +55,30 @@ export function stateAt(
   place: StepPlace,
   id: string,
 ): StepState | undefined {
-  const sought = id.split('/');
+  const segments = id.split('/');
   const own = definitions.map((step, index) => ({
     step,
     path: pathOf(step),
     index,
   }));
   for (const scope of scopesAround(place).reverse()) {
-    const root = [...scope, sought[0]];
+    const root = [...scope, segments[0]];
     const below = own.filter(
       ({ step, path }) =>
         step.target === place.target && isAtOrBelow(path, root),
     );
     if (below.length > 0) {
-      const meant = below.filter(({ path }) =>
-        isAtOrBelow(path, [...scope, ...sought]),
+      const matched = below.filter(({ path }) =>
+        isAtOrBelow(path, [...scope, ...segments]),
       );
-      return meant.length > 0 && meant.every(({ index }) => index < place.index)
+      return matched.length > 0 &&
+        matched.every(({ index }) => index < place.index)
         ? stateOf(
-            [...scope, ...sought].join('/'),
-            meant.map(({ step, index }) => ({ step, record: records[index] })),
+            [...scope, ...segments].join('/'),
+            matched.map(({ step, index }) => ({
+              step,
+              record: records[index],
+            })),
           )
         : undefined;
     }
@@ -95,7 +101,7 @@ function stateOf(
     const bundle = bundlesAround(step).find(around => around.id === id);
     return {
       state: record.state,
-      failureIgnored: isPassedOverAt(step, {
+      failureIgnored: isFailureIgnoredAt(step, {
         bundle,
         target: step.target,
       }),

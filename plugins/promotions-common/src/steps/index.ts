@@ -1,7 +1,7 @@
 export * from './abort';
 export { decideStart, type StartDecision } from './condition';
 export * from './limits';
-export * from './made';
+export * from './publishedChanges';
 export * from './openRequests';
 export {
   SEALED_OUTPUT,
@@ -14,11 +14,11 @@ export {
   hasEnded,
   isPassedOver,
   nextStep,
-  nextTurn,
+  nextAction,
   promotionPhase,
   targetPhases,
   type TimedStep,
-  type Turn,
+  type NextAction,
 } from './phase';
 export * from './secretOutputs';
 export { fieldsWithSecrets, secretFieldRefusal, stepSecrets } from './secrets';

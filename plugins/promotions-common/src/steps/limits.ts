@@ -17,7 +17,7 @@ export interface StepLimits {
  * Maximum number of attempts without a result. The step itself may be crashing
  * one replica after another.
  */
-const MOST_UNANSWERED = 10;
+const MAX_LOST_ATTEMPTS = 10;
 
 const BACKOFF = { initialMs: 1_000, maxMs: 60_000 };
 
@@ -73,7 +73,7 @@ export function whyAbandoned(
   step: Pick<StepRecord, 'unanswered'>,
 ): string | undefined {
   const { unanswered = 0 } = step;
-  return unanswered < MOST_UNANSWERED
+  return unanswered < MAX_LOST_ATTEMPTS
     ? undefined
     : `The step was started ${unanswered} times, and each time its process exited or lost its database connection before it finished. The step may be the cause.`;
 }

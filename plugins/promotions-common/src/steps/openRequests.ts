@@ -1,5 +1,5 @@
 import { Stage, StepRecord } from '../model';
-import { listed } from '../support/sentences';
+import { formatList } from '../support/sentences';
 import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
 
 /*
@@ -51,7 +51,7 @@ export function whyTargetIsAwaited(
   const names = requiredSteps(stage, steps, target).map(({ uses }) => uses);
   const cause =
     names.length > 0
-      ? `${target} still has to run ${listed([...new Set(names)])}`
+      ? `${target} still has to run ${formatList([...new Set(names)])}`
       : 'this pull request cannot be tracked after it ends';
   return `Enough targets succeeded, but the promotion waits because ${cause}. Close the pull request to continue without ${target}.`;
 }

@@ -61,25 +61,25 @@ export function outputsAt(
   place: StepPlace,
 ): Record<string, unknown> {
   const paths = definitions.map(pathOf);
-  const seen: Outputs = new Map();
+  const visible: Outputs = new Map();
   for (const scope of scopesAround(place)) {
-    const mine = definitions.flatMap((step, index) =>
+    const inScope = definitions.flatMap((step, index) =>
       step.target === place.target && isBelow(paths[index], scope)
         ? { index, path: paths[index].slice(scope.length) }
         : [],
     );
     // The bundle's IDs shadow outer ones even before their steps have run.
-    mine.forEach(({ path }) => seen.delete(path[0]));
-    for (const { index, path } of mine) {
+    inScope.forEach(({ path }) => visible.delete(path[0]));
+    for (const { index, path } of inScope) {
       const record = records[index];
       if (index < place.index && record && hasEnded(record)) {
-        put(seen, path, withoutSealedOutput(record).output ?? {});
+        put(visible, path, withoutSealedOutput(record).output ?? {});
       }
     }
     // The enclosing bundle has not finished.
-    bundleAround(place, scope).forEach(id => seen.delete(id));
+    bundleAround(place, scope).forEach(id => visible.delete(id));
   }
-  return toObject(seen);
+  return toObject(visible);
 }
 
 type Outputs = Map<string, Outputs | Record<string, unknown>>;

@@ -8,7 +8,7 @@ import { compareInstants } from '../time/instant';
 import { bundlesAround, isWithin, StepPlace } from './scope';
 
 /** Terminal step states. */
-const ENDED: ReadonlySet<StepState> = new Set<StepState>([
+const TERMINAL_STATES: ReadonlySet<StepState> = new Set<StepState>([
   'Succeeded',
   'Skipped',
   'Aborted',
@@ -27,7 +27,7 @@ export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
 ];
 
 /** Unsuccessful results, worst first. */
-const BAD = ['Errored', 'Failed', 'Aborted'] as const;
+const FAILURE_STATES = ['Errored', 'Failed', 'Aborted'] as const;
 
 /**
  * The part of a step that determines the overall result.
@@ -46,7 +46,7 @@ export interface StepOutcome {
  * @public
  */
 export function hasEnded(step: Pick<StepRecord, 'state'>): boolean {
-  return ENDED.has(step.state);
+  return TERMINAL_STATES.has(step.state);
 }
 
 /**
@@ -66,7 +66,7 @@ export function nextStep(
  *
  * @public
  */
-export type Turn = { index: number } | { wakeAt: string };
+export type NextAction = { index: number } | { wakeAt: string };
 
 /**
  * Selects the next step to run. Targets run one after another, each with its
@@ -78,13 +78,13 @@ export type Turn = { index: number } | { wakeAt: string };
  *
  * @public
  */
-export function nextTurn(
+export function nextAction(
   steps: ReadonlyArray<
     Pick<StepRecord, 'uses' | 'state' | 'target' | 'wakeAt'>
   >,
   now: Date,
   last?: number,
-): Turn | undefined {
+): NextAction | undefined {
   const all = openSteps(steps);
   const isLater = (index: number) => index >= (last ?? 0);
   const open = [
@@ -137,7 +137,7 @@ export function waitsForMerge({
  * @public
  */
 export function isPassedOver(step: StepDefinition): boolean {
-  return isPassedOverAt(step, {});
+  return isFailureIgnoredAt(step, {});
 }
 
 /**
@@ -146,7 +146,7 @@ export function isPassedOver(step: StepDefinition): boolean {
  *
  * @internal
  */
-export function isPassedOverAt(
+export function isFailureIgnoredAt(
   step: StepDefinition,
   place: Pick<StepPlace, 'bundle' | 'target'>,
 ): boolean {
@@ -186,7 +186,7 @@ export function worstOf(
   const counting = steps
     .filter(step => !step.failureIgnored || step.state === 'Aborted')
     .map(step => step.state);
-  return BAD.find(state => counting.includes(state)) ?? 'Succeeded';
+  return FAILURE_STATES.find(state => counting.includes(state)) ?? 'Succeeded';
 }
 
 /**
@@ -254,7 +254,7 @@ export function targetPhases(
   const outcomes = outcomesOf(definitions, records);
   const targets = new Set(definitions.flatMap(({ target }) => target ?? []));
   return [...targets]
-    .filter(target => !isLeftOut(definitions, records, target))
+    .filter(target => !wasTargetSkipped(definitions, records, target))
     .map(target => ({
       target,
       phase: worstOf(
@@ -263,17 +263,17 @@ export function targetPhases(
     }));
 }
 
-function isLeftOut(
+function wasTargetSkipped(
   definitions: readonly StepDefinition[],
   records: readonly TimedStep[],
   target: string,
 ): boolean {
   const first = definitions.findIndex(step => step.target === target);
-  const begun = beginOf(definitions, records, target);
+  const start = targetStartedAt(definitions, records, target);
   return hasFailure(
     outcomesOf(definitions, records)
       .slice(0, first)
-      .filter((_, index) => endedBefore(records[index], begun)),
+      .filter((_, index) => endedBefore(records[index], start)),
   );
 }
 
@@ -290,16 +290,16 @@ export type TimedStep = Pick<StepRecord, 'state'> &
  *
  * @internal
  */
-export function beginOf(
+export function targetStartedAt(
   definitions: readonly StepDefinition[],
   records: readonly TimedStep[],
   target: string | undefined,
 ): string | undefined {
-  const [begun] = records
+  const [start] = records
     .filter((_, index) => definitions[index].target === target)
     .flatMap(({ startedAt }) => startedAt ?? [])
     .sort(compareInstants);
-  return begun;
+  return start;
 }
 
 /**
@@ -310,11 +310,11 @@ export function beginOf(
  */
 export function endedBefore(
   { finishedAt }: TimedStep,
-  begun: string | undefined,
+  start: string | undefined,
 ): boolean {
   return (
-    begun === undefined ||
-    (finishedAt !== undefined && compareInstants(finishedAt, begun) <= 0)
+    start === undefined ||
+    (finishedAt !== undefined && compareInstants(finishedAt, start) <= 0)
   );
 }
 

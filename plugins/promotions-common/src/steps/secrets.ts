@@ -31,9 +31,9 @@ export function stepSecrets(
 export function fieldsWithSecrets(
   step: Pick<StepDefinition, 'with' | 'bundle'>,
 ): string[] {
-  const holding = secretParameters(step.bundle);
+  const secretParams = secretParameters(step.bundle);
   return Object.entries(step.with)
-    .filter(([, value]) => secretsWithin(value, holding).size > 0)
+    .filter(([, value]) => secretsWithin(value, secretParams).size > 0)
     .map(([field]) => field);
 }
 
@@ -62,12 +62,12 @@ export function secretFieldRefusal(
  */
 export function secretsWithin(
   value: unknown,
-  holding: SecretParameters,
+  secretParams: SecretParameters,
 ): Set<string> {
-  const names = templateSecrets(value, holding.keys());
+  const names = templateSecrets(value, secretParams.keys());
   for (const { expression } of templateExpressions(value)) {
     for (const name of memberNames(expression, PARAMETERS)) {
-      holding.get(name)?.forEach(secret => names.add(secret));
+      secretParams.get(name)?.forEach(secret => names.add(secret));
     }
   }
   return names;
@@ -81,14 +81,14 @@ export function secretsWithin(
 export function secretParameters(
   bundle: StepBundle | undefined,
 ): SecretParameters {
-  const around: SecretParameters = bundle?.parent
+  const outer: SecretParameters = bundle?.parent
     ? secretParameters(bundle.parent)
     : new Map();
   return new Map(
     Object.entries(bundle?.parameters ?? {})
       .map(
         ([name, value]) =>
-          [name, secretsWithin({ [name]: value }, around)] as const,
+          [name, secretsWithin({ [name]: value }, outer)] as const,
       )
       .filter(([, secrets]) => secrets.size > 0),
   );

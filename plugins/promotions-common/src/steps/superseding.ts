@@ -3,7 +3,7 @@ import { Freight, PipelineSnapshot, Promotion } from '../model';
 import { compareInstants, compareText } from '../time/instant';
 import { STEPS_THAT_WAIT_FOR_MERGE } from './phase';
 
-type Known = Pick<PipelineSnapshot, 'conditions' | 'freight'>;
+type SnapshotPart = Pick<PipelineSnapshot, 'conditions' | 'freight'>;
 
 const ACTOR = 'promotion:';
 
@@ -40,8 +40,8 @@ export function supersededBy({
  *
  * @internal
  */
-export function givesWay(
-  snapshot: Known,
+export function yieldsTo(
+  snapshot: SnapshotPart,
   promotion: Promotion,
   ...newer: Array<Pick<Freight, 'origin'>>
 ): boolean {
@@ -78,7 +78,7 @@ export function givesWay(
  * @internal
  */
 export function isSuperseding(
-  snapshot: Known,
+  snapshot: SnapshotPart,
   pending: Promotion,
   running: Promotion,
 ): boolean {
@@ -86,7 +86,7 @@ export function isSuperseding(
     compareInstants(pending.createdAt, running.createdAt) ||
     compareText(pending.id, running.id);
   return (
-    later > 0 && givesWay(snapshot, running, ...freightOf(snapshot, pending))
+    later > 0 && yieldsTo(snapshot, running, ...freightOf(snapshot, pending))
   );
 }
 
@@ -96,7 +96,7 @@ export function isSuperseding(
  * @internal
  */
 export function mayOvertake(
-  snapshot: Known,
+  snapshot: SnapshotPart,
   candidate: Freight | Freight[],
   inFlight: Promotion,
 ): boolean {
@@ -109,7 +109,7 @@ export function mayOvertake(
   return (
     order.some(n => n < 0) &&
     order.every(n => n <= 0) &&
-    givesWay(snapshot, inFlight, ...members)
+    yieldsTo(snapshot, inFlight, ...members)
   );
 }
 

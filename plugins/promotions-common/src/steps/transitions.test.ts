@@ -8,7 +8,7 @@ import {
 } from './limits';
 import {
   AttemptResult,
-  beginAnew,
+  resetStep,
   endAttempt,
   endStep,
   isTimedOut,
@@ -252,7 +252,7 @@ describe('endStep', () => {
   });
 });
 
-describe('beginAnew', () => {
+describe('resetStep', () => {
   it('resets everything except the attempt count', () => {
     const place = { target: 'eu', bundle: 'deploy', name: 'Edit' };
     const started = startAttempt(aStep(place), now);
@@ -262,6 +262,6 @@ describe('beginAnew', () => {
       { errorThreshold: 1 },
       now,
     );
-    expect(beginAnew(ended)).toEqual(aStep({ ...place, attempts: 1 }));
+    expect(resetStep(ended)).toEqual(aStep({ ...place, attempts: 1 }));
   });
 });

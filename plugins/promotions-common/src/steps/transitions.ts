@@ -24,8 +24,8 @@ export type AttemptResult =
     };
 
 /** Bounds of `retryAfterMs`. */
-const SHORTEST_WAIT = 1_000;
-const LONGEST_WAIT = 60 * 60_000;
+const MIN_RETRY_AFTER_MS = 1_000;
+const MAX_RETRY_AFTER_MS = 60 * 60_000;
 
 /**
  * Returns the record to store before a step's runner starts. If a crash or
@@ -59,7 +59,7 @@ export function endAttempt(
   now: Date,
 ): StepRecord {
   const { unanswered: _unanswered, ...rest } = step;
-  const answered: StepRecord = {
+  const updated: StepRecord = {
     ...rest,
     message: result.message,
     output: result.output ?? step.output,
@@ -67,17 +67,20 @@ export function endAttempt(
   switch (result.status) {
     case 'Succeeded':
     case 'Skipped':
-      return ended({ ...answered, consecutiveErrors: 0 }, result.status, now);
+      return ended({ ...updated, consecutiveErrors: 0 }, result.status, now);
     case 'Running':
       return waiting(
-        { ...answered, consecutiveErrors: 0 },
-        Math.min(Math.max(result.retryAfterMs, SHORTEST_WAIT), LONGEST_WAIT),
+        { ...updated, consecutiveErrors: 0 },
+        Math.min(
+          Math.max(result.retryAfterMs, MIN_RETRY_AFTER_MS),
+          MAX_RETRY_AFTER_MS,
+        ),
         limits,
         now,
       );
     default: {
       const consecutiveErrors = step.consecutiveErrors + 1;
-      const failed = { ...answered, consecutiveErrors };
+      const failed = { ...updated, consecutiveErrors };
       return result.terminal || consecutiveErrors >= limits.errorThreshold
         ? ended(failed, result.status, now)
         : waiting(failed, retryDelay(consecutiveErrors), limits, now);
@@ -124,7 +127,7 @@ export function endStep(
  *
  * @public
  */
-export function beginAnew(step: StepRecord): StepRecord {
+export function resetStep(step: StepRecord): StepRecord {
   const { index, id, uses, name, target, bundle, attempts } = step;
   return {
     index,

@@ -43,7 +43,7 @@ describe('stepVariables', () => {
       kept: '${{ freight.origins.config.images.podinfo.tag }} of ${{ freight.origins.config.alias }}',
       all: '${{ freight.origins.app.version }}',
     };
-    const told = {
+    const expected = {
       found: 'abc',
       promoted: '6.1.0 of calm-otter',
       kept: '5.0.0 of old-fox',
@@ -57,11 +57,11 @@ describe('stepVariables', () => {
       facts: { ...facts, freight: [promoted, kept] },
     };
     const variables = stepVariables(work, 0);
-    expect(variables.vars).toEqual(told);
-    expect(renderTemplate(template, variables)).toEqual(told);
+    expect(variables.vars).toEqual(expected);
+    expect(renderTemplate(template, variables)).toEqual(expected);
     expect(decideStart(work, 0)).toEqual({ start: true });
     const task = { ...work, promotion: undefined };
-    expect(renderTemplate(template, stepVariables(task, 0))).toEqual(told);
+    expect(renderTemplate(template, stepVariables(task, 0))).toEqual(expected);
   });
 
   it('reports the path of an invalid var', () => {

@@ -124,10 +124,10 @@ export function variablesForCondition(
   place: StepPlace,
   condition: string,
 ): Record<string, unknown> {
-  const holding = secretParameters(place.bundle);
+  const secretParams = secretParameters(place.bundle);
   const named = memberNames(condition, PARAMETERS);
   for (const name of named) {
-    if (holding.has(name)) {
+    if (secretParams.has(name)) {
       throw new ExpressionError(
         `Parameter '${name}' contains a secret and cannot be used in a condition.`,
       );
@@ -143,14 +143,14 @@ function variablesAt(
   named: ReadonlySet<string>,
   secrets: Readonly<Record<string, string>>,
 ): Record<string, unknown> {
-  const about = promotionVariables(work, place.target);
+  const base = promotionVariables(work, place.target);
   const { vars } = renderTemplate(
     { vars: work.plan.stage.promotion.vars },
-    about,
+    base,
   ) as { vars: unknown };
   const outputs = outputsAt(definitionsOf(work), work.steps, place);
   return {
-    ...about,
+    ...base,
     vars,
     outputs,
     ...(place.bundle && {
@@ -172,10 +172,10 @@ function parametersOf(
       ([name]) => named.has(name) || named.has(ANY_MEMBER),
     ),
   );
-  const around = placeOfBundle(definitionsOf(work), bundle, place.target);
+  const outer = placeOfBundle(definitionsOf(work), bundle, place.target);
   const variables =
     templateExpressions(parameters).length > 0
-      ? variablesAt(work, around, parametersNamedIn(parameters), secrets)
+      ? variablesAt(work, outer, parametersNamedIn(parameters), secrets)
       : {};
   const rendered = renderTemplate(
     { parameters },

@@ -82,11 +82,14 @@ export class Budget {
   }
 
   /** Runs the work, and returns the result of `refuse` if it exceeds a limit. */
-  *run<T>(work: Work<T>, refuse: (overrun: Overrun) => T): Generator<void, T> {
+  *run<T>(
+    work: Work<T>,
+    onOverrun: (overrun: Overrun) => T,
+  ): Generator<void, T> {
     for (;;) {
       const next = this.#resume(work);
       if (this.#overrun) {
-        return refuse(this.#overrun);
+        return onOverrun(this.#overrun);
       }
       if (next?.done) {
         return next.value;

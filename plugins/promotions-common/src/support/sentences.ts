@@ -10,14 +10,14 @@ const DAY = 24 * HOUR;
  *
  * @public
  */
-export function listed(
+export function formatList(
   names: readonly string[],
-  word: 'and' | 'or' = 'and',
+  conjunction: 'and' | 'or' = 'and',
 ): string {
   if (names.length < 2) {
     return names.join('');
   }
-  return `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)}`;
+  return `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
 }
 
 /**
@@ -50,26 +50,26 @@ export function instantName(instant: string): string {
 }
 
 /** Single-entry cache: the same duration is formatted repeatedly. */
-let lastRoughly = { ms: 0, text: formatDuration(0) };
+let lastFormatted = { ms: 0, text: formatDuration(0) };
 
 /** Formats a duration, rounded down to a readable precision. */
-export function roughly(ms: number): string {
-  if (ms !== lastRoughly.ms) {
-    lastRoughly = { ms, text: writeRoughly(ms) };
+export function formatRoundedDuration(ms: number): string {
+  if (ms !== lastFormatted.ms) {
+    lastFormatted = { ms, text: roundAndFormat(ms) };
   }
-  return lastRoughly.text;
+  return lastFormatted.text;
 }
 
-function writeRoughly(ms: number): string {
-  let grain = 1;
+function roundAndFormat(ms: number): string {
+  let precision = 1;
   if (ms >= DAY) {
-    grain = HOUR;
+    precision = HOUR;
   } else if (ms >= HOUR) {
-    grain = MINUTE;
+    precision = MINUTE;
   } else if (ms >= SECOND) {
-    grain = SECOND;
+    precision = SECOND;
   }
-  return formatDuration(ms - (ms % grain));
+  return formatDuration(ms - (ms % precision));
 }
 
 /** Adds a period unless the text already ends with punctuation. */
@@ -78,7 +78,7 @@ export function sentence(text: string): string {
 }
 
 /** Returns ` (text)` without a final period, or an empty string. */
-export function aside(text: string | undefined): string {
+export function parenthetical(text: string | undefined): string {
   return text ? ` (${text.replace(/\.$/, '')})` : '';
 }
 
@@ -87,6 +87,6 @@ export function aside(text: string | undefined): string {
  *
  * @public
  */
-export function withoutMarks(text: string): string {
+export function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }

@@ -28,7 +28,7 @@ spec:
       ${stage}
 `;
 
-const saying = (config: object) =>
+const stepWith = (config: object) =>
   `promotion: { steps: [{ uses: say, with: ${JSON.stringify(config)} }] }`;
 
 function errorsOf(document: string) {
@@ -38,11 +38,11 @@ function errorsOf(document: string) {
     : runToEnd(template.check(registry));
 }
 
-function filled(stage: string, given: object | string = {}, title = 'Shop') {
+function render(stage: string, values: object | string = {}, title = 'Shop') {
   expect(errorsOf(text(stage))).toEqual([]);
   const annotations = {
     'promotions/parameters':
-      typeof given === 'string' ? given : JSON.stringify(given),
+      typeof values === 'string' ? values : JSON.stringify(values),
     'backstage.io/managed-by-location': 'url:https://git.example.com/shop.yaml',
   };
   const result = runToEnd(
@@ -62,16 +62,16 @@ describe('PipelineTemplate', () => {
     const stage =
       "conditions: [{ type: Healthy, uses: ask, with: { url: '${{ parameters.a }}/${{ freight.version }}?t=${{ secrets.token }}' } }]";
     expect(
-      filled(stage, { a: 'shop' }).pipeline?.stages[0].conditions[0].config,
+      render(stage, { a: 'shop' }).pipeline?.stages[0].conditions[0].config,
     ).toEqual({ url: 'shop/${{ freight.version }}?t=${{ secrets.token }}' });
     expect(
-      filled(stage, { a: '${{ secrets.other }}' }).pipeline,
+      render(stage, { a: '${{ secrets.other }}' }).pipeline,
     ).toBeUndefined();
   });
 
   it('renders the entity, parameters and defaults, and defers the rest', () => {
-    const { pipeline, config } = filled(
-      saying({
+    const { pipeline, config } = render(
+      stepWith({
         image: '${{ entity.metadata.name }}:${{ freight.alias }} $${{ x }}',
         count: '${{ parameters.count + 1 }}',
         regions: '${{ parameters.regions }}',
@@ -89,7 +89,7 @@ describe('PipelineTemplate', () => {
 
   it("does not render a bundle's own parameters", () => {
     const { source } =
-      filled(`promotion: { steps: [{ uses: 'task:t', with: { a: own } }] }
+      render(`promotion: { steps: [{ uses: 'task:t', with: { a: own } }] }
   tasks:
     t:
       parameters: { a: {} }
@@ -107,8 +107,8 @@ describe('PipelineTemplate', () => {
     '$&',
     '}}',
   ])('keeps %j as text', a => {
-    const { config } = filled(
-      saying({
+    const { config } = render(
+      stepWith({
         whole: '${{ parameters.a }}',
         part: '<${{ entity.metadata.title }}>',
       }),
@@ -128,15 +128,15 @@ describe('PipelineTemplate', () => {
     ['${{ parameters.a }}${{ freight.alias }}', { a: '$' }],
     ['${{ [parameters.a] }}', { a: '${{ 1 }}' }],
     ['${{ entity.metadata.title }}', {}],
-  ])('rejects expression injection through %s with %j', (x, given) => {
+  ])('rejects expression injection through %s with %j', (x, values) => {
     expect(
-      filled(saying({ x }), given, '${{ 1 }}').errors?.[0].message,
+      render(stepWith({ x }), values, '${{ 1 }}').errors?.[0].message,
     ).toMatch(/would start or change an expression/);
   });
 
   it('rejects a value that is a map', () => {
     expect(
-      filled('labels: ${{ entity.metadata.annotations }}').errors?.[0].message,
+      render('labels: ${{ entity.metadata.annotations }}').errors?.[0].message,
     ).toMatch(/must be text/);
   });
 
@@ -150,10 +150,10 @@ describe('PipelineTemplate', () => {
     [{ a: 'soon' }, 13, /soon/],
   ])(
     'reports the template line and the component for %j',
-    (given, line, message) => {
-      const { errors } = filled(
+    (values, line, message) => {
+      const { errors } = render(
         "gates: [{ wait: '${{ parameters.a }}' }]",
-        given,
+        values,
       );
 
       expect(errors).toMatchObject([
@@ -175,19 +175,19 @@ describe('PipelineTemplate', () => {
       /cannot be inserted into an expression/,
     ],
     [
-      saying({ successExpression: '${{ vars.a }}' }),
+      stepWith({ successExpression: '${{ vars.a }}' }),
       /cannot be inserted into an expression/,
     ],
     [
-      saying({ outputs: { x: '${{ entity.kind }}' } }),
+      stepWith({ outputs: { x: '${{ entity.kind }}' } }),
       /cannot be inserted into an expression/,
     ],
-    [saying({ x: '${{ parameters.a + freight.alias }}' }), /mixes/],
+    [stepWith({ x: '${{ parameters.a + freight.alias }}' }), /mixes/],
     [
-      saying({ x: '${{ parameters.none }}' }),
+      stepWith({ x: '${{ parameters.none }}' }),
       /Unknown field 'parameters.none'/,
     ],
-    [saying({ '${{ parameters.a }}': 1 }), /Keys cannot contain expressions/],
+    [stepWith({ '${{ parameters.a }}': 1 }), /Keys cannot contain expressions/],
     ['promotion: { steps: [{ uses: sya }] }', /sya/],
     ['gaets: []', /Did you mean `gates`/],
   ])('rejects %s', (stage, message) => {

@@ -7,7 +7,7 @@ import {
 import { prepareExpressions } from '../document/checks/prepareExpressions';
 import { Cursor } from '../document/Cursor';
 import { checkSchema } from '../document/issues';
-import { setAt } from '../document/meaning/asMeant';
+import { setAt } from '../document/meaning/coerce';
 import { overrunError } from '../document/overrun';
 import { readSource } from '../document/parse';
 import { formatPath } from '../document/path';
@@ -22,9 +22,14 @@ import { limits } from '../expression/limits';
 import { Pipeline } from '../model';
 import { TEMPLATE_PARAMETERS_ANNOTATION } from '../pipelineRef';
 import { Budget, chargeNode, Work } from '../support/budget';
-import { Blank, fill, findBlanks, reporting } from './blanks';
+import {
+  Placeholder,
+  renderPlaceholder,
+  findPlaceholders,
+  reportErrors,
+} from './placeholders';
 import { parameterSchema, preparePatterns, valuesSchema } from './parameters';
-import { annotationOf, pipelineNamesOf, placeOf } from './entity';
+import { annotationOf, pipelineNamesOf, describeEntity } from './entity';
 
 /** The rest of `spec` is checked as a pipeline. */
 const templateSchema = z.strictObject({
@@ -47,7 +52,7 @@ const templateSchema = z.strictObject({
  *
  * @public
  */
-export type FilledTemplate =
+export type RenderedTemplate =
   | { pipeline: Pipeline; source: string; errors?: undefined }
   | { errors: DocumentError[]; pipeline?: undefined; source?: undefined };
 
@@ -65,7 +70,7 @@ export class PipelineTemplate {
     private readonly source: SourceDocument,
     private readonly spec: string,
     private readonly values: z.ZodType,
-    private readonly blanks: Blank[],
+    private readonly placeholders: Placeholder[],
   ) {}
 
   /** Parses a template, and returns it or its errors. */
@@ -78,11 +83,11 @@ export class PipelineTemplate {
   }
 
   static *#read(text: string): Work<PipelineTemplate | DocumentError[]> {
-    const about = (message: string) => [
+    const fileError = (message: string) => [
       { path: '', line: 0, column: 0, message },
     ];
     if (new TextEncoder().encode(text).length > MAX_TEMPLATE_BYTES) {
-      return about(
+      return fileError(
         `A template can have at most ${MAX_TEMPLATE_BYTES} bytes. Make it smaller.`,
       );
     }
@@ -91,16 +96,16 @@ export class PipelineTemplate {
       return errors;
     }
     if (documents.length > 1) {
-      return about(
+      return fileError(
         'The text contains several documents. Provide each version separately.',
       );
     }
     const [source] = documents;
     const report = new Report(source);
     function* check(): Work<PipelineTemplate | undefined> {
-      const written = new Cursor(source.value).get('spec');
-      yield* preparePatterns(written.get('parameters'));
-      yield* prepareExpressions(written);
+      const specCursor = new Cursor(source.value).get('spec');
+      yield* preparePatterns(specCursor.get('parameters'));
+      yield* prepareExpressions(specCursor);
       const checked = checkSchema(templateSchema, source.value);
       if (checked.issues) {
         for (const { path, message, at } of checked.issues) {
@@ -122,7 +127,7 @@ export class PipelineTemplate {
         source,
         JSON.stringify(spec),
         valuesSchema(parameters),
-        yield* findBlanks({ spec }, Object.keys(parameters), report),
+        yield* findPlaceholders({ spec }, Object.keys(parameters), report),
       );
     }
     const template = yield* report.collect(check());
@@ -143,11 +148,16 @@ export class PipelineTemplate {
       registry,
       {},
     );
-    const open = this.blanks.map(({ path }) => formatPath(path));
+    const placeholderPaths = this.placeholders.map(({ path }) =>
+      formatPath(path),
+    );
     return report.errors.filter(
       ({ path, message }) =>
         !message.includes('${{') &&
-        !open.some(blank => blank.startsWith(path) || path.startsWith(blank)),
+        !placeholderPaths.some(
+          placeholder =>
+            placeholder.startsWith(path) || path.startsWith(placeholder),
+        ),
     );
   }
 
@@ -156,21 +166,21 @@ export class PipelineTemplate {
     entity: Record<string, unknown>,
     registry: DocumentRegistry,
     options: ParsePipelineOptions = {},
-  ): Generator<void, FilledTemplate> {
-    const filled = yield* new Budget().run(
+  ): Generator<void, RenderedTemplate> {
+    const rendered = yield* new Budget().run(
       this.#fillIn(entity, registry, options),
       overrun => ({ errors: [overrunError(overrun, this.source)] }),
     );
-    if (!filled.errors) {
-      return filled;
+    if (!rendered.errors) {
+      return rendered;
     }
     const { name, version } = this.metadata;
     return {
-      errors: filled.errors.map(error => ({
+      errors: rendered.errors.map(error => ({
         ...error,
         message: `${
           error.message
-        } Template \`${name}@${version}\`, used by ${placeOf(entity)}.`,
+        } Template \`${name}@${version}\`, used by ${describeEntity(entity)}.`,
       })),
     };
   }
@@ -179,13 +189,15 @@ export class PipelineTemplate {
     entity: Record<string, unknown>,
     registry: DocumentRegistry,
     options: ParsePipelineOptions,
-  ): Work<FilledTemplate> {
+  ): Work<RenderedTemplate> {
     const document = this.#document(pipelineNamesOf(entity));
-    const filling = new Report(this.source);
-    yield* filling.collect(this.#renderPlaceholders(document, entity, filling));
+    const renderReport = new Report(this.source);
+    yield* renderReport.collect(
+      this.#renderPlaceholders(document, entity, renderReport),
+    );
     const { pipeline, report } =
-      filling.errors.length > 0
-        ? { pipeline: undefined, report: filling }
+      renderReport.errors.length > 0
+        ? { pipeline: undefined, report: renderReport }
         : yield* readSource(this.source.withValue(document), registry, options);
     return pipeline && report.errors.length === 0
       ? { pipeline, source: JSON.stringify(document) }
@@ -199,10 +211,14 @@ export class PipelineTemplate {
   ): Work {
     const parameters = this.#parametersOf(entity, report);
     const evaluate = evaluator({ entity, parameters }, {}, limits.templateWork);
-    for (const blank of parameters ? this.blanks : []) {
-      yield { path: blank.path };
-      reporting(report, blank.path, () =>
-        setAt(document, blank.path, fill(blank, evaluate)),
+    for (const placeholder of parameters ? this.placeholders : []) {
+      yield { path: placeholder.path };
+      reportErrors(report, placeholder.path, () =>
+        setAt(
+          document,
+          placeholder.path,
+          renderPlaceholder(placeholder, evaluate),
+        ),
       );
     }
   }
@@ -219,26 +235,26 @@ export class PipelineTemplate {
 
   #parametersOf(entity: Record<string, unknown>, report: Report): unknown {
     const declared = ['spec', 'parameters'];
-    const place = `In the annotation \`${TEMPLATE_PARAMETERS_ANNOTATION}\`:`;
-    let given: unknown;
+    const prefix = `In the annotation \`${TEMPLATE_PARAMETERS_ANNOTATION}\`:`;
+    let values: unknown;
     try {
-      given = JSON.parse(
+      values = JSON.parse(
         annotationOf(entity, TEMPLATE_PARAMETERS_ANNOTATION) ?? '{}',
       );
     } catch {
       report.add(
         declared,
-        `${place} Invalid JSON. Use the form \`{"name": "value"}\`.`,
+        `${prefix} Invalid JSON. Use the form \`{"name": "value"}\`.`,
         'key',
       );
       return undefined;
     }
-    const checked = checkSchema(this.values, given);
+    const checked = checkSchema(this.values, values);
     if (!checked.issues) {
       return checked.data;
     }
     for (const { path, message } of checked.issues) {
-      report.add([...declared, ...path], `${place} ${message}`, 'key');
+      report.add([...declared, ...path], `${prefix} ${message}`, 'key');
     }
     return undefined;
   }

@@ -15,7 +15,7 @@ const choose = (
       versions: [{ version: 1 }, { version: 2 }],
     },
   ]);
-const asking = (template: string) => ({ 'promotions/pipeline': template });
+const annotated = (template: string) => ({ 'promotions/pipeline': template });
 
 describe('template rollouts', () => {
   it('selects the given share, and keeps those entities as it grows', () => {
@@ -23,7 +23,7 @@ describe('template rollouts', () => {
     const reached = (share: number) =>
       names.filter(
         name =>
-          choose({ next: { version: 2, share } }, asking('service'), name)
+          choose({ next: { version: 2, share } }, annotated('service'), name)
             ?.version === 2,
       );
 
@@ -36,9 +36,9 @@ describe('template rollouts', () => {
   it('applies the filter, except to entities that pin a version', () => {
     const next = { version: 2, entities: { 'metadata.name': 'shop' } };
 
-    expect(choose({ next }, asking('service'))?.version).toBe(2);
-    expect(choose({ next }, asking('service'), 'other')?.version).toBe(1);
-    expect(choose({ next }, asking('service@1'))?.version).toBe(1);
+    expect(choose({ next }, annotated('service'))?.version).toBe(2);
+    expect(choose({ next }, annotated('service'), 'other')?.version).toBe(1);
+    expect(choose({ next }, annotated('service@1'))?.version).toBe(1);
   });
 
   it('assigns only components without their own document or template', () => {
@@ -48,10 +48,10 @@ describe('template rollouts', () => {
     expect(choose({}, {})).toBeUndefined();
     expect(choose(all, {}, 'ada', 'User')).toBeUndefined();
     expect(choose(all, { 'promotions/pipeline-ref': 'dir:.' })).toBeUndefined();
-    expect(choose(all, asking('servise'))?.errors?.[0].message).toMatch(
+    expect(choose(all, annotated('servise'))?.errors?.[0].message).toMatch(
       /Did you mean `service`.*component:default\/shop/,
     );
-    expect(choose(all, asking('service@7'))?.errors?.[0].message).toMatch(
+    expect(choose(all, annotated('service@7'))?.errors?.[0].message).toMatch(
       /Unknown `service` version `7`\. Did you mean `1`/,
     );
   });

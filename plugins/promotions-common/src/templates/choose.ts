@@ -2,12 +2,12 @@ import { FilterPredicate } from '@backstage/filter-predicates';
 import { sha256 } from '@noble/hashes/sha2';
 import { toEntityFilter } from '../administration';
 import { DocumentError, TemplateAssignment, TemplateRollout } from '../api';
-import { noSuch } from '../document/suggest';
+import { unknownNameMessage } from '../document/suggest';
 import {
   PIPELINE_REF_ANNOTATION,
   PIPELINE_TEMPLATE_ANNOTATION,
 } from '../pipelineRef';
-import { annotationOf, placeOf, refOf } from './entity';
+import { annotationOf, describeEntity, refOf } from './entity';
 
 /**
  * The value that the catalog processor writes to `promotions/pipeline-ref` for
@@ -45,9 +45,9 @@ export function templateOf(
   if (own !== undefined && own !== FROM_TEMPLATE) {
     return undefined;
   }
-  const asked = annotationOf(entity, PIPELINE_TEMPLATE_ANNOTATION)?.trim();
-  return asked !== undefined || !refOf(entity).startsWith('component:')
-    ? asked
+  const requested = annotationOf(entity, PIPELINE_TEMPLATE_ANNOTATION)?.trim();
+  return requested !== undefined || !refOf(entity).startsWith('component:')
+    ? requested
     : assignments.find(({ entities }) => matches(entities, entity))?.template;
 }
 
@@ -78,22 +78,22 @@ export function chooseTemplate(
     versions: ReadonlyArray<{ version: number }>;
   }>,
 ): TemplateChoice | undefined {
-  const asked = templateOf(entity, assignmentsOf(templates));
-  if (asked === undefined) {
+  const requested = templateOf(entity, assignmentsOf(templates));
+  if (requested === undefined) {
     return undefined;
   }
-  const [name, ...pinned] = asked.split('@');
-  const missing = (what: string, word: string, known: string[]) => ({
+  const [name, ...pinned] = requested.split('@');
+  const missing = (noun: string, word: string, known: string[]) => ({
     name,
     errors: [
       {
         ...{ path: '', line: 0, column: 0 },
-        message: `${noSuch(
-          what,
+        message: `${unknownNameMessage(
+          noun,
           word,
           known,
           'Ask an administrator to publish it.',
-        )} Check the annotation \`${PIPELINE_TEMPLATE_ANNOTATION}\` of ${placeOf(
+        )} Check the annotation \`${PIPELINE_TEMPLATE_ANNOTATION}\` of ${describeEntity(
           entity,
         )}.`,
       },
@@ -107,7 +107,7 @@ export function chooseTemplate(
       templates.map(each => each.name),
     );
   }
-  const { version: usual, next } = template.rollout;
+  const { version: defaultVersion, next } = template.rollout;
   const isNext =
     next &&
     matches(next.entities, entity) &&
@@ -115,7 +115,7 @@ export function chooseTemplate(
   const version =
     pinned.length > 0
       ? pinned.join('@')
-      : String(isNext ? next.version : usual);
+      : String(isNext ? next.version : defaultVersion);
   const known = template.versions.map(each => String(each.version));
   return known.includes(version)
     ? { name, version: Number(version) }

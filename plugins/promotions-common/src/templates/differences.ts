@@ -3,7 +3,7 @@ import { TemplateDifference } from '../api';
 import { valueAt } from '../document/issues';
 import { formatPath, Path } from '../document/path';
 
-const MAX_SHOWN = 300;
+const MAX_VALUE_LENGTH = 300;
 
 /**
  * Diffs two documents. Named list items such as stages are matched by name, so
@@ -23,27 +23,37 @@ function compare(
   after: unknown,
   path: Path,
 ): TemplateDifference[] {
-  const [was, is] = [membersOf(before), membersOf(after)];
-  if (!was || !is) {
-    return differing(before, after, path);
+  const [oldMembers, newMembers] = [membersOf(before), membersOf(after)];
+  if (!oldMembers || !newMembers) {
+    return diffValues(before, after, path);
   }
-  const shared = (a: typeof was, b: typeof was) =>
+  const shared = (a: typeof oldMembers, b: typeof oldMembers) =>
     [...a.keys()].filter(key => b.has(key));
   return [
     // Order matters, because it determines the default upstream stage.
     ...(Array.isArray(after)
-      ? differing(shared(was, is), shared(is, was), path)
+      ? diffValues(
+          shared(oldMembers, newMembers),
+          shared(newMembers, oldMembers),
+          path,
+        )
       : []),
-    ...[...new Set([...is.keys(), ...was.keys()])].flatMap(key =>
-      compare(was.get(key), is.get(key), [...path, key]),
+    ...[...new Set([...newMembers.keys(), ...oldMembers.keys()])].flatMap(key =>
+      compare(oldMembers.get(key), newMembers.get(key), [...path, key]),
     ),
   ];
 }
 
-function differing(before: unknown, after: unknown, path: Path) {
+function diffValues(before: unknown, after: unknown, path: Path) {
   return JSON.stringify(before) === JSON.stringify(after)
     ? []
-    : [{ path: formatPath(path), before: shown(before), after: shown(after) }];
+    : [
+        {
+          path: formatPath(path),
+          before: formatValue(before),
+          after: formatValue(after),
+        },
+      ];
 }
 
 function membersOf(value: unknown): Map<string | number, unknown> | undefined {
@@ -63,7 +73,7 @@ function membersOf(value: unknown): Map<string | number, unknown> | undefined {
   return members;
 }
 
-function shown(value: unknown): string | undefined {
+function formatValue(value: unknown): string | undefined {
   if (value === undefined) {
     return undefined;
   }
@@ -71,5 +81,7 @@ function shown(value: unknown): string | undefined {
     collectionStyle: 'flow',
     lineWidth: 0,
   }).trim();
-  return text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text;
+  return text.length > MAX_VALUE_LENGTH
+    ? `${text.slice(0, MAX_VALUE_LENGTH)}…`
+    : text;
 }

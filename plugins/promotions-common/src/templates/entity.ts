@@ -23,7 +23,7 @@ export function refOf(entity: StoredEntity): string {
 }
 
 /** Describes an entity and its source file for an error message. */
-export function placeOf(entity: StoredEntity): string {
+export function describeEntity(entity: StoredEntity): string {
   const location = annotationOf(entity, ANNOTATION_LOCATION);
   return `\`${refOf(entity)}\`${location ? ` in \`${location}\`` : ''}`;
 }

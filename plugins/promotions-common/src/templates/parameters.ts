@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Cursor } from '../document/Cursor';
 import { checkSchema } from '../document/issues';
-import { shown } from '../document/suggest';
+import { formatValue } from '../document/suggest';
 import { Work } from '../support/budget';
 import { compilePattern, loadUnicodeClasses } from '../support/patterns';
 
@@ -103,7 +103,7 @@ function textSchema({ enum: choices, pattern }: Parameter): z.ZodType<string> {
   }
   const compiled = compilePattern(pattern);
   return text.refine(value => compiled.matches(value), {
-    error: `This must match ${shown(pattern)}.`,
+    error: `This must match ${formatValue(pattern)}.`,
   });
 }
 

@@ -85,8 +85,8 @@ describe('parseDuration', () => {
     ['5M', 'Use days, hours or minutes, such as 30d or 5m'],
     ['P1Y', 'Months and years have no fixed length'],
     ['soon', 'Use a value such as 1h30m'],
-  ])('gives a specific hint for %s', (text, mend) => {
-    expect(() => parseDuration(text)).toThrow(mend);
+  ])('gives a specific hint for %s', (text, hint) => {
+    expect(() => parseDuration(text)).toThrow(hint);
   });
 
   it('rejects durations above the maximum', () => {

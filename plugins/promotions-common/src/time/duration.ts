@@ -23,7 +23,7 @@ const UNITS: ReadonlyMap<string, number> = new Map(
 );
 
 /** Largest first. */
-const WRITTEN_UNITS = [
+const FORMAT_UNITS = [
   { unit: 'd', size: DAY },
   { unit: 'h', size: HOUR },
   { unit: 'm', size: MINUTE },
@@ -82,7 +82,7 @@ export function parseDuration(text: string): number {
       : parseIso(trimmed.toUpperCase()) ?? parseAmounts(trimmed);
   if (ms === undefined) {
     throw new InputError(
-      `'${shorten(trimmed)}' is not a duration. ${howToWrite(trimmed)}`,
+      `'${shorten(trimmed)}' is not a duration. ${formatHint(trimmed)}`,
     );
   }
   if (ms > MAX_DURATION_MS) {
@@ -126,7 +126,7 @@ function parseAmounts(text: string): number | undefined {
   return end > 0 && end === text.length ? sum : undefined;
 }
 
-function howToWrite(text: string): string {
+function formatHint(text: string): string {
   if (/^\d{1,9}$/.test(text)) {
     return `Add a unit, such as ${text}s, ${text}m or ${text}h.`;
   }
@@ -152,7 +152,7 @@ function shorten(text: string): string {
 export function formatDuration(ms: number): string {
   let rest = Math.max(0, Math.round(ms));
   let text = '';
-  for (const { unit, size } of WRITTEN_UNITS) {
+  for (const { unit, size } of FORMAT_UNITS) {
     if (rest >= size) {
       text += `${Math.floor(rest / size)}${unit}`;
       rest %= size;

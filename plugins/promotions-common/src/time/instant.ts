@@ -1,14 +1,12 @@
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 
 /**
  * Decisions parse and format the same few timestamps repeatedly, which would
  * otherwise dominate their cost.
  */
 const MAX_CACHED = 10_000;
-const parse = keptByText(MAX_CACHED, (instant: string) => Date.parse(instant));
-const format = keptByText(MAX_CACHED, (ms: number) =>
-  new Date(ms).toISOString(),
-);
+const parse = memoize(MAX_CACHED, (instant: string) => Date.parse(instant));
+const format = memoize(MAX_CACHED, (ms: number) => new Date(ms).toISOString());
 
 /**
  * Parses an ISO 8601 timestamp to epoch milliseconds, or NaN if it is invalid.
@@ -27,8 +25,9 @@ export function toInstant(ms: number): string {
  * text, which is ten times faster than parsing.
  */
 export function compareInstants(a: string, b: string): number {
-  const oneFormat = a.length === b.length && a.endsWith('Z') && b.endsWith('Z');
-  return oneFormat ? compareText(a, b) : toMillis(a) - toMillis(b);
+  const sameFormat =
+    a.length === b.length && a.endsWith('Z') && b.endsWith('Z');
+  return sameFormat ? compareText(a, b) : toMillis(a) - toMillis(b);
 }
 
 /** Compares strings by code unit, independent of the locale. */

@@ -18,7 +18,7 @@ interface OpeningDay {
   /**
    * Index of the last opening queried. The next query is usually close to it.
    */
-  reached: number;
+  cursor: number;
 }
 
 /**
@@ -71,16 +71,16 @@ export class RecurringWindow implements CompiledWindow {
     }
     const day = this.#dayOf(instant);
     const { openings } = day;
-    if (instant < openings[day.reached].from) {
-      day.reached = 0;
+    if (instant < openings[day.cursor].from) {
+      day.cursor = 0;
     }
     while (
-      day.reached < openings.length - 1 &&
-      openings[day.reached].to <= instant
+      day.cursor < openings.length - 1 &&
+      openings[day.cursor].to <= instant
     ) {
-      day.reached++;
+      day.cursor++;
     }
-    const { from, to } = openings[day.reached];
+    const { from, to } = openings[day.cursor];
     if (instant < from) {
       return { open: false, until: from };
     }
@@ -121,7 +121,7 @@ export class RecurringWindow implements CompiledWindow {
       to: this.#firstOf(next),
       next,
       openings: this.#openingsOf(midnight),
-      reached: 0,
+      cursor: 0,
     };
   }
 
@@ -131,10 +131,10 @@ export class RecurringWindow implements CompiledWindow {
 
   #openingsOf(midnight: number): OpeningDay['openings'] {
     const begin = instantOf(this.#zone, midnight);
-    const isEven = instantOf(this.#zone, midnight + DAY) - begin === DAY;
+    const is24Hours = instantOf(this.#zone, midnight + DAY) - begin === DAY;
     const openings: OpeningDay['openings'] = [];
     for (const time of this.#times) {
-      const from = isEven
+      const from = is24Hours
         ? begin + time
         : instantOf(this.#zone, midnight + time);
       const last = openings[openings.length - 1];

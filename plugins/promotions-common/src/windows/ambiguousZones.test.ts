@@ -1,5 +1,5 @@
 import { windowRule } from '../gates/window/rule';
-import { GateQuestion } from '../gates/GateRule';
+import { GateContext } from '../gates/GateRule';
 import { timeZoneWarnings } from './ambiguousZones';
 import { readTimeZone } from './clock';
 
@@ -21,7 +21,7 @@ it('warns in the result of a window gate', () => {
   const allow = [{ schedule: '0 9 * * *', duration: 60_000, timeZone: 'BST' }];
   const { message } = windowRule.evaluate(
     { kind: 'window', name: 'hours', allow, deny: [] },
-    { now: 0 } as GateQuestion,
+    { now: 0 } as GateContext,
   );
   expect(message).toMatch(/`Asia\/Dhaka`. Did you mean `Europe\/London`\?$/);
 });

@@ -1,6 +1,6 @@
 import { instantOf, offsetAt, readTimeZone } from './clock';
 
-const shown = (instant: number) =>
+const format = (instant: number) =>
   new Date(instant).toISOString().replace(':00.000Z', '');
 
 describe('time zone conversion', () => {
@@ -27,7 +27,7 @@ describe('time zone conversion', () => {
     ['UTC', '2026-01-12T09:00Z', '2026-01-12T09:00'],
   ])('converts %s local time %s to %s', (zone, wall, instant) => {
     const at = instantOf(readTimeZone(zone), Date.parse(wall));
-    expect(shown(at)).toBe(instant);
+    expect(format(at)).toBe(instant);
   });
 
   it('returns positive and negative offsets', () => {

@@ -64,8 +64,9 @@ function weekAt(zone: IANAZone, instant: number): Week {
   const start = Math.floor(instant / WEEK) * WEEK;
   let week = weeks.get(start);
   if (!week) {
-    const before = weeks.get(start - WEEK)?.after ?? lookUp(zone, start);
-    const after = lookUp(zone, start + WEEK);
+    const before =
+      weeks.get(start - WEEK)?.after ?? uncachedOffset(zone, start);
+    const after = uncachedOffset(zone, start + WEEK);
     week = { before, after };
     if (before !== after) {
       week.changeAt = findChange(zone, start, before);
@@ -80,7 +81,7 @@ function findChange(zone: IANAZone, start: number, offset: number): number {
   let [from, to] = [start, start + WEEK];
   while (to - from > 1) {
     const middle = Math.floor((from + to) / 2);
-    if (lookUp(zone, middle) === offset) {
+    if (uncachedOffset(zone, middle) === offset) {
       from = middle;
     } else {
       to = middle;
@@ -90,7 +91,7 @@ function findChange(zone: IANAZone, start: number, offset: number): number {
 }
 
 /** Slow; callers cache the result. */
-function lookUp(zone: IANAZone, instant: number): number {
+function uncachedOffset(zone: IANAZone, instant: number): number {
   return Math.round(zone.offset(instant) * MINUTE);
 }
 
@@ -100,12 +101,12 @@ function lookUp(zone: IANAZone, instant: number): number {
  *
  * @param shown - The local time, expressed as if it were UTC.
  */
-export function instantOf(zone: IANAZone, shown: number): number {
+export function instantOf(zone: IANAZone, localTime: number): number {
   // Offsets are less than a day, so this is before the instant.
-  const before = offsetAt(zone, shown - DAY);
-  const unchanged = shown - before;
+  const before = offsetAt(zone, localTime - DAY);
+  const unchanged = localTime - before;
   const after = offsetAt(zone, unchanged);
-  const changed = shown - after;
+  const changed = localTime - after;
   if (after === before || offsetAt(zone, changed) === after) {
     return changed;
   }

@@ -90,18 +90,18 @@ function parseFields(text: string): CronFields {
 function split(text: string): string[] {
   const trimmed = text.trim();
   if (trimmed.length > MAX_LENGTH) {
-    throw refusal(text, `It is longer than ${MAX_LENGTH} characters.`);
+    throw invalidSchedule(text, `It is longer than ${MAX_LENGTH} characters.`);
   }
   const expression = trimmed.startsWith('@')
     ? SHORTHANDS.get(trimmed.toLowerCase())
     : trimmed;
   if (expression === undefined) {
     const known = [...SHORTHANDS.keys()].join(', ');
-    throw refusal(text, `The available shorthands are ${known}.`);
+    throw invalidSchedule(text, `The available shorthands are ${known}.`);
   }
   const fields = expression === '' ? [] : expression.split(/\s+/);
   if (fields.length !== FIELDS.length) {
-    throw refusal(text, `It has ${fields.length} fields.`);
+    throw invalidSchedule(text, `It has ${fields.length} fields.`);
   }
   return fields;
 }
@@ -110,7 +110,7 @@ function checkWords(text: string, field: string, { name, names }: Field) {
   const known = (word: string) =>
     /^(\*|\d{1,2})$/.test(word) || names.includes(word.toLowerCase());
   if (!field.split(/[,/-]/).every(known)) {
-    throw refusal(text, `'${field}' is not a valid ${name}.`);
+    throw invalidSchedule(text, `'${field}' is not a valid ${name}.`);
   }
 }
 
@@ -118,7 +118,10 @@ function read(text: string, fields: string[]) {
   try {
     return parseExpression(fields.join(' ')).fields;
   } catch (error) {
-    throw refusal(text, `${error instanceof Error ? error.message : error}.`);
+    throw invalidSchedule(
+      text,
+      `${error instanceof Error ? error.message : error}.`,
+    );
   }
 }
 
@@ -131,11 +134,11 @@ function parseExpression(expression: string): CronExpression {
   });
 }
 
-function refusal(text: string, why: string): InputError {
-  const shown =
+function invalidSchedule(text: string, reason: string): InputError {
+  const excerpt =
     text.length > MAX_LENGTH ? `${text.slice(0, 60)}…` : text.trim();
   return new InputError(
-    `'${shown}' is not a schedule. ${why} Use a cron expression with five fields (minute, hour, day of the month, month, day of the week), such as 0 9 * * 1-5.`,
+    `'${excerpt}' is not a schedule. ${reason} Use a cron expression with five fields (minute, hour, day of the month, month, day of the week), such as 0 9 * * 1-5.`,
   );
 }
 

@@ -1,14 +1,14 @@
 import { DateTime } from 'luxon';
 import { TimeWindow } from '../model';
-import { keptByText } from '../support/kept';
+import { memoize } from '../support/memoize';
 
 /** Messages are in English, regardless of the system locale. */
 const LOCALE = 'en-GB';
 
 /** Many stages' windows open and close at the same instants. */
-const KEPT = 1_000;
+const CACHE_SIZE = 1_000;
 
-const describe = keptByText(KEPT, text => {
+const describe = memoize(CACHE_SIZE, text => {
   const [instant, ...zone] = text.split(' ');
   return describeIn(Number(instant), zone.join(' '));
 });

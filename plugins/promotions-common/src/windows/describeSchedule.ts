@@ -1,5 +1,5 @@
-import { keptByText } from '../support/kept';
-import { listed } from '../support/sentences';
+import { memoize } from '../support/memoize';
+import { formatList } from '../support/sentences';
 import { CronFields, parseCron } from './cron';
 
 const MONTHS = [
@@ -33,13 +33,13 @@ const DAYS = [
 const MAX_LISTED = 4;
 
 /** Most stages share a few schedules. */
-const KEPT = 500;
+const CACHE_SIZE = 500;
 
 /**
  * Describes a schedule in words, such as `Mondays to Fridays 09:00`. Complex
  * schedules stay in cron syntax: `cron 5-55/7 1-3 * * *`.
  */
-export const describeSchedule = keptByText(KEPT, schedule => {
+export const describeSchedule = memoize(CACHE_SIZE, schedule => {
   const fields = parseCron(schedule);
   const days = describeDays(fields);
   const times = describeTimes(fields);
@@ -58,7 +58,7 @@ function describeDays(fields: CronFields): string | undefined {
   if (!anyDayOfWeek || daysOfMonth.length > MAX_LISTED) {
     return undefined;
   }
-  const days = `on day ${listed(daysOfMonth.map(String))}`;
+  const days = `on day ${formatList(daysOfMonth.map(String))}`;
   return everyMonth
     ? `${days} of every month`
     : append(days, ' of ', describeMonths(fields));
@@ -96,17 +96,17 @@ function describeWeek(daysOfWeek: readonly number[]): string | undefined {
  * list.
  */
 function describeRun(
-  places: readonly number[],
+  indexes: readonly number[],
   names: readonly string[],
 ): string | undefined {
-  const first = places[0];
-  const last = places[places.length - 1];
-  if (places.length > 2 && last - first === places.length - 1) {
+  const first = indexes[0];
+  const last = indexes[indexes.length - 1];
+  if (indexes.length > 2 && last - first === indexes.length - 1) {
     return `${names[first]} to ${names[last]}`;
   }
-  return places.length > MAX_LISTED
+  return indexes.length > MAX_LISTED
     ? undefined
-    : listed(places.map(place => names[place]));
+    : formatList(indexes.map(index => names[index]));
 }
 
 function describeTimes({ hours, minutes }: CronFields): string | undefined {
@@ -116,7 +116,7 @@ function describeTimes({ hours, minutes }: CronFields): string | undefined {
   if (hours.length * minutes.length > MAX_LISTED) {
     return undefined;
   }
-  return listed(
+  return formatList(
     hours.flatMap(hour =>
       minutes.map(minute => `${twoDigits(hour)}:${twoDigits(minute)}`),
     ),

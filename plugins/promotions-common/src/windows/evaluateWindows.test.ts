@@ -13,16 +13,16 @@ const recurring = (
 
 const office = recurring('0 9 * * 1-5', 8 * HOUR);
 
-function ask(
+function evaluate(
   now: string,
   { allow = [], deny = [] }: { allow?: TimeWindow[]; deny?: TimeWindow[] },
 ) {
-  const answer = evaluateWindows({ allow, deny, now: Date.parse(now) });
+  const state = evaluateWindows({ allow, deny, now: Date.parse(now) });
   return [
-    answer.open,
-    answer.nextChangeAt === null
+    state.open,
+    state.nextChangeAt === null
       ? null
-      : new Date(answer.nextChangeAt).toISOString().replace(':00.000Z', ''),
+      : new Date(state.nextChangeAt).toISOString().replace(':00.000Z', ''),
   ];
 }
 
@@ -36,8 +36,8 @@ describe('evaluateWindows', () => {
   ])(
     'evaluates office hours at %s as open: %p, until %s',
     (now, open, until) => {
-      expect(ask(now, { allow: [office] })).toEqual([open, until]);
-      expect(ask(now, { deny: [office] })).toEqual([!open, until]);
+      expect(evaluate(now, { allow: [office] })).toEqual([open, until]);
+      expect(evaluate(now, { deny: [office] })).toEqual([!open, until]);
     },
   );
 
@@ -184,7 +184,7 @@ describe('evaluateWindows', () => {
       '2190-01-01T00:00',
     ],
   ])('evaluates %s', (_, windows, open, until) => {
-    expect(ask('2026-01-12T12:00:00Z', windows)).toEqual([open, until]);
+    expect(evaluate('2026-01-12T12:00:00Z', windows)).toEqual([open, until]);
   });
 
   it('looks ahead one year, and further across a single closed span', () => {
@@ -193,8 +193,8 @@ describe('evaluateWindows', () => {
       allow: [recurring('0 9 25 12 *', HOUR)],
       deny: [recurring('0 0 * * 6,0', DAY)],
     };
-    expect(ask('2021-01-12T12:00:00Z', windows)).toEqual([false, null]);
-    expect(ask('2022-01-12T12:00:00Z', windows)).toEqual([
+    expect(evaluate('2021-01-12T12:00:00Z', windows)).toEqual([false, null]);
+    expect(evaluate('2022-01-12T12:00:00Z', windows)).toEqual([
       false,
       '2023-12-25T09:00',
     ]);
@@ -219,13 +219,13 @@ describe('evaluateWindows', () => {
       deny: [],
       now: Date.parse('2026-01-12T10:00:00Z'),
     });
-    const answer = evaluateWindows(at('2026-01-12T09:00:00Z'));
-    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).toBe(answer);
+    const state = evaluateWindows(at('2026-01-12T09:00:00Z'));
+    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).toBe(state);
     for (let n = 0; n < 1000; n++) {
       evaluateWindows(at(new Date(n).toISOString()));
     }
-    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).not.toBe(answer);
-    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).toEqual(answer);
+    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).not.toBe(state);
+    expect(evaluateWindows(at('2026-01-12T09:00:00Z'))).toEqual(state);
   });
 
   it('throws for invalid windows', () => {
@@ -257,8 +257,8 @@ describe('windows that alternate every minute', () => {
   ])('%s', (_, months, until) => {
     const windows = [even, odd(months)];
     const now = '2026-01-12T12:00:00Z';
-    expect(ask(now, { deny: windows })).toEqual([false, until]);
-    expect(ask(now, { allow: windows })).toEqual([true, until]);
+    expect(evaluate(now, { deny: windows })).toEqual([false, until]);
+    expect(evaluate(now, { allow: windows })).toEqual([true, until]);
   });
 
   it('stops at the cost limit if there are many', () => {
@@ -266,7 +266,7 @@ describe('windows that alternate every minute', () => {
       recurring(`${n} * */${1 + (n % 15)} * ${n % 7}`, MINUTE),
     ).concat(even, odd('1-11'));
     const start = cpuTime();
-    expect(ask('2026-01-12T12:00:00Z', { deny })).toEqual([false, null]);
+    expect(evaluate('2026-01-12T12:00:00Z', { deny })).toEqual([false, null]);
     expect(cpuTime() - start).toBeLessThan(5_000);
   });
 });

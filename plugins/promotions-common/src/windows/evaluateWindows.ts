@@ -28,7 +28,7 @@ const MONTHS = 13;
 const LOOK_AHEAD = MONTHS * 31 * DAY;
 
 /** A cached result that is valid for a time span. */
-interface Answer {
+interface CachedState {
   from: number;
   to: number;
   state: WindowsState;
@@ -38,9 +38,9 @@ interface Answer {
  * Size of the cache, which is keyed by content because many stages share
  * windows.
  */
-const MAX_KEPT = 1000;
-const MAX_ANSWERS = 16;
-const kept = new LRUCache<string, Answer[]>({ max: MAX_KEPT });
+const CACHE_SIZE = 1000;
+const MAX_STATES_PER_KEY = 16;
+const cache = new LRUCache<string, CachedState[]>({ max: CACHE_SIZE });
 
 /**
  * Evaluates whether the windows allow a promotion, and when that changes.
@@ -71,10 +71,10 @@ export function evaluateWindows(options: {
   const { allow, deny, now } = options;
   const key = JSON.stringify([allow, deny]);
   chargeSearch(1 + key.length / 50);
-  const answers = kept.get(key) ?? [];
-  const known = answers.find(({ from, to }) => from <= now && now < to);
-  if (known) {
-    return known.state;
+  const states = cache.get(key) ?? [];
+  const cached = states.find(({ from, to }) => from <= now && now < to);
+  if (cached) {
+    return cached.state;
   }
   const windows = {
     allow: allow.map(compileWindow),
@@ -84,6 +84,9 @@ export function evaluateWindows(options: {
   const changes = then === 'changes';
   const state = { open, nextChangeAt: changes ? until : null };
   const to = changes ? until : now + (until - now) / MONTHS;
-  kept.set(key, [{ from: now, to, state }, ...answers].slice(0, MAX_ANSWERS));
+  cache.set(
+    key,
+    [{ from: now, to, state }, ...states].slice(0, MAX_STATES_PER_KEY),
+  );
   return state;
 }

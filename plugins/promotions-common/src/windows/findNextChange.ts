@@ -13,7 +13,7 @@ export interface CompiledWindows {
 }
 
 /** The result of a search for the next change. */
-export interface Finding {
+export interface SearchResult {
   /** Whether the windows allow promotions. */
   open: boolean;
   /** `open` is unchanged until this time, in epoch milliseconds. */
@@ -37,7 +37,7 @@ export function findNextChange(
   windows: CompiledWindows,
   now: number,
   lookAhead: number,
-): Finding {
+): SearchResult {
   const all = [...windows.allow, ...windows.deny];
   const end = Math.max(now, ...all.flatMap(({ edges }) => edges)) + lookAhead;
   const rates = ratesOf(all);

@@ -1,7 +1,8 @@
 import { DAY, instantOf, offsetAt, readTimeZone } from './clock';
 import { Span } from './spans';
 
-const dateOf = (shown: number) => new Date(shown).toISOString().slice(0, 10);
+const dateOf = (localTime: number) =>
+  new Date(localTime).toISOString().slice(0, 10);
 
 /**
  * Returns the local date at an instant, such as `2026-12-24`.

@@ -14,7 +14,7 @@ const YEAR = 366 * DAY;
  * Schedules with dates repeat less often, such as leap days or Christmas on a
  * weekend.
  */
-const LONG = 11 * YEAR;
+const DATE_LOOK_AHEAD = 11 * YEAR;
 
 /**
  * Returns the error message for an invalid schedule, or undefined. A schedule
@@ -69,7 +69,7 @@ export function neverAllows(windows: {
   const all = [...allow, ...deny];
   const edges = all.flatMap(window => window.edges);
   const hasDates = all.some(({ schedule }) => schedule?.hasDates);
-  const lookAhead = hasDates ? LONG : YEAR;
+  const lookAhead = hasDates ? DATE_LOOK_AHEAD : YEAR;
   const { open, then } = findNextChange(
     { allow, deny },
     Math.min(ANY_INSTANT, ...edges) - lookAhead,

@@ -172,9 +172,9 @@ const cases = fc
     }),
   })
   .map(({ clock, windows, offsets }) => {
-    const of = (asked: string) =>
+    const of = (wantedKind: string) =>
       windows
-        .filter(({ kind }) => kind === asked)
+        .filter(({ kind }) => kind === wantedKind)
         .map(({ schedule, duration }) => ({
           schedule: `${schedule.minute.text} ${schedule.hour.text} ${schedule.dayOfMonth.text} * ${schedule.dayOfWeek.text}`,
           duration: duration * MINUTE,
@@ -198,9 +198,9 @@ function minutesAllOpen(
     duration: number;
   }>,
 ): boolean[] {
-  const of = (asked: string) =>
+  const of = (wantedKind: string) =>
     windows
-      .filter(({ kind }) => kind === asked)
+      .filter(({ kind }) => kind === wantedKind)
       .map(({ schedule, duration }) => minutesOpen(clock, schedule, duration));
   const [allow, deny] = [of('allow'), of('deny')];
   return clock.shown.map(
@@ -224,11 +224,11 @@ describe('windows', () => {
           const change = open.findIndex(
             (is, n) => n > minute && is !== open[minute],
           );
-          const answer = evaluateWindows({ allow, deny, now });
-          expect(answer.open).toBe(open[minute]);
+          const state = evaluateWindows({ allow, deny, now });
+          expect(state.open).toBe(open[minute]);
           const end = from + open.length * MINUTE;
           // The simulation does not cover later changes.
-          expect(Math.min(answer.nextChangeAt ?? Infinity, end)).toBe(
+          expect(Math.min(state.nextChangeAt ?? Infinity, end)).toBe(
             change < 0 ? end : from + change * MINUTE,
           );
         }
@@ -270,7 +270,7 @@ describe('windows', () => {
         const instants = [...minutes, ...[...minutes].reverse()].map(
           (minute, n) => from + minute * MINUTE + n,
         );
-        const inTurn = instants.map(now =>
+        const sequential = instants.map(now =>
           evaluateWindows({ allow, deny, now }),
         );
         const alone = instants.map(now =>
@@ -280,7 +280,7 @@ describe('windows', () => {
             now,
           }),
         );
-        expect(inTurn).toEqual(alone);
+        expect(sequential).toEqual(alone);
       }),
       RUNS,
     );

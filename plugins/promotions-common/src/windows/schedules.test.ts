@@ -4,19 +4,19 @@ import { evaluateWindows } from './evaluateWindows';
 
 const DAY = 24 * HOUR;
 
-const shown = (instant: number | null) =>
+const format = (instant: number | null) =>
   instant && new Date(instant).toISOString().replace(':00.000Z', '');
 
 /** Returns whether a recurring window is open, and until when. */
-function ask(
+function evaluate(
   now: string,
   schedule: string,
   duration: number,
   timeZone = 'UTC',
 ) {
   const allow = [{ schedule, duration, timeZone }];
-  const answer = evaluateWindows({ allow, deny: [], now: Date.parse(now) });
-  return [answer.open, shown(answer.nextChangeAt)];
+  const state = evaluateWindows({ allow, deny: [], now: Date.parse(now) });
+  return [state.open, format(state.nextChangeAt)];
 }
 
 describe('recurring windows', () => {
@@ -44,7 +44,7 @@ describe('recurring windows', () => {
     ['0 0 */1 * 5', '2026-01-13T00:01', '2026-01-16T00:00'],
     ['30 0 * * *', '1969-12-30T12:00', '1969-12-31T00:30'],
   ])('opens %s after %s at %s', (schedule, after, at) => {
-    expect(ask(`${after}Z`, schedule, MINUTE)).toEqual([false, at]);
+    expect(evaluate(`${after}Z`, schedule, MINUTE)).toEqual([false, at]);
   });
 
   it.each<[string, number, string, boolean, string | null]>([
@@ -79,7 +79,7 @@ describe('recurring windows', () => {
   ])(
     'evaluates %s in Berlin for %d ms at %s as open: %p, until %s',
     (schedule, duration, at, open, until) => {
-      expect(ask(at, schedule, duration, 'Europe/Berlin')).toEqual([
+      expect(evaluate(at, schedule, duration, 'Europe/Berlin')).toEqual([
         open,
         until,
       ]);
@@ -97,14 +97,14 @@ describe('unlike our implementation, cron-parser with a time zone', () => {
   ) => {
     const currentDate = new Date(from);
     const cron = CronExpressionParser.parse(schedule, { tz, currentDate });
-    return shown(cron[direction]().getTime());
+    return format(cron[direction]().getTime());
   };
 
   it('moves a start within a gap past the end of the gap', () => {
     const eve = '2026-03-28T12:00:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, eve, 'next')).toBe('2026-03-29T01:30');
-    expect(ask(eve, schedule, MINUTE, zone)).toEqual([
+    expect(evaluate(eve, schedule, MINUTE, zone)).toEqual([
       false,
       '2026-03-29T01:00',
     ]);
@@ -114,7 +114,7 @@ describe('unlike our implementation, cron-parser with a time zone', () => {
     const after = '2026-03-29T01:31:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, after, 'prev')).toBe('2026-03-28T01:30');
-    expect(ask(after, schedule, HOUR, zone)).toEqual([
+    expect(evaluate(after, schedule, HOUR, zone)).toEqual([
       true,
       '2026-03-29T02:00',
     ]);
@@ -124,7 +124,7 @@ describe('unlike our implementation, cron-parser with a time zone', () => {
     const eve = '2026-10-03T12:00:00Z';
     const [schedule, zone] = ['15 2 * * *', 'Australia/Lord_Howe'];
     expect(library(schedule, zone, eve, 'next')).toBe('2026-10-04T15:15');
-    expect(ask(eve, schedule, MINUTE, zone)).toEqual([
+    expect(evaluate(eve, schedule, MINUTE, zone)).toEqual([
       false,
       '2026-10-03T15:30',
     ]);
@@ -134,7 +134,7 @@ describe('unlike our implementation, cron-parser with a time zone', () => {
     const after = '2026-10-25T01:31:00Z';
     const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
     expect(library(schedule, zone, after, 'prev')).toBe('2026-10-25T01:30');
-    expect(ask(after, schedule, 15 * MINUTE, zone)).toEqual([
+    expect(evaluate(after, schedule, 15 * MINUTE, zone)).toEqual([
       false,
       '2026-10-26T01:30',
     ]);

@@ -16,7 +16,7 @@ export interface Span {
 const MAX_SPANS = 750;
 
 /** Enough for a month of two windows that alternate every minute. */
-const MAX_QUESTIONS = 100_000;
+const MAX_QUERIES = 100_000;
 
 /**
  * Returns the spans within a range in which the windows are open, as
@@ -34,10 +34,10 @@ export function openSpans(
   const allow = windows.allow.map(compileWindow);
   const deny = windows.deny.map(compileWindow);
   const spans: Span[] = [];
-  let asked = 0;
+  let queries = 0;
   for (let at = range.from; at < range.to; ) {
-    asked += allow.length + deny.length;
-    if (spans.length >= MAX_SPANS || asked > MAX_QUESTIONS) {
+    queries += allow.length + deny.length;
+    if (spans.length >= MAX_SPANS || queries > MAX_QUERIES) {
       return { spans, cutAt: at };
     }
     const { open, until } = stateAt({ allow, deny }, at);

@@ -180,12 +180,12 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
     },
   ): Promise<Page<TimelineEntry>> {
     const { stage, freight } = query ?? {};
-    const told = this.timeline.filter(
+    const entries = this.timeline.filter(
       entry =>
         (!stage || entry.stage === stage) &&
         (!freight || entry.freight === freight),
     );
-    return pageOf(told, query);
+    return pageOf(entries, query);
   }
 }
 

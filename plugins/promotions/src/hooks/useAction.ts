@@ -16,12 +16,12 @@ export interface Action {
 export function useAction(): Action {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<Error>();
-  const underWay = useRef(false);
+  const inFlight = useRef(false);
   const run = useCallback(async (action: () => Promise<unknown>) => {
-    if (underWay.current) {
+    if (inFlight.current) {
       return false;
     }
-    underWay.current = true;
+    inFlight.current = true;
     setBusy(true);
     setError(undefined);
     try {
@@ -31,7 +31,7 @@ export function useAction(): Action {
       setError(toError(e));
       return false;
     } finally {
-      underWay.current = false;
+      inFlight.current = false;
       setBusy(false);
     }
   }, []);

@@ -7,15 +7,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { mergeFreight } from '../lib/mergeFreight';
-import { isMoving } from '../lib/stageStatus';
+import { isActive } from '../lib/stageStatus';
 import { usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
-const EVERY = 3000;
-const EVERY_WHILE_MOVING = 2000;
+const POLL_INTERVAL_MS = 3000;
+const ACTIVE_POLL_INTERVAL_MS = 2000;
 /** Amount of freight in each poll. Older freight is loaded only once. */
-const RECENT = 50;
-const OLDER = 100;
+const RECENT_FREIGHT_LIMIT = 50;
+const OLDER_PAGE_SIZE = 100;
 
 export interface LiveBoard {
   board?: Board;
@@ -33,47 +33,51 @@ export interface LiveBoard {
   find(text: string): Promise<void>;
 }
 
-interface Older {
+interface FreightCache {
   pipelineId?: string;
   freight: FreightWithStatus[];
   /** `undefined` before the first page loads, `null` after the last. */
   cursor?: string | null;
 }
 
-const NOTHING: Older = { freight: [] };
+const EMPTY_CACHE: FreightCache = { freight: [] };
 
 /** Polls the board of a pipeline and loads older freight on demand. */
 export function useBoard(
   pipelineId: string | undefined,
   /** ID of freight to load regardless of its age. */
-  wanted?: string,
+  requiredFreightId?: string,
 ): LiveBoard {
   const api = useApi(promotionsApiRef);
   const errorApi = useApi(errorApiRef);
   const { data, error, loading, refresh } = usePolling<Board>({
     key: pipelineId ?? '',
     enabled: pipelineId !== undefined,
-    load: () => api.getBoard(pipelineId!, { freightLimit: RECENT }),
+    load: () =>
+      api.getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT }),
     interval: board =>
-      board?.stages.some(isMoving) ? EVERY_WHILE_MOVING : EVERY,
+      board?.stages.some(isActive) ? ACTIVE_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
     same: sameBoard,
   });
   useSignalledRefresh(pipelineId, refresh);
 
-  const [seen, setSeen] = useState<Older>(NOTHING);
+  const [cache, setCache] = useState<FreightCache>(EMPTY_CACHE);
   const [loadingOlder, setLoadingOlder] = useState(false);
-  const older = seen.pipelineId === pipelineId ? seen : NOTHING;
+  const older = cache.pipelineId === pipelineId ? cache : EMPTY_CACHE;
 
   // Keep freight that newer freight has pushed out of later responses.
   useEffect(() => {
     if (data) {
-      setSeen(known => {
-        const mine = known.pipelineId === pipelineId ? known : NOTHING;
+      setCache(previous => {
+        const current =
+          previous.pipelineId === pipelineId ? previous : EMPTY_CACHE;
         return {
           pipelineId,
-          freight: mergeFreight(freightOf(data), mine.freight),
+          freight: mergeFreight(freightOf(data), current.freight),
           cursor:
-            mine.cursor === undefined ? data.nextFreightCursor : mine.cursor,
+            current.cursor === undefined
+              ? data.nextFreightCursor
+              : current.cursor,
         };
       });
     }
@@ -87,11 +91,11 @@ export function useBoard(
     try {
       const page = await api.listFreight(pipelineId, {
         cursor: older.cursor,
-        limit: OLDER,
+        limit: OLDER_PAGE_SIZE,
       });
-      setSeen(known => ({
+      setCache(previous => ({
         pipelineId,
-        freight: mergeFreight(known.freight, page.items),
+        freight: mergeFreight(previous.freight, page.items),
         cursor: page.nextCursor ?? null,
       }));
     } catch (e) {
@@ -102,34 +106,34 @@ export function useBoard(
 
   const add = useCallback(
     (of: string, items: FreightWithStatus[]) =>
-      setSeen(known =>
-        known.pipelineId === of
-          ? { ...known, freight: mergeFreight(known.freight, items) }
-          : known,
+      setCache(previous =>
+        previous.pipelineId === of
+          ? { ...previous, freight: mergeFreight(previous.freight, items) }
+          : previous,
       ),
     [],
   );
 
   const isMissing =
-    wanted !== undefined &&
+    requiredFreightId !== undefined &&
     older.freight.length > 0 &&
-    !older.freight.some(({ id }) => id === wanted);
+    !older.freight.some(({ id }) => id === requiredFreightId);
   useEffect(() => {
     if (isMissing && pipelineId) {
-      api.getFreight?.(pipelineId, wanted).then(
+      api.getFreight?.(pipelineId, requiredFreightId).then(
         found => add(pipelineId, [found]),
         // The URL may contain an unknown freight ID.
         () => undefined,
       );
     }
-  }, [api, add, isMissing, pipelineId, wanted]);
+  }, [api, add, isMissing, pipelineId, requiredFreightId]);
 
   const find = useCallback(
     async (text: string) => {
       if (pipelineId) {
         const { items } = await api.listFreight(pipelineId, {
           search: text,
-          limit: OLDER,
+          limit: OLDER_PAGE_SIZE,
         });
         add(pipelineId, items);
       }
@@ -168,9 +172,9 @@ function freightOf(board: Board): FreightWithStatus[] {
 
 /** Compares boards, ignoring their evaluation time. */
 function sameBoard(a: Board, b: Board): boolean {
-  const withoutInstants = (board: Board) =>
+  const withoutTimestamps = (board: Board) =>
     JSON.stringify(board, (key, value) =>
       key === 'at' && value === board.at ? undefined : value,
     );
-  return withoutInstants(a) === withoutInstants(b);
+  return withoutTimestamps(a) === withoutTimestamps(b);
 }

@@ -9,24 +9,24 @@ import {
 import { promotionsApiRef } from '../api';
 import { isConflict, isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
-import { withRefusal } from '../lib/passing';
-import { askTogether, isAbout } from '../lib/together';
+import { withRefusal } from '../lib/overrides';
+import { fetchJointDecision, isDecisionFor } from '../lib/freightSets';
 import { usePolling } from './usePolling';
 
-const EVERY = 3000;
+const POLL_INTERVAL_MS = 3000;
 
 export interface BreakGlass {
   /** The current decision. Undefined while loading. */
   decision?: Decision;
   loadError?: Error;
   /** The promotion was refused despite the overrides, and none was recorded. */
-  notEnough: boolean;
+  stillBlocked: boolean;
   error?: Error;
   busy: boolean;
-  submit(wanted: Overriding): Promise<void>;
+  submit(input: OverrideInput): Promise<void>;
 }
 
-export interface Overriding {
+export interface OverrideInput {
   gates: string[];
   reason: string;
   /**
@@ -60,7 +60,7 @@ export function useBreakGlass(options: {
   const [refusal, setRefusal] = useState<Decision>();
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
-  const asked = usePolling({
+  const polled = usePolling({
     key: `${pipelineId} ${stage} ${freight}`,
     load: async () => {
       if (others && options.mayPromote) {
@@ -71,15 +71,15 @@ export function useBreakGlass(options: {
       const ids = [freight, ...(others ?? [])];
       // Members queried individually are evaluated as a set only once they are
       // queued as one.
-      return suggestion?.with && isAbout(suggestion, ids)
+      return suggestion?.with && isDecisionFor(suggestion, ids)
         ? suggestion
-        : askTogether(api, pipelineId, { stage, freight: ids });
+        : fetchJointDecision(api, pipelineId, { stage, freight: ids });
     },
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
     same: (a, b) =>
       JSON.stringify({ ...a, at: '' }) === JSON.stringify({ ...b, at: '' }),
   });
-  const { data, refresh } = asked;
+  const { data, refresh } = polled;
   // Polling must not accept an edit for the user, so the first plan is pinned.
   // After a conflict the user knows of the edit, and the latest one is sent.
   const [firstPlan, setFirstPlan] = useState<string>();
@@ -92,13 +92,13 @@ export function useBreakGlass(options: {
   const plan = hadConflict ? latestPlan : firstPlan;
 
   const submit: BreakGlass['submit'] = async ({ gates, reason, expiresAt }) => {
-    const about = { stage, freight, with: others, reason, plan };
+    const target = { stage, freight, with: others, reason, plan };
     setBusy(true);
     setError(undefined);
     setRefusal(undefined);
     try {
       if (expiresAt) {
-        await api.overrideGates(pipelineId, { ...about, gates, expiresAt });
+        await api.overrideGates(pipelineId, { ...target, gates, expiresAt });
         onDone(undefined);
       } else {
         onDone(
@@ -107,7 +107,7 @@ export function useBreakGlass(options: {
             // Queue the promotion for any remaining requirements, because a
             // check that runs for the first time may take a moment.
             {
-              ...about,
+              ...target,
               seen,
               rollback: options.rollback,
               override: gates,
@@ -133,8 +133,8 @@ export function useBreakGlass(options: {
 
   return {
     decision: refusal && data ? withRefusal(data, refusal) : data,
-    loadError: data ? undefined : asked.error,
-    notEnough: refusal !== undefined,
+    loadError: data ? undefined : polled.error,
+    stillBlocked: refusal !== undefined,
     error,
     busy,
     submit,

@@ -16,16 +16,16 @@ interface Plan {
  * Loads the plan once, so that rows cannot change between review and
  * submission.
  */
-export function useBulkPlan(first: BulkTask): Plan & { retry(): void } {
+export function useBulkPlan(initialTask: BulkTask): Plan & { retry(): void } {
   const fleet = useApi(promotionsFleetApiRef);
-  const [task, setTask] = useState(first);
+  const [task, setTask] = useState(initialTask);
   const [plan, setPlan] = useState<Plan>({});
   useEffect(() => {
-    let gone = false;
+    let cancelled = false;
     async function load() {
       const rows: BulkRow[] = [];
       for await (const { items, ...progress } of planOf(fleet, task)) {
-        if (gone) {
+        if (cancelled) {
           return;
         }
         rows.push(...items);
@@ -34,9 +34,9 @@ export function useBulkPlan(first: BulkTask): Plan & { retry(): void } {
       setPlan({ rows });
     }
     setPlan({});
-    load().catch(error => gone || setPlan({ error: toError(error) }));
+    load().catch(error => cancelled || setPlan({ error: toError(error) }));
     return () => {
-      gone = true;
+      cancelled = true;
     };
   }, [fleet, task]);
   return { ...plan, retry: () => setTask({ ...task }) };

@@ -6,14 +6,14 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
-import { BulkAction, carryOut, PossibleRow } from '../lib/bulk';
+import { BulkAction, executeRow, PossibleRow } from '../lib/bulk';
 import { errorMessage } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { useAction } from './useAction';
 import { useTexts } from './useTexts';
 
 /** Leaves browser connections free for the rest of the page. */
-const AT_ONCE = 4;
+const MAX_CONCURRENT_REQUESTS = 4;
 
 export interface BulkResult {
   state: 'done' | 'failed';
@@ -32,16 +32,16 @@ export function useBulkRun(action: BulkAction) {
   const { busy, run } = useAction();
   const [key] = useState(newIdempotencyKey);
   const [results, setResults] = useState(new Map<BulkRow, BulkResult>());
-  const waiting = useRef<PossibleRow[]>([]);
+  const queue = useRef<PossibleRow[]>([]);
   const stop = () => {
-    waiting.current = [];
+    queue.current = [];
   };
-  const isLeft = useRef(false);
+  const isUnmounted = useRef(false);
   const warn = (message: string) =>
     alerts.post({ message, severity: 'warning', display: 'permanent' });
-  const onLeft = useRef(stop);
-  onLeft.current = () => {
-    const count = waiting.current.length;
+  const onUnmount = useRef(stop);
+  onUnmount.current = () => {
+    const count = queue.current.length;
     stop();
     if (count > 0) {
       warn(t('bulk.unsent', { action: t(`bulk.action.${action}`), count }));
@@ -50,26 +50,26 @@ export function useBulkRun(action: BulkAction) {
   // The app's router cannot block the browser's Back button, so warn about
   // unsent rows on the next page.
   useEffect(() => {
-    isLeft.current = false;
+    isUnmounted.current = false;
     return () => {
-      isLeft.current = true;
-      onLeft.current();
+      isUnmounted.current = true;
+      onUnmount.current();
     };
   }, []);
   // Unsent rows would be lost when the page unloads.
   useBeforeUnload(event => busy && event.preventDefault());
 
   async function work(reason: string) {
-    while (waiting.current.length > 0) {
-      const [row] = waiting.current.splice(0, 1);
-      const result = await carryOut(api, row, { action, reason, key }).then(
+    while (queue.current.length > 0) {
+      const [row] = queue.current.splice(0, 1);
+      const result = await executeRow(api, row, { action, reason, key }).then(
         (promotion): BulkResult => ({ state: 'done', promotion }),
         (error): BulkResult => ({
           state: 'failed',
           message: errorMessage(error),
         }),
       );
-      if (isLeft.current && result.state === 'failed') {
+      if (isUnmounted.current && result.state === 'failed') {
         warn(
           t('bulk.failedLater', {
             action: t(`bulk.action.${action}`),
@@ -77,18 +77,20 @@ export function useBulkRun(action: BulkAction) {
           }),
         );
       }
-      setResults(known => new Map(known).set(row, result));
+      setResults(previous => new Map(previous).set(row, result));
     }
   }
 
   const start = (rows: PossibleRow[], reason: string) =>
     run(() => {
-      waiting.current = [...rows];
-      const again = new Set<BulkRow>(rows);
+      queue.current = [...rows];
+      const retried = new Set<BulkRow>(rows);
       setResults(
-        known => new Map([...known].filter(([row]) => !again.has(row))),
+        previous => new Map([...previous].filter(([row]) => !retried.has(row))),
       );
-      return Promise.all(Array.from({ length: AT_ONCE }, () => work(reason)));
+      return Promise.all(
+        Array.from({ length: MAX_CONCURRENT_REQUESTS }, () => work(reason)),
+      );
     });
   return { busy, results, start, stop };
 }

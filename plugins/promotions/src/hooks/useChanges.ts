@@ -3,27 +3,27 @@ import { FreightChanges } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
-const AGAIN = 3000;
+const POLL_INTERVAL_MS = 3000;
 
 export interface Changes extends Polled<FreightChanges> {
   /** Whether the API client supports `getChanges`. */
-  known: boolean;
+  isSupported: boolean;
 }
 
 /** Loads the commits that promoting the freight would bring to a stage. */
 export function useChanges(
   pipelineId: string,
-  about: { stage: string; freight: string },
+  target: { stage: string; freight: string },
 ): Changes {
   const api = useApi(promotionsApiRef);
-  const known = api.getChanges !== undefined;
-  const { stage, freight } = about;
+  const isSupported = api.getChanges !== undefined;
+  const { stage, freight } = target;
   const changes = usePolling({
     key: `${pipelineId} ${stage} ${freight}`,
-    enabled: known,
+    enabled: isSupported,
     load: () => api.getChanges!(pipelineId, { stage, freight }),
     // The first read of a repository can take a minute.
-    interval: data => (data && !data.unfinished ? undefined : AGAIN),
+    interval: data => (data && !data.unfinished ? undefined : POLL_INTERVAL_MS),
   });
-  return { ...changes, known };
+  return { ...changes, isSupported };
 }

@@ -6,10 +6,10 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
-import { askTogether } from '../lib/together';
+import { fetchJointDecision } from '../lib/freightSets';
 import { usePolling } from './usePolling';
 
-const EVERY = 3000;
+const POLL_INTERVAL_MS = 3000;
 
 export interface StageDecisions {
   /** Decisions for the selected freight, by stage name. */
@@ -25,27 +25,27 @@ export interface StageDecisions {
  */
 export function useDecisions(
   board: Board | undefined,
-  about: string | Promotion | undefined,
+  subject: string | Promotion | undefined,
 ): StageDecisions {
   const api = useApi(promotionsApiRef);
   const pipelineId = board?.pipeline.id;
   const { data, loading, error, refresh } = usePolling({
-    key: `${pipelineId} ${typeof about === 'object' ? about.id : about}`,
-    enabled: pipelineId !== undefined && about !== undefined,
+    key: `${pipelineId} ${typeof subject === 'object' ? subject.id : subject}`,
+    enabled: pipelineId !== undefined && subject !== undefined,
     load: async (): Promise<{ items: Decision[] }> => {
-      if (typeof about !== 'object') {
-        return api.getDecisions(pipelineId!, { freight: about });
+      if (typeof subject !== 'object') {
+        return api.getDecisions(pipelineId!, { freight: subject });
       }
-      const decision = await askTogether(api, pipelineId!, about);
+      const decision = await fetchJointDecision(api, pipelineId!, subject);
       return { items: decision ? [decision] : [] };
     },
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a.items) === JSON.stringify(b.items),
   });
-  const answered = useRef(false);
-  answered.current = data !== undefined;
+  const hasLoaded = useRef(false);
+  hasLoaded.current = data !== undefined;
   useEffect(() => {
-    if (answered.current) {
+    if (hasLoaded.current) {
       refresh();
     }
   }, [board, refresh]);

@@ -3,9 +3,9 @@ import { countBy } from '../lib/countBy';
 import { edgePath, GraphEdge, trunkPath } from '../lib/layers';
 
 /** Edges attach to cards at the height of their title. */
-const HEIGHT_OF_NAME = 28;
+const TITLE_OFFSET_PX = 28;
 /** More curves at one card become unreadable. */
-const MOST_CURVES = 4;
+const MAX_CURVES = 4;
 
 export interface EdgePath extends GraphEdge {
   path: string;
@@ -23,7 +23,7 @@ export function useEdgePaths(
   scale: number,
 ): EdgePath[] {
   const [paths, setPaths] = useState<EdgePath[]>([]);
-  const wanted = JSON.stringify(edges);
+  const edgesKey = JSON.stringify(edges);
   useLayoutEffect(() => {
     const element = container.current;
     if (!element) {
@@ -35,7 +35,7 @@ export function useEdgePaths(
         card,
       ]),
     );
-    const all: GraphEdge[] = JSON.parse(wanted);
+    const all: GraphEdge[] = JSON.parse(edgesKey);
     const leaving = new Map(countBy(all, ({ from }) => from));
     const arriving = new Map(countBy(all, ({ to }) => to));
     const measure = () => {
@@ -43,26 +43,29 @@ export function useEdgePaths(
       const next = all.flatMap(edge => {
         const from = cards.get(edge.from)?.getBoundingClientRect();
         const to = cards.get(edge.to)?.getBoundingClientRect();
-        const crowd = Math.max(leaving.get(edge.from)!, arriving.get(edge.to)!);
-        const draw = crowd > MOST_CURVES ? trunkPath : edgePath;
+        const degree = Math.max(
+          leaving.get(edge.from)!,
+          arriving.get(edge.to)!,
+        );
+        const draw = degree > MAX_CURVES ? trunkPath : edgePath;
         return from && to
           ? {
               ...edge,
               path: draw(
                 {
                   x: (from.right - origin.left) / scale,
-                  y: (from.top - origin.top) / scale + HEIGHT_OF_NAME,
+                  y: (from.top - origin.top) / scale + TITLE_OFFSET_PX,
                 },
                 {
                   x: (to.left - origin.left) / scale,
-                  y: (to.top - origin.top) / scale + HEIGHT_OF_NAME,
+                  y: (to.top - origin.top) / scale + TITLE_OFFSET_PX,
                 },
               ),
             }
           : [];
       });
-      setPaths(known =>
-        JSON.stringify(known) === JSON.stringify(next) ? known : next,
+      setPaths(previous =>
+        JSON.stringify(previous) === JSON.stringify(next) ? previous : next,
       );
     };
     measure();
@@ -73,6 +76,6 @@ export function useEdgePaths(
     observer.observe(element);
     cards.forEach(card => observer.observe(card));
     return () => observer.disconnect();
-  }, [container, wanted, scale]);
+  }, [container, edgesKey, scale]);
   return paths;
 }

@@ -4,7 +4,7 @@ import { promotionsFleetApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
 /** The response covers the whole fleet and rarely changes. */
-const EVERY = 5 * 60_000;
+const POLL_INTERVAL_MS = 5 * 60_000;
 
 /** Loads the options of the fleet filters. */
 export function useFleetChoices(): Polled<FleetChoices> {
@@ -12,6 +12,6 @@ export function useFleetChoices(): Polled<FleetChoices> {
   return usePolling({
     key: '',
     load: () => api.getFleetChoices(),
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
   });
 }

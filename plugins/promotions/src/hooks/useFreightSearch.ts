@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { LiveBoard } from './useBoard';
 
-const PAUSE = 250;
+const DEBOUNCE_MS = 250;
 
 /**
  * Searches all freight in the backend, including freight that is not loaded.
@@ -13,22 +13,22 @@ export function useFreightSearch(
   query: string,
 ): boolean {
   const text = query.trim();
-  const [answered, setAnswered] = useState('');
+  const [completedQuery, setCompletedQuery] = useState('');
   useEffect(() => {
     if (!text) {
       return undefined;
     }
-    let gone = false;
+    let cancelled = false;
     const timer = setTimeout(() => {
       // On failure, the loaded freight is still searched.
       find(text)
         .catch(() => undefined)
-        .then(() => !gone && setAnswered(text));
-    }, PAUSE);
+        .then(() => !cancelled && setCompletedQuery(text));
+    }, DEBOUNCE_MS);
     return () => {
-      gone = true;
+      cancelled = true;
       clearTimeout(timer);
     };
   }, [find, text]);
-  return text !== '' && answered !== text;
+  return text !== '' && completedQuery !== text;
 }

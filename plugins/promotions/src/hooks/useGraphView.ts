@@ -1,10 +1,14 @@
 import { useMemo, useState } from 'react';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { MANY, parallelStages, shownUpstreams } from '../lib/groups';
+import {
+  GROUPING_THRESHOLD,
+  parallelStages,
+  shownUpstreams,
+} from '../lib/groups';
 import { GraphLayout, layoutStages } from '../lib/layers';
 
 /** With more stages than this, the environment filter is shown. */
-const SOME = 6;
+const FILTER_THRESHOLD = 6;
 
 export interface GraphView {
   layout: GraphLayout;
@@ -18,7 +22,7 @@ export interface GraphView {
   isFilterable: boolean;
   setEnvironment(name: string | undefined): void;
   /** The first stage of the first expanded group. */
-  unfolded: string | undefined;
+  firstExpanded: string | undefined;
   expand(first: string): void;
   collapse(): void;
   /** Shows the card of a stage that is collapsed or filtered out. */
@@ -39,33 +43,34 @@ export function useGraphView(stages: BoardStage[]): GraphView {
     ];
     // The selected environment may have been removed.
     const chosen = environments.find(({ name }) => name === environment)?.name;
-    const wanted = stages.filter(
+    const filtered = stages.filter(
       stage => !chosen || stage.environment?.name === chosen,
     );
-    const all = wanted.length > MANY ? parallelStages(wanted) : [];
+    const all =
+      filtered.length > GROUPING_THRESHOLD ? parallelStages(filtered) : [];
     const groups = new Map(
       all
         .filter(([first]) => !expanded.has(first.name))
         .map(group => [group[0].name, group]),
     );
-    const standsFor = new Map(
+    const groupOf = new Map(
       [...groups].flatMap(([first, group]) =>
         group.map(({ name }) => [name, first]),
       ),
     );
-    const drawn = wanted.filter(
-      ({ name }) => (standsFor.get(name) ?? name) === name,
+    const drawn = filtered.filter(
+      ({ name }) => (groupOf.get(name) ?? name) === name,
     );
     const upstreams = shownUpstreams(
       stages,
-      new Set(wanted.map(({ name }) => name)),
+      new Set(filtered.map(({ name }) => name)),
     );
     const layout = layoutStages(
       drawn.map(({ name }) => ({
         name,
         upstreams: [
           ...new Set(
-            (upstreams.get(name) ?? []).map(up => standsFor.get(up) ?? up),
+            (upstreams.get(name) ?? []).map(up => groupOf.get(up) ?? up),
           ),
         ],
       })),
@@ -75,20 +80,24 @@ export function useGraphView(stages: BoardStage[]): GraphView {
       groups,
       environments,
       environment: chosen,
-      isDense: drawn.length > MANY,
-      isFilterable: environments.length > 1 && stages.length > SOME,
+      isDense: drawn.length > GROUPING_THRESHOLD,
+      isFilterable: environments.length > 1 && stages.length > FILTER_THRESHOLD,
       setEnvironment,
       unfolded: all.find(([first]) => expanded.has(first.name))?.[0].name,
-      expand: first => setExpanded(known => new Set(known).add(first)),
+      expand: first => setExpanded(previous => new Set(previous).add(first)),
       collapse: () => setExpanded(new Set()),
       reveal: stage => {
         const isIn = (some: BoardStage[]) =>
           some.some(({ name }) => name === stage);
-        if (!isIn(wanted)) {
+        if (!isIn(filtered)) {
           setEnvironment(undefined);
         }
-        const group = (isIn(wanted) ? all : parallelStages(stages)).find(isIn);
-        setExpanded(known => new Set(known).add(group?.[0].name ?? stage));
+        const group = (isIn(filtered) ? all : parallelStages(stages)).find(
+          isIn,
+        );
+        setExpanded(previous =>
+          new Set(previous).add(group?.[0].name ?? stage),
+        );
       },
     };
   }, [stages, environment, expanded]);

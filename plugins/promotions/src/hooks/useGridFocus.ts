@@ -8,22 +8,22 @@ import {
 } from 'react';
 import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 
-const LEAP = 10;
+const PAGE_STEP = 10;
 
 const MOVES: Record<string, [down: number, right: number] | undefined> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
-  PageUp: [-LEAP, 0],
-  PageDown: [LEAP, 0],
+  PageUp: [-PAGE_STEP, 0],
+  PageDown: [PAGE_STEP, 0],
   Home: [0, -Infinity],
   End: [0, Infinity],
   'Control+Home': [-Infinity, 0],
   'Control+End': [Infinity, 0],
 };
 
-const within = (index: number, count: number) =>
+const clamp = (index: number, count: number) =>
   Math.max(0, Math.min(index, count - 1));
 
 /** Roving tab stop for the grid. It stays with its pipeline when rows move. */
@@ -34,20 +34,20 @@ export function useGridFocus(options: {
   /** Scroll alignment of a cell that is focused by keyboard. */
   block: ScrollLogicalPosition;
   onToggle(row: MatrixRow): void;
-  onSweep(rows: MatrixRow[]): void;
+  onSelectRange(rows: MatrixRow[]): void;
 }) {
   const { grid, rows, widthOf } = options;
-  const [place, setPlace] = useState({ id: '', row: 0, column: 1 });
-  const found = rows.findIndex(({ pipelineId }) => pipelineId === place.id);
-  const row = found < 0 ? within(place.row, rows.length) : found;
-  const column = within(place.column, widthOf(rows[row]));
+  const [position, setPosition] = useState({ id: '', row: 0, column: 1 });
+  const found = rows.findIndex(({ pipelineId }) => pipelineId === position.id);
+  const row = found < 0 ? clamp(position.row, rows.length) : found;
+  const column = clamp(position.column, widthOf(rows[row]));
   const moveTo = (to: number, toColumn: number) =>
-    setPlace({ id: rows[to].pipelineId, row: to, column: toColumn });
+    setPosition({ id: rows[to].pipelineId, row: to, column: toColumn });
 
-  const byKey = useRef(false);
+  const movedByKeyboard = useRef(false);
   useLayoutEffect(() => {
-    if (byKey.current) {
-      byKey.current = false;
+    if (movedByKeyboard.current) {
+      movedByKeyboard.current = false;
       const cell = grid.current?.querySelector<HTMLElement>(
         `[data-row="${row}"] > :nth-child(${column + 1})`,
       );
@@ -75,12 +75,14 @@ export function useGridFocus(options: {
       ];
     if (move && !event.altKey) {
       event.preventDefault();
-      const to = within(row + move[0], rows.length);
+      const to = clamp(row + move[0], rows.length);
       if (event.shiftKey && to !== row) {
-        options.onSweep(rows.slice(Math.min(row, to), Math.max(row, to) + 1));
+        options.onSelectRange(
+          rows.slice(Math.min(row, to), Math.max(row, to) + 1),
+        );
       }
-      byKey.current = true;
-      moveTo(to, within(column + move[1], widthOf(rows[to])));
+      movedByKeyboard.current = true;
+      moveTo(to, clamp(column + move[1], widthOf(rows[to])));
     } else if (
       event.key === ' ' &&
       !(event.target instanceof HTMLInputElement)

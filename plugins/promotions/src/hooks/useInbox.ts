@@ -3,9 +3,9 @@ import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
-const EVERY = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 /** Maximum number of items per request. */
-const MOST = 100;
+const MAX_PAGE_SIZE = 100;
 
 export interface Inbox {
   items: InboxItem[];
@@ -21,7 +21,10 @@ export interface LinkedDecision {
 }
 
 /** Polls the approvals that are waiting for the signed-in user. */
-export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
+export function useInbox(
+  limit = MAX_PAGE_SIZE,
+  only?: LinkedDecision,
+): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
     key: JSON.stringify([only]),
@@ -29,7 +32,7 @@ export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
     load: async () => {
       if (only) {
         const { pipeline, stage, freight } = only;
-        const page = await api.listInbox({ limit: MOST, pipeline });
+        const page = await api.listInbox({ limit: MAX_PAGE_SIZE, pipeline });
         return {
           items: page.items.filter(
             item => item.stage === stage && item.freight.id === freight,
@@ -40,13 +43,13 @@ export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
       const { items, nextCursor } = await api.listInbox({ limit });
       return { items, more: nextCursor !== undefined };
     },
-    interval: () => EVERY,
-    same: (a, b) => withoutInstants(a) === withoutInstants(b),
+    interval: () => POLL_INTERVAL_MS,
+    same: (a, b) => withoutTimestamps(a) === withoutTimestamps(b),
   });
 }
 
 /** Ignores the evaluation time, which changes with every response. */
-function withoutInstants({ items, more }: Inbox): string {
+function withoutTimestamps({ items, more }: Inbox): string {
   return JSON.stringify([
     more,
     items.map(item => ({ ...item, decision: { ...item.decision, at: '' } })),

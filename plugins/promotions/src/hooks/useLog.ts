@@ -5,10 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useEffect, useRef, useState } from 'react';
 
-const EVERY = 1500;
-const EVERY_AFTER_ERROR = 5000;
+const POLL_INTERVAL_MS = 1500;
+const RETRY_INTERVAL_MS = 5000;
 /** Only the newest lines are retained. */
-const MOST = 2000;
+const MAX_LINES = 2000;
 
 /** Polls the log of a step for new lines until the step ends. */
 export function useLog(
@@ -28,32 +28,32 @@ export function useLog(
     let timer: ReturnType<typeof setTimeout> | undefined;
     let cursor: string | undefined;
     let lines: LogLine[] = [];
-    async function ask() {
-      let pause: number | undefined = EVERY;
+    async function poll() {
+      let delayMs: number | undefined = POLL_INTERVAL_MS;
       try {
         const page = await latest.current({ step, cursor });
         cursor = page.cursor ?? cursor;
-        lines = [...lines, ...page.items].slice(-MOST);
+        lines = [...lines, ...page.items].slice(-MAX_LINES);
         if (page.items.length > 0) {
           // More lines may already be available.
-          pause = 0;
+          delayMs = 0;
         } else if (page.ended) {
-          pause = undefined;
+          delayMs = undefined;
         }
         if (!stopped) {
           setState({ lines, loading: false });
         }
       } catch (error) {
-        pause = EVERY_AFTER_ERROR;
+        delayMs = RETRY_INTERVAL_MS;
         if (!stopped) {
           setState({ lines, loading: false, error: toError(error) });
         }
       }
-      if (!stopped && pause !== undefined) {
-        timer = setTimeout(ask, pause);
+      if (!stopped && delayMs !== undefined) {
+        timer = setTimeout(poll, delayMs);
       }
     }
-    ask();
+    poll();
     return () => {
       stopped = true;
       clearTimeout(timer);

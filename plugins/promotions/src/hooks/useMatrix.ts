@@ -16,7 +16,7 @@ import {
 import { usePolling } from './usePolling';
 import { useTexts } from './useTexts';
 
-const EVERY = 5000;
+const POLL_INTERVAL_MS = 5000;
 
 /**
  * Loads matrix rows as the user scrolls and polls the visible ones. Retains the
@@ -26,7 +26,7 @@ export function useMatrix(query: MatrixQuery) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
   const key = JSON.stringify(query);
-  const reading = useMemo(
+  const cache = useMemo(
     () => ({
       key,
       pages: new Array<MatrixPage>(),
@@ -37,9 +37,9 @@ export function useMatrix(query: MatrixQuery) {
   const { data, error, loading, refresh } = usePolling({
     key,
     load: async () => {
-      const known = reading.pages;
-      const pages = await refreshPages(api, query, known, reading.range);
-      reading.pages = pages;
+      const cachedPages = cache.pages;
+      const pages = await refreshPages(api, query, cachedPages, cache.range);
+      cache.pages = pages;
       return {
         key,
         order: query.order,
@@ -47,18 +47,18 @@ export function useMatrix(query: MatrixQuery) {
         columns: columnsOf(pages),
         more: pages.at(-1)?.nextCursor !== undefined,
         catchingUp: pages.some(
-          page => page.catchingUp && !known.includes(page),
+          page => page.catchingUp && !cachedPages.includes(page),
         ),
       };
     },
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
   });
   const shown = useRef(data);
   if (!loading) {
     shown.current = data;
   }
 
-  const onSight = useCallback(
+  const onVisibleRangeChange = useCallback(
     ({ start, end }: RowRange) => {
       const range = {
         start: Math.floor(start / PAGE_ROWS) * PAGE_ROWS,
@@ -66,15 +66,15 @@ export function useMatrix(query: MatrixQuery) {
         end: Math.ceil(end / PAGE_ROWS + 0.5) * PAGE_ROWS,
       };
       const isNew =
-        range.start < reading.range.start || range.end > reading.range.end;
+        range.start < cache.range.start || range.end > cache.range.end;
       if (!loading) {
-        reading.range = range;
+        cache.range = range;
         if (isNew) {
           refresh();
         }
       }
     },
-    [reading, loading, refresh],
+    [cache, loading, refresh],
   );
 
   async function loadAll() {
@@ -84,5 +84,12 @@ export function useMatrix(query: MatrixQuery) {
     }
     return rows;
   }
-  return { data: shown.current, error, loading, refresh, onSight, loadAll };
+  return {
+    data: shown.current,
+    error,
+    loading,
+    refresh,
+    onSight: onVisibleRangeChange,
+    loadAll,
+  };
 }

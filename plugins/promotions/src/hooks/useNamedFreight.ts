@@ -2,16 +2,21 @@ import { useEffect, useRef } from 'react';
 import { LiveBoard } from './useBoard';
 
 /** Freight older than this many pages is shown by its ID. */
-const MOST_PAGES = 5;
+const MAX_PAGES = 5;
 
 /** Loads older freight until all of the given IDs are available. */
 export function useNamedFreight(live: LiveBoard, ids: string[]): void {
   const { hasOlder, loadingOlder, loadOlder, freightById } = live;
-  const asked = useRef(0);
+  const loadedPages = useRef(0);
   const isMissing = ids.some(id => !freightById.has(id));
   useEffect(() => {
-    if (isMissing && hasOlder && !loadingOlder && asked.current < MOST_PAGES) {
-      asked.current++;
+    if (
+      isMissing &&
+      hasOlder &&
+      !loadingOlder &&
+      loadedPages.current < MAX_PAGES
+    ) {
+      loadedPages.current++;
       loadOlder();
     }
   }, [isMissing, hasOlder, loadingOlder, loadOlder]);

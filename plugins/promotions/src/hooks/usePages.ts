@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { Page } from '@promotions/backstage-plugin-promotions-common';
 import { Polled, usePolling } from './usePolling';
 
-const EVERY = 15_000;
-const PAGE = 50;
+const POLL_INTERVAL_MS = 15_000;
+const DEFAULT_PAGE_SIZE = 50;
 
 interface Loaded<T> {
   items: T[];
@@ -28,9 +28,9 @@ export function usePages<T>(
     size?: number;
   } = {},
 ): Pages<T> {
-  const { key = '', size = PAGE } = options;
-  const [asked, setAsked] = useState({ key, pages: 1 });
-  const pages = asked.key === key ? asked.pages : 1;
+  const { key = '', size = DEFAULT_PAGE_SIZE } = options;
+  const [requested, setRequested] = useState({ key, pages: 1 });
+  const pages = requested.key === key ? requested.pages : 1;
   const polled = usePolling({
     key,
     revision: `${pages} ${size}`,
@@ -38,19 +38,19 @@ export function usePages<T>(
       const items: T[] = [];
       let cursor: string | undefined;
       for (let page = 0; page < pages && (page === 0 || cursor); page++) {
-        const answer = await load({ limit: size, cursor });
-        items.push(...answer.items);
-        cursor = answer.nextCursor;
+        const response = await load({ limit: size, cursor });
+        items.push(...response.items);
+        cursor = response.nextCursor;
       }
       return { items, more: cursor !== undefined };
     },
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
   return {
     ...polled,
     loadMore: polled.data?.more
-      ? () => setAsked({ key, pages: pages + 1 })
+      ? () => setRequested({ key, pages: pages + 1 })
       : undefined,
   };
 }

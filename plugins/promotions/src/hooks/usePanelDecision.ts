@@ -3,7 +3,7 @@ import {
   BoardStage,
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { companionsIn, isAbout } from '../lib/together';
+import { companionsIn, isDecisionFor } from '../lib/freightSets';
 import { StageDecisions, useDecisions } from './useDecisions';
 
 /**
@@ -20,12 +20,12 @@ export function usePanelDecision(options: {
   const { board, stage, chosen } = options;
   const suggestion = stage?.suggestion;
   const own = stage && chosen?.byStage.get(stage.name);
-  const waits = chosen
+  const queued = chosen
     ? stage?.queue.find(({ freight }) => own && freight.includes(own.freight))
     : stage?.queue[0];
-  const inSet = own && !waits && companionsIn(suggestion, own.freight);
-  const known = chosen && !inSet ? own : suggestion;
-  const isKnown = known && waits && isAbout(known, waits.freight);
-  const waiting = useDecisions(board, isKnown ? undefined : waits);
-  return stage && (waiting.byStage.get(stage.name) ?? known);
+  const inSet = own && !queued && companionsIn(suggestion, own.freight);
+  const loaded = chosen && !inSet ? own : suggestion;
+  const isLoaded = loaded && queued && isDecisionFor(loaded, queued.freight);
+  const waiting = useDecisions(board, isLoaded ? undefined : queued);
+  return stage && (waiting.byStage.get(stage.name) ?? loaded);
 }

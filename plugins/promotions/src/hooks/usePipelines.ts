@@ -4,9 +4,9 @@ import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
 /** The list changes only when pipeline documents do. */
-const EVERY = 15_000;
+const POLL_INTERVAL_MS = 15_000;
 /** Maximum number of pipelines on an entity's tab. */
-const MOST = 100;
+const MAX_PIPELINES = 100;
 
 /** Polls the pipelines of an entity, excluding archived ones. */
 export function usePipelines(entityRef: string): Polled<PipelineSummary[]> {
@@ -14,10 +14,13 @@ export function usePipelines(entityRef: string): Polled<PipelineSummary[]> {
   return usePolling({
     key: entityRef,
     load: async () => {
-      const { items } = await api.listPipelines({ entityRef, limit: MOST });
+      const { items } = await api.listPipelines({
+        entityRef,
+        limit: MAX_PIPELINES,
+      });
       return items.filter(pipeline => pipeline.state !== 'Archived');
     },
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
 }

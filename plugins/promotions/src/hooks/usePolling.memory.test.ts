@@ -5,11 +5,11 @@ import { act, renderHook } from '@testing-library/react';
 import { usePolling } from './usePolling';
 
 it('does not retain unchanged responses', async () => {
-  const answers: WeakRef<object>[] = [];
+  const responses: WeakRef<object>[] = [];
   const load = async () => {
-    const answer = {};
-    answers.push(new WeakRef(answer));
-    return answer;
+    const response = {};
+    responses.push(new WeakRef(response));
+    return response;
   };
   const { result } = renderHook(() =>
     usePolling({
@@ -19,14 +19,14 @@ it('does not retain unchanged responses', async () => {
       same: () => true,
     }),
   );
-  for (let turn = 0; turn < 100; turn++) {
+  for (let i = 0; i < 100; i++) {
     await act(async () => result.current.refresh());
   }
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
 
-  const kept = answers.flatMap(answer => answer.deref() ?? []);
-  expect(answers).toHaveLength(101);
-  expect(kept).toContain(result.current.data);
-  expect(kept.length).toBeLessThan(10);
+  const retained = responses.flatMap(response => response.deref() ?? []);
+  expect(responses).toHaveLength(101);
+  expect(retained).toContain(result.current.data);
+  expect(retained.length).toBeLessThan(10);
 });

@@ -10,7 +10,7 @@ function show(state: DocumentVisibilityState) {
   });
 }
 
-const pass = (ms: number) =>
+const advance = (ms: number) =>
   act(async () => {
     await jest.advanceTimersByTimeAsync(ms);
   });
@@ -38,10 +38,10 @@ describe('polling', () => {
     const load = jest.fn().mockResolvedValue('one');
     const { result } = poll(load);
     expect(result.current.loading).toBe(true);
-    await pass(0);
+    await advance(0);
     expect(result.current).toMatchObject({ data: 'one', loading: false });
     load.mockResolvedValue('two');
-    await pass(3000);
+    await advance(3000);
     expect(result.current.data).toBe('two');
     expect(load).toHaveBeenCalledTimes(2);
   });
@@ -49,34 +49,34 @@ describe('polling', () => {
   it('pauses while the page is hidden and resumes when it is visible', async () => {
     const load = jest.fn().mockResolvedValue('one');
     poll(load);
-    await pass(0);
+    await advance(0);
     show('hidden');
-    await pass(60_000);
+    await advance(60_000);
     expect(load).toHaveBeenCalledTimes(1);
     show('visible');
-    await pass(0);
+    await advance(0);
     expect(load).toHaveBeenCalledTimes(2);
   });
 
   it('retains the last data while requests fail and clears the error on success', async () => {
     const load = jest.fn().mockResolvedValueOnce('one');
     const { result } = poll(load);
-    await pass(0);
+    await advance(0);
     load.mockRejectedValueOnce(new Error('gone'));
-    await pass(3000);
+    await advance(3000);
     expect(result.current).toMatchObject({
       data: 'one',
       error: expect.objectContaining({ message: 'gone' }),
     });
     load.mockResolvedValue('two');
-    await pass(6000);
+    await advance(6000);
     expect(result.current).toMatchObject({ data: 'two', error: undefined });
   });
 
   it('backs off while requests fail', async () => {
     const load = jest.fn().mockRejectedValue(new Error('gone'));
     poll(load);
-    await pass(60_000);
+    await advance(60_000);
     // At 0, 6, 18 and 42 seconds.
     expect(load).toHaveBeenCalledTimes(4);
   });
@@ -84,14 +84,14 @@ describe('polling', () => {
   it('stops when the interval is undefined', async () => {
     const load = jest.fn().mockResolvedValue('ended');
     poll(load, data => (data === 'ended' ? undefined : 3000));
-    await pass(60_000);
+    await advance(60_000);
     expect(load).toHaveBeenCalledTimes(1);
   });
 
   it('coalesces refreshes while a request is in flight', async () => {
-    const answers: Array<(answer: string) => void> = [];
+    const resolvers: Array<(value: string) => void> = [];
     const load = jest.fn(
-      () => new Promise<string>(resolve => answers.push(resolve)),
+      () => new Promise<string>(resolve => resolvers.push(resolve)),
     );
     const { result } = poll(load);
     act(() => {
@@ -99,23 +99,23 @@ describe('polling', () => {
       result.current.refresh();
     });
     expect(load).toHaveBeenCalledTimes(1);
-    answers[0]('one');
-    await pass(0);
+    resolvers[0]('one');
+    await advance(0);
     expect(load).toHaveBeenCalledTimes(2);
   });
 
   it('ignores the response for a previous key', async () => {
-    const answers: Array<(answer: string) => void> = [];
+    const resolvers: Array<(value: string) => void> = [];
     const load = jest.fn(
-      () => new Promise<string>(resolve => answers.push(resolve)),
+      () => new Promise<string>(resolve => resolvers.push(resolve)),
     );
     const { result, rerender } = poll(load);
     rerender({ key: 'b' });
-    answers[0]('of a');
-    await pass(0);
+    resolvers[0]('of a');
+    await advance(0);
     expect(result.current.data).toBeUndefined();
-    answers[1]('of b');
-    await pass(0);
+    resolvers[1]('of b');
+    await advance(0);
     expect(result.current.data).toBe('of b');
   });
 
@@ -129,9 +129,9 @@ describe('polling', () => {
         same: (a, b) => a[0] === b[0],
       }),
     );
-    await pass(0);
+    await advance(0);
     const first = result.current.data;
-    await pass(3000);
+    await advance(3000);
     expect(load).toHaveBeenCalledTimes(2);
     expect(result.current.data).toBe(first);
   });
@@ -139,9 +139,9 @@ describe('polling', () => {
   it('stops on unmount', async () => {
     const load = jest.fn().mockResolvedValue('one');
     const { unmount } = poll(load);
-    await pass(0);
+    await advance(0);
     unmount();
-    await pass(60_000);
+    await advance(60_000);
     expect(load).toHaveBeenCalledTimes(1);
   });
 });

@@ -2,7 +2,7 @@ import { toError } from '@backstage/errors';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useCallback, useEffect, useRef, useState } from 'react';
 
-const LONGEST_PAUSE = 30_000;
+const MAX_BACKOFF_MS = 30_000;
 
 export interface Polled<T> {
   /** The latest response. Retained while later requests fail. */
@@ -43,67 +43,70 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
   const [state, setState] = useState<State<T>>({ key });
   const latest = useRef(options);
   latest.current = options;
-  const askNow = useRef<() => void>(() => {});
+  const pollNow = useRef<() => void>(() => {});
 
   useEffect(() => {
     if (!enabled) {
       return undefined;
     }
     let stopped = false;
-    let asking = false;
-    let askAgain = false;
+    let inFlight = false;
+    let pollAgain = false;
     let failures = 0;
-    let answer: T | undefined;
+    let lastData: T | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
 
     function schedule() {
       clearTimeout(timer);
-      const pause = latest.current.interval(answer);
-      if (pause !== undefined && document.visibilityState !== 'hidden') {
+      const delayMs = latest.current.interval(lastData);
+      if (delayMs !== undefined && document.visibilityState !== 'hidden') {
         timer = setTimeout(
-          ask,
+          poll,
           failures
-            ? backoffDelay(failures, { initialMs: pause, maxMs: LONGEST_PAUSE })
-            : pause,
+            ? backoffDelay(failures, {
+                initialMs: delayMs,
+                maxMs: MAX_BACKOFF_MS,
+              })
+            : delayMs,
         );
       }
     }
-    async function ask() {
+    async function poll() {
       clearTimeout(timer);
-      if (asking) {
-        askAgain = true;
+      if (inFlight) {
+        pollAgain = true;
         return;
       }
-      asking = true;
+      inFlight = true;
       try {
         const data = await latest.current.load();
         // Compare outside of `setState`: React retains a no-op update, with its
         // response, until the next render, which may be hours away.
-        const isShown =
+        const isUnchanged =
           failures === 0 &&
-          answer !== undefined &&
-          latest.current.same?.(answer, data);
+          lastData !== undefined &&
+          latest.current.same?.(lastData, data);
         failures = 0;
-        answer = data;
-        if (!stopped && !isShown) {
+        lastData = data;
+        if (!stopped && !isUnchanged) {
           setState({ key, data });
         }
       } catch (e) {
         failures++;
         const error = toError(e);
         if (!stopped) {
-          setState(known =>
-            known.key === key ? { ...known, error } : { key, error },
+          setState(previous =>
+            previous.key === key ? { ...previous, error } : { key, error },
           );
         }
       }
-      asking = false;
+      inFlight = false;
       if (stopped) {
         return;
       }
-      if (askAgain) {
-        askAgain = false;
-        ask();
+      if (pollAgain) {
+        pollAgain = false;
+        poll();
       } else {
         schedule();
       }
@@ -112,22 +115,22 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       if (document.visibilityState === 'hidden') {
         clearTimeout(timer);
       } else {
-        ask();
+        poll();
       }
     };
 
-    askNow.current = ask;
+    pollNow.current = poll;
     document.addEventListener('visibilitychange', onVisibility);
-    ask();
+    poll();
     return () => {
       stopped = true;
-      askNow.current = () => {};
+      pollNow.current = () => {};
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', onVisibility);
     };
   }, [key, revision, enabled]);
 
-  const refresh = useCallback(() => askNow.current(), []);
+  const refresh = useCallback(() => pollNow.current(), []);
   const current = state.key === key ? state : { key };
   return {
     data: current.data,

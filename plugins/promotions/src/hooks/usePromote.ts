@@ -58,7 +58,7 @@ export function usePromote(options: {
   const offer = decision && OFFERS[decision.verdict];
 
   useEffect(() => {
-    let gone = false;
+    let cancelled = false;
     setDecision(undefined);
     setError(undefined);
     setChanged(false);
@@ -72,13 +72,13 @@ export function usePromote(options: {
       })
       .then(
         preview => {
-          if (!gone) {
+          if (!cancelled) {
             setDecision(preview.decision);
             setSteps(preview.steps);
           }
         },
         e => {
-          if (gone) {
+          if (cancelled) {
             return;
           }
           if (isRefusal(e)) {
@@ -89,7 +89,7 @@ export function usePromote(options: {
         },
       );
     return () => {
-      gone = true;
+      cancelled = true;
     };
   }, [api, pipelineId, stage, freight, others]);
 

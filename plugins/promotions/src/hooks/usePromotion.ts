@@ -1,13 +1,13 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
-import { isUnderWay, releaseOf } from '../lib/release';
+import { isInProgress, releaseOf } from '../lib/release';
 import { Polled, usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
-const EVERY = 2000;
+const POLL_INTERVAL_MS = 2000;
 /** A finished promotion can still be verified again or rolled back. */
-const EVERY_ENDED = 15_000;
+const FINISHED_POLL_INTERVAL_MS = 15_000;
 
 /** Polls a promotion with its steps and stage run. */
 export function usePromotion(id: string): Polled<PromotionDetails> {
@@ -17,9 +17,9 @@ export function usePromotion(id: string): Polled<PromotionDetails> {
     load: () => api.getPromotion(id),
     interval: promotion =>
       promotion &&
-      !isUnderWay(releaseOf(promotion, promotion.run).outcome.state)
-        ? EVERY_ENDED
-        : EVERY,
+      !isInProgress(releaseOf(promotion, promotion.run).outcome.state)
+        ? FINISHED_POLL_INTERVAL_MS
+        : POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
   useSignalledRefresh(polled.data?.pipeline.id, polled.refresh);

@@ -6,9 +6,9 @@ import { Release, releaseOf } from '../lib/release';
 import { Pages, usePages } from './usePages';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
-const PAGE = 10;
+const PAGE_SIZE = 10;
 /** Maximum page size of the API. */
-const MOST = 100;
+const MAX_PAGE_SIZE = 100;
 
 /** Polls the releases of a pipeline or stage, newest first. */
 export function useReleases(
@@ -26,14 +26,17 @@ export function useReleases(
     async query => {
       // Request the stage runs once for all pages.
       if (!query.cursor || !runs.current) {
-        runs.current = api.listRuns(pipelineId, { stage, limit: MOST });
+        runs.current = api.listRuns(pipelineId, {
+          stage,
+          limit: MAX_PAGE_SIZE,
+        });
       }
-      const [page, followed] = await Promise.all([
+      const [page, runPage] = await Promise.all([
         api.listPromotions(pipelineId, { ...query, stage }),
         runs.current,
       ]);
       const byPromotion = new Map(
-        followed.items.map(run => [run.promotionId, run]),
+        runPage.items.map(run => [run.promotionId, run]),
       );
       return {
         ...page,
@@ -44,7 +47,7 @@ export function useReleases(
     },
     {
       key: JSON.stringify([pipelineId, stage]),
-      size: searching ? MOST : PAGE,
+      size: searching ? MAX_PAGE_SIZE : PAGE_SIZE,
     },
   );
   useSignalledRefresh(pipelineId, pages.refresh);

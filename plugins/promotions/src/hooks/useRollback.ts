@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
-import { companionsIn } from '../lib/together';
+import { companionsIn } from '../lib/freightSets';
 import { useAction } from './useAction';
 
 /**
@@ -19,22 +19,22 @@ export function useRollback(pipelineId: string) {
   const [stage, setStage] = useState<string>();
   const rollBack = useCallback(
     async (
-      wanted: { stage: BoardStage; freight: string; reason: string },
+      input: { stage: BoardStage; freight: string; reason: string },
       onDone: (response: CreatePromotionResponse) => void,
     ) => {
-      const { name, rollback, current } = wanted.stage;
-      const about = {
-        ...wanted,
+      const { name, rollback, current } = input.stage;
+      const request = {
+        ...input,
         stage: name,
         rollback: true,
-        with: companionsIn(rollback, wanted.freight),
+        with: companionsIn(rollback, input.freight),
         // Excludes incoming freight, so that one click cannot undo a fix.
         seen: current.map(({ freight }) => freight),
       };
       setStage(name);
       await run(async () =>
         onDone(
-          await api.createPromotion(pipelineId, about, {
+          await api.createPromotion(pipelineId, request, {
             idempotencyKey: newIdempotencyKey(),
           }),
         ),

@@ -11,12 +11,12 @@ export function useRowSelection(filter: string) {
   }
   const select = useCallback(
     (rows: MatrixRow[], isSelected: boolean) =>
-      setState(known => {
+      setState(previous => {
         // A response may arrive after the filter has changed.
-        if (known.filter !== filter) {
-          return known;
+        if (previous.filter !== filter) {
+          return previous;
         }
-        const next = new Map(known.rows);
+        const next = new Map(previous.rows);
         for (const row of rows) {
           if (isSelected) {
             next.set(row.pipelineId, row);

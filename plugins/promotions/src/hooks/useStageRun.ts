@@ -4,9 +4,9 @@ import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
-const EVERY = 2000;
+const POLL_INTERVAL_MS = 2000;
 /** Another user may rerun a finished run. */
-const EVERY_ENDED = 15_000;
+const FINISHED_POLL_INTERVAL_MS = 15_000;
 
 /** Polls a stage run with its tasks. Disabled if `id` is undefined. */
 export function useStageRun(id: string | undefined): Polled<StageRunDetails> {
@@ -15,7 +15,10 @@ export function useStageRun(id: string | undefined): Polled<StageRunDetails> {
     key: id ?? '',
     enabled: id !== undefined,
     load: () => api.getRun(id!),
-    interval: run => (run?.state === 'Progressing' ? EVERY : EVERY_ENDED),
+    interval: run =>
+      run?.state === 'Progressing'
+        ? POLL_INTERVAL_MS
+        : FINISHED_POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
   useSignalledRefresh(polled.data?.pipeline.id, polled.refresh);

@@ -1,4 +1,4 @@
-import { useAddress } from './useAddress';
+import { useQueryParams } from './useQueryParams';
 
 export interface TabState {
   pipeline?: string;
@@ -17,7 +17,7 @@ export interface TabState {
  * shared.
  */
 export function useTabState(): [TabState, (change: Partial<TabState>) => void] {
-  const [params, change] = useAddress();
+  const [params, change] = useQueryParams();
   return [
     {
       pipeline: params.get('pipeline') ?? undefined,

@@ -4,7 +4,7 @@ import { promotionsApiRef } from '../api';
 import { taskHasEnded } from '../lib/stageRun';
 import { Polled, usePolling } from './usePolling';
 
-const EVERY = 2000;
+const POLL_INTERVAL_MS = 2000;
 
 /** Polls a task with its steps until it finishes. */
 export function useTask(id: string): Polled<TaskDetails> {
@@ -12,7 +12,8 @@ export function useTask(id: string): Polled<TaskDetails> {
   return usePolling({
     key: id,
     load: () => api.getTask(id),
-    interval: task => (task && taskHasEnded(task) ? undefined : EVERY),
+    interval: task =>
+      task && taskHasEnded(task) ? undefined : POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
 }

@@ -17,6 +17,6 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Re-renders the component at the given interval. */
-export function useTick(every: number): void {
-  useSyncExternalStore(subscribe, () => Math.floor(Date.now() / every));
+export function useTick(intervalMs: number): void {
+  useSyncExternalStore(subscribe, () => Math.floor(Date.now() / intervalMs));
 }

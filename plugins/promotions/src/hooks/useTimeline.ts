@@ -4,18 +4,18 @@ import { promotionsApiRef } from '../api';
 import { Pages, usePages } from './usePages';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
-const PAGE = 20;
+const PAGE_SIZE = 20;
 
 /** Polls the timeline of a pipeline or stage, newest first. */
 export function useTimeline(
   pipelineId: string,
-  about: { stage?: string; freight?: string },
+  filter: { stage?: string; freight?: string },
 ): Pages<TimelineEntry> {
   const api = useApi(promotionsApiRef);
-  const { stage, freight } = about;
+  const { stage, freight } = filter;
   const pages = usePages(
     query => api.listTimeline(pipelineId, { ...query, stage, freight }),
-    { key: JSON.stringify([pipelineId, stage, freight]), size: PAGE },
+    { key: JSON.stringify([pipelineId, stage, freight]), size: PAGE_SIZE },
   );
   useSignalledRefresh(pipelineId, pages.refresh);
   return pages;

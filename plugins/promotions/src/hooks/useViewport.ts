@@ -2,7 +2,7 @@ import { RefObject, useEffect, useState } from 'react';
 import { Viewport } from '../lib/visibleRange';
 
 /** Used until the element is measured. */
-const UNMEASURED = 1200;
+const DEFAULT_SIZE_PX = 1200;
 
 /** Tracks the scroll offset and visible size of an element. */
 export function useViewport(
@@ -11,7 +11,7 @@ export function useViewport(
 ): Viewport {
   const [viewport, setViewport] = useState<Viewport>({
     offset: 0,
-    size: UNMEASURED,
+    size: DEFAULT_SIZE_PX,
   });
   useEffect(() => {
     const element = ref.current;
@@ -23,7 +23,7 @@ export function useViewport(
         offset: direction === 'down' ? element.scrollTop : element.scrollLeft,
         size:
           (direction === 'down' ? element.clientHeight : element.clientWidth) ||
-          UNMEASURED,
+          DEFAULT_SIZE_PX,
       });
     measure();
     element.addEventListener('scroll', measure, { passive: true });

@@ -1,13 +1,13 @@
 import { RefObject, useLayoutEffect, useState } from 'react';
 
 /** Minimum column width and gap in pixels. Must match the style sheet. */
-const COLUMN = 220;
+const MIN_COLUMN_WIDTH = 220;
 const GAP = 36;
 const STEPS = [0.5, 0.65, 0.8, 1, 1.25];
 /** Below this scale text is hard to read, so the columns wrap instead. */
-const READABLE = 0.8;
+const MIN_READABLE_SCALE = 0.8;
 /** Below this width the stages are stacked and not scaled. */
-const NARROW = 620;
+const NARROW_WIDTH = 620;
 
 export interface Zoom {
   scale: number;
@@ -19,7 +19,7 @@ export interface Zoom {
   perRow: number | undefined;
   isNarrow: boolean;
   /** Whether to show the zoom controls. */
-  isOffered: boolean;
+  showControls: boolean;
   isFitted: boolean;
   fit(): void;
   change(by: 1 | -1): void;
@@ -34,13 +34,15 @@ export function useZoom(
   track: RefObject<HTMLElement>,
   columns: number,
 ): Zoom {
-  const [room, setRoom] = useState(Infinity);
-  const [drawn, setDrawn] = useState(0);
+  const [availableWidth, setAvailableWidth] = useState(Infinity);
+  const [contentHeight, setContentHeight] = useState(0);
   const [chosen, setChosen] = useState<number>();
   useLayoutEffect(() => {
     const measure = () => {
-      setRoom((frame.current && widthWithin(frame.current)) || Infinity);
-      setDrawn(track.current?.offsetHeight ?? 0);
+      setAvailableWidth(
+        (frame.current && widthWithin(frame.current)) || Infinity,
+      );
+      setContentHeight(track.current?.offsetHeight ?? 0);
     };
     measure();
     if (typeof ResizeObserver === 'undefined') {
@@ -53,21 +55,27 @@ export function useZoom(
     return () => observer.disconnect();
   }, [frame, track]);
 
-  const needed = columns * COLUMN + (columns - 1) * GAP;
-  const isNarrow = room < NARROW;
-  const isLong = !isNarrow && room / needed < READABLE;
-  const fitted = isLong ? 1 : Math.min(1, room / needed);
+  const requiredWidth = columns * MIN_COLUMN_WIDTH + (columns - 1) * GAP;
+  const isNarrow = availableWidth < NARROW_WIDTH;
+  const isLong =
+    !isNarrow && availableWidth / requiredWidth < MIN_READABLE_SCALE;
+  const fitted = isLong ? 1 : Math.min(1, availableWidth / requiredWidth);
   const scale = isNarrow ? 1 : chosen ?? fitted;
   const isScaled = scale !== 1;
-  const fitting = Math.floor((room / scale + GAP) / (COLUMN + GAP));
+  const fitting = Math.floor(
+    (availableWidth / scale + GAP) / (MIN_COLUMN_WIDTH + GAP),
+  );
   const perRow = isLong && fitting < columns ? fitting : undefined;
   return {
     scale,
     perRow,
     isNarrow,
-    width: isScaled ? Math.max(perRow ? 0 : needed, room / scale) : undefined,
-    height: isScaled ? drawn * scale : undefined,
-    isOffered: !isNarrow && (needed > room || chosen !== undefined),
+    width: isScaled
+      ? Math.max(perRow ? 0 : requiredWidth, availableWidth / scale)
+      : undefined,
+    height: isScaled ? contentHeight * scale : undefined,
+    showControls:
+      !isNarrow && (requiredWidth > availableWidth || chosen !== undefined),
     isFitted: chosen === undefined,
     fit: () => setChosen(undefined),
     change: by => {

@@ -3,7 +3,7 @@ import {
   createRoutableExtension,
 } from '@backstage/core-plugin-api';
 import { PromotionsSidebarItem as SidebarItem } from '../components/PromotionsSidebarItem';
-import { inOldApp } from './inOldApp';
+import { withLegacyCompat } from './withLegacyCompat';
 import { promotionsPlugin } from './plugin';
 
 /**
@@ -15,7 +15,7 @@ export const PromotionsPage = promotionsPlugin.provide(
   createRoutableExtension({
     name: 'PromotionsPage',
     component: () =>
-      import('./PromotionsPage').then(m => inOldApp(m.PromotionsPage)),
+      import('./PromotionsPage').then(m => withLegacyCompat(m.PromotionsPage)),
     mountPoint: promotionsPlugin.routes.root,
   }),
 );
@@ -31,7 +31,7 @@ export const EntityPromotionsContent = promotionsPlugin.provide(
     component: {
       lazy: () =>
         import('../components/PromotionsTab').then(m =>
-          inOldApp(m.PromotionsTab),
+          withLegacyCompat(m.PromotionsTab),
         ),
     },
   }),
@@ -48,7 +48,7 @@ export const EntityPromotionsCard = promotionsPlugin.provide(
     component: {
       lazy: () =>
         import('../components/OverviewCard').then(m =>
-          inOldApp(m.OverviewCard),
+          withLegacyCompat(m.OverviewCard),
         ),
     },
   }),
@@ -65,7 +65,7 @@ export const EntityDeliveryMetricsCard = promotionsPlugin.provide(
     component: {
       lazy: () =>
         import('../components/Delivery/Summary').then(m =>
-          inOldApp(m.GroupDeliveryCard),
+          withLegacyCompat(m.GroupDeliveryCard),
         ),
     },
   }),
@@ -79,6 +79,6 @@ export const EntityDeliveryMetricsCard = promotionsPlugin.provide(
 export const PromotionsSidebarItem = promotionsPlugin.provide(
   createComponentExtension({
     name: 'PromotionsSidebarItem',
-    component: { sync: inOldApp(SidebarItem) },
+    component: { sync: withLegacyCompat(SidebarItem) },
   }),
 );

@@ -12,34 +12,34 @@ import {
 } from '../__testUtils__/build';
 import {
   approvalActions,
-  askedApprovals,
-  AskedApproval,
-  askedPeople,
+  gateApprovals,
+  GateApproval,
+  approversOf,
   missingApprovals,
   requesterOf,
 } from './approvals';
 
 const jane = { ref: JANE, belongsTo: new Set([JANE, RELEASE]) };
 
-function asked(
+function gateApproval(
   progress: Parameters<typeof makeApprovalRequirement>[0] = {},
-  gate: Partial<AskedApproval['gate']> = {},
-): AskedApproval {
+  gate: Partial<GateApproval['gate']> = {},
+): GateApproval {
   const { id, gate: plain } = makeApprovalGate();
   return {
     id,
-    gate: { ...(plain as AskedApproval['gate']), ...gate },
+    gate: { ...(plain as GateApproval['gate']), ...gate },
     requirement: makeApprovalRequirement(progress),
     early: [],
   };
 }
 
 function actions(
-  item: AskedApproval,
+  item: GateApproval,
   changes: Partial<Parameters<typeof approvalActions>[0]> = {},
 ) {
   return approvalActions({
-    asked: item,
+    gateApproval: item,
     me: jane,
     owners: [],
     permitted: true,
@@ -51,7 +51,7 @@ function actions(
 
 describe('approvalActions', () => {
   it('lets approvers approve or reject', () => {
-    expect(actions(asked())).toEqual({
+    expect(actions(gateApproval())).toEqual({
       approve: true,
       reject: true,
       mine: undefined,
@@ -59,7 +59,7 @@ describe('approvalActions', () => {
   });
 
   it('allows nothing without the permission', () => {
-    expect(actions(asked(), { permitted: false })).toEqual({
+    expect(actions(gateApproval(), { permitted: false })).toEqual({
       approve: false,
       reject: false,
       why: 'forbidden',
@@ -68,12 +68,14 @@ describe('approvalActions', () => {
 
   it('allows nothing for users who are not approvers', () => {
     expect(
-      actions(asked(), { me: { ref: JANE, belongsTo: new Set([JANE]) } }),
+      actions(gateApproval(), {
+        me: { ref: JANE, belongsTo: new Set([JANE]) },
+      }),
     ).toMatchObject({ approve: false, reject: false, why: 'notAsked' });
   });
 
   it('allows any permitted user when the gate lists no approvers', () => {
-    const item = asked({}, { from: [] });
+    const item = gateApproval({}, { from: [] });
     item.requirement!.who = ['permission:promotions.gate.approve'];
     expect(
       actions(item, { me: { ref: JANE, belongsTo: new Set([JANE]) } }).approve,
@@ -81,8 +83,11 @@ describe('approvalActions', () => {
   });
 
   it('resolves the entity owner before the gate is evaluated', () => {
-    const item = { ...asked({}, { from: ['owner'] }), requirement: undefined };
-    expect(askedPeople(item, [RELEASE])).toEqual([RELEASE]);
+    const item = {
+      ...gateApproval({}, { from: ['owner'] }),
+      requirement: undefined,
+    };
+    expect(approversOf(item, [RELEASE])).toEqual([RELEASE]);
     expect(actions(item, { owners: [RELEASE] }).approve).toBe(true);
     expect(actions(item, { owners: ['group:default/web'] }).approve).toBe(
       false,
@@ -90,27 +95,31 @@ describe('approvalActions', () => {
   });
 
   it('prevents self-approval', () => {
-    expect(actions(asked(), { requestedBy: 'User:default/Jane' })).toEqual({
+    expect(
+      actions(gateApproval(), { requestedBy: 'User:default/Jane' }),
+    ).toEqual({
       approve: false,
       reject: true,
       mine: undefined,
       why: 'ownRequest',
     });
     expect(
-      actions(asked({}, { preventSelfApproval: false }), { requestedBy: JANE }),
+      actions(gateApproval({}, { preventSelfApproval: false }), {
+        requestedBy: JANE,
+      }),
     ).toMatchObject({ approve: true });
-    expect(actions(asked(), { requestedBy: BOB }).approve).toBe(true);
+    expect(actions(gateApproval(), { requestedBy: BOB }).approve).toBe(true);
   });
 
   it('lets users change or withdraw their decision', () => {
     const mine = makeApproval(JANE);
-    expect(actions(asked({ approvals: [mine] }))).toEqual({
+    expect(actions(gateApproval({ approvals: [mine] }))).toEqual({
       approve: false,
       reject: true,
       mine,
     });
     const rejection = makeApproval(JANE, { decision: 'reject' });
-    expect(actions(asked({ rejections: [rejection] }))).toEqual({
+    expect(actions(gateApproval({ rejections: [rejection] }))).toEqual({
       approve: true,
       reject: false,
       mine: rejection,
@@ -119,7 +128,7 @@ describe('approvalActions', () => {
 
   it('allows approving again after expiry', () => {
     const mine = makeApproval(JANE, { at: ago(61) });
-    const item = asked(
+    const item = gateApproval(
       { approvals: [], ignored: [{ ...mine, why: 'It has expired.' }] },
       { expiresAfter: 60 * 60_000 },
     );
@@ -138,7 +147,7 @@ describe('stage approvals', () => {
       makeApprovalRequirement(),
     ]);
     expect(
-      askedApprovals({ name: 'prod', gates }, decision, undefined).map(
+      gateApprovals({ name: 'prod', gates }, decision, undefined).map(
         ({ id, policy, requirement }) => [id, policy, requirement?.status],
       ),
     ).toEqual([

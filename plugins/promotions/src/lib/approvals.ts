@@ -13,14 +13,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The signed-in user and all of their groups. */
-export interface Me {
+export interface CurrentUser {
   ref: string;
   /** Full lowercase entity refs, including the user's own. */
   belongsTo: ReadonlySet<string>;
 }
 
 /** An approval gate of a stage, with its progress for one freight. */
-export interface AskedApproval {
+export interface GateApproval {
   id: string;
   policy?: string;
   gate: ApprovalGate;
@@ -42,11 +42,11 @@ export interface ApprovalActions {
   why?: 'forbidden' | 'notAsked' | 'ownRequest';
 }
 
-export function askedApprovals(
+export function gateApprovals(
   stage: Pick<BoardStage, 'name' | 'gates'>,
   decision: Decision | undefined,
   freight: FreightWithStatus | undefined,
-): AskedApproval[] {
+): GateApproval[] {
   return stage.gates.flatMap(({ id, policy, gate }) => {
     if (gate.kind !== 'approval') {
       return [];
@@ -55,7 +55,7 @@ export function askedApprovals(
     const early = requirement?.approval
       ? []
       : (freight?.status.approvals ?? []).filter(
-          said => said.stage === stage.name && said.gate === id,
+          approval => approval.stage === stage.name && approval.gate === id,
         );
     return { id, policy, gate, requirement, early };
   });
@@ -64,8 +64,8 @@ export function askedApprovals(
 /**
  * Returns the approvers of a gate. Empty means any user with the permission.
  */
-export function askedPeople(
-  { gate, requirement }: AskedApproval,
+export function approversOf(
+  { gate, requirement }: GateApproval,
   owners: string[],
 ): string[] {
   const who = requirement?.who ?? gate.from;
@@ -79,8 +79,8 @@ export function askedPeople(
  * the same rules; this only hides buttons that would fail.
  */
 export function approvalActions(options: {
-  asked: AskedApproval;
-  me: Me;
+  gateApproval: GateApproval;
+  me: CurrentUser;
   /** Owners of the entity. */
   owners: string[];
   /** Whether the user has the approve permission for the stage. */
@@ -89,16 +89,16 @@ export function approvalActions(options: {
   requestedBy: string | undefined;
   now: Date;
 }): ApprovalActions {
-  const { asked, me, owners, permitted, requestedBy, now } = options;
+  const { gateApproval, me, owners, permitted, requestedBy, now } = options;
   const none = { approve: false, reject: false };
   if (!permitted) {
     return { ...none, why: 'forbidden' };
   }
   const ref = me.ref.toLowerCase();
   const mine =
-    ownDecision(asked.requirement?.approval, ref) ??
-    asked.early.find(({ by }) => by.toLowerCase() === ref);
-  const people = askedPeople(asked, owners);
+    ownDecision(gateApproval.requirement?.approval, ref) ??
+    gateApproval.early.find(({ by }) => by.toLowerCase() === ref);
+  const people = approversOf(gateApproval, owners);
   if (
     people.length > 0 &&
     !people.some(name => me.belongsTo.has(name.toLowerCase()))
@@ -107,7 +107,11 @@ export function approvalActions(options: {
   }
   const reject = mine?.decision !== 'reject';
   if (
-    isSelfApproval(asked.gate, { by: ref, decision: 'approve' }, requestedBy)
+    isSelfApproval(
+      gateApproval.gate,
+      { by: ref, decision: 'approve' },
+      requestedBy,
+    )
   ) {
     return { approve: false, reject, mine, why: 'ownRequest' };
   }
@@ -116,7 +120,7 @@ export function approvalActions(options: {
     approve:
       mine?.decision !== 'approve' ||
       mine.stale === true ||
-      hasApprovalExpired(asked.gate, mine, now),
+      hasApprovalExpired(gateApproval.gate, mine, now),
     reject,
     mine,
   };

@@ -78,7 +78,7 @@ describe('findAttention', () => {
       phase: 'Succeeded',
       rollbackOf: 'id-of-calm-fox',
     });
-    const told = (
+    const attentionFor = (
       changes: Parameters<typeof makeCondition>[2],
       lastPromotion = back,
     ) =>
@@ -95,21 +95,27 @@ describe('findAttention', () => {
         ),
       );
     expect(
-      told({ reason: 'Promoted', message: 'prod goes back.' }),
+      attentionFor({ reason: 'Promoted', message: 'prod goes back.' }),
     ).toMatchObject({
       kind: 'rolledBack',
       stage: 'prod',
       outcome: { kind: 'done', message: 'prod goes back.' },
     });
     expect(
-      told({ status: 'False', reason: 'NotPossible', message: 'It cannot.' }),
+      attentionFor({
+        status: 'False',
+        reason: 'NotPossible',
+        message: 'It cannot.',
+      }),
     ).toMatchObject({ kind: 'rolledBack', outcome: { kind: 'refused' } });
-    expect(told({ status: 'False', reason: 'Over', message: '' })).toEqual({
+    expect(
+      attentionFor({ status: 'False', reason: 'Over', message: '' }),
+    ).toEqual({
       kind: 'none',
     });
     // A newer promotion has succeeded since.
     expect(
-      told(
+      attentionFor(
         { reason: 'Promoted' },
         makePromotion('prod', 'quiet-heron', { phase: 'Succeeded' }),
       ),

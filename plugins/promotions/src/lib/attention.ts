@@ -25,7 +25,7 @@ export type Attention =
   | { kind: 'none' };
 
 /** Stage problems in order of priority. */
-const TROUBLES: Attention['kind'][] = [
+const PROBLEM_PRIORITY: Attention['kind'][] = [
   'promotionFailed',
   'runFailed',
   'unhealthy',
@@ -55,26 +55,26 @@ export function findAttention(
     );
   };
   const found =
-    troublesIn(board.stages)[0]?.trouble ??
+    problemsIn(board.stages)[0]?.trouble ??
     board.stages.map(approval).find(Boolean) ??
-    board.stages.map(waitingForPerson).find(Boolean);
+    board.stages.map(awaitingManualPromotion).find(Boolean);
   return found ?? { kind: 'none' };
 }
 
 /** Returns the stages that have a problem, most urgent first. */
-export function troubledStages(stages: BoardStage[]): BoardStage[] {
-  return troublesIn(stages).map(({ stage }) => stage);
+export function stagesWithProblems(stages: BoardStage[]): BoardStage[] {
+  return problemsIn(stages).map(({ stage }) => stage);
 }
 
-function troublesIn(stages: BoardStage[]) {
-  const all = stages.map(stage => ({ stage, trouble: troubleOf(stage) }));
-  return TROUBLES.flatMap(kind =>
+function problemsIn(stages: BoardStage[]) {
+  const all = stages.map(stage => ({ stage, trouble: problemOf(stage) }));
+  return PROBLEM_PRIORITY.flatMap(kind =>
     all.filter(({ trouble }) => trouble?.kind === kind),
   );
 }
 
 /** Derives a stage's problem from the status on its card. */
-function troubleOf(stage: BoardStage): Attention | undefined {
+function problemOf(stage: BoardStage): Attention | undefined {
   const { name, run } = stage;
   switch (stageStatus(stage).status) {
     case 'promotionFailed': {
@@ -107,7 +107,7 @@ function troubleOf(stage: BoardStage): Attention | undefined {
   }
 }
 
-function waitingForPerson(stage: BoardStage): Attention | undefined {
+function awaitingManualPromotion(stage: BoardStage): Attention | undefined {
   const { suggestion } = stage;
   const busy = stage.promotion !== undefined || stage.queue.length > 0;
   if (

@@ -11,23 +11,23 @@ export async function belongsTo(
   catalog: Pick<CatalogApi, 'getEntitiesByRefs'>,
   userRef: string,
 ): Promise<ReadonlySet<string>> {
-  const known = new Set([userRef.toLowerCase()]);
-  let next = [...known];
+  const refs = new Set([userRef.toLowerCase()]);
+  let next = [...refs];
   while (next.length > 0) {
     const { items } = await catalog.getEntitiesByRefs({
       entityRefs: next,
       fields: FIELDS,
     });
     next = items
-      .flatMap(above)
+      .flatMap(parentRefs)
       .filter((ref, index, all) => all.indexOf(ref) === index)
-      .filter(ref => !known.has(ref));
-    next.forEach(ref => known.add(ref));
+      .filter(ref => !refs.has(ref));
+    next.forEach(ref => refs.add(ref));
   }
-  return known;
+  return refs;
 }
 
-function above(entity: Entity | undefined): string[] {
+function parentRefs(entity: Entity | undefined): string[] {
   return (entity?.relations ?? [])
     .filter(({ type }) => type === 'memberOf' || type === 'childOf')
     .map(({ targetRef }) => targetRef.toLowerCase())

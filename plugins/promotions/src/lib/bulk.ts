@@ -5,7 +5,7 @@ import {
   Promotion,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { companionsIn } from './together';
+import { companionsIn } from './freightSets';
 
 export type BulkAction = BulkQuery['action'];
 
@@ -20,7 +20,7 @@ export type BulkTask = { action: BulkAction } & (
 export type PossibleRow = BulkRow & Required<Pick<BulkRow, 'freight'>>;
 
 /** Pipelines per plan request. Small enough to show progress. */
-const PLANNED_AT_ONCE = 20;
+const PLAN_BATCH_SIZE = 20;
 
 export function isPossible(row: BulkRow): row is PossibleRow {
   return (row.offer === 'go' || row.offer === 'request') && !!row.freight;
@@ -32,15 +32,20 @@ export function isPossible(row: BulkRow): row is PossibleRow {
  */
 export async function* planOf(fleet: FleetApi, task: BulkTask) {
   const ids =
-    'search' in task ? await allFound(fleet, task.search) : task.pipeline;
-  for (let start = 0; start < ids.length; start += PLANNED_AT_ONCE) {
-    const pipeline = ids.slice(start, start + PLANNED_AT_ONCE);
+    'search' in task
+      ? await findPipelineIds(fleet, task.search)
+      : task.pipeline;
+  for (let start = 0; start < ids.length; start += PLAN_BATCH_SIZE) {
+    const pipeline = ids.slice(start, start + PLAN_BATCH_SIZE);
     const { items } = await fleet.planBulk({ ...task, pipeline });
     yield { items, done: start + pipeline.length, total: ids.length };
   }
 }
 
-async function allFound(fleet: FleetApi, search: string): Promise<string[]> {
+async function findPipelineIds(
+  fleet: FleetApi,
+  search: string,
+): Promise<string[]> {
   const ids = new Set<string>();
   let cursor: string | undefined;
   do {
@@ -54,7 +59,7 @@ async function allFound(fleet: FleetApi, search: string): Promise<string[]> {
 /**
  * Performs exactly the action that the row shows. Idempotent for the same key.
  */
-export async function carryOut(
+export async function executeRow(
   api: PromotionsApi,
   row: PossibleRow,
   { action, reason, key }: { action: BulkAction; reason: string; key: string },

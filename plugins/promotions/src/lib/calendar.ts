@@ -116,17 +116,17 @@ export function dateName(
  * Returns a time formatter. Includes the time zone on DST transition days, when
  * a time can occur twice.
  */
-export function clockOf(
+export function timeFormatter(
   day: Pick<CalendarDay, 'from' | 'to'>,
   timeZone: string,
   language: string,
 ): (at: string) => string {
-  const isEven = Date.parse(day.to) - Date.parse(day.from) === DAY;
+  const isRegularDay = Date.parse(day.to) - Date.parse(day.from) === DAY;
   const { format } = new Intl.DateTimeFormat(language, {
     hour: '2-digit',
     minute: '2-digit',
     timeZone,
-    timeZoneName: isEven ? undefined : 'short',
+    timeZoneName: isRegularDay ? undefined : 'short',
   });
   return at => format(new Date(at));
 }

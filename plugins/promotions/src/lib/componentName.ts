@@ -1,6 +1,6 @@
 import { PipelineName } from '@promotions/backstage-plugin-promotions-common';
 import { shortRef } from './fleetFilter';
-import { lastPart } from './pipelineTitle';
+import { lastSegment } from './pipelineTitle';
 
 /**
  * Returns a name that is unique across the fleet, where many pipelines may
@@ -8,7 +8,7 @@ import { lastPart } from './pipelineTitle';
  */
 export function componentName(pipeline: PipelineName): string {
   const entity = shortRef(pipeline.entityRef);
-  return pipeline.name === lastPart(pipeline.entityRef)
+  return pipeline.name === lastSegment(pipeline.entityRef)
     ? entity
     : `${entity} (${pipeline.name})`;
 }

@@ -5,7 +5,7 @@ import {
 } from '@backstage/errors';
 import { errorKind, errorMessage } from './errorKind';
 
-async function answered(status: number, name: string, message: string) {
+async function responseError(status: number, name: string, message: string) {
   return ResponseError.fromResponse(
     new Response(
       JSON.stringify({
@@ -23,21 +23,21 @@ async function answered(status: number, name: string, message: string) {
 
 describe('errorKind', () => {
   it('uses the error name in the response', async () => {
-    expect(errorKind(await answered(403, 'NotAllowedError', 'no'))).toBe(
+    expect(errorKind(await responseError(403, 'NotAllowedError', 'no'))).toBe(
       'notAllowed',
     );
-    expect(errorKind(await answered(404, 'NotFoundError', 'no'))).toBe(
+    expect(errorKind(await responseError(404, 'NotFoundError', 'no'))).toBe(
       'notFound',
     );
-    expect(errorKind(await answered(401, 'AuthenticationError', 'no'))).toBe(
-      'signedOut',
-    );
-    expect(errorKind(await answered(500, 'Error', 'no'))).toBe('other');
+    expect(
+      errorKind(await responseError(401, 'AuthenticationError', 'no')),
+    ).toBe('signedOut');
+    expect(errorKind(await responseError(500, 'Error', 'no'))).toBe('other');
   });
 
   it('treats an unknown route as not found', async () => {
-    const answer = new Response('', { status: 404, statusText: 'Not Found' });
-    expect(errorKind(await ResponseError.fromResponse(answer))).toBe(
+    const response = new Response('', { status: 404, statusText: 'Not Found' });
+    expect(errorKind(await ResponseError.fromResponse(response))).toBe(
       'notFound',
     );
   });
@@ -53,7 +53,9 @@ describe('errorKind', () => {
 
   it('omits the status line from the message', async () => {
     expect(
-      errorMessage(await answered(409, 'ConflictError', 'The alias is taken.')),
+      errorMessage(
+        await responseError(409, 'ConflictError', 'The alias is taken.'),
+      ),
     ).toBe('The alias is taken.');
     expect(errorMessage(new Error('plain'))).toBe('plain');
     expect(errorMessage('text')).toBe('text');

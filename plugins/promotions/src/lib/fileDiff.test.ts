@@ -1,11 +1,11 @@
-import { readDiff } from './fileDiff';
+import { parseDiff } from './fileDiff';
 
 const head = 'diff --git a/x b/x\nindex 1..2 100644\n--- a/x\n+++ b/x\n';
 
 describe('parseDiff', () => {
   it('parses hunks with their first line numbers', () => {
     const diff = `${head}@@ -1,2 +1 @@\n-a\n-b\n+c\n@@ -9 +8,2 @@ fn()\n d\n+@@ e\n`;
-    expect(readDiff(diff)).toEqual({
+    expect(parseDiff(diff)).toEqual({
       parts: [
         {
           line: 1,
@@ -30,7 +30,7 @@ describe('parseDiff', () => {
 
   it('marks a missing newline at the end of the file', () => {
     const diff = `${head}@@ -1 +1 @@\n-a\n\\ No newline at end of file\n+a\n`;
-    expect(readDiff(diff).parts[0].lines.map(({ kind }) => kind)).toEqual([
+    expect(parseDiff(diff).parts[0].lines.map(({ kind }) => kind)).toEqual([
       'removed',
       'end',
       'added',
@@ -42,7 +42,7 @@ describe('parseDiff', () => {
     ['deleted file mode 100644\n', 'deleted'],
     ['Binary files a/x and b/x differ\n', undefined],
   ])('handles the header %j', (row, file) => {
-    expect(readDiff(`diff --git a/x b/x\n${row}`)).toEqual({
+    expect(parseDiff(`diff --git a/x b/x\n${row}`)).toEqual({
       parts: [],
       added: 0,
       removed: 0,

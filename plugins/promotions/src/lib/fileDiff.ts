@@ -6,14 +6,14 @@ export interface DiffLine {
 }
 
 /** A hunk of a diff. */
-export interface DiffPart {
+export interface DiffHunk {
   /** Number of the first line in the new file. */
   line: number;
   lines: DiffLine[];
 }
 
-export interface ReadDiff {
-  parts: DiffPart[];
+export interface ParsedDiff {
+  parts: DiffHunk[];
   added: number;
   removed: number;
   /** Undefined if the file is only modified. */
@@ -28,8 +28,8 @@ const KINDS: Record<string, DiffLine['kind']> = {
 };
 
 /** Parses the git diff of one file. */
-export function readDiff(diff: string): ReadDiff {
-  const parts: DiffPart[] = [];
+export function parseDiff(diff: string): ParsedDiff {
+  const parts: DiffHunk[] = [];
   const head: string[] = [];
   for (const row of diff.replace(/\n$/, '').split('\n')) {
     const start = /^@@ -\S+ \+(\d+)/.exec(row);
@@ -54,7 +54,7 @@ export function readDiff(diff: string): ReadDiff {
   };
 }
 
-function fileChange(head: string[]): Pick<ReadDiff, 'file'> {
+function fileChange(head: string[]): Pick<ParsedDiff, 'file'> {
   if (head.some(row => row.startsWith('new file'))) {
     return { file: 'added' };
   }

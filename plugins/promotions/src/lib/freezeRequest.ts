@@ -6,7 +6,7 @@ import {
   TimeWindowInput,
 } from '@promotions/backstage-plugin-promotions-common';
 import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common/engine';
-import { instantOf } from './localTime';
+import { toTimestamp } from './localTime';
 
 /** Raw values of the freeze form. */
 export interface FreezeFields {
@@ -26,7 +26,7 @@ export interface FreezeFields {
 }
 
 /** Identifies an invalid field. */
-export type FreezeMistake =
+export type FreezeFormError =
   | 'labels'
   | 'tooMany'
   | 'schedule'
@@ -40,7 +40,7 @@ export type FreezeMistake =
 export function freezeRequest(
   fields: FreezeFields,
   now: Date,
-): { request: FreezeRequest } | { errors: FreezeMistake[] } {
+): { request: FreezeRequest } | { errors: FreezeFormError[] } {
   const scope = freezeScope(fields);
   const window = readWindow(fields, now);
   if (typeof scope === 'string' || typeof window === 'string') {
@@ -61,7 +61,7 @@ export function freezeRequest(
 /** Builds the scope, which is shared by the preview and the freeze. */
 export function freezeScope(
   fields: FreezeFields,
-): FreezeScopeRequest | FreezeMistake {
+): FreezeScopeRequest | FreezeFormError {
   const { entityRefs, owners, environments } = fields;
   const labels = readLabels(fields.labels);
   if (!labels) {
@@ -70,7 +70,7 @@ export function freezeScope(
   if (entityRefs.length > apiLimits.freezeEntities) {
     return 'tooMany';
   }
-  const stages = list(fields.stages);
+  const stages = splitList(fields.stages);
   const chosen = Object.entries({ entityRefs, owners, environments }).filter(
     ([, values]) => values.length > 0,
   );
@@ -82,7 +82,7 @@ export function freezeScope(
 }
 
 /** Splits a comma-separated list. */
-export function list(text: string): string[] {
+export function splitList(text: string): string[] {
   return text
     .split(',')
     .map(part => part.trim())
@@ -90,7 +90,7 @@ export function list(text: string): string[] {
 }
 
 function readLabels(text: string): Record<string, string> | undefined {
-  const pairs = list(text).map(part => part.split('='));
+  const pairs = splitList(text).map(part => part.split('='));
   return pairs.every(pair => pair.length === 2 && pair[0].trim())
     ? Object.fromEntries(
         pairs.map(([key, value]) => [key.trim(), value.trim()]),
@@ -101,7 +101,7 @@ function readLabels(text: string): Record<string, string> | undefined {
 function readWindow(
   fields: FreezeFields,
   now: Date,
-): TimeWindowInput | FreezeMistake {
+): TimeWindowInput | FreezeFormError {
   if (fields.kind === 'recurring') {
     const { schedule, duration, timeZone } = fields;
     if (scheduleProblem(schedule.trim())) {
@@ -118,7 +118,7 @@ function readWindow(
       ...(timeZone.trim() && { timeZone: timeZone.trim() }),
     };
   }
-  const from = instantOf(fields.from) ?? now.toISOString();
-  const to = instantOf(fields.to);
+  const from = toTimestamp(fields.from) ?? now.toISOString();
+  const to = toTimestamp(fields.to);
   return to && from >= to ? 'to' : { from, ...(to && { to }) };
 }

@@ -5,10 +5,10 @@ type Grouped = Pick<BoardStage, 'name' | 'upstreams' | 'environment'>;
 /**
  * With more stages than this, parallel stages start collapsed into one card.
  */
-export const MANY = 12;
+export const GROUPING_THRESHOLD = 12;
 
 /** Smaller groups are not collapsed. */
-const LEAST = 4;
+const MIN_GROUP_SIZE = 4;
 
 /**
  * Groups the stages that have the same upstreams, downstreams and environment.
@@ -16,17 +16,17 @@ const LEAST = 4;
 export function parallelStages<S extends Grouped>(stages: S[]): S[][] {
   const groups = new Map<string, S[]>();
   for (const stage of stages) {
-    const followers = stages
+    const downstreams = stages
       .filter(({ upstreams }) => upstreams.includes(stage.name))
       .map(({ name }) => name);
     const key = JSON.stringify([
       [...stage.upstreams].sort(),
-      followers,
+      downstreams,
       stage.environment?.name,
     ]);
     groups.set(key, [...(groups.get(key) ?? []), stage]);
   }
-  return [...groups.values()].filter(group => group.length >= LEAST);
+  return [...groups.values()].filter(group => group.length >= MIN_GROUP_SIZE);
 }
 
 /**
@@ -40,9 +40,9 @@ export function shownUpstreams(
   const byName = new Map(stages.map(stage => [stage.name, stage]));
   const found = new Map<string, string[]>();
   const upstreamsOf = (name: string): string[] => {
-    const known = found.get(name);
-    if (known) {
-      return known;
+    const cached = found.get(name);
+    if (cached) {
+      return cached;
     }
     // Guards against cycles, although validation rejects them.
     found.set(name, []);
@@ -61,11 +61,12 @@ export function shownUpstreams(
  * Returns all stages in order. In a large pipeline, parallel stages in the same
  * state are grouped.
  */
-export function alikeStages<S extends Grouped>(
+export function groupStagesByState<S extends Grouped>(
   stages: S[],
   stateOf: (stage: S) => string,
 ): S[][] {
-  const groups = stages.length > MANY ? parallelStages(stages) : [];
+  const groups =
+    stages.length > GROUPING_THRESHOLD ? parallelStages(stages) : [];
   const alike = new Map<string, S[]>();
   for (const stage of stages) {
     const [first] = groups.find(group => group.includes(stage)) ?? [stage];

@@ -29,15 +29,15 @@ export function layoutStages(stages: GraphNode[]): GraphLayout {
 
   const depths = new Map<string, number>();
   const depthOf = (name: string, path: ReadonlySet<string>): number => {
-    const known = depths.get(name);
-    if (known !== undefined) {
-      return known;
+    const cached = depths.get(name);
+    if (cached !== undefined) {
+      return cached;
     }
     const onward = new Set(path).add(name);
     const depth = upstreamsOf(name)
       // Guards against cycles, although validation rejects them.
       .filter(upstream => !onward.has(upstream))
-      .reduce((most, up) => Math.max(most, depthOf(up, onward) + 1), 0);
+      .reduce((max, up) => Math.max(max, depthOf(up, onward) + 1), 0);
     depths.set(name, depth);
     return depth;
   };
@@ -66,14 +66,14 @@ function orderColumns(
 ): void {
   const rows = new Map<string, number>();
   for (const column of columns) {
-    const wanted = new Map(
+    const preferredRows = new Map(
       column.map((name, row) => {
         const above = upstreamsOf(name).flatMap(up => rows.get(up) ?? []);
         const mean = above.reduce((sum, r) => sum + r, 0) / above.length;
         return [name, above.length > 0 ? mean : row];
       }),
     );
-    column.sort((a, b) => wanted.get(a)! - wanted.get(b)!);
+    column.sort((a, b) => preferredRows.get(a)! - preferredRows.get(b)!);
     column.forEach((name, row) => rows.set(name, row));
   }
 }

@@ -2,12 +2,12 @@
  * Converts the value of a date-time input from the user's time zone to an ISO
  * timestamp. Returns undefined if it is empty or incomplete.
  */
-export function instantOf(local: string): string | undefined {
+export function toTimestamp(local: string): string | undefined {
   const at = local ? new Date(local).getTime() : NaN;
   return Number.isNaN(at) ? undefined : new Date(at).toISOString();
 }
 
 /** Returns the user's time zone, such as `Europe/Berlin`. */
-export function ownTimeZone(): string {
+export function localTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

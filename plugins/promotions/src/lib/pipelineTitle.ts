@@ -11,10 +11,10 @@ export function pipelineTitle(
   if (title) {
     return title;
   }
-  return name === document.ref ? lastPart(name) : name;
+  return name === document.ref ? lastSegment(name) : name;
 }
 
 /** Returns the last segment of a path or reference. */
-export function lastPart(name: string): string {
+export function lastSegment(name: string): string {
   return name.split(/[/:]/).filter(Boolean).pop() ?? name;
 }

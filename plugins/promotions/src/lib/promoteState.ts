@@ -46,7 +46,7 @@ export function promoteState(options: {
   if (underWay) {
     return { kind: 'underWay', promotion: underWay };
   }
-  if (runsWell(stage, decision.freight)) {
+  if (isDeployedCleanly(stage, decision.freight)) {
     return { kind: 'current' };
   }
   if (decision.verdict !== 'Eligible') {
@@ -78,7 +78,7 @@ export function decidingRequirement(
 }
 
 /** Current freight can be promoted again after a failed run or drift. */
-function runsWell(stage: BoardStage, freight: string): boolean {
+function isDeployedCleanly(stage: BoardStage, freight: string): boolean {
   return (
     stage.current.some(current => current.freight === freight) &&
     stage.run?.state !== 'Failed' &&

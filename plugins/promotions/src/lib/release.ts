@@ -36,7 +36,7 @@ export function releaseTone(state: ReleaseState): Tone {
   return TONES[state];
 }
 
-const UNDER_WAY = [
+const IN_PROGRESS_STATES = [
   'Waiting',
   'Promoting',
   'Deploying',
@@ -45,10 +45,10 @@ const UNDER_WAY = [
 ] as const satisfies ReleaseState[];
 
 /** Whether the release is still waiting or running. */
-export function isUnderWay(
+export function isInProgress(
   state: ReleaseState,
-): state is (typeof UNDER_WAY)[number] {
-  return UNDER_WAY.some(other => other === state);
+): state is (typeof IN_PROGRESS_STATES)[number] {
+  return IN_PROGRESS_STATES.some(other => other === state);
 }
 
 /** Derives the outcome if the backend is too old to return it. */
@@ -57,7 +57,7 @@ export function releaseOf(promotion: Promotion, run?: StageRun): Release {
   return {
     promotion,
     outcome,
-    endedAt: isUnderWay(outcome.state)
+    endedAt: isInProgress(outcome.state)
       ? undefined
       : run?.finishedAt ??
         (outcome.runId === undefined ? promotion.finishedAt : undefined),

@@ -12,7 +12,7 @@ export interface FailedPart {
 
 /** The failed phase of a release, with its failed steps or tasks. */
 export interface ReleaseFailure {
-  what: 'steps' | 'deploy' | 'verification' | 'promotionTasks';
+  failedPhaseName: 'steps' | 'deploy' | 'verification' | 'promotionTasks';
   parts: FailedPart[];
 }
 
@@ -31,7 +31,7 @@ export function releaseFailure({
 >): ReleaseFailure {
   if (phase !== 'Succeeded' || !run) {
     return {
-      what: 'steps',
+      failedPhaseName: 'steps',
       parts: steps
         .filter(
           ({ id, state }) =>
@@ -47,12 +47,15 @@ export function releaseFailure({
   }
   // A run that was superseded during re-verification had failed verification
   // before.
-  const what = failedPhase(run) ?? 'verification';
+  const failedPhaseName = failedPhase(run) ?? 'verification';
   return {
-    what,
+    failedPhaseName,
     parts: tasks
       .filter(
-        task => task.phase === what && task.state === 'Failed' && task.blocking,
+        task =>
+          task.phase === failedPhaseName &&
+          task.state === 'Failed' &&
+          task.blocking,
       )
       .map(task => ({
         name: task.title ?? task.name,

@@ -3,7 +3,7 @@ import {
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
 import { matchesFreight } from './freightSearch';
-import { isUnderWay, Release } from './release';
+import { isInProgress, Release } from './release';
 
 /** Outcomes that releases can be filtered by. */
 export const OUTCOMES = [
@@ -27,12 +27,12 @@ export function matchesRelease(
   freightById: ReadonlyMap<string, Freight>,
 ): boolean {
   const { state } = outcome;
-  const isAsked =
+  const matchesOutcome =
     filter.outcome === undefined ||
     filter.outcome === state ||
-    (filter.outcome === 'UnderWay' && isUnderWay(state));
+    (filter.outcome === 'UnderWay' && isInProgress(state));
   return (
-    isAsked &&
+    matchesOutcome &&
     (filter.text.trim() === '' ||
       promotion.freight.some(id => {
         const freight = freightById.get(id);

@@ -1,7 +1,7 @@
 import { makeCondition } from '../__testUtils__/build';
 import { isRollback, rollbackOutcomes } from './rollback';
 
-const told = (type: string, status: string, reason: string) =>
+const rollbackCondition = (type: string, status: string, reason: string) =>
   makeCondition('prod', type, {
     status,
     reason,
@@ -19,8 +19,8 @@ describe('rollback conditions', () => {
   it('distinguish completed from refused rollbacks', () => {
     expect(
       rollbackOutcomes([
-        told('RolledBack:app', 'True', 'Promoted'),
-        told('RolledBack:config', 'False', 'NotPossible'),
+        rollbackCondition('RolledBack:app', 'True', 'Promoted'),
+        rollbackCondition('RolledBack:config', 'False', 'NotPossible'),
         makeCondition('prod', 'Healthy'),
       ]),
     ).toMatchObject([
@@ -30,6 +30,8 @@ describe('rollback conditions', () => {
   });
 
   it('are ignored after the rollback has ended', () => {
-    expect(rollbackOutcomes([told('RolledBack', 'False', 'Over')])).toEqual([]);
+    expect(
+      rollbackOutcomes([rollbackCondition('RolledBack', 'False', 'Over')]),
+    ).toEqual([]);
   });
 });

@@ -66,7 +66,7 @@ export function toFilterForm(predicate: Predicate): FilterForm {
   if (predicate === undefined) {
     return { by: 'none', values: '' };
   }
-  const values = textsIn(predicate).join(', ');
+  const values = stringsIn(predicate).join(', ');
   return (
     FILTER_FIELDS.map(by => ({ by, values })).find(
       form => JSON.stringify(toPredicate(form)) === JSON.stringify(predicate),
@@ -78,14 +78,14 @@ function toPredicate({ by, values, kept }: FilterForm): Predicate {
   if (by === 'none' || by === 'kept') {
     return by === 'kept' ? kept : undefined;
   }
-  const wanted = values.split(/[\s,]+/).filter(Boolean);
+  const terms = values.split(/[\s,]+/).filter(Boolean);
   return by === 'tag'
-    ? { $any: wanted.map(tag => ({ [PATHS.tag]: { $contains: tag } })) }
-    : { [PATHS[by]]: { $in: wanted } };
+    ? { $any: terms.map(tag => ({ [PATHS.tag]: { $contains: tag } })) }
+    : { [PATHS[by]]: { $in: terms } };
 }
 
-function textsIn(value: unknown): string[] {
+function stringsIn(value: unknown): string[] {
   return typeof value === 'string'
     ? [value]
-    : Object.values(value ?? {}).flatMap(textsIn);
+    : Object.values(value ?? {}).flatMap(stringsIn);
 }

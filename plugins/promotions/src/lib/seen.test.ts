@@ -1,4 +1,4 @@
-import { seenIn } from './seen';
+import { seenFreight } from './seen';
 
 const running = (ids: string[]) =>
   ids.map(freight => ({
@@ -26,7 +26,7 @@ describe('seenFreight', () => {
       initialFreight: running(before),
       incoming: [],
     };
-    expect(seenIn({ current: running(now) }, offer)).toEqual(seen);
+    expect(seenFreight({ current: running(now) }, offer)).toEqual(seen);
   });
 
   it('includes other freight that was incoming when the dialog opened', () => {
@@ -35,6 +35,6 @@ describe('seenFreight', () => {
       initialFreight: [],
       incoming: ['fix', 'app'],
     };
-    expect(seenIn({ current: [] }, offer)).toEqual(['fix']);
+    expect(seenFreight({ current: [] }, offer)).toEqual(['fix']);
   });
 });

@@ -1,13 +1,13 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 
 /** Snapshot of a stage at the time a dialog opened. */
-export interface Sight {
+export interface StageSnapshot {
   initialFreight: BoardStage['current'];
   /** IDs of the freight that was being promoted or was queued. */
   incoming: string[];
 }
 
-export function sightOf(stage: BoardStage | undefined): Sight {
+export function snapshotOf(stage: BoardStage | undefined): StageSnapshot {
   return {
     initialFreight: stage?.current ?? [],
     incoming: [stage?.promotion, ...(stage?.queue ?? [])].flatMap(
@@ -22,14 +22,14 @@ export function sightOf(stage: BoardStage | undefined): Sight {
  * freight if it arrived while the dialog was open, so that it is not promoted
  * twice.
  */
-export function seenIn(
+export function seenFreight(
   { current }: Pick<BoardStage, 'current'>,
-  offer: Sight & { freight: string; with?: string[] },
+  draft: StageSnapshot & { freight: string; with?: string[] },
 ): string[] {
-  const coming = [offer.freight, ...(offer.with ?? [])].filter(
-    id => !offer.initialFreight.some(({ freight }) => freight === id),
+  const arriving = [draft.freight, ...(draft.with ?? [])].filter(
+    id => !draft.initialFreight.some(({ freight }) => freight === id),
   );
-  return [...current.map(({ freight }) => freight), ...offer.incoming].filter(
-    id => !coming.includes(id),
+  return [...current.map(({ freight }) => freight), ...draft.incoming].filter(
+    id => !arriving.includes(id),
   );
 }

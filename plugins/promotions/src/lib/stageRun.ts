@@ -17,7 +17,7 @@ export interface RunPhase {
  */
 export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
   const of = (phase: TaskPhase) =>
-    presentTasks(run, tasks, phase).sort((a, b) => a.position - b.position);
+    currentTasks(run, tasks, phase).sort((a, b) => a.position - b.position);
   return [
     { name: 'deploy', state: run.deploy, tasks: [] },
     {
@@ -37,7 +37,7 @@ export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
  * Returns the newest tasks of a phase. If only the promotion tasks were rerun,
  * the verification tasks are from an earlier round.
  */
-function presentTasks(
+function currentTasks(
   run: StageRun,
   tasks: StageTask[],
   phase: TaskPhase,

@@ -1,5 +1,5 @@
 import { ago, makePromotion, makeRun, makeStage } from '../__testUtils__/build';
-import { failedPromotion, isMoving, stageStatus } from './stageStatus';
+import { failedPromotion, isActive, stageStatus } from './stageStatus';
 
 const withRun = (changes: Parameters<typeof makeRun>[2]) =>
   makeStage('dev', 'calm-fox', { run: makeRun('dev', 'calm-fox', changes) });
@@ -39,12 +39,12 @@ describe('stageStatus', () => {
 describe('stage state', () => {
   it('is active while a promotion runs, is queued or deploys', () => {
     const promotion = makePromotion('dev', 'calm-fox');
-    expect(isMoving(makeStage('dev', 'calm-fox'))).toBe(false);
-    expect(isMoving(makeStage('dev', 'calm-fox', { promotion }))).toBe(true);
-    expect(isMoving(makeStage('dev', 'calm-fox', { queue: [promotion] }))).toBe(
+    expect(isActive(makeStage('dev', 'calm-fox'))).toBe(false);
+    expect(isActive(makeStage('dev', 'calm-fox', { promotion }))).toBe(true);
+    expect(isActive(makeStage('dev', 'calm-fox', { queue: [promotion] }))).toBe(
       true,
     );
-    expect(isMoving(withRun({ state: 'Progressing' }))).toBe(true);
+    expect(isActive(withRun({ state: 'Progressing' }))).toBe(true);
   });
 
   it('reports a failed promotion until other freight enters', () => {

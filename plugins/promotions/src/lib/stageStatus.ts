@@ -49,7 +49,7 @@ export function stageStatus(stage: BoardStage): StageState {
 /**
  * Whether the stage has work in progress, in which case the page polls faster.
  */
-export function isMoving(stage: BoardStage): boolean {
+export function isActive(stage: BoardStage): boolean {
   return (
     stage.promotion !== undefined ||
     stage.queue.length > 0 ||

@@ -13,7 +13,7 @@ const UNITS: Array<[Intl.RelativeTimeFormatUnit, number]> = [
 ];
 
 /** Shorter distances are shown as `now`, to hide clock skew. */
-const NOW = 5 * SECOND;
+const NOW_THRESHOLD = 5 * SECOND;
 
 /**
  * Formats a relative time in its largest whole unit: `5 minutes ago`,
@@ -27,7 +27,7 @@ export function relativeTime(
   style: 'long' | 'narrow' = 'long',
 ): string {
   const distance = Date.parse(at) - now.getTime();
-  if (Math.abs(distance) < NOW) {
+  if (Math.abs(distance) < NOW_THRESHOLD) {
     return new Intl.RelativeTimeFormat(language, {
       numeric: 'auto',
       style,
@@ -77,7 +77,7 @@ export function shortTime(at: string, language: string): string {
 export function durationText(
   ms: number,
   language: string,
-  most: number = 2,
+  maxUnits: number = 2,
 ): string {
   const units = [
     ['day', DAY],
@@ -89,7 +89,7 @@ export function durationText(
   const parts: string[] = [];
   for (const [unit, size] of units) {
     const count = Math.floor(rest / size);
-    if (count > 0 && parts.length < most) {
+    if (count > 0 && parts.length < maxUnits) {
       parts.push(withUnit(count, unit, language));
       rest -= count * size;
     } else if (parts.length > 0) {

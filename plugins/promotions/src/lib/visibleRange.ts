@@ -32,12 +32,15 @@ export function visibleRange(options: {
  * Binary search for the first index that satisfies the predicate. Returns
  * `count` if none does.
  */
-function firstWhere(count: number, holds: (index: number) => boolean): number {
+function firstWhere(
+  count: number,
+  predicate: (index: number) => boolean,
+): number {
   let low = 0;
   let high = count;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (holds(middle)) {
+    if (predicate(middle)) {
       high = middle;
     } else {
       low = middle + 1;

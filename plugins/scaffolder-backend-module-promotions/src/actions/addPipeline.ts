@@ -103,7 +103,12 @@ export function createAddPipelineAction(options: {
       },
     },
     async handler(ctx) {
-      const { token, repository: elsewhere, branch, ...request } = ctx.input;
+      const {
+        token,
+        repository: otherRepository,
+        branch,
+        ...request
+      } = ctx.input;
       if (requireToken && !token) {
         throw new InputError(
           "This Backstage instance requires user credentials to read repositories. Provide the user's token.",
@@ -125,7 +130,7 @@ export function createAddPipelineAction(options: {
       }
 
       const pipeline = pipelineName(entity);
-      const name = await freeName(repository, pipeline);
+      const name = await findUnusedName(repository, pipeline);
       const files = new Map([
         [
           declaration,
@@ -135,11 +140,11 @@ export function createAddPipelineAction(options: {
           }),
         ],
         [
-          repository.beside(name),
+          repository.siblingPath(name),
           await pipelineDocument(request, {
             name: pipeline,
-            repository: elsewhere
-              ? { url: elsewhere, branch: branch ?? 'main' }
+            repository: otherRepository
+              ? { url: otherRepository, branch: branch ?? 'main' }
               : { url: own.toString(), branch: repository.file.branch },
             schema: `${await discovery.getExternalBaseUrl(
               'promotions',
@@ -149,7 +154,7 @@ export function createAddPipelineAction(options: {
       ]);
       // Create missing files, so that promotions can set the version in them.
       const values = deploymentFiles(request);
-      for (const path of elsewhere ? [] : values) {
+      for (const path of otherRepository ? [] : values) {
         inWorkspace(path);
         if ((await repository.read(path)) === undefined) {
           files.set(path, '# Promotions write the version here.\n');
@@ -182,7 +187,7 @@ function pipelineName({ metadata }: Entity): string {
  * Finds an unused file name: another component's pipeline may be in the same
  * directory.
  */
-async function freeName(
+async function findUnusedName(
   repository: ComponentRepository,
   pipeline: string,
 ): Promise<string> {
@@ -190,7 +195,7 @@ async function freeName(
     DEFAULT_PIPELINE_FILE,
     `${pipeline}.${DEFAULT_PIPELINE_FILE}`,
   ]) {
-    if ((await repository.read(repository.beside(name))) === undefined) {
+    if ((await repository.read(repository.siblingPath(name))) === undefined) {
       return name;
     }
   }

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const DEFAULT_TIMEOUT = '30m';
 /** Delay before retrying a failed request. */
-const AGAIN_MS = 1_000;
+const RETRY_DELAY_MS = 1_000;
 
 /**
  * Waits for a promotion with the credentials of the user who runs the template.
@@ -42,7 +42,7 @@ export function createWaitAction(options: {
     },
     async handler(ctx) {
       const { promotion: id, timeout = DEFAULT_TIMEOUT } = ctx.input;
-      const until = Date.now() + parseDuration(timeout);
+      const deadline = Date.now() + parseDuration(timeout);
       const client = new PromotionsClient({
         discoveryApi: discovery,
         token: async () => {
@@ -57,8 +57,8 @@ export function createWaitAction(options: {
       let ended = false;
       while (!ended) {
         ctx.signal?.throwIfAborted();
-        const left = Math.ceil((until - Date.now()) / 1000);
-        if (left <= 0) {
+        const remainingSeconds = Math.ceil((deadline - Date.now()) / 1000);
+        if (remainingSeconds <= 0) {
           throw new Error(
             `The promotion did not finish within ${timeout}. It is still in progress.`,
           );
@@ -67,11 +67,11 @@ export function createWaitAction(options: {
         const page = await client
           .getPromotionLog(id, {
             cursor,
-            wait: Math.min(left, apiLimits.logWait),
+            wait: Math.min(remainingSeconds, apiLimits.logWait),
           })
-          .catch(unlessRefused);
+          .catch(rethrowClientError);
         if (!page) {
-          await sleep(AGAIN_MS);
+          await sleep(RETRY_DELAY_MS);
           continue;
         }
         for (const { level, message } of page.items) {
@@ -93,7 +93,7 @@ export function createWaitAction(options: {
 }
 
 /** Ignores server and network errors, which do not end the promotion. */
-function unlessRefused(error: unknown): undefined {
+function rethrowClientError(error: unknown): undefined {
   const { response } = error as { response?: { status: number } };
   if (response && response.status < 500) {
     throw error;

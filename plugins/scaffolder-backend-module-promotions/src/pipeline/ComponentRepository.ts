@@ -41,7 +41,7 @@ export class ComponentRepository {
   }
 
   /** Returns the path of a file next to the catalog file. */
-  beside(name: string): string {
+  siblingPath(name: string): string {
     return posix.join(posix.dirname(this.file.path), name);
   }
 

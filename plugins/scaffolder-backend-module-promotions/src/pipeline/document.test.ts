@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { pipelineDocument } from './document';
 import { deploymentFiles } from './request';
 
-const about = {
+const options = {
   name: 'shop',
   repository: { url: 'https://git.example.com/shop.git', branch: 'main' },
   schema: 'https://backstage.example.com/schema.json',
@@ -13,7 +13,7 @@ const about = {
 async function described(description: string): Promise<string | undefined> {
   const text = await pipelineDocument(
     { stages: [{ name: 'dev' }], deployment: 'reported', description },
-    about,
+    options,
   );
   const { pipelines } = parsePipelineDocument(text, {
     steps: new Map(),
@@ -60,10 +60,10 @@ describe('an invalid request', () => {
     ['Dev', 'spec.stages[0].name'],
     ['', 'spec.stages[0].name'],
     ['a\nb', 'spec.stages[0].name'],
-  ])('is rejected: a stage named %j', async (name, place) => {
+  ])('is rejected: a stage named %j', async (name, path) => {
     await expect(
-      pipelineDocument({ stages: [{ name }], deployment: 'commit' }, about),
-    ).rejects.toThrow(place);
+      pipelineDocument({ stages: [{ name }], deployment: 'commit' }, options),
+    ).rejects.toThrow(path);
   });
 
   it('is rejected: one file for several stages', () => {

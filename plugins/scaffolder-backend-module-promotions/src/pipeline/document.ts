@@ -17,7 +17,7 @@ import {
 const DEFAULT_KEY = 'image.tag';
 
 /** Single-line strings that are quoted for readability. */
-const UNUSUAL = /^.*[^\w ./:@\n-].*$/;
+const NEEDS_QUOTES = /^.*[^\w ./:@\n-].*$/;
 
 /**
  * Accepts any step, because only the Promotions backend knows which are
@@ -60,7 +60,7 @@ export async function pipelineDocument(
   const document = new Document(value);
   visit(document, {
     Scalar(_, node) {
-      if (typeof node.value === 'string' && UNUSUAL.test(node.value)) {
+      if (typeof node.value === 'string' && NEEDS_QUOTES.test(node.value)) {
         node.type = Scalar.QUOTE_SINGLE;
       }
     },

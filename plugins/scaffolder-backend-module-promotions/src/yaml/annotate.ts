@@ -34,7 +34,7 @@ export function annotate(
     );
   }
   const added = withAnnotation(text, document, { [name]: value });
-  const wanted = documents.map(each => {
+  const expected = documents.map(each => {
     const declared = each.toJS();
     if (each === document) {
       const { metadata } = declared;
@@ -42,13 +42,13 @@ export function annotate(
     }
     return declared;
   });
-  const isAsWanted =
+  const isAsExpected =
     added &&
     isDeepStrictEqual(
       read(added).map(each => each.toJS()),
-      wanted,
+      expected,
     );
-  if (!isAsWanted) {
+  if (!isAsExpected) {
     throw new InputError(
       `The file's formatting cannot be edited automatically. Add the annotation to ${ref} manually: ${name}: ${value}`,
     );

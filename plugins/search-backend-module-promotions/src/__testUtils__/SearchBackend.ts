@@ -15,7 +15,7 @@ import searchModulePromotions from '..';
 import { actingAuth } from './auth';
 import { policyModule } from './policy';
 
-export interface Found {
+export interface SearchResult {
   title: string;
   text: string;
   location: string;
@@ -86,7 +86,7 @@ export class SearchBackend {
       },
     });
     const search = new SearchBackend(backend, documents, directory);
-    await search.#untilRead(entities.length);
+    await search.#waitForPipelines(entities.length);
     return search;
   }
 
@@ -104,7 +104,7 @@ export class SearchBackend {
     await this.backend.runTask('search_index_promotions');
   }
 
-  async find(term: string, user = 'user:default/all'): Promise<Found[]> {
+  async find(term: string, user = 'user:default/all'): Promise<SearchResult[]> {
     const query = new URLSearchParams({ term, pageLimit: '100' });
     const response = await fetch(
       `${this.backend.baseUrl}/api/search/query?${query}`,
@@ -114,11 +114,11 @@ export class SearchBackend {
       throw new Error(await response.text());
     }
     const { results } = await response.json();
-    return results.map(({ document }: { document: Found }) => document);
+    return results.map(({ document }: { document: SearchResult }) => document);
   }
 
   /** Waits until the catalog has processed its files. */
-  async #untilRead(pipelines: number): Promise<void> {
+  async #waitForPipelines(pipelines: number): Promise<void> {
     for (;;) {
       await this.backend.runTask('read-documents');
       const { items } = await this.client.listPipelines({});

@@ -26,7 +26,10 @@ const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
 /** Each user is restricted by a different permission. */
-const people: Record<string, (permission: Permission) => PolicyDecision> = {
+const policiesByUser: Record<
+  string,
+  (permission: Permission) => PolicyDecision
+> = {
   'user:default/all': () => ALLOW,
   'user:default/entities': permission =>
     isPermission(permission, catalogEntityReadPermission)
@@ -66,7 +69,8 @@ export const policyModule = createBackendModule({
       async init({ policy }) {
         policy.setPolicy({
           handle: async ({ permission }, user) =>
-            people[user?.info.userEntityRef ?? '']?.(permission) ?? DENY,
+            policiesByUser[user?.info.userEntityRef ?? '']?.(permission) ??
+            DENY,
         });
       },
     });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Answer } from '../../forges/pullRequestContract';
+import type { ForgeResponse } from '../../forges/pullRequestContract';
 import { SimulatedRepository } from '../SimulatedRepository';
 import { StoredPull } from '../storedPulls';
 import { Body, Query, Schemas } from '../types';
@@ -70,7 +70,7 @@ export function withPull(
   };
 }
 
-async function list({ repository, query }: ApiRequest): Promise<Answer> {
+async function list({ repository, query }: ApiRequest): Promise<ForgeResponse> {
   const { state, head, base, ...page } = listQuery.parse(query);
   const found = repository.pulls.filter(
     pull =>
@@ -82,7 +82,10 @@ async function list({ repository, query }: ApiRequest): Promise<Answer> {
   return ok(await Promise.all(pulls.map(pull => summary(repository, pull))));
 }
 
-async function create({ repository, body }: ApiRequest): Promise<Answer> {
+async function create({
+  repository,
+  body,
+}: ApiRequest): Promise<ForgeResponse> {
   const { owner, pulls } = repository;
   const fields = createBody.parse(body);
   const { base } = fields;

@@ -1,18 +1,18 @@
-import type { Answer } from '../../forges/pullRequestContract';
+import type { ForgeResponse } from '../../forges/pullRequestContract';
 import { Schemas } from '../types';
 
 const DOCUMENTATION = 'https://docs.github.com/rest';
 
-export function ok<T>(body: T): Answer {
+export function ok<T>(body: T): ForgeResponse {
   return { status: 200, body };
 }
 
-export function created<T>(body: T): Answer {
+export function created<T>(body: T): ForgeResponse {
   return { status: 201, body };
 }
 
 /** An error response in GitHub's format. */
-export function refuse(status: number, message: string): Answer {
+export function refuse(status: number, message: string): ForgeResponse {
   const body: Schemas['basic-error'] = {
     message,
     documentation_url: DOCUMENTATION,
@@ -21,11 +21,14 @@ export function refuse(status: number, message: string): Answer {
   return { status, body };
 }
 
-export function notFound(): Answer {
+export function notFound(): ForgeResponse {
   return refuse(404, 'Not Found');
 }
 
-export function validationFailed(resource: string, message: string): Answer {
+export function validationFailed(
+  resource: string,
+  message: string,
+): ForgeResponse {
   const body: Schemas['validation-error'] = {
     message: 'Validation Failed',
     documentation_url: DOCUMENTATION,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Answer } from '../../forges/pullRequestContract';
+import type { ForgeResponse } from '../../forges/pullRequestContract';
 import { SimulatedRepository } from '../SimulatedRepository';
 import { Endpoint } from '../types';
 
@@ -12,7 +12,9 @@ export interface ApiRequest {
 }
 
 /** Handlers parse with strict schemas, so that a misspelled field fails a test. */
-export type Handler = (request: ApiRequest) => Answer | Promise<Answer>;
+export type Handler = (
+  request: ApiRequest,
+) => ForgeResponse | Promise<ForgeResponse>;
 
 export type Routes = Partial<Record<Endpoint, Handler>>;
 

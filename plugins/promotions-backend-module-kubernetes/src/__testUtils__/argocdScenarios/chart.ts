@@ -1,4 +1,4 @@
-import { listen, Listening } from '@promotions/testkit/http';
+import { listen, RunningServer } from '@promotions/testkit/http';
 import { execFile } from 'node:child_process';
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -73,7 +73,7 @@ spec:
 };
 
 /** Packages the chart of a checkout, and serves it as a Helm repository. */
-export async function serveChart(checkout: string): Promise<Listening> {
+export async function serveChart(checkout: string): Promise<RunningServer> {
   const folder = join(checkout, '../charts');
   const helm = (...args: string[]) => promisify(execFile)('helm', args);
   await helm('package', join(checkout, 'chart'), '--destination', folder);

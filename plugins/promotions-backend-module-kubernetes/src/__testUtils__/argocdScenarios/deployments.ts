@@ -99,7 +99,7 @@ export const deploymentScenarios: Scenario[] = [
     title: 'verifies values that are the second source, after a packaged chart',
     integrations: ['argocd-sync', 'auto-sync'],
     async run(shop) {
-      const charts = await serveChart(shop.remote.person);
+      const charts = await serveChart(shop.remote.cloneDir);
       try {
         await releaseAsSecondSource(shop, {
           repoURL: `http://127.0.0.1:${charts.port}`,

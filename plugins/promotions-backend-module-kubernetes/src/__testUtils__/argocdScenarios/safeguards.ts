@@ -4,7 +4,7 @@ import { Scenario } from './Scenario';
 import { DEPLOYMENTS, Shop } from './Shop';
 
 /** Syncs manually in Argo CD, after the promotion has pushed its commit. */
-async function syncByHand(shop: Shop, promotionId: string, dryRun = false) {
+async function syncManually(shop: Shop, promotionId: string, dryRun = false) {
   await shop.stepsEnded(promotionId);
   const revision = await shop.remote.served('rev-parse', 'main');
   await shop.argoCd.patchApplication(shop.name, {
@@ -86,18 +86,18 @@ export const safeguardScenarios: Scenario[] = [
     async run(shop) {
       await shop.createApplication();
       const first = await shop.promote('1.0.0');
-      await syncByHand(shop, first);
+      await syncManually(shop, first);
       await shop.expectVerified(first, '1.0.0');
 
       const second = await shop.promote('2.0.0');
-      await syncByHand(shop, second, true);
+      await syncManually(shop, second, true);
       // Argo CD does not refresh after a dry run, and notifies only after a refresh.
       await shop.argoCd.refresh(shop.name);
       await shop.waitForApplication(({ sync }) => sync?.status === 'OutOfSync');
 
       await shop.expectUnverified(second);
       expect(await shop.versions()).toMatchObject({ pods: ['1.0.0'] });
-      await syncByHand(shop, second);
+      await syncManually(shop, second);
       await shop.expectVerified(second, '2.0.0');
     },
   },

@@ -15,7 +15,7 @@ import { noEnvironments } from '../../outbound/environments/Environments';
 import { PipelineCatalog, PipelineCatalogOptions } from '../PipelineCatalog';
 
 /** Returns a valid pipeline document. */
-export const good = (name: string, stages = ['dev', 'prod']) => `
+export const validDocument = (name: string, stages = ['dev', 'prod']) => `
 apiVersion: promotions/v1alpha1
 kind: Pipeline
 metadata: { name: ${name} }
@@ -29,7 +29,7 @@ ${stages
 /** Serves files over HTTP with ETags, and records the responses. */
 async function serve() {
   const files = new Map<string, string | Buffer>();
-  const answers: Array<{ path: string; status: number }> = [];
+  const responses: Array<{ path: string; status: number }> = [];
   let hang = false;
   const server = http.createServer((req, res) => {
     const path = req.url ?? '';
@@ -40,9 +40,9 @@ async function serve() {
     const etag = `"${createHash('sha1')
       .update(text ?? '')
       .digest('hex')}"`;
-    const known = req.headers['if-none-match'] === etag ? 304 : 200;
-    const status = text === undefined ? 404 : known;
-    answers.push({ path, status });
+    const foundStatus = req.headers['if-none-match'] === etag ? 304 : 200;
+    const status = text === undefined ? 404 : foundStatus;
+    responses.push({ path, status });
     res.writeHead(status, { etag });
     res.end(status === 200 ? text : undefined);
   });
@@ -50,7 +50,7 @@ async function serve() {
   const { port } = server.address() as AddressInfo;
   return {
     files,
-    answers,
+    answers: responses,
     url: (path: string) => `http://localhost:${port}${path}`,
     host: `localhost:${port}`,
     hang: () => {

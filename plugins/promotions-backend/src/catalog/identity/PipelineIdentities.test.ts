@@ -4,7 +4,7 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   closeAll,
   component,
-  good,
+  validDocument,
   setUp,
 } from '../__testUtils__/catalogFixture';
 import { createRegistry } from '../../engine/registry';
@@ -78,7 +78,7 @@ describeEachDatabase('pipeline comparison', databases => {
 
   it('releases edited pipelines after each page of a sync, and new ones at its end', async () => {
     const { pipelines, store, web, entities, id, unchecked } = await withEdit();
-    web.files.set('/p.yaml', good('mail'));
+    web.files.set('/p.yaml', validDocument('mail'));
     entities.push(
       component('mail', {
         'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,

@@ -8,7 +8,7 @@ import { isLostRace } from '../../database/sql/errors';
 import { FingerprintStore } from '../../database/identity/FingerprintStore';
 import { IdentityStore } from '../../database/identity/IdentityStore';
 import { PipelineRecord } from '../../database/identity/records';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { renamesIn } from '../../database/identity/matching/renames';
 import {
   Fingerprinted,
@@ -114,7 +114,7 @@ export class PipelineIdentities {
    * Returns why `current` cannot continue `previous`, regardless of the caller,
    * or undefined if it can.
    */
-  async obstacle(
+  async blocker(
     current: PipelineRecord,
     previous: PipelineRecord,
   ): Promise<string | undefined> {
@@ -139,9 +139,9 @@ export class PipelineIdentities {
     previous: PipelineRecord,
     confirmation: Confirmation,
   ): Promise<PipelineSummary> {
-    const obstacle = await this.obstacle(current, previous);
-    if (obstacle) {
-      throw new ConflictError(obstacle);
+    const blocker = await this.blocker(current, previous);
+    if (blocker) {
+      throw new ConflictError(blocker);
     }
     const summary = await this.store.continue(
       { current: current.summary, previous: previous.summary, ...confirmation },
@@ -211,25 +211,25 @@ export class PipelineIdentities {
       now.getTime(),
     );
     while (subjects.length > 0) {
-      const checks = eachInTurn(subjects.splice(0, BATCH_SIZE), subject => ({
+      const checks = mapInSlices(subjects.splice(0, BATCH_SIZE), subject => ({
         subject,
         found: index.of(subject),
       }));
       await this.#fingerprints.saveChecks(
         (
-          await inTurns(checks)
+          await runInSlices(checks)
         ).filter(({ subject, found }) => subject.unchecked || found.length > 0),
         now,
       );
     }
-    await this.#fingerprints.noteArchivalChecked(archived.map(({ id }) => id));
+    await this.#fingerprints.markArchivalChecked(archived.map(({ id }) => id));
   }
 
   async #findEntities(refs: string[]): Promise<Map<string, Entity>> {
     const { catalog, auth } = this.options;
     const found = new Map<string, Entity>();
-    for (const left = [...new Set(refs)]; left.length > 0; ) {
-      const entityRefs = left.splice(0, BATCH_SIZE);
+    for (const remaining = [...new Set(refs)]; remaining.length > 0; ) {
+      const entityRefs = remaining.splice(0, BATCH_SIZE);
       const { items } = await catalog.getEntitiesByRefs(
         { entityRefs, fields: ['metadata.name', 'metadata.annotations'] },
         { credentials: await auth.getOwnServiceCredentials() },

@@ -11,15 +11,15 @@ import {
 import {
   assignmentsOf,
   chooseTemplate,
-  FilledTemplate,
+  RenderedTemplate,
   NAME_PATTERN,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { entitiesOf } from '../entities';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Environments } from '../../outbound/environments/Environments';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { digest } from './digest';
-import { KnownTemplate, readVersion } from './TemplateLibrary';
+import { LibraryTemplate, readVersion } from './TemplateLibrary';
 
 export interface PlannerOptions {
   catalog: CatalogService;
@@ -40,7 +40,7 @@ export interface Plan {
   wave: string;
   /** Digest of everything that the result of `fill` depends on. */
   inputs: string;
-  fill(): Generator<void, FilledTemplate>;
+  fill(): Generator<void, RenderedTemplate>;
 }
 
 /**
@@ -58,7 +58,7 @@ export class Planner {
   }
 
   /** Yields pages of the entities that may use one of the templates. */
-  candidates(templates: KnownTemplate[]): AsyncGenerator<Entity[]> {
+  candidates(templates: LibraryTemplate[]): AsyncGenerator<Entity[]> {
     const annotated = {
       [`metadata.annotations.${PIPELINE_TEMPLATE_ANNOTATION}`]:
         CATALOG_FILTER_EXISTS,
@@ -73,7 +73,10 @@ export class Planner {
   }
 
   /** Returns a plan for each entity that uses a template. */
-  async plan(entities: Entity[], templates: KnownTemplate[]): Promise<Plan[]> {
+  async plan(
+    entities: Entity[],
+    templates: LibraryTemplate[],
+  ): Promise<Plan[]> {
     const { registry, reachFor } = this.options;
     const declared = await this.options.environments();
     const environments = declared.names();
@@ -82,33 +85,35 @@ export class Planner {
       registry.conditionSources,
       registry.freightSources,
     ].map(each => [...each.keys()].sort());
-    const surroundings = digest(this.#grants, declared.all, kinds);
+    const contextDigest = digest(this.#grants, declared.all, kinds);
     const parsed = new Map<string, Awaited<ReturnType<typeof readVersion>>>();
     for (const { document } of templates.flatMap(each => each.versions)) {
       parsed.set(document, await readVersion(document));
     }
-    const plans = eachInTurn(entities, (given): Plan[] => {
-      const entity = toStoredEntity(given);
+    const plans = mapInSlices(entities, (catalogEntity): Plan[] => {
+      const entity = toStoredEntity(catalogEntity);
       const choice = chooseTemplate(entity, templates);
       if (!choice) {
         return [];
       }
-      const known = templates.find(({ name }) => name === choice.name);
-      const version = known?.versions.find(
+      const libraryTemplate = templates.find(
+        ({ name }) => name === choice.name,
+      );
+      const version = libraryTemplate?.versions.find(
         each => each.version === choice.version,
       );
-      const read = version && parsed.get(version.document);
-      const template = read?.template ?? choice.errors ?? [];
+      const parsedVersion = version && parsed.get(version.document);
+      const template = parsedVersion?.template ?? choice.errors ?? [];
       // The annotation is arbitrary text and may not be valid as a table key.
       const name = NAME_PATTERN.test(choice.name) ? choice.name : '?';
       return [
         {
-          entityRef: stringifyEntityRef(given),
+          entityRef: stringifyEntityRef(catalogEntity),
           entity,
           template: name,
           wanted: version ? `${name}@${version.version}` : name,
-          wave: known?.wave ?? '',
-          inputs: digest(entity, read?.digest, choice, surroundings),
+          wave: libraryTemplate?.wave ?? '',
+          inputs: digest(entity, parsedVersion?.digest, choice, contextDigest),
           *fill() {
             return Array.isArray(template)
               ? { errors: template }
@@ -120,6 +125,6 @@ export class Planner {
         },
       ];
     });
-    return (await inTurns(plans)).flat();
+    return (await runInSlices(plans)).flat();
   }
 }

@@ -8,18 +8,18 @@ import {
   TemplateVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  keptByText,
+  memoize,
   PipelineTemplate,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { TemplateStore } from '../../database/templates/TemplateStore';
-import { inTurns } from '../../lib/inTurns';
-import { checkedTemplate, rolloutErrors } from './checks';
+import { runInSlices } from '../../lib/timeSlices';
+import { validateTemplate, rolloutErrors } from './validation';
 import { ConfiguredTemplates } from './config';
 import { digest } from './digest';
 
 /** A template with all its versions, oldest first. */
-export interface KnownTemplate
+export interface LibraryTemplate
   extends Pick<
     TemplateSummary,
     | 'name'
@@ -36,8 +36,8 @@ export interface KnownTemplate
 }
 
 /** Parses a version. Cached, because many components share it. */
-export const readVersion = keptByText(1000, async document => ({
-  template: await inTurns(PipelineTemplate.read(document)),
+export const readVersion = memoize(1000, async document => ({
+  template: await runInSlices(PipelineTemplate.read(document)),
   digest: digest(document),
 }));
 
@@ -54,7 +54,7 @@ export class TemplateLibrary {
   ) {}
 
   /** Sorted by name. The configuration wins if both define a version. */
-  async all(): Promise<KnownTemplate[]> {
+  async all(): Promise<LibraryTemplate[]> {
     const { store, configured } = this.options;
     const byName = new Map<string, Map<number, TemplateVersion>>();
     const digests = new Map<string, string>();
@@ -65,7 +65,7 @@ export class TemplateLibrary {
         each.name,
         (byName.get(each.name) ?? new Map()).set(
           each.version,
-          described(each, read.template),
+          withMetadata(each, read.template),
         ),
       );
     }
@@ -75,10 +75,11 @@ export class TemplateLibrary {
         (a, b) => a.version - b.version,
       );
       const stored = rollouts.find(each => each.name === name);
-      const fixed = configured.rollouts.get(name);
-      const rollout = fixed ??
+      const configuredRollout = configured.rollouts.get(name);
+      const rollout = configuredRollout ??
         stored?.rollout ?? { version: versions[0].version };
-      const { previous, changedBy, changedAt } = (!fixed && stored) || {};
+      const { previous, changedBy, changedAt } =
+        (!configuredRollout && stored) || {};
       const wave = digest(
         rollout,
         changedAt,
@@ -86,7 +87,7 @@ export class TemplateLibrary {
       );
       return {
         ...{ name, versions, rollout, previous, changedBy, changedAt, wave },
-        rolloutSource: fixed ? 'configuration' : 'database',
+        rolloutSource: configuredRollout ? 'configuration' : 'database',
         isFinished: stored?.finished === wave,
       };
     });
@@ -98,10 +99,10 @@ export class TemplateLibrary {
    */
   async publish(
     document: string,
-    by: string,
+    actor: string,
   ): Promise<{ version: TemplateVersion; isNew: boolean }> {
     const { store, registry, now, changed } = this.options;
-    const template = await inTurns(checkedTemplate(document, registry));
+    const template = await runInSlices(validateTemplate(document, registry));
     if (Array.isArray(template)) {
       throw new InvalidRequestError(template);
     }
@@ -110,11 +111,11 @@ export class TemplateLibrary {
       (await this.all()).find(each => each.name === name)?.versions ?? [];
     const isNew =
       (await versions()).every(each => each.version < version) &&
-      (await store.addVersion({ name, version, document }, by, now()));
-    const known = await versions();
-    const published = known.find(each => each.document === document);
+      (await store.addVersion({ name, version, document }, actor, now()));
+    const existing = await versions();
+    const published = existing.find(each => each.document === document);
     if (!published) {
-      const highest = Math.max(...known.map(each => each.version));
+      const highest = Math.max(...existing.map(each => each.version));
       throw new ConflictError(
         `Template ${name} already has version ${highest}, and versions are immutable. Set metadata.version to ${
           highest + 1
@@ -132,7 +133,7 @@ export class TemplateLibrary {
   async checkRollout(
     name: string,
     rollout: TemplateRollout,
-  ): Promise<KnownTemplate> {
+  ): Promise<LibraryTemplate> {
     const template = (await this.all()).find(each => each.name === name);
     if (!template) {
       throw new NotFoundError(`Template ${name} not found.`);
@@ -147,7 +148,7 @@ export class TemplateLibrary {
   async setRollout(
     name: string,
     rollout: TemplateRollout,
-    by: string,
+    actor: string,
   ): Promise<void> {
     const { store, now, changed } = this.options;
     const { rollout: previous, rolloutSource } = await this.checkRollout(
@@ -161,20 +162,20 @@ export class TemplateLibrary {
     }
     // A repeated request must not overwrite the previous rollout.
     if (!isDeepStrictEqual(rollout, previous)) {
-      await store.setRollout(name, { rollout, previous }, by, now());
+      await store.setRollout(name, { rollout, previous }, actor, now());
     }
     await changed();
   }
 
   /** Records that the templates' waves have reached all entities. */
-  async finish(templates: KnownTemplate[]): Promise<void> {
+  async finish(templates: LibraryTemplate[]): Promise<void> {
     for (const { name, wave } of templates.filter(each => !each.isFinished)) {
       await this.options.store.finish(name, wave);
     }
   }
 }
 
-function described(
+function withMetadata(
   version: TemplateVersion,
   template: PipelineTemplate | DocumentError[],
 ): TemplateVersion {

@@ -8,7 +8,7 @@ it('annotates entities that use a template, even while Promotions is down', asyn
   const items = [{ template: 'service', entities: { 'spec.type': 'service' } }];
   const logger = mockServices.logger.mock();
   const listTemplateAssignments = jest.fn(async () => ({ items }));
-  const kept = new Map();
+  const cache = new Map();
   const entities = [
     user('asks'),
     component('assigned', {}),
@@ -26,8 +26,8 @@ it('annotates entities that use a template, even while Promotions is down', asyn
         {},
         {},
         {
-          get: async () => kept.get(entity),
-          set: async (_, value) => void kept.set(entity, value),
+          get: async () => cache.get(entity),
+          set: async (_, value) => void cache.set(entity, value),
         },
       );
       return metadata.annotations?.['promotions/pipeline-ref'];

@@ -16,7 +16,7 @@ import {
 import { declaresPipelines } from '../entities';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 
-const KEPT_MS = 5_000;
+const CACHE_TTL_MS = 5_000;
 const ASSIGNED = 'assigned';
 
 /**
@@ -24,7 +24,10 @@ const ASSIGNED = 'assigned';
  * based on the entity alone, so an assignment must be visible in it.
  */
 export class TemplateProcessor implements CatalogProcessor {
-  #asked?: { at: number; answer: Promise<TemplateAssignment[] | undefined> };
+  #cached?: {
+    at: number;
+    assignments: Promise<TemplateAssignment[] | undefined>;
+  };
 
   constructor(
     private readonly api: Pick<FleetApi, 'listTemplateAssignments'>,
@@ -56,9 +59,13 @@ export class TemplateProcessor implements CatalogProcessor {
     cache: CatalogProcessorCache,
   ): Promise<boolean> {
     const stored = toStoredEntity(entity);
-    const asks = templateOf(stored, []) !== undefined;
-    if (asks || declaresPipelines(entity) || entity.kind !== 'Component') {
-      return asks;
+    const requestsTemplate = templateOf(stored, []) !== undefined;
+    if (
+      requestsTemplate ||
+      declaresPipelines(entity) ||
+      entity.kind !== 'Component'
+    ) {
+      return requestsTemplate;
     }
     const assignments = await this.#assignments();
     // Fall back to the cached result while Promotions is unavailable.
@@ -70,8 +77,8 @@ export class TemplateProcessor implements CatalogProcessor {
   }
 
   #assignments() {
-    if (!this.#asked || Date.now() - this.#asked.at > KEPT_MS) {
-      const answer = this.api.listTemplateAssignments().then(
+    if (!this.#cached || Date.now() - this.#cached.at > CACHE_TTL_MS) {
+      const assignments = this.api.listTemplateAssignments().then(
         ({ items }) => items,
         error => {
           this.logger.warn(
@@ -81,8 +88,8 @@ export class TemplateProcessor implements CatalogProcessor {
           return undefined;
         },
       );
-      this.#asked = { at: Date.now(), answer };
+      this.#cached = { at: Date.now(), assignments };
     }
-    return this.#asked.answer;
+    return this.#cached.assignments;
   }
 }

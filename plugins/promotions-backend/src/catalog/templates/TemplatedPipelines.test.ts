@@ -5,7 +5,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,
-  good,
+  validDocument,
   setUp,
 } from '../__testUtils__/catalogFixture';
 import { readConfig } from '../../service/config';
@@ -46,7 +46,7 @@ describeEachDatabase('TemplatedPipelines', databases => {
           .pluck('stage');
         return { id, others, stages: stages.join() };
       };
-      web.files.set('/p.yaml', good('own', ['mine']));
+      web.files.set('/p.yaml', validDocument('own', ['mine']));
       const own = component('shop', {
         'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
       });
@@ -77,9 +77,12 @@ describeEachDatabase('TemplatedPipelines', databases => {
     'continues the pipeline of the same name, and hands it back: %s',
     async (_, files, parameters) => {
       const { web, entities, pipelines, wave, list } = await published();
-      web.files.set('/both.yaml', `${good('jobs')}---${good('shop')}`);
-      web.files.set('/jobs.yaml', good('jobs'));
-      web.files.set('/shop.yaml', good('shop'));
+      web.files.set(
+        '/both.yaml',
+        `${validDocument('jobs')}---${validDocument('shop')}`,
+      );
+      web.files.set('/jobs.yaml', validDocument('jobs'));
+      web.files.set('/shop.yaml', validDocument('shop'));
       const ids = async () =>
         Object.fromEntries((await list()).map(({ name, id }) => [name, id]));
       const own = component('shop', {

@@ -10,27 +10,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { declaresPipelines } from '../entities';
 import { PipelineIdentities } from '../identity/PipelineIdentities';
 import {
-  MadePipeline,
+  RenderedPipeline,
   TemplateUse,
   TemplateUses,
 } from '../../database/templates/TemplateUses';
-import { eachInSlices, inTurns } from '../../lib/inTurns';
+import { eachInSlices, runInSlices } from '../../lib/timeSlices';
 import { Plan, Planner } from './Planner';
-import { KnownTemplate, TemplateLibrary } from './TemplateLibrary';
-import { WakePace } from './WakePace';
+import { LibraryTemplate, TemplateLibrary } from './TemplateLibrary';
+import { WakeThrottle } from './WakeThrottle';
 
 /**
  * Pipelines saved per transaction. Kept small, because it can block other
  * writers.
  */
-const TOGETHER = 25;
+const SAVE_BATCH_SIZE = 25;
 /**
  * Pause between transactions. SQLite is synchronous, so without it, work that
  * needs many event loop turns, such as sending an event, would starve.
  */
-const REST_MS = 25;
+const BATCH_PAUSE_MS = 25;
 /** Entities fetched by ref per catalog request. */
-const ASKED = 500;
+const FETCH_BATCH_SIZE = 500;
 
 interface Saved {
   summary: PipelineSummary;
@@ -61,14 +61,15 @@ export interface TemplatedPipelinesOptions {
  * restart and rolling back work the same way as starting.
  */
 export class TemplatedPipelines {
-  #pace = new WakePace();
+  #throttle = new WakeThrottle();
 
   constructor(private readonly options: TemplatedPipelinesOptions) {}
 
   /** Resolves when all entities match the latest rollouts. */
   async syncAll(signal?: AbortSignal): Promise<void> {
     const { library } = this.options;
-    const waves = (all: KnownTemplate[]) => all.map(({ wave }) => wave).join();
+    const waves = (all: LibraryTemplate[]) =>
+      all.map(({ wave }) => wave).join();
     while (!signal?.aborted) {
       const templates = await library.all();
       const isOutdated = async () =>
@@ -113,12 +114,12 @@ export class TemplatedPipelines {
   }
 
   async #wave(
-    templates: KnownTemplate[],
+    templates: LibraryTemplate[],
     isOutdated: () => Promise<boolean>,
     signal?: AbortSignal,
   ): Promise<void> {
     const { planner } = this.options;
-    this.#pace = new WakePace();
+    this.#throttle = new WakeThrottle();
     const unseen = await this.entityRefs();
     for await (const entities of planner.candidates(templates)) {
       if (await isOutdated()) {
@@ -129,9 +130,12 @@ export class TemplatedPipelines {
       await this.#apply(plans, signal);
       await this.options.identities.resolveEdits();
     }
-    const left = [...unseen];
-    while (left.length > 0 && !(await isOutdated())) {
-      await this.#archiveGone(left.splice(0, ASKED), templates);
+    const remaining = [...unseen];
+    while (remaining.length > 0 && !(await isOutdated())) {
+      await this.#archiveRemoved(
+        remaining.splice(0, FETCH_BATCH_SIZE),
+        templates,
+      );
     }
   }
 
@@ -139,7 +143,7 @@ export class TemplatedPipelines {
    * Fetches the entities by ref, because a paged listing can miss concurrent
    * changes.
    */
-  async #archiveGone(entityRefs: string[], templates: KnownTemplate[]) {
+  async #archiveRemoved(entityRefs: string[], templates: LibraryTemplate[]) {
     const { catalog, auth, planner, uses, now } = this.options;
     const credentials = await auth.getOwnServiceCredentials();
     const { items } = await catalog.getEntitiesByRefs(
@@ -162,26 +166,29 @@ export class TemplatedPipelines {
 
   async #apply(plans: Plan[], signal?: AbortSignal): Promise<void> {
     const { uses, saved, logger } = this.options;
-    const known = await uses.list(plans.map(({ entityRef }) => entityRef));
-    const isDue = (plan: Plan) =>
-      known.get(plan.entityRef)?.inputs !== plan.inputs;
-    const passed = plans.filter(
-      plan => !isDue(plan) && known.get(plan.entityRef)?.wave !== plan.wave,
+    const usesByEntity = await uses.list(
+      plans.map(({ entityRef }) => entityRef),
     );
-    for (const wave of new Set(passed.map(plan => plan.wave))) {
-      await uses.reached(
-        passed.flatMap(plan => (plan.wave === wave ? plan.entityRef : [])),
+    const isDue = (plan: Plan) =>
+      usesByEntity.get(plan.entityRef)?.inputs !== plan.inputs;
+    const upToDate = plans.filter(
+      plan =>
+        !isDue(plan) && usesByEntity.get(plan.entityRef)?.wave !== plan.wave,
+    );
+    for (const wave of new Set(upToDate.map(plan => plan.wave))) {
+      await uses.markReached(
+        upToDate.flatMap(plan => (plan.wave === wave ? plan.entityRef : [])),
         wave,
       );
     }
     const due = plans.filter(isDue);
-    const following: Promise<void>[] = [];
+    const callbacks: Promise<void>[] = [];
     while (due.length > 0 && !signal?.aborted) {
-      for (const { summary, pipeline } of await this.#saveWhatCan(
-        due.splice(0, TOGETHER),
-        known,
+      for (const { summary, pipeline } of await this.#saveSkippingFailures(
+        due.splice(0, SAVE_BATCH_SIZE),
+        usesByEntity,
       )) {
-        following.push(
+        callbacks.push(
           saved(summary, pipeline).catch(error =>
             logger.warn(
               `Failed to read the subscriptions of ${summary.entityRef}`,
@@ -190,21 +197,21 @@ export class TemplatedPipelines {
           ),
         );
       }
-      await sleep(REST_MS);
+      await sleep(BATCH_PAUSE_MS);
     }
-    await Promise.all(following);
+    await Promise.all(callbacks);
   }
 
   /**
    * Retries a failed batch one by one, so that one failure does not block the
    * rest. The next sync retries those that fail.
    */
-  async #saveWhatCan(
+  async #saveSkippingFailures(
     plans: Plan[],
-    known: Map<string, TemplateUse>,
+    usesByEntity: Map<string, TemplateUse>,
   ): Promise<Saved[]> {
     try {
-      return await this.#save(plans, known, this.#pace);
+      return await this.#save(plans, usesByEntity, this.#throttle);
     } catch (error) {
       if (plans.length === 1) {
         this.options.logger.error(
@@ -215,35 +222,41 @@ export class TemplatedPipelines {
       }
       const saved: Saved[] = [];
       for (const plan of plans) {
-        saved.push(...(await this.#saveWhatCan([plan], known)));
+        saved.push(...(await this.#saveSkippingFailures([plan], usesByEntity)));
       }
       return saved;
     }
   }
 
-  async #save(plans: Plan[], known: Map<string, TemplateUse>, pace?: WakePace) {
+  async #save(
+    plans: Plan[],
+    usesByEntity: Map<string, TemplateUse>,
+    throttle?: WakeThrottle,
+  ) {
     const { uses, now, dueAt } = this.options;
-    const made = await inTurns(
-      eachInSlices(plans, plan => make(plan, known.get(plan.entityRef))),
+    const rendered = await runInSlices(
+      eachInSlices(plans, plan =>
+        render(plan, usesByEntity.get(plan.entityRef)),
+      ),
     );
-    const wakeAt = pace?.book(made.length, now());
-    const saved = await uses.save(made, now(), wakeAt);
+    const wakeAt = throttle?.reserve(rendered.length, now());
+    const saved = await uses.save(rendered, now(), wakeAt);
     if (wakeAt) {
       dueAt?.(wakeAt.toISOString());
     }
     return saved.map(
       (summary, index): Saved => ({
         summary,
-        pipeline: made[index].update.pipeline,
+        pipeline: rendered[index].update.pipeline,
       }),
     );
   }
 }
 
-function* make(
+function* render(
   plan: Plan,
   use: TemplateUse | undefined,
-): Generator<void, MadePipeline> {
+): Generator<void, RenderedPipeline> {
   const { entityRef, entity, template, wanted, inputs, wave } = plan;
   const { pipeline, source, errors = [] } = yield* plan.fill();
   const inForce = pipeline ? wanted : use?.inForce;

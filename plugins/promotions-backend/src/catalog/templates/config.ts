@@ -11,8 +11,8 @@ import {
   runToEnd,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
-import { check, sentenceOf } from '../../engine/administration/schemas';
-import { checkedTemplate, rolloutErrors } from './checks';
+import { check, formatError } from '../../engine/administration/schemas';
+import { validateTemplate, rolloutErrors } from './validation';
 
 const KEY = 'promotions.templates';
 
@@ -45,14 +45,14 @@ export function readTemplates(
   const versions: TemplateVersion[] = [];
   for (const [index, document] of documents.entries()) {
     const key = `documents[${index}]`;
-    const template = runToEnd(checkedTemplate(document, registry));
+    const template = runToEnd(validateTemplate(document, registry));
     if (Array.isArray(template)) {
-      throw wrong(key, template);
+      throw configError(key, template);
     }
     const { name, version } = template.metadata;
     if (versions.some(each => each.name === name && each.version === version)) {
       const message = `Duplicate template ${name}@${version}. Give each its own version`;
-      throw wrong(key, [
+      throw configError(key, [
         { path: 'metadata.version', line: 0, column: 0, message },
       ]);
     }
@@ -64,16 +64,16 @@ export function readTemplates(
       versions.filter(each => each.name === name),
     );
     if (errors.length > 0) {
-      throw wrong(`rollouts.${name}`, errors);
+      throw configError(`rollouts.${name}`, errors);
     }
   }
   return { versions, rollouts: new Map(Object.entries(rollouts)) };
 }
 
-function wrong(key: string, errors: DocumentError[]): InputError {
+function configError(key: string, errors: DocumentError[]): InputError {
   return new InputError(
     `Invalid configuration: ${KEY}.${key}: ${errors
-      .map(sentenceOf)
+      .map(formatError)
       .join('; ')}`,
   );
 }

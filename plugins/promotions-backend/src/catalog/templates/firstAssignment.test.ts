@@ -39,7 +39,7 @@ describeSqlite(
       const { id } = await knex('pipelines')
         .whereNotIn('id', await due())
         .first('id');
-      await store.takeEvents([pendingEvent(id, 1)], NOW);
+      await store.insertEvents([pendingEvent(id, 1)], NOW);
       expect(await due()).toContain(id);
     });
   },

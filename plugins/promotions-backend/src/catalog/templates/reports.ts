@@ -7,17 +7,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   documentDifferences,
-  FilledTemplate,
+  RenderedTemplate,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { declaresPipelines } from '../entities';
 import { Caller } from '../../permissions/Caller';
 import { TemplateUse } from '../../database/templates/TemplateUses';
-import { eachInSlices, inTurns } from '../../lib/inTurns';
+import { eachInSlices, runInSlices } from '../../lib/timeSlices';
 import { Plan } from './Planner';
 import { TemplatedPipelinesOptions } from './TemplatedPipelines';
 
 /** Maximum number of components listed per outcome. All are counted. */
-const NAMED = 50;
+const MAX_LISTED = 50;
 
 type Sources = Pick<TemplatedPipelinesOptions, 'library' | 'planner' | 'uses'>;
 
@@ -37,8 +37,8 @@ export async function listTemplates(
     const own = visible.filter(use => use.template === template.name);
     const pending = own.filter(use => use.wave !== wave).length;
     const broken = own.filter(use => use.isBroken);
-    const named = broken.slice(0, NAMED);
-    const documents = await uses.documents(named.map(({ id }) => id));
+    const listed = broken.slice(0, MAX_LISTED);
+    const documents = await uses.documents(listed.map(({ id }) => id));
     summaries.push({
       ...template,
       versions: versions.map(each => ({
@@ -50,8 +50,8 @@ export async function listTemplates(
       pending,
       broken: broken.length,
       failures: await Promise.all(
-        named.map(({ id, entityRef, inForce: from }) =>
-          toldTo(caller, id, {
+        listed.map(({ id, entityRef, inForce: from }) =>
+          redactFor(caller, id, {
             entityRef,
             from,
             outcome: 'broken',
@@ -82,39 +82,42 @@ export async function previewRollout(
   for await (const page of planner.candidates([...before, ...after])) {
     const entities = page.filter(entity => !declaresPipelines(entity));
     const refs = entities.map(stringifyEntityRef);
-    const known = await uses.list(refs);
+    const usesByEntity = await uses.list(refs);
     const plans = new Map(
       (await planner.plan(entities, after)).map(plan => [plan.entityRef, plan]),
     );
-    const concerned = await caller.readable(
+    const affected = await caller.readable(
       refs.flatMap(entityRef => {
-        const [use, plan] = [known.get(entityRef), plans.get(entityRef)];
+        const [use, plan] = [usesByEntity.get(entityRef), plans.get(entityRef)];
         return use?.template === name || plan?.template === name
           ? { id: use?.id ?? entityRef, entityRef, use, plan }
           : [];
       }),
     );
-    const results = await inTurns(
-      eachInSlices(concerned, function* withOutcome(each) {
+    const results = await runInSlices(
+      eachInSlices(affected, function* withOutcome(each) {
         return { ...each, ...(yield* outcomeOf(each.use, each.plan)) };
       }),
     );
-    const named = results.flatMap(({ outcome, ...each }) =>
-      ++counts[outcome] <= NAMED && outcome !== 'unchanged'
+    const listed = results.flatMap(({ outcome, ...each }) =>
+      ++counts[outcome] <= MAX_LISTED && outcome !== 'unchanged'
         ? { outcome, ...each }
         : [],
     );
-    const documents = await uses.documents(named.map(({ id }) => id));
-    for (const { id, entityRef, use, plan, outcome, filled } of named) {
+    const documents = await uses.documents(listed.map(({ id }) => id));
+    for (const { id, entityRef, use, plan, outcome, filled } of listed) {
       // Only a source rendered from a template is known to be JSON.
-      const was = use?.inForce && documents.get(id)?.source;
-      const is = filled?.source;
+      const oldSource = use?.inForce && documents.get(id)?.source;
+      const newSource = filled?.source;
       effects.push(
-        await toldTo(caller, id, {
+        await redactFor(caller, id, {
           ...{ entityRef, outcome, from: use?.inForce, to: plan?.wanted },
           differences:
-            was && is
-              ? documentDifferences(JSON.parse(was), JSON.parse(is))
+            oldSource && newSource
+              ? documentDifferences(
+                  JSON.parse(oldSource),
+                  JSON.parse(newSource),
+                )
               : [],
           errors: filled?.errors ?? [],
         }),
@@ -131,7 +134,7 @@ function* outcomeOf(
   void,
   {
     outcome: keyof TemplatePreview['counts'];
-    filled?: FilledTemplate;
+    filled?: RenderedTemplate;
   }
 > {
   if (!plan) {
@@ -154,7 +157,7 @@ function* outcomeOf(
  * Differences and errors contain stage names, so they require access to all
  * stages.
  */
-async function toldTo(
+async function redactFor(
   caller: Caller,
   id: string,
   effect: TemplateEffect,

@@ -18,7 +18,7 @@ const NOW = when(0);
 describeEachDatabase('policies', databases => {
   const create = async () => Store.create(await databases.create());
 
-  const whole = aPolicy({
+  const full = aPolicy({
     description: 'What runs at night.',
     entities: { 'spec.type': 'service' },
     stages: ['dev', 'staging-*'],
@@ -35,9 +35,9 @@ describeEachDatabase('policies', databases => {
 
   it('are stored unchanged', async () => {
     const store = await create();
-    await store.createPolicy(whole, NOW);
+    await store.createPolicy(full, NOW);
     await store.createPolicy(aPolicy({ id: 'Y2', name: 'second' }), NOW);
-    expect(await store.getPolicy('Y1')).toEqual(whole);
+    expect(await store.getPolicy('Y1')).toEqual(full);
     expect(await store.getPolicy('Y2')).toEqual(
       aPolicy({ id: 'Y2', name: 'second' }),
     );
@@ -46,7 +46,7 @@ describeEachDatabase('policies', databases => {
 
   it('are replaced by ID, clearing omitted fields', async () => {
     const store = await create();
-    await store.createPolicy(whole, NOW);
+    await store.createPolicy(full, NOW);
     expect(await store.updatePolicy(aPolicy({ name: 'renamed' }), NOW)).toEqual(
       [],
     );
@@ -69,14 +69,14 @@ describeEachDatabase('policies', databases => {
 
   it('are paginated in evaluation order', async () => {
     const store = await create();
-    const make = (id: string, position: number, seconds: number) =>
+    const build = (id: string, position: number, seconds: number) =>
       aPolicy({ id, name: id, position, createdAt: at(seconds) });
     const ordered = [
-      make('Y5', -1, 9),
-      make('Y3', 0, 1),
-      make('Y1', 0, 2),
-      make('Y2', 0, 2),
-      make('Y4', 7, 0),
+      build('Y5', -1, 9),
+      build('Y3', 0, 1),
+      build('Y1', 0, 2),
+      build('Y2', 0, 2),
+      build('Y4', 7, 0),
     ];
     for (const index of [3, 0, 4, 2, 1]) {
       await store.createPolicy(ordered[index], NOW);
@@ -138,7 +138,7 @@ describeEachDatabase('freezes', databases => {
 
   it('are stored unchanged and replaced by ID', async () => {
     const store = await create();
-    const whole = aFreeze({
+    const full = aFreeze({
       entities: { kind: 'Component' },
       labels: { risk: 'high' },
       windows: [
@@ -149,8 +149,8 @@ describeEachDatabase('freezes', databases => {
       updatedBy: 'user:default/ben',
       updatedAt: at(4),
     });
-    await store.createFreeze(whole, NOW);
-    expect(await store.getFreeze('Z1')).toEqual(whole);
+    await store.createFreeze(full, NOW);
+    expect(await store.getFreeze('Z1')).toEqual(full);
     await store.updateFreeze(aFreeze({ reason: 'Longer.' }), NOW);
     expect(await store.getFreeze('Z1')).toEqual(aFreeze({ reason: 'Longer.' }));
     expect(await store.getFreeze('nobody')).toBeUndefined();
@@ -191,13 +191,13 @@ describeEachDatabase('freezes', databases => {
 
   it('are paginated newest first', async () => {
     const store = await create();
-    const make = (id: string, seconds: number) =>
+    const build = (id: string, seconds: number) =>
       aFreeze({ id, name: id, createdAt: at(seconds) });
     const ordered = [
-      make('Z1', 9),
-      make('Z5', 4),
-      make('Z4', 4),
-      make('Z2', 1),
+      build('Z1', 9),
+      build('Z5', 4),
+      build('Z4', 4),
+      build('Z2', 1),
     ];
     for (const freeze of [...ordered].reverse()) {
       await store.createFreeze(freeze, NOW);

@@ -1,7 +1,7 @@
 import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { wakePipelines } from '../pipelines/pipelineLinks';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 import { fromJson, toJson } from '../sql/rows';
 import { guardName } from './ruleScope';
 
@@ -12,32 +12,20 @@ interface EnvironmentRow {
   definition: string;
 }
 
-/**
- * Selects all environments; there are only a few.
- *
- * @internal
- */
-export function partOfEnvironments(tx: Knex): Part<EnvironmentRow> {
+/** Selects all environments; there are only a few. */
+export function selectEnvironments(tx: Knex): Selection<EnvironmentRow> {
   return {
     columns: ['id', 'name', 'position', 'definition'],
     rows: tx('environments'),
   };
 }
 
-/**
- * Lists the stored environments, strictest last.
- *
- * @internal
- */
+/** Lists the stored environments, strictest last. */
 export async function listEnvironments(tx: Knex): Promise<Environment[]> {
   return toEnvironments(await tx<EnvironmentRow>('environments'));
 }
 
-/**
- * Converts rows and sorts them, strictest last.
- *
- * @internal
- */
+/** Converts rows and sorts them, strictest last. */
 export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
   return sortedBy(rows, ['position', 'id']).map(({ definition, ...row }) => ({
     ...fromJson<Omit<Environment, keyof EnvironmentRow>>(definition),
@@ -50,8 +38,6 @@ export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
  * now belong to a different environment.
  *
  * @throws ConflictError if the name is taken
- *
- * @internal
  */
 export async function saveEnvironment(
   tx: Knex,
@@ -68,15 +54,15 @@ export async function saveEnvironment(
 /**
  * Deletes an environment and wakes all pipelines. Returns false if it did not
  * exist.
- *
- * @internal
  */
 export async function deleteEnvironment(
   tx: Knex,
   id: string,
   now: Date,
 ): Promise<boolean> {
-  const gone = await tx<EnvironmentRow>('environments').where({ id }).delete();
+  const deleted = await tx<EnvironmentRow>('environments')
+    .where({ id })
+    .delete();
   await wakePipelines(tx, now, undefined);
-  return gone > 0;
+  return deleted > 0;
 }

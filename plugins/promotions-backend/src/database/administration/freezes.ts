@@ -5,7 +5,7 @@ import {
   TimeWindow,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { keepPastFreeze } from '../calendar/pastFreezes';
+import { savePastFreeze } from '../calendar/pastFreezes';
 import { fromCursor, toPage } from '../sql/paging';
 import { changeRules, RuleChange } from '../pipelines/pipelineStages';
 import { fromJson, toJson, toOptionalJson } from '../sql/rows';
@@ -16,9 +16,8 @@ import {
   toRule,
   toRuleRow,
 } from './ruleScope';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 
-/** @internal */
 export interface FreezeRow extends RuleRow {
   reason: string;
   selection: string | null;
@@ -30,28 +29,19 @@ const ORDER = [
   { column: 'id', order: 'desc' as const },
 ];
 
-/** @internal */
-export function partOfFreezes(tx: Knex): Part<FreezeRow> {
+export function selectFreezes(tx: Knex): Selection<FreezeRow> {
   return {
     columns: [...RULE_COLUMNS, 'reason', 'selection', 'windows'],
     rows: tx('freezes'),
   };
 }
 
-/**
- * Converts rows and sorts them, newest first.
- *
- * @internal
- */
+/** Converts rows and sorts them, newest first. */
 export function toFreezes(rows: FreezeRow[]): Freeze[] {
   return sortedBy(rows, ['created_at', 'id']).reverse().map(toFreeze);
 }
 
-/**
- * Lists freezes, newest first.
- *
- * @internal
- */
+/** Lists freezes, newest first. */
 export async function listFreezes(
   tx: Knex,
   query: { limit: number; cursor?: string },
@@ -74,7 +64,6 @@ export async function listFreezes(
   });
 }
 
-/** @internal */
 export async function getFreeze(
   tx: Knex,
   id: string,
@@ -87,8 +76,6 @@ export async function getFreeze(
  * Creates a freeze and returns the IDs of the pipelines that were woken.
  *
  * @throws ConflictError if the name is taken
- *
- * @internal
  */
 export async function createFreeze(
   tx: Knex,
@@ -103,11 +90,7 @@ export async function createFreeze(
   });
 }
 
-/**
- * Like `createFreeze`, but returns undefined if the freeze does not exist.
- *
- * @internal
- */
+/** Like `createFreeze`, but returns undefined if the freeze does not exist. */
 export async function updateFreeze(
   tx: Knex,
   freeze: Freeze,
@@ -121,7 +104,7 @@ export async function updateFreeze(
         .where({ id: freeze.id })
         .update(toRow(freeze));
     });
-    await keepPastFreeze(tx, before, change.now);
+    await savePastFreeze(tx, before, change.now);
     return before ? { before, after: freeze } : {};
   });
   return found > 0 ? woken : undefined;
@@ -130,8 +113,6 @@ export async function updateFreeze(
 /**
  * Returns the IDs of the pipelines that were woken, or undefined if the freeze
  * does not exist.
- *
- * @internal
  */
 export async function deleteFreeze(
   tx: Knex,
@@ -142,7 +123,7 @@ export async function deleteFreeze(
   const woken = await changeRules(tx, change, async () => {
     const before = await getFreeze(tx, id);
     found = await tx<FreezeRow>('freezes').where({ id }).delete();
-    await keepPastFreeze(tx, before, change.now);
+    await savePastFreeze(tx, before, change.now);
     return { before };
   });
   return found > 0 ? woken : undefined;

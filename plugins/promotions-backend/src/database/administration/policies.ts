@@ -14,9 +14,8 @@ import {
   toRule,
   toRuleRow,
 } from './ruleScope';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 
-/** @internal */
 export interface PolicyRow extends RuleRow {
   description: string | null;
   auto_promotion: boolean | number | null;
@@ -28,8 +27,7 @@ export interface PolicyRow extends RuleRow {
 
 const ORDER = ['position', 'created_at', 'id'] as const;
 
-/** @internal */
-export function partOfPolicies(tx: Knex): Part<PolicyRow> {
+export function selectPolicies(tx: Knex): Selection<PolicyRow> {
   return {
     columns: [
       ...RULE_COLUMNS,
@@ -44,20 +42,12 @@ export function partOfPolicies(tx: Knex): Part<PolicyRow> {
   };
 }
 
-/**
- * Converts rows and sorts them in evaluation order.
- *
- * @internal
- */
+/** Converts rows and sorts them in evaluation order. */
 export function toPolicies(rows: PolicyRow[]): Policy[] {
   return sortedBy(rows, ORDER).map(toPolicy);
 }
 
-/**
- * Lists policies in evaluation order: by position, then by age.
- *
- * @internal
- */
+/** Lists policies in evaluation order: by position, then by age. */
 export async function listPolicies(
   tx: Knex,
   query: { limit: number; cursor?: string },
@@ -80,7 +70,6 @@ export async function listPolicies(
   });
 }
 
-/** @internal */
 export async function getPolicy(
   tx: Knex,
   id: string,
@@ -93,8 +82,6 @@ export async function getPolicy(
  * Creates a policy and returns the IDs of the pipelines that were woken.
  *
  * @throws ConflictError if the name is taken
- *
- * @internal
  */
 export async function createPolicy(
   tx: Knex,
@@ -109,11 +96,7 @@ export async function createPolicy(
   });
 }
 
-/**
- * Like `createPolicy`, but returns undefined if the policy does not exist.
- *
- * @internal
- */
+/** Like `createPolicy`, but returns undefined if the policy does not exist. */
 export async function updatePolicy(
   tx: Knex,
   policy: Policy,
@@ -135,8 +118,6 @@ export async function updatePolicy(
 /**
  * Returns the IDs of the pipelines that were woken, or undefined if the policy
  * does not exist.
- *
- * @internal
  */
 export async function deletePolicy(
   tx: Knex,

@@ -15,11 +15,7 @@ import {
   toOptionalMillis,
 } from '../sql/rows';
 
-/**
- * Columns shared by policies and freezes.
- *
- * @internal
- */
+/** Columns shared by policies and freezes. */
 export interface RuleRow {
   id: string;
   name: string;
@@ -33,7 +29,6 @@ export interface RuleRow {
   updated_at: Millis | null;
 }
 
-/** @internal */
 export const RULE_COLUMNS = [
   'id',
   'name',
@@ -57,7 +52,6 @@ interface Rule extends RuleScope {
   updatedAt?: string;
 }
 
-/** @internal */
 export function toRule(row: RuleRow): Rule & { source: 'database' } {
   return compact({
     id: row.id,
@@ -74,7 +68,6 @@ export function toRule(row: RuleRow): Rule & { source: 'database' } {
   });
 }
 
-/** @internal */
 export function toRuleRow(rule: Rule): RuleRow {
   return {
     id: rule.id,
@@ -91,9 +84,8 @@ export function toRuleRow(rule: Rule): RuleRow {
   };
 }
 
-/** @internal */
 export async function guardName(
-  what: string,
+  kind: string,
   name: string,
   write: () => PromiseLike<unknown>,
 ): Promise<void> {
@@ -102,7 +94,7 @@ export async function guardName(
   } catch (error) {
     throw isUniqueViolation(error)
       ? new ConflictError(
-          `Another ${what} is already named '${name}'. Choose a different name.`,
+          `Another ${kind} is already named '${name}'. Choose a different name.`,
           error,
         )
       : error;

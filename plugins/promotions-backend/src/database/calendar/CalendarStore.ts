@@ -25,11 +25,7 @@ export interface DayCount {
   failures: number;
 }
 
-/**
- * Calendar queries across many pipelines.
- *
- * @internal
- */
+/** Calendar queries across many pipelines. */
 export class CalendarStore {
   constructor(private readonly database: Database) {}
 

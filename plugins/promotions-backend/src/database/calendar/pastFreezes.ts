@@ -15,10 +15,8 @@ interface Row {
 /**
  * Stores an ended freeze in its own table, because every decision reads the
  * table of current freezes.
- *
- * @internal
  */
-export async function keepPastFreeze(
+export async function savePastFreeze(
   tx: Knex,
   freeze: Freeze | undefined,
   now: Date,
@@ -32,11 +30,7 @@ export async function keepPastFreeze(
   }
 }
 
-/**
- * Returns the freezes that ended after the given time, oldest first.
- *
- * @internal
- */
+/** Returns the freezes that ended after the given time, oldest first. */
 export async function freezesEndedAfter(
   tx: Knex,
   instant: number,

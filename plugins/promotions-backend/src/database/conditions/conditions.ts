@@ -10,14 +10,14 @@ const KEY = ['pipeline_id', ...conditions.keyColumns];
 /**
  * Columns that change when a condition is observed again with the same content.
  */
-const TIMES = ['observed_at', 'expires_at'];
+const TIME_COLUMNS = ['observed_at', 'expires_at'];
 
 /**
  * Columns that hold the content of a condition. No decision depends on the
  * observation time alone.
  */
-const SAID = conditions.columns.filter(
-  column => ![...KEY, ...TIMES, 'last_transition_at'].includes(column),
+const CONTENT_COLUMNS = conditions.columns.filter(
+  column => ![...KEY, ...TIME_COLUMNS, 'last_transition_at'].includes(column),
 );
 
 /**
@@ -29,21 +29,24 @@ const SAID = conditions.columns.filter(
  * than a third of its lifetime remains (a pass may be about to expire it).
  *
  * @returns whether each condition was extended
- *
- * @internal
  */
 export async function extendConditions(
   tx: Knex,
-  found: Observation[],
+  observations: Observation[],
 ): Promise<boolean[]> {
-  const rows = found.map(
+  const rows = observations.map(
     ({ pipelineId, watchRevision, condition }): Row => ({
       pipeline_id: pipelineId,
       watch_revision: watchRevision,
       ...conditions.toRow(condition),
     }),
   );
-  const columns = [...KEY, ...SAID, ...TIMES, 'watch_revision'];
+  const columns = [
+    ...KEY,
+    ...CONTENT_COLUMNS,
+    ...TIME_COLUMNS,
+    'watch_revision',
+  ];
   const postgres = isPostgres(tx);
   const same = (column: string) =>
     `known.${column} ${
@@ -59,7 +62,7 @@ export async function extendConditions(
         on ${KEY.map(column => `known.${column} = found.${column}`).join(
           ' and ',
         )}
-      where ${SAID.map(same).join(' and ')}
+      where ${CONTENT_COLUMNS.map(same).join(' and ')}
         and known.observed_at <= cast(found.observed_at as bigint)
         and (known.expires_at is null) = (found.expires_at is null)
         and (known.expires_at is null or 3 * known.expires_at
@@ -100,17 +103,15 @@ export async function extendConditions(
  * Lookahead window, long enough for several attempts. Pipelines that are
  * already due are not postponed, because they may be due for another reason.
  */
-const AHEAD_MS = 2 * 60_000;
+const LOOKAHEAD_MS = 2 * 60_000;
 
 /**
  * Postpones the wake-up of pipelines that are only waiting for a condition to
  * expire in the next few minutes, if that condition has been extended.
  *
  * Needed because `extendConditions` does not update pipelines.
- *
- * @internal
  */
-export async function restPipelines(tx: Knex, now: Date): Promise<void> {
+export async function postponeWakeUps(tx: Knex, now: Date): Promise<void> {
   await tx.raw(
     `with resting as (
       select id, rests_until, (
@@ -127,7 +128,7 @@ export async function restPipelines(tx: Knex, now: Date): Promise<void> {
       expiry_at = case when resting.rests_until < expiry then null else expiry end
     from resting
     where pipelines.id = resting.id and expiry > wake_at`,
-    [now.getTime(), now.getTime() + AHEAD_MS],
+    [now.getTime(), now.getTime() + LOOKAHEAD_MS],
   );
 }
 

@@ -32,16 +32,16 @@ const probed = {
 };
 
 describeEachDatabase('an unchanged condition', databases => {
-  async function setUp(known: Partial<Condition> = { expiresAt: at(300) }) {
+  async function setUp(stored: Partial<Condition> = { expiresAt: at(300) }) {
     const all = await storeWithPipeline(databases);
     const { store, id, change } = all;
-    await change({ conditions: [condition(known)] });
+    await change({ conditions: [condition(stored)] });
     const extend = async (found: Partial<Condition>) => {
       const [extended] = await store.extendConditions([
         {
           pipelineId: id,
           watchRevision: 1,
-          condition: condition({ ...known, ...found }),
+          condition: condition({ ...stored, ...found }),
         },
       ]);
       return extended;
@@ -106,12 +106,12 @@ describeEachDatabase('an unchanged condition', databases => {
   it('is extended in a batch with one statement', async () => {
     const { store, id, change, database } = await setUp();
     const stages = Array.from({ length: 50 }, (_, n) => `stage-${n}`);
-    const known = stages.map(name => condition({ stage: name }));
-    await change({ conditions: known });
+    const stored = stages.map(name => condition({ stage: name }));
+    await change({ conditions: stored });
     const statements: string[] = [];
     database.knex.on('query', ({ sql }) => statements.push(sql));
     const extended = await store.extendConditions(
-      known.map((each, n) => ({
+      stored.map((each, n) => ({
         pipelineId: id,
         watchRevision: 1,
         condition: {
@@ -151,10 +151,10 @@ describeEachDatabase(
 
     it('is postponed to the extended expiry', async () => {
       const { store, id, wakeAt, extend } = await setUp(null);
-      await store.restPipelines(when(30));
+      await store.postponeWakeUps(when(30));
       expect(await wakeAt()).toBe(at(60));
       await extend();
-      await store.restPipelines(when(30));
+      await store.postponeWakeUps(when(30));
       expect(await wakeAt()).toBe(at(90));
       expect(await store.duePipelines(when(89), 10)).toEqual([]);
       expect(await store.duePipelines(when(90), 10)).toEqual([id]);
@@ -179,37 +179,37 @@ describeEachDatabase(
         ),
       );
       expect(await extend()).toEqual([true]);
-      await store.restPipelines(when(30));
+      await store.postponeWakeUps(when(30));
       expect(await wakeAt()).toBe(at(due));
     });
 
     it('is not postponed past its next other wake-up', async () => {
       const { store, wakeAt, extend } = await setUp(at(70));
       await extend();
-      await store.restPipelines(when(30));
+      await store.postponeWakeUps(when(30));
       expect(await wakeAt()).toBe(at(70));
       // The wake-up is no longer for an expiry.
-      await store.restPipelines(when(31));
+      await store.postponeWakeUps(when(31));
       expect(await wakeAt()).toBe(at(70));
     });
 
     it('is not postponed if it waits for something else or was woken', async () => {
       const other = await setUp();
       await other.extend();
-      await other.store.restPipelines(when(30));
+      await other.store.postponeWakeUps(when(30));
       expect(await other.wakeAt()).toBe(at(60));
 
       const woken = await setUp(null);
       await woken.extend();
       await woken.store.wakePipelines(when(30), [woken.id]);
-      await woken.store.restPipelines(when(29));
+      await woken.store.postponeWakeUps(when(29));
       expect(await woken.wakeAt()).toBe(at(30));
     });
 
     it('is not postponed once it is due', async () => {
       const { store, id, extend } = await setUp(at(HOUR));
       await extend();
-      await store.restPipelines(when(60));
+      await store.postponeWakeUps(when(60));
       expect(await store.duePipelines(when(60), 10)).toEqual([id]);
     });
   },

@@ -30,7 +30,10 @@ async function claim(
   return claimed;
 }
 
-function held(claimed: ProbeClaim): { hold: number; failures: number } {
+function expectClaimed(claimed: ProbeClaim): {
+  hold: number;
+  failures: number;
+} {
   if (!('hold' in claimed)) {
     throw new Error(`Not claimed: due in ${claimed.dueInMs} ms.`);
   }
@@ -57,9 +60,11 @@ describeEachDatabase('probes', databases => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
-    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    const { hold } = expectClaimed(await claim(store, probe, NOW, MINUTE));
     await store.settleProbes([{ ...probe, hold, failures: 2, inMs: 0 }], NOW);
-    expect(held(await claim(store, probe, NOW, MINUTE)).failures).toBe(2);
+    expect(expectClaimed(await claim(store, probe, NOW, MINUTE)).failures).toBe(
+      2,
+    );
     const later = await claim(store, probe, NOW, MINUTE);
     expect('dueInMs' in later).toBe(true);
   });
@@ -68,7 +73,7 @@ describeEachDatabase('probes', databases => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
-    held(await claim(store, probe, NOW, 0));
+    expectClaimed(await claim(store, probe, NOW, 0));
     expect('hold' in (await claim(store, probe, NOW, 0))).toBe(true);
   });
 
@@ -76,7 +81,7 @@ describeEachDatabase('probes', databases => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
-    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    const { hold } = expectClaimed(await claim(store, probe, NOW, MINUTE));
     await store.makeProbesDue(probe.pipelineId, 'other', NOW);
     expect('hold' in (await claim(store, probe, NOW, MINUTE))).toBe(false);
     await store.makeProbesDue(probe.pipelineId, 'dev', NOW);
@@ -85,20 +90,22 @@ describeEachDatabase('probes', databases => {
       [{ ...probe, hold, failures: 0, inMs: MINUTE }],
       NOW,
     );
-    held(await claim(store, probe, NOW, MINUTE));
+    expectClaimed(await claim(store, probe, NOW, MINUTE));
   });
 
   it('are due immediately when their definition changes', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const probe = await setUp(store);
-    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    const { hold } = expectClaimed(await claim(store, probe, NOW, MINUTE));
     await store.settleProbes(
       [{ ...probe, hold, failures: 3, inMs: MINUTE }],
       NOW,
     );
     const other = { ...probe, definition: 'b' };
-    expect(held(await claim(store, other, NOW, MINUTE)).failures).toBe(0);
+    expect(expectClaimed(await claim(store, other, NOW, MINUTE)).failures).toBe(
+      0,
+    );
   });
 
   it('are deleted after a day without a claim', async () => {
@@ -106,12 +113,12 @@ describeEachDatabase('probes', databases => {
     const store = await Store.create({ database });
     const probe = await setUp(store);
     await claim(store, probe, NOW, 0);
-    await store.forgetProbes(NOW);
+    await store.deleteStaleProbes(NOW);
     expect(await knex('probes').pluck('key')).toEqual([probe.key]);
     await knex('probes').update({
       due_at: knex.raw('due_at - cast(? as bigint)', [25 * 60 * MINUTE]),
     });
-    await store.forgetProbes(NOW);
+    await store.deleteStaleProbes(NOW);
     expect(await knex('probes').pluck('key')).toEqual([]);
   });
 });
@@ -123,7 +130,7 @@ describePostgres('probes on several replicas', databases => {
     const store = await Store.create({ database: first.database });
     const ahead = await Store.create({ database: second.database });
     const probe = await setUp(store);
-    held(await claim(store, probe, NOW, MINUTE));
+    expectClaimed(await claim(store, probe, NOW, MINUTE));
     const hourAhead = new Date(Date.now() + 60 * MINUTE);
     expect('hold' in (await claim(ahead, probe, hourAhead, MINUTE))).toBe(
       false,

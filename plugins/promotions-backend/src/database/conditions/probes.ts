@@ -3,7 +3,7 @@ import { leaseClock, leaseTime } from '../leases/leaseClock';
 import { isPostgres, rowsOf, tableOfRows } from '../sql/dialect';
 import { sortedBy } from '../sql/batchedReads';
 import { Millis } from '../sql/rows';
-import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from '../types';
+import { ProbeRequest, ProbeClaim, ProbeOutcome, ProbeRef } from '../types';
 import { WATCH_REVISION } from './watchRevision';
 
 interface ClaimedRow {
@@ -21,7 +21,7 @@ interface WaitingRow {
 }
 
 /** Probes that have not run for this long are no longer watched. */
-const FORGOTTEN_MS = 24 * 60 * 60_000;
+const PROBE_RETENTION_MS = 24 * 60 * 60_000;
 
 /**
  * Claims the probes that are due, and returns the time until due for the
@@ -30,25 +30,25 @@ const FORGOTTEN_MS = 24 * 60 * 60_000;
  * One conditional write covers the batch, so exactly one replica gets each
  * probe. A claim moves the due time to the end of the lease, so another replica
  * takes over if this one dies before it reports a result.
- *
- * @internal
  */
 export async function claimProbes(
   tx: Knex,
-  probes: ProbeAsk[],
+  probes: ProbeRequest[],
   now: Date,
 ): Promise<ProbeClaim[]> {
-  const asked = tableOfRows(
+  const requested = tableOfRows(
     tx,
     'asked',
     ['pipeline_id', 'stage', 'key', 'definition', 'hold_ms'],
-    inOneOrder(probes).map(({ pipelineId, stage, key, definition, holdMs }) => [
-      ...[pipelineId, stage, key, definition],
-      String(Math.round(holdMs)),
-    ]),
+    inLockOrder(probes).map(
+      ({ pipelineId, stage, key, definition, holdMs }) => [
+        ...[pipelineId, stage, key, definition],
+        String(Math.round(holdMs)),
+      ],
+    ),
   );
   const clock = leaseClock(tx, now);
-  const taken = await rowsOf<ClaimedRow>(
+  const claimed = await rowsOf<ClaimedRow>(
     tx,
     // A changed definition is a new probe, which is due immediately.
     `insert into probes (pipeline_id, stage, key, definition, failures, due_at)
@@ -63,10 +63,10 @@ export async function claimProbes(
     returning pipeline_id, key, failures, due_at,
       (select ${WATCH_REVISION} from pipelines where id = probes.pipeline_id)
         as watch_revision`,
-    [clock, asked, clock],
+    [clock, requested, clock],
   );
   const claims = new Map<string, ProbeClaim>(
-    taken.map(row => [
+    claimed.map(row => [
       nameOf(row.pipeline_id, row.key),
       {
         hold: Number(row.due_at),
@@ -78,7 +78,7 @@ export async function claimProbes(
   const others = probes.filter(
     ({ pipelineId, key }) => !claims.has(nameOf(pipelineId, key)),
   );
-  for (const row of await waitingFor(tx, others, clock)) {
+  for (const row of await readDueTimes(tx, others, clock)) {
     claims.set(nameOf(row.pipeline_id, row.key), {
       dueInMs: Math.max(0, Number(row.in_ms)),
     });
@@ -89,9 +89,9 @@ export async function claimProbes(
   );
 }
 
-async function waitingFor(
+async function readDueTimes(
   tx: Knex,
-  probes: ProbeAsk[],
+  probes: ProbeRequest[],
   clock: Knex.Raw,
 ): Promise<WaitingRow[]> {
   return probes.length === 0
@@ -113,15 +113,13 @@ async function waitingFor(
  * claim, whose lease lasts until the next poll.
  *
  * Skips probes that have since been made due or claimed by another replica.
- *
- * @internal
  */
 export async function settleProbes(
   tx: Knex,
   settled: ProbeOutcome[],
   now: Date,
 ): Promise<void> {
-  const rows = inOneOrder(settled).map(probe => [
+  const rows = inLockOrder(settled).map(probe => [
     ...keyOf(probe),
     ...[probe.hold, probe.failures, Math.round(probe.inMs)].map(String),
   ]);
@@ -133,7 +131,7 @@ export async function settleProbes(
       from ? join probes
         on probes.pipeline_id = settled.pipeline_id and probes.key = settled.key
       where probes.due_at = cast(settled.hold as bigint)
-      ${locked(tx)}
+      ${lockClause(tx)}
     )
     update probes set failures = held.failures, due_at = ? + held.in_ms
     from held
@@ -150,9 +148,9 @@ export async function settleProbes(
   );
 }
 
-type Named = Pick<ProbeRef, 'pipelineId' | 'key'>;
+type ProbeKey = Pick<ProbeRef, 'pipelineId' | 'key'>;
 
-function keyOf({ pipelineId, key }: Named): string[] {
+function keyOf({ pipelineId, key }: ProbeKey): string[] {
   return [pipelineId, key];
 }
 
@@ -164,22 +162,18 @@ function nameOf(...key: string[]): string {
  * Sorts probes so that replicas lock rows in the same order and cannot
  * deadlock.
  */
-function inOneOrder<P extends Named>(probes: P[]): P[] {
+function inLockOrder<P extends ProbeKey>(probes: P[]): P[] {
   return sortedBy(probes, ['pipelineId', 'key']);
 }
 
 /** Like `inLockOrder`, for rows selected by a query. */
-function locked(tx: Knex): string {
+function lockClause(tx: Knex): string {
   return isPostgres(tx)
     ? 'order by probes.pipeline_id, probes.key for update of probes'
     : '';
 }
 
-/**
- * Makes all probes of a stage due immediately, including those in progress.
- *
- * @internal
- */
+/** Makes all probes of a stage due immediately, including those in progress. */
 export async function makeProbesDue(
   tx: Knex,
   pipelineId: string,
@@ -191,7 +185,7 @@ export async function makeProbesDue(
     `with later as (
       select pipeline_id, key from probes
       where pipeline_id = ? and stage = ? and due_at > ?
-      ${locked(tx)}
+      ${lockClause(tx)}
     )
     update probes set due_at = ? from later
     where probes.pipeline_id = later.pipeline_id and probes.key = later.key`,
@@ -199,13 +193,9 @@ export async function makeProbesDue(
   );
 }
 
-/**
- * Deletes probes that have not run for a day.
- *
- * @internal
- */
-export async function forgetProbes(tx: Knex, now: Date): Promise<void> {
+/** Deletes probes that have not run for a day. */
+export async function deleteStaleProbes(tx: Knex, now: Date): Promise<void> {
   await tx('probes')
-    .where('due_at', '<', leaseTime(tx, now, -FORGOTTEN_MS))
+    .where('due_at', '<', leaseTime(tx, now, -PROBE_RETENTION_MS))
     .delete();
 }

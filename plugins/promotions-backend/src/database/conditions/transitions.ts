@@ -15,9 +15,8 @@ import {
   toMillis,
 } from '../sql/rows';
 import { WHOLE_STAGE } from '../tables/conditions';
-import { add } from '../sql/batchedInserts';
+import { queueInsert } from '../sql/batchedInserts';
 
-/** @internal */
 export interface TransitionRow {
   id: string;
   pipeline_id: string;
@@ -33,7 +32,6 @@ export interface TransitionRow {
   at: Millis;
 }
 
-/** @internal */
 export async function appendTransitions(
   tx: Knex,
   pipelineId: string,
@@ -58,15 +56,14 @@ export async function appendTransitions(
     };
   });
   for (const batch of inBatches(rows)) {
-    await add(tx, tx<TransitionRow>('condition_transitions').insert(batch));
+    await queueInsert(
+      tx,
+      tx<TransitionRow>('condition_transitions').insert(batch),
+    );
   }
 }
 
-/**
- * Lists the transitions of a condition, newest first.
- *
- * @internal
- */
+/** Lists the transitions of a condition, newest first. */
 export async function listConditionTransitions(
   tx: Knex,
   pipelineId: string,

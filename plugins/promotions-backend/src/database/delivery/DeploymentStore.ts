@@ -11,7 +11,7 @@ import { fromCursor, SortKey } from '../sql/paging';
 import { Row } from '../tables/Table';
 import { deployments } from './table';
 
-export interface Selection
+export interface DeploymentFilter
   extends Pick<
     DeploymentQuery,
     'pipelineId' | 'final' | 'failed' | 'rollbacks'
@@ -47,7 +47,7 @@ export class DeploymentStore {
 
   /** Returns totals for each stage and period that has deployments. */
   async tally(
-    selection: Selection,
+    selection: DeploymentFilter,
     pipelineIds: string[],
     periodMs: number,
   ): Promise<Array<DeliveryTally & Place & { period: number }>> {
@@ -98,7 +98,7 @@ export class DeploymentStore {
   }
 
   async list(
-    query: Selection & Pick<DeploymentQuery, 'sort' | 'cursor'>,
+    query: DeploymentFilter & Pick<DeploymentQuery, 'sort' | 'cursor'>,
     within: Restriction | Place[],
     limit: number,
   ): Promise<ListedDeployment[]> {
@@ -139,7 +139,7 @@ export class DeploymentStore {
   }
 }
 
-function selected(knex: Knex, selection: Selection): Knex.QueryBuilder {
+function selected(knex: Knex, selection: DeploymentFilter): Knex.QueryBuilder {
   const { range, pipelineId, final, failed, rollbacks } = selection;
   const query = knex('deployments as d')
     .whereNull('d.part_of')

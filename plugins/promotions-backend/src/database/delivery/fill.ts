@@ -18,7 +18,7 @@ import { FreightRow, toFreight } from '../freight/freight';
 import { fromJson } from '../sql/rows';
 import { runs } from '../tables/runs';
 import { stays } from '../tables/stays';
-import { MOST_SKIPPED } from './record';
+import { MAX_SKIPPED_FREIGHT } from './record';
 import { saveDeployments } from './table';
 
 /**
@@ -103,10 +103,10 @@ async function indexFreight(tx: Knex, pipelineId: string) {
     .where({ pipeline_id: pipelineId })
     .orderBy(['origin', 'sort_key']);
   const all = rows.map(toFreight);
-  const places = new Map(all.map(({ id }, n) => [id, n]));
+  const indexes = new Map(all.map(({ id }, n) => [id, n]));
   const from = (id: string, count: number) => {
-    const place = places.get(id) ?? all.length;
-    return all.slice(place, place + count);
+    const index = indexes.get(id) ?? all.length;
+    return all.slice(index, index + count);
   };
   return (id: string, records: DeploymentRecord[]): Freight[] => {
     const latest = records.filter(record => record.latest);
@@ -115,7 +115,7 @@ async function indexFreight(tx: Knex, pipelineId: string) {
       ...latest.flatMap(record => from(record.freight, 1)),
       ...latest
         .flatMap(liveFreight)
-        .flatMap(live => from(live, 1 + MOST_SKIPPED)),
+        .flatMap(live => from(live, 1 + MAX_SKIPPED_FREIGHT)),
     ];
   };
 }
@@ -142,7 +142,7 @@ function withEnd(
 }
 
 async function runsByPromotion(tx: Knex, id: string) {
-  const kept = await tx(runs.name).where({ pipeline_id: id });
+  const stored = await tx(runs.name).where({ pipeline_id: id });
   // Extract the run without the logs that are stored next to it.
   const run = isPostgres(tx)
     ? `substr(split_part(record, ',"tasks":', 1), length('{"run":') + 1)`
@@ -153,7 +153,7 @@ async function runsByPromotion(tx: Knex, id: string) {
   return new Map(
     [
       ...archived.map(row => fromJson<StageRun>(row.run)),
-      ...kept.map(row => runs.fromRow(row)),
+      ...stored.map(row => runs.fromRow(row)),
     ].map(one => [one.promotionId, one]),
   );
 }

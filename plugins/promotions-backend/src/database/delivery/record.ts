@@ -16,7 +16,7 @@ import { PipelineChanges } from '../types';
 import { deployments, saveDeployments } from './table';
 
 /** Maximum number of skipped freight read for a stage, oldest first. */
-export const MOST_SKIPPED = 50;
+export const MAX_SKIPPED_FREIGHT = 50;
 
 /** Records deployments from changed runs. Makes no query for other changes. */
 export async function recordDeployments(
@@ -83,7 +83,7 @@ async function freightAround(
         .where('sort_key', '>', newestOf(live))
         .where('sort_key', '<', newestOf([id]))
         .orderBy('sort_key')
-        .limit(MOST_SKIPPED);
+        .limit(MAX_SKIPPED_FREIGHT);
       select.unionAll(tx.select('*').from(skipped.as('skipped')));
     }
   }

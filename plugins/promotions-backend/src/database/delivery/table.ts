@@ -3,7 +3,7 @@ import {
   mayStillChange,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { add } from '../sql/batchedInserts';
+import { queueInsert } from '../sql/batchedInserts';
 import { inBatches } from '../sql/rows';
 import { flag, instant, number, text } from '../tables/column';
 import { Table } from '../tables/Table';
@@ -42,7 +42,7 @@ export async function saveDeployments(
     is_open: mayStillChange(record),
   }));
   for (const batch of inBatches(rows)) {
-    await add(
+    await queueInsert(
       tx,
       tx(deployments.name).insert(batch).onConflict('promotion_id').merge(),
     );

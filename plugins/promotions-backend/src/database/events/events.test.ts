@@ -10,17 +10,21 @@ import {
   pipeline,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('deployment events', databases => {
   it('are queued in arrival order and make their pipeline due', async () => {
     const { store, id, revision } = await storeWithPipeline(databases);
-    await write(store, id, 1, { wakeAt: null }, when(1));
+    await writeChanges(store, id, 1, { wakeAt: null }, when(1));
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
 
     const events = [3, 1, 2].map(number => pendingEvent(id, number));
-    expect(await store.takeEvents(events, when(3))).toEqual([true, true, true]);
+    expect(await store.insertEvents(events, when(3))).toEqual([
+      true,
+      true,
+      true,
+    ]);
 
     expect((await store.readSnapshot(id))?.events).toEqual(
       events.map(({ pipelineId: _, ...event }) => event),
@@ -34,10 +38,13 @@ describeEachDatabase('deployment events', databases => {
     const [first, second] = [1, 2].map(number => pendingEvent(id, number));
     const changed = { ...first, revision: '9.9.9' };
     expect(
-      await store.takeEvents([first, changed, second, first], when(1)),
+      await store.insertEvents([first, changed, second, first], when(1)),
     ).toEqual([true, false, true, false]);
     expect(
-      await store.takeEvents([changed, { ...first, sender: 'other' }], when(2)),
+      await store.insertEvents(
+        [changed, { ...first, sender: 'other' }],
+        when(2),
+      ),
     ).toEqual([false, true]);
     expect(
       (await store.readSnapshot(id))?.events.map(e => [e.sender, e.revision]),
@@ -47,7 +54,7 @@ describeEachDatabase('deployment events', databases => {
       ['other', '1.0.1'],
     ]);
     expect(
-      await store.knownEvents([
+      await store.findDuplicateEvents([
         { sender: 'cluster', id: 'e-1' },
         { sender: 'cluster', id: 'e-9' },
         { sender: 'other', id: 'e-1' },
@@ -59,8 +66,8 @@ describeEachDatabase('deployment events', databases => {
   it('do not wake the pipeline when repeated', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
-    await store.takeEvents([event], when(1));
-    await write(
+    await store.insertEvents([event], when(1));
+    await writeChanges(
       store,
       id,
       1,
@@ -70,19 +77,22 @@ describeEachDatabase('deployment events', databases => {
       },
       when(2),
     );
-    expect(await store.takeEvents([event], when(3))).toEqual([false]);
+    expect(await store.insertEvents([event], when(3))).toEqual([false]);
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
   });
 
   it('are settled atomically with the changes of a pass', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    await store.takeEvents([pendingEvent(id, 1), pendingEvent(id, 2)], when(1));
+    await store.insertEvents(
+      [pendingEvent(id, 1), pendingEvent(id, 2)],
+      when(1),
+    );
     const settled = (number: number) => ({
       sender: 'cluster',
       id: `e-${number}`,
       message: 'Seen.',
     });
-    await write(
+    await writeChanges(
       store,
       id,
       1,
@@ -92,11 +102,11 @@ describeEachDatabase('deployment events', databases => {
     expect((await store.readSnapshot(id))?.events).toEqual([
       expect.objectContaining({ id: 'e-2' }),
     ]);
-    expect(await store.knownEvents([{ sender: 'cluster', id: 'e-1' }])).toEqual(
-      [true],
-    );
+    expect(
+      await store.findDuplicateEvents([{ sender: 'cluster', id: 'e-1' }]),
+    ).toEqual([true]);
     await expect(
-      write(store, id, 1, { eventsSettled: [settled(2)] }, when(3)),
+      writeChanges(store, id, 1, { eventsSettled: [settled(2)] }, when(3)),
     ).rejects.toThrow('changed');
     expect((await store.readSnapshot(id))?.events).toHaveLength(1);
   });
@@ -104,10 +114,10 @@ describeEachDatabase('deployment events', databases => {
   it('keep the pipeline due despite concurrent writes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const { revision } = (await store.readSnapshot(id))!;
-    await store.takeEvents([pendingEvent(id, 1)], when(1));
-    await write(store, id, revision, { wakeAt: null }, when(2));
+    await store.insertEvents([pendingEvent(id, 1)], when(1));
+    await writeChanges(store, id, revision, { wakeAt: null }, when(2));
     expect(await store.duePipelines(when(2), 10)).toEqual([id]);
-    await write(
+    await writeChanges(
       store,
       id,
       revision + 1,
@@ -122,7 +132,7 @@ describeEachDatabase('deployment events', databases => {
     const many = Array.from({ length: EVENTS_IN_SNAPSHOT + 200 }, (_, n) =>
       pendingEvent(id, n),
     );
-    await store.takeEvents(many, when(1));
+    await store.insertEvents(many, when(1));
     const { events } = (await store.readSnapshot(id))!;
     expect(events).toHaveLength(EVENTS_IN_SNAPSHOT);
     expect(events[0].id).toBe('e-0');
@@ -132,17 +142,17 @@ describeEachDatabase('deployment events', databases => {
   it('add the freight that they refer to to the snapshot, regardless of age', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const all = [1, 2, 3, 4].map(number => freight(number));
-    await write(store, id, 1, { freightCreated: all }, when(1));
-    const shown = async () =>
+    await writeChanges(store, id, 1, { freightCreated: all }, when(1));
+    const snapshotFreight = async () =>
       (await store.readSnapshot(id, { freightLimit: 2 }))?.freight.map(
         f => f.id,
       );
-    expect(await shown()).not.toContain(all[0].id);
-    await store.takeEvents(
+    expect(await snapshotFreight()).not.toContain(all[0].id);
+    await store.insertEvents(
       [pendingEvent(id, 9, { revision: '1.0.1' })],
       when(2),
     );
-    expect(await shown()).toContain(all[0].id);
+    expect(await snapshotFreight()).toContain(all[0].id);
   });
 });
 
@@ -171,7 +181,7 @@ describeEachDatabase('declared pipelines', databases => {
       goodDocument({ status: { ...goodDocument().status, url: 'https://x' } }),
       when(1),
     );
-    await write(store, id, 2, {}, when(2));
+    await writeChanges(store, id, 2, {}, when(2));
     expect((await find()).declared).toBe(first.declared);
 
     await store.savePipelineDocument(
@@ -225,9 +235,9 @@ describeEachDatabase('subscriptions', databases => {
     await store.saveSubscription(second);
     await store.saveSubscription(first);
     expect(await store.readSubscriptions(id)).toEqual([first, second]);
-    const { error: _, ...mended } = second;
-    await store.saveSubscription(mended);
-    expect(await store.readSubscriptions(id)).toEqual([first, mended]);
+    const { error: _, ...recovered } = second;
+    await store.saveSubscription(recovered);
+    expect(await store.readSubscriptions(id)).toEqual([first, recovered]);
     expect(await store.readSubscriptions('other')).toEqual([]);
   });
 });
@@ -237,7 +247,7 @@ describePostgres('deployment events', databases => {
     const { store, id, database } = await storeWithPipeline(databases);
     await database.knex.transaction(async tx => {
       await tx('pipelines').where({ id }).update({ revision: 2 });
-      expect(await store.takeEvents([pendingEvent(id, 1)], when(1))).toEqual([
+      expect(await store.insertEvents([pendingEvent(id, 1)], when(1))).toEqual([
         true,
       ]);
     });

@@ -9,7 +9,7 @@ import { markDue } from '../scheduling/due';
 import { freightNamedBy } from '../freight/freightRevisions';
 import { newId } from '../sql/ids';
 import { fromJson, Millis, toJson } from '../sql/rows';
-import { Part } from '../sql/batchedReads';
+import { Selection } from '../sql/batchedReads';
 
 interface EventRow {
   sender: string;
@@ -24,7 +24,7 @@ interface EventRow {
 }
 
 /** Rows per insert. SQLite limits the number of parameters. */
-const BATCH = 500;
+const BATCH_SIZE = 500;
 
 /** A literal, so that the planner can use the partial index. */
 const PENDING = 'event is not null';
@@ -34,10 +34,8 @@ const PENDING = 'event is not null';
  * event is new; duplicates are ignored.
  *
  * Locks no pipeline, so senders never wait for pipeline changes.
- *
- * @internal
  */
-export async function takeEvents(
+export async function insertEvents(
   tx: Knex,
   events: Array<PendingEvent & { pipelineId: string }>,
   now: Date,
@@ -53,18 +51,18 @@ export async function takeEvents(
     event: toJson(event),
     position: newId(now),
   }));
-  const taken = new Set<string>();
+  const insertedPositions = new Set<string>();
   // Insert in a fixed order, so that concurrent batches cannot deadlock.
   const ordered = [...rows].sort(bySenderAndId);
-  for (let start = 0; start < ordered.length; start += BATCH) {
+  for (let start = 0; start < ordered.length; start += BATCH_SIZE) {
     const inserted = await tx<EventRow>('deployment_events')
-      .insert(ordered.slice(start, start + BATCH))
+      .insert(ordered.slice(start, start + BATCH_SIZE))
       .onConflict(['sender', 'event_id'])
       .ignore()
       .returning('position');
-    inserted.forEach(({ position }) => taken.add(position ?? ''));
+    inserted.forEach(({ position }) => insertedPositions.add(position ?? ''));
   }
-  const fresh = rows.map(({ position }) => taken.has(position));
+  const fresh = rows.map(({ position }) => insertedPositions.has(position));
   markDue(
     tx,
     events
@@ -95,8 +93,6 @@ function compare(a: string[], b: string[]): number {
 /**
  * Selects unprocessed events. A pipeline is due while it has any, even if a
  * concurrent writer has reset its wake-up time.
- *
- * @internal
  */
 export function pendingEvents(tx: Knex): Knex.QueryBuilder {
   return (
@@ -108,12 +104,8 @@ export function pendingEvents(tx: Knex): Knex.QueryBuilder {
   );
 }
 
-/**
- * Returns whether each event has been received before.
- *
- * @internal
- */
-export async function knownEvents(
+/** Returns whether each event has been received before. */
+export async function findDuplicateEvents(
   tx: Knex,
   events: Array<Pick<PendingEvent, 'sender' | 'id'>>,
 ): Promise<boolean[]> {
@@ -129,15 +121,11 @@ export async function knownEvents(
   return events.map(({ sender, id }) => known.has(toJson([sender, id])));
 }
 
-/**
- * Selects the oldest pending events.
- *
- * @internal
- */
-export function partOfEvents(
+/** Selects the oldest pending events. */
+export function selectPendingEvents(
   tx: Knex,
   pipelineId: string,
-): Part<Pick<EventRow, 'position' | 'event'>> {
+): Selection<Pick<EventRow, 'position' | 'event'>> {
   const first = tx('deployment_events')
     .where({ pipeline_id: pipelineId })
     .whereRaw(PENDING)
@@ -148,11 +136,7 @@ export function partOfEvents(
   return { columns: ['position', 'event'], rows: tx.from(first) };
 }
 
-/**
- * Converts rows and sorts them in arrival order.
- *
- * @internal
- */
+/** Converts rows and sorts them in arrival order. */
 export function toPendingEvents(
   rows: Array<Pick<EventRow, 'position' | 'event'>>,
 ): PendingEvent[] {
@@ -161,11 +145,7 @@ export function toPendingEvents(
     .map(({ event }) => fromJson<PendingEvent>(event ?? ''));
 }
 
-/**
- * Returns the IDs of the freight that the events may refer to.
- *
- * @internal
- */
+/** Returns the IDs of the freight that the events may refer to. */
 export async function freightOfEvents(
   tx: Knex,
   pipelineId: string,
@@ -182,11 +162,7 @@ export async function freightOfEvents(
   return [...new Set(rows.map(row => row.freight_id))];
 }
 
-/**
- * Marks events as processed, in one statement.
- *
- * @internal
- */
+/** Marks events as processed, in one statement. */
 export async function settleEvents(
   tx: Knex,
   settled: SettledEvent[],

@@ -3,25 +3,27 @@ import {
   at,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('sender polls', databases => {
   it('report each change of result exactly once', async () => {
     const { store } = await storeWithPipeline(databases);
     const both = await Promise.all([
-      store.noteAsked('eu', 'No answer.', when(1)),
-      store.noteAsked('eu', 'No answer.', when(1)),
+      store.saveSenderPoll('eu', 'No answer.', when(1)),
+      store.saveSenderPoll('eu', 'No answer.', when(1)),
     ]);
     expect(both.sort()).toEqual([false, true]);
-    expect(await store.noteAsked('eu', 'No answer.', when(2))).toBe(false);
-    expect(await store.noteAsked('eu', 'Forbidden.', when(3))).toBe(true);
-    expect(await store.readAsked()).toEqual([
+    expect(await store.saveSenderPoll('eu', 'No answer.', when(2))).toBe(false);
+    expect(await store.saveSenderPoll('eu', 'Forbidden.', when(3))).toBe(true);
+    expect(await store.readSenderPolls()).toEqual([
       { sender: 'eu', error: 'Forbidden.', since: at(1) },
     ]);
-    expect(await store.noteAsked('eu', undefined, when(4))).toBe(true);
-    expect(await store.noteAsked('eu', undefined, when(5))).toBe(false);
-    expect(await store.readAsked()).toEqual([{ sender: 'eu', since: at(4) }]);
+    expect(await store.saveSenderPoll('eu', undefined, when(4))).toBe(true);
+    expect(await store.saveSenderPoll('eu', undefined, when(5))).toBe(false);
+    expect(await store.readSenderPolls()).toEqual([
+      { sender: 'eu', since: at(4) },
+    ]);
   });
 
   it('read the latest report of each target', async () => {
@@ -35,10 +37,10 @@ describeEachDatabase('sender polls', databases => {
       at: at(1),
       receivedAt: at(2),
     };
-    await write(store, id, 1, { targets: [target] }, when(2));
+    await writeChanges(store, id, 1, { targets: [target] }, when(2));
     const place = { pipelineId: id, stage: 'dev', target: 'eu' };
     expect(
-      await store.readReported([
+      await store.readTargetReports([
         { ...place, target: 'us' },
         place,
         { ...place, pipelineId: 'other' },
@@ -54,6 +56,6 @@ describeEachDatabase('sender polls', databases => {
       },
       undefined,
     ]);
-    expect(await store.readReported([])).toEqual([]);
+    expect(await store.readTargetReports([])).toEqual([]);
   });
 });

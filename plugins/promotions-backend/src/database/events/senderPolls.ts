@@ -2,9 +2,9 @@ import { TargetReport } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { tableOfRows } from '../sql/dialect';
 import { fromOptionalJson, Millis, toIso } from '../sql/rows';
-import { AskedSender, Reported } from '../types';
+import { SenderPoll, LatestReport } from '../types';
 
-interface AskedRow {
+interface SenderPollRow {
   sender: string;
   error: string | null;
   since: Millis;
@@ -25,16 +25,14 @@ interface ReportedRow {
  *
  * @returns whether the result changed; true for only one of several concurrent
  * callers with the same result
- *
- * @internal
  */
-export async function noteAsked(
+export async function saveSenderPoll(
   tx: Knex,
   sender: string,
   error: string | undefined,
   now: Date,
 ): Promise<boolean> {
-  const changed = await tx<AskedRow>('asked_senders')
+  const changed = await tx<SenderPollRow>('asked_senders')
     .insert({ sender, error: error ?? null, since: now.getTime() })
     .onConflict('sender')
     .merge({
@@ -51,13 +49,9 @@ export async function noteAsked(
   return changed.length > 0;
 }
 
-/**
- * Returns the latest result for every sender that was ever polled.
- *
- * @internal
- */
-export async function readAsked(tx: Knex): Promise<AskedSender[]> {
-  const rows = await tx<AskedRow>('asked_senders').select('*');
+/** Returns the latest result for every sender that was ever polled. */
+export async function readSenderPolls(tx: Knex): Promise<SenderPoll[]> {
+  const rows = await tx<SenderPollRow>('asked_senders').select('*');
   return rows.map(({ sender, error, since }) => ({
     sender,
     error: error ?? undefined,
@@ -65,20 +59,16 @@ export async function readAsked(tx: Knex): Promise<AskedSender[]> {
   }));
 }
 
-/**
- * Returns the latest report for each target, if any, in one query.
- *
- * @internal
- */
-export async function readReported(
+/** Returns the latest report for each target, if any, in one query. */
+export async function readTargetReports(
   tx: Knex,
-  places: Array<{ pipelineId: string; stage: string; target: string }>,
-): Promise<Array<Reported | undefined>> {
-  const asked = tableOfRows(
+  targets: Array<{ pipelineId: string; stage: string; target: string }>,
+): Promise<Array<LatestReport | undefined>> {
+  const requested = tableOfRows(
     tx,
     'asked',
     ['number', 'pipeline_id', 'stage', 'target'],
-    places.map(({ pipelineId, stage, target }, index) => [
+    targets.map(({ pipelineId, stage, target }, index) => [
       String(index),
       pipelineId,
       stage,
@@ -86,7 +76,7 @@ export async function readReported(
     ]),
   );
   const rows: ReportedRow[] = await tx
-    .from(asked)
+    .from(requested)
     .join('target_states as t', join =>
       join
         .on('t.pipeline_id', 'asked.pipeline_id')
@@ -103,7 +93,7 @@ export async function readReported(
       't.sender',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
-  return places.map((_, index) => {
+  return targets.map((_, index) => {
     const row = reported.get(index);
     return (
       row && {

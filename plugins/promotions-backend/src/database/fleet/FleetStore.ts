@@ -6,7 +6,7 @@ import { fromJson } from '../sql/rows';
 import { Facet, FleetOrder, FleetPipeline } from './types';
 
 /** Matches a pipeline that has any of the values. */
-export type Wanted = Partial<Record<Facet, string[]>>;
+export type FacetFilter = Partial<Record<Facet, string[]>>;
 
 /** Restricts a query by the column that holds pipeline IDs. */
 export type Restriction = (query: Knex.QueryBuilder, column: string) => void;
@@ -17,7 +17,7 @@ export interface ListedPipeline {
 }
 
 /** Up to this many pipelines, a lookup by ID is faster than a scan. */
-export const FEW = 1_000;
+export const MAX_ID_LOOKUP = 1_000;
 
 /** Reads the fleet projection. Does not check permissions. */
 export class FleetStore {
@@ -30,19 +30,19 @@ export class FleetStore {
    * has no statistics, and states change faster than PostgreSQL updates its
    * own.
    */
-  restriction(all: Wanted[]): Promise<Restriction> {
+  restriction(all: FacetFilter[]): Promise<Restriction> {
     return this.database.single(async tx => {
-      const common: Wanted[] = [];
-      let few: string[] | undefined;
-      for (const wanted of all) {
-        const ids: string[] = await having(tx, wanted)
-          .limit(FEW + 1)
+      const broadFilters: FacetFilter[] = [];
+      let matchingIds: string[] | undefined;
+      for (const filter of all) {
+        const ids: string[] = await matchingFacets(tx, filter)
+          .limit(MAX_ID_LOOKUP + 1)
           .pluck('pipeline_id');
-        if (ids.length > FEW) {
-          common.push(wanted);
+        if (ids.length > MAX_ID_LOOKUP) {
+          broadFilters.push(filter);
         } else {
           const found = new Set(ids);
-          few = few?.filter(id => found.has(id)) ?? [...found];
+          matchingIds = matchingIds?.filter(id => found.has(id)) ?? [...found];
         }
       }
       return (query, column) => {
@@ -54,10 +54,10 @@ export class FleetStore {
               .select('facet')
               .limit(1),
           ]);
-        if (few) {
-          query.where(keyIn(tx, column, few));
+        if (matchingIds) {
+          query.where(keyIn(tx, column, matchingIds));
         }
-        common.forEach(wanted => check(having(tx, wanted)));
+        broadFilters.forEach(filter => check(matchingFacets(tx, filter)));
         if (all.length === 0) {
           // Archived pipelines have no facets.
           check(tx('fleet_facets as facets'));
@@ -133,9 +133,9 @@ export class FleetStore {
   }
 }
 
-function having(tx: Knex, wanted: Wanted): Knex.QueryBuilder {
+function matchingFacets(tx: Knex, filter: FacetFilter): Knex.QueryBuilder {
   return tx('fleet_facets as facets').where(any => {
-    for (const [facet, values] of Object.entries(wanted)) {
+    for (const [facet, values] of Object.entries(filter)) {
       any.orWhere(one =>
         one
           .where('facets.facet', facet)

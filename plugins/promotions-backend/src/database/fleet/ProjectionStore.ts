@@ -6,7 +6,7 @@ import { readSources, RowSource } from './sources';
 import { Projected } from './types';
 
 /** Number of pipelines read and written per batch. */
-const BATCH = 100;
+const BATCH_SIZE = 100;
 
 const FACET_COLUMNS = ['pipeline_id', 'facet', 'value'];
 
@@ -59,7 +59,7 @@ export class ProjectionStore {
     });
     // A separate statement, so that a stalled replica holds no pipeline lock.
     await this.database.single(tx =>
-      noteProjected(
+      markProjected(
         tx,
         all.map(({ id }) => id),
       ),
@@ -69,12 +69,12 @@ export class ProjectionStore {
   async *#batches(id: string, rows: (tx: Knex) => Knex.QueryBuilder) {
     const next = (after: string) =>
       this.database.single<string[]>(async tx =>
-        rows(tx).where(id, '>', after).orderBy(id).limit(BATCH).pluck(id),
+        rows(tx).where(id, '>', after).orderBy(id).limit(BATCH_SIZE).pluck(id),
       );
     let ids = await next('');
     while (ids.length > 0) {
       yield ids;
-      ids = ids.length < BATCH ? [] : await next(ids[BATCH - 1]);
+      ids = ids.length < BATCH_SIZE ? [] : await next(ids[BATCH_SIZE - 1]);
     }
   }
 }
@@ -129,17 +129,20 @@ async function saveFacets(tx: Knex, all: Projected[]): Promise<void> {
 }
 
 function without(rows: string[][], others: string[][]): string[][] {
-  const left = new Map(rows.map(row => [row.join(' '), row]));
-  others.forEach(row => left.delete(row.join(' ')));
-  return [...left.values()];
+  const remaining = new Map(rows.map(row => [row.join(' '), row]));
+  others.forEach(row => remaining.delete(row.join(' ')));
+  return [...remaining.values()];
 }
 
 /** Skips pipelines that the engine has locked; the next run picks them up. */
-async function noteProjected(tx: Knex, ids: string[]): Promise<void> {
-  const free = tx('pipelines').where(keyIn(tx, 'id', ids)).select('id');
+async function markProjected(tx: Knex, ids: string[]): Promise<void> {
+  const unlocked = tx('pipelines').where(keyIn(tx, 'id', ids)).select('id');
   await tx('pipelines')
     .where(keyIn(tx, 'id', ids))
-    .whereIn('id', isPostgres(tx) ? free.forNoKeyUpdate().skipLocked() : free)
+    .whereIn(
+      'id',
+      isPostgres(tx) ? unlocked.forNoKeyUpdate().skipLocked() : unlocked,
+    )
     .update({
       projected: tx('fleet_rows')
         .whereRaw('pipeline_id = pipelines.id')

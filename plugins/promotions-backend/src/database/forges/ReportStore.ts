@@ -6,7 +6,10 @@ import { leaseTime } from '../leases/leaseClock';
 import { keyIn } from '../sql/dialect';
 import { writeOutbox } from '../outbox/outbox';
 import { getPromotion } from '../promotions/promotions';
-import { Followed, readFollowed } from '../promotions/releases';
+import {
+  PromotionOutcome,
+  readPromotionOutcomes,
+} from '../promotions/releases';
 import { fromJson, toJson } from '../sql/rows';
 import { readWatched } from '../snapshots/snapshot';
 import { LeaseLostError, WatchedSnapshot } from '../types';
@@ -14,10 +17,10 @@ import { appendTimeline } from '../history/timeline';
 import { CHANGED, ReportProgress, ReportSubject } from './reports';
 
 /** Duration of the reporting lease on a stage, renewed by every write. */
-export const HOLD_MS = 60_000;
+export const REPORT_LEASE_MS = 60_000;
 
 /** A stage leased by one replica for reporting. */
-export interface HeldStage {
+export interface LeasedStage {
   pipelineId: string;
   stage: string;
   fence: number;
@@ -25,7 +28,7 @@ export interface HeldStage {
   failures: number;
 }
 
-export interface Report extends Followed {
+export interface Report extends PromotionOutcome {
   subject: ReportSubject;
   progress: ReportProgress;
   /** Absent once the promotion is archived. */
@@ -33,13 +36,13 @@ export interface Report extends Followed {
 }
 
 /** The result of one reporting round. */
-export interface RoundEnd {
+export interface RoundResult {
   failed: boolean;
   /**
    * Delay until the next round. If absent, the next round waits for the stage
    * to change.
    */
-  againInMs?: number;
+  retryInMs?: number;
   /** Minimum delay, even if the stage changes. */
   pauseMs: number;
   /** Keys of the deployments that have nothing left to report. */
@@ -54,30 +57,30 @@ export class ReportStore {
   ) {}
 
   /** Leases a due stage. The stage stays due, in case this process dies. */
-  async claim(): Promise<HeldStage | undefined> {
+  async claim(): Promise<LeasedStage | undefined> {
     return this.database.single(async tx => {
       const due = () =>
         tx('forge_stages')
           .where('due_at', '<=', this.#in(tx, 0))
           .where('held_until', '<=', this.#in(tx, 0));
-      const some = await due()
+      const candidates = await due()
         .orderBy('due_at')
         .limit(10)
         .select('pipeline_id', 'stage');
-      for (const one of some) {
-        const [taken] = await due()
+      for (const one of candidates) {
+        const [claimed] = await due()
           .where(one)
           .update({
             due_at: this.#in(tx, 0),
-            held_until: this.#in(tx, HOLD_MS),
+            held_until: this.#in(tx, REPORT_LEASE_MS),
             fence: tx.raw('fence + 1'),
           })
-          .returning<Array<Pick<HeldStage, 'fence' | 'failures'>>>([
+          .returning<Array<Pick<LeasedStage, 'fence' | 'failures'>>>([
             'fence',
             'failures',
           ]);
-        if (taken) {
-          return { pipelineId: one.pipeline_id, stage: one.stage, ...taken };
+        if (claimed) {
+          return { pipelineId: one.pipeline_id, stage: one.stage, ...claimed };
         }
       }
       return undefined;
@@ -86,10 +89,10 @@ export class ReportStore {
 
   /** Reads a consistent snapshot, with the reports in start order. */
   async read(
-    held: HeldStage,
+    lease: LeasedStage,
   ): Promise<{ snapshot?: WatchedSnapshot; reports: Report[] }> {
     return this.database.read(async tx => {
-      const rows = await deploymentsOf(tx, held).orderBy(['revision', 'key']);
+      const rows = await deploymentsOf(tx, lease).orderBy(['revision', 'key']);
       const reports: Report[] = [];
       for (const row of rows) {
         const subject = fromJson<ReportSubject>(row.subject);
@@ -97,13 +100,13 @@ export class ReportStore {
           ?.promotion;
         reports.push({ subject, progress: fromJson(row.progress), promotion });
       }
-      const followed = await readFollowed(
+      const followed = await readPromotionOutcomes(
         tx,
-        held.pipelineId,
+        lease.pipelineId,
         reports.flatMap(one => one.promotion ?? []),
       );
       return {
-        snapshot: await readWatched(tx, held.pipelineId),
+        snapshot: await readWatched(tx, lease.pipelineId),
         reports: reports.map(one => ({
           ...one,
           ...followed.get(one.subject.promotionId),
@@ -119,18 +122,20 @@ export class ReportStore {
    * @throws LeaseLostError
    */
   async save(
-    held: HeldStage,
+    lease: LeasedStage,
     { subject, progress }: Report,
     note?: { kind: string; message: string },
   ): Promise<void> {
-    const { pipelineId, stage } = held;
-    const isHeld = await this.database.write(async tx => {
+    const { pipelineId, stage } = lease;
+    const hasLease = await this.database.write(async tx => {
       if (
-        !(await stageOf(tx, held).update({ held_until: this.#in(tx, HOLD_MS) }))
+        !(await stageOf(tx, lease).update({
+          held_until: this.#in(tx, REPORT_LEASE_MS),
+        }))
       ) {
         return false;
       }
-      await deploymentsOf(tx, held)
+      await deploymentsOf(tx, lease)
         .where({ key: subject.deployment.key })
         .update({ progress: toJson(progress) });
       if (note) {
@@ -149,30 +154,32 @@ export class ReportStore {
       }
       return true;
     });
-    if (!isHeld) {
+    if (!hasLease) {
       throw new LeaseLostError(
         `Another replica has taken over reporting for stage ${stage}.`,
       );
     }
   }
 
-  async release(held: HeldStage, end: RoundEnd): Promise<void> {
+  async release(lease: LeasedStage, result: RoundResult): Promise<void> {
     await this.database.write(async tx => {
-      await stageOf(tx, held).update({
-        held_until: this.#in(tx, end.pauseMs),
-        failures: end.failed ? held.failures + 1 : 0,
+      await stageOf(tx, lease).update({
+        held_until: this.#in(tx, result.pauseMs),
+        failures: result.failed ? lease.failures + 1 : 0,
       });
-      const isUnchanged = await stageOf(tx, held)
+      const isUnchanged = await stageOf(tx, lease)
         .whereNot({ due_at: CHANGED })
         .update({
           due_at:
-            end.againInMs === undefined ? null : this.#in(tx, end.againInMs),
+            result.retryInMs === undefined
+              ? null
+              : this.#in(tx, result.retryInMs),
         });
       // Keep finished deployments while another is still to be created: their
       // IDs are needed to distinguish it from them.
-      if (isUnchanged && !end.failed) {
-        await deploymentsOf(tx, held)
-          .where(keyIn(tx, 'key', end.finished))
+      if (isUnchanged && !result.failed) {
+        await deploymentsOf(tx, lease)
+          .where(keyIn(tx, 'key', result.finished))
           .delete();
       }
     });
@@ -183,10 +190,10 @@ export class ReportStore {
   }
 }
 
-function stageOf(tx: Knex, { pipelineId, stage, fence }: HeldStage) {
+function stageOf(tx: Knex, { pipelineId, stage, fence }: LeasedStage) {
   return tx('forge_stages').where({ pipeline_id: pipelineId, stage, fence });
 }
 
-function deploymentsOf(tx: Knex, { pipelineId, stage }: HeldStage) {
+function deploymentsOf(tx: Knex, { pipelineId, stage }: LeasedStage) {
   return tx('forge_deployments').where({ pipeline_id: pipelineId, stage });
 }

@@ -56,10 +56,10 @@ describeEachDatabase('WaitingStore', databases => {
       { pipelineId: id, gate: 'ci' },
     ]);
     expect(await waiting.answersWith('acme/%', clock.now)).toEqual([]);
-    expect(await waiting.askingFirst(clock.now)).toEqual([]);
+    expect(await waiting.awaitingFirstAnswer(clock.now)).toEqual([]);
     await store.database.write(async tx => {
       await tx(checks.name).update({ answer: null });
     });
-    expect(await waiting.askingFirst(clock.now)).toEqual([id]);
+    expect(await waiting.awaitingFirstAnswer(clock.now)).toEqual([id]);
   });
 });

@@ -72,7 +72,7 @@ export class WaitingStore {
    * Returns the pipelines in which the first request of a check gate is in
    * flight.
    */
-  askingFirst(now: Date): Promise<string[]> {
+  awaitingFirstAnswer(now: Date): Promise<string[]> {
     return this.database.single(async tx =>
       tx(checks.name)
         .where('ask_again_at', '>', now.getTime())

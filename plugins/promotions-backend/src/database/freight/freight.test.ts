@@ -5,13 +5,13 @@ import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 describeEachDatabase('freight', databases => {
   it('is read back by ID and by alias', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
-    const made = freight(1, {
+    const created = freight(1, {
       metadata: { risk: 2, notes: ['a'] },
       labels: { team: 'blue' },
     });
-    await change({ freightCreated: [made] });
+    await change({ freightCreated: [created] });
     const expected = {
-      ...made,
+      ...created,
       status: {
         currentlyIn: {},
         verifiedIn: {},
@@ -19,7 +19,7 @@ describeEachDatabase('freight', databases => {
         rejections: [],
       },
     };
-    expect(await store.getFreight(id, made.id)).toEqual(expected);
+    expect(await store.getFreight(id, created.id)).toEqual(expected);
     expect(await store.getFreight(id, 'alias-1')).toEqual(expected);
     expect(await store.getFreight(id, 'nobody')).toBeUndefined();
   });

@@ -12,7 +12,7 @@ import {
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { isUniqueViolation } from '../sql/errors';
-import { isAbout } from './freightSearch';
+import { matchesSearch } from './freightSearch';
 import { withStatus } from './freightStatus';
 import { fromCursor, toPage } from '../sql/paging';
 import { Millis, toOptionalMillis } from '../sql/rows';
@@ -21,7 +21,6 @@ import { freight } from '../tables/freight';
 import { Row } from '../tables/Table';
 import { saveTerms } from '../versions/terms';
 
-/** @internal */
 export type FreightRow = Row & {
   pipeline_id: string;
   id: string;
@@ -29,27 +28,18 @@ export type FreightRow = Row & {
   sort_key: string;
 };
 
-/**
- * Sort order of freight lists.
- *
- * @internal
- */
+/** Sort order of freight lists. */
 export const NEWEST_FIRST = [
   { column: 'sort_key', order: 'desc' as const },
   { column: 'id', order: 'desc' as const },
 ];
 
-/** @internal */
 export function toFreight(row: Row): Freight {
   return freight.fromRow(row);
 }
 
-/**
- * Returns the columns that determine the sort order of freight.
- *
- * @internal
- */
-export function placeColumns(
+/** Returns the columns that determine the sort order of freight. */
+export function orderColumns(
   placed: Freight,
 ): Pick<FreightRow, 'made_at' | 'sort_key'> {
   return {
@@ -60,8 +50,6 @@ export function placeColumns(
 
 /**
  * Leaves existing freight unchanged if it was too old to be in the snapshot.
- *
- * @internal
  */
 export async function saveFreight(
   tx: Knex,
@@ -90,7 +78,7 @@ async function createFreight(
     tx(freight.name)
       .insert({
         ...freight.toRow(created),
-        ...placeColumns(created),
+        ...orderColumns(created),
         pipeline_id: pipelineId,
         has_terms: true,
       })
@@ -134,7 +122,6 @@ async function guardAlias<T>(
   }
 }
 
-/** @internal */
 export async function getFreight(
   tx: Knex,
   pipelineId: string,
@@ -157,8 +144,6 @@ export async function getFreight(
 /**
  * Returns the names that are already used as a freight ID or alias in the
  * pipeline.
- *
- * @internal
  */
 export async function takenNames(
   tx: Knex,
@@ -186,11 +171,7 @@ interface FreightQuery {
   search?: string;
 }
 
-/**
- * Lists freight, newest first.
- *
- * @internal
- */
+/** Lists freight, newest first. */
 export async function listFreight(
   tx: Knex,
   pipelineId: string,
@@ -200,11 +181,7 @@ export async function listFreight(
   return { ...page, items: await withStatus(tx, pipelineId, page.items) };
 }
 
-/**
- * Like {@link listFreight}, but returns only IDs and uses one query.
- *
- * @internal
- */
+/** Like {@link listFreight}, but returns only IDs and uses one query. */
 export async function listFreightIds(
   tx: Knex,
   pipelineId: string,
@@ -240,7 +217,7 @@ function pageRows(
     select.where({ origin });
   }
   if (search.trim() !== '') {
-    select.where(isAbout(tx, search.trim()));
+    select.where(matchesSearch(tx, search.trim()));
   }
   if (cursor !== undefined) {
     select.whereRaw(
@@ -264,7 +241,6 @@ function pageOf<T>(
   });
 }
 
-/** @internal */
 export function newestFreight(tx: Knex, pipelineId: string, limit: number) {
   return tx<FreightRow>('freight')
     .where({ pipeline_id: pipelineId })
@@ -272,7 +248,6 @@ export function newestFreight(tx: Knex, pipelineId: string, limit: number) {
     .limit(limit);
 }
 
-/** @internal */
 export async function countFreight(
   tx: Knex,
   pipelineId: string,

@@ -8,22 +8,20 @@ import { keyIn, tableOfKeys } from '../sql/dialect';
 /**
  * Selects the `freight_id` of candidates for the reported revisions, possibly
  * with duplicates. The caller decides which really match.
- *
- * @internal
  */
 export function freightNamedBy(
   tx: Knex,
   pipelineId: string,
   revisions: string[],
 ): Knex.QueryBuilder {
-  const called = tx('freight_revisions')
+  const exactMatches = tx('freight_revisions')
     .where({ pipeline_id: pipelineId })
     .where(keyIn(tx, 'revision', revisions.flatMap(revisionNames)))
     .select('freight_id');
   const short = revisions.flatMap(revision => shortHash(revision) ?? []);
   return short.length === 0
-    ? called
-    : called.unionAll(
+    ? exactMatches
+    : exactMatches.unionAll(
         tx
           .from(tableOfKeys(tx, 'short', short))
           .join('freight_revisions', join =>

@@ -2,16 +2,19 @@ import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
 
 /** Searchable columns of freight. */
-const FREIGHT = ['alias', 'origin', 'created_by'].map(own);
+const FREIGHT_COLUMNS = ['alias', 'origin', 'created_by'].map(qualify);
 
 /** All columns that contain searchable text. */
-const STORED = [...FREIGHT, ...['id', 'artifacts', 'labels'].map(own)];
+const RAW_COLUMNS = [
+  ...FREIGHT_COLUMNS,
+  ...['id', 'artifacts', 'labels'].map(qualify),
+];
 
 /** Words that are stored verbatim in JSON, without escaping. */
 const PLAIN = /^[\w./:@-]+$/;
 
 /** Searchable fields of each artifact. */
-const ARTIFACT = [
+const ARTIFACT_FIELDS = [
   'name',
   'version',
   'tag',
@@ -25,7 +28,7 @@ const ARTIFACT = [
  * Qualifies a column, because the JSON functions have columns with the same
  * names.
  */
-function own(column: string): string {
+function qualify(column: string): string {
   return `freight.${column}`;
 }
 
@@ -41,28 +44,28 @@ interface Dialect {
 
 // Replaces NUL and surrogate escapes. Truncated text can contain lone
 // surrogates, which PostgreSQL cannot parse.
-const READABLE = String.raw`regexp_replace(freight.artifacts, '\\u(0000|d[89a-f][0-9a-f]{2})', '\\ufffd', 'gi')`;
+const SANITIZED_ARTIFACTS = String.raw`regexp_replace(freight.artifacts, '\\u(0000|d[89a-f][0-9a-f]{2})', '\\ufffd', 'gi')`;
 
 const POSTGRES: Dialect = {
   texts: `select
-      concat_ws(chr(10), ${FREIGHT.join(', ')},
+      concat_ws(chr(10), ${FREIGHT_COLUMNS.join(', ')},
         (select string_agg(label.key || '=' || label.value, chr(10))
           from json_each_text(cast(freight.labels as json)) as label),
         string_agg(concat_ws(chr(10), ${artifactTexts(
           field => `part->>'${field}'`,
         ).join(', ')}), chr(10))) as anywhere,
       concat(chr(10), freight.id, chr(10), string_agg(part->>'commit', chr(10))) as beginnings
-    from json_array_elements(cast(${READABLE} as json)) as part`,
+    from json_array_elements(cast(${SANITIZED_ARTIFACTS} as json)) as part`,
   matches: '~',
   patternsOf: word => {
-    const pattern = inAnyCase(word, literal => `\\${literal}`);
+    const pattern = caseInsensitive(word, literal => `\\${literal}`);
     return [pattern, `\n${pattern}`];
   },
 };
 
 const SQLITE: Dialect = {
   texts: `select
-      ${FREIGHT.join(' || char(10) || ')} || char(10) ||
+      ${FREIGHT_COLUMNS.join(' || char(10) || ')} || char(10) ||
         coalesce((select group_concat(label.key || '=' || label.value, char(10))
           from json_each(freight.labels) as label), '') || char(10) ||
         coalesce(group_concat(${artifactTexts(
@@ -75,7 +78,7 @@ const SQLITE: Dialect = {
     from json_each(freight.artifacts) as part`,
   matches: 'glob',
   patternsOf: word => {
-    const pattern = inAnyCase(word, literal =>
+    const pattern = caseInsensitive(word, literal =>
       '*?['.includes(literal) ? `[${literal}]` : literal,
     );
     return [`*${pattern}*`, `*\n${pattern}*`];
@@ -88,7 +91,7 @@ const SQLITE: Dialect = {
  */
 function artifactTexts(valueOf: (field: string) => string): string[] {
   return [
-    ...ARTIFACT.map(valueOf),
+    ...ARTIFACT_FIELDS.map(valueOf),
     `case ${valueOf('kind')} when 'image' then ${valueOf('repository')} end`,
   ];
 }
@@ -97,10 +100,8 @@ function artifactTexts(valueOf: (field: string) => string): string[] {
  * Builds a case-insensitive `where` condition: every word must occur in a
  * searchable field, an artifact or a label, or be a prefix of the ID or of a
  * commit. The frontend filters loaded freight the same way.
- *
- * @internal
  */
-export function isAbout(tx: Knex, text: string): Knex.Raw {
+export function matchesSearch(tx: Knex, text: string): Knex.Raw {
   const words = text.split(/\s+/).filter(Boolean);
   const { texts, matches, patternsOf } = isPostgres(tx) ? POSTGRES : SQLITE;
   // A prefilter on the raw columns excludes most freight without parsing JSON.
@@ -108,7 +109,7 @@ export function isAbout(tx: Knex, text: string): Knex.Raw {
   const plain = words.filter(word => PLAIN.test(word));
   return tx.raw(
     [
-      ...plain.map(() => `${STORED.join(" || ' ' || ")} ${matches} ?`),
+      ...plain.map(() => `${RAW_COLUMNS.join(" || ' ' || ")} ${matches} ?`),
       `exists (select 1 from (${texts}) as texts where ${words
         .map(() => `(anywhere ${matches} ? or beginnings ${matches} ?)`)
         .join(' and ')})`,
@@ -121,7 +122,10 @@ export function isAbout(tx: Knex, text: string): Knex.Raw {
  * Builds a case-insensitive pattern from character classes, because the case
  * folding of both databases depends on their setup.
  */
-function inAnyCase(text: string, literally: (char: string) => string): string {
+function caseInsensitive(
+  text: string,
+  escapeChar: (char: string) => string,
+): string {
   return [...text]
     .map(char => {
       const cases = [char.toLowerCase(), char.toUpperCase()].filter(
@@ -131,7 +135,7 @@ function inAnyCase(text: string, literally: (char: string) => string): string {
       if (letters.size > 1) {
         return `[${[...letters].join('')}]`;
       }
-      return /[!-/:-@[-`{-~]/.test(char) ? literally(char) : char;
+      return /[!-/:-@[-`{-~]/.test(char) ? escapeChar(char) : char;
     })
     .join('');
 }

@@ -4,7 +4,7 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { compact } from '../sql/rows';
 import {
   clearings,
@@ -15,7 +15,7 @@ import {
 } from '../tables/freightStatus';
 import { stays } from '../tables/stays';
 import { Row, Table } from '../tables/Table';
-import { Part, readTogether } from '../sql/batchedReads';
+import { Selection, readBatch } from '../sql/batchedReads';
 
 type StatusParts = Record<
   | 'stays'
@@ -24,17 +24,15 @@ type StatusParts = Record<
   | 'rejections'
   | 'liftedRejections'
   | 'rollbackMarks',
-  Part<Row>
+  Selection<Row>
 >;
 
 /**
  * Selects where freight is current, verified, cleared, rejected or rolled back.
  *
  * @param freight - freight IDs; defaults to all freight
- *
- * @internal
  */
-export function partsOfStatus(
+export function selectStatus(
   tx: Knex,
   pipelineId: string,
   freight: string[] | undefined,
@@ -52,11 +50,7 @@ export function partsOfStatus(
   };
 }
 
-/**
- * Adds the per-stage status to each freight, in one query.
- *
- * @internal
- */
+/** Adds the per-stage status to each freight, in one query. */
 export async function withStatus(
   tx: Knex,
   pipelineId: string,
@@ -66,15 +60,14 @@ export async function withStatus(
     return [];
   }
   const ids = freight.map(({ id }) => id);
-  return inTurns(
+  return runInSlices(
     toWithStatus(
       freight,
-      await readTogether(tx, partsOfStatus(tx, pipelineId, ids)),
+      await readBatch(tx, selectStatus(tx, pipelineId, ids)),
     ),
   );
 }
 
-/** @internal */
 export function* toWithStatus(
   freight: Freight[],
   rows: { [Name in keyof StatusParts]: Row[] },
@@ -85,7 +78,7 @@ export function* toWithStatus(
   const rejected = yield* byFreight(rejections, rows.rejections);
   const lifted = yield* byFreight(liftedRejections, rows.liftedRejections);
   const rolledBack = yield* byFreight(rollbackMarks, rows.rollbackMarks);
-  return yield* eachInTurn(freight, one => ({
+  return yield* mapInSlices(freight, one => ({
     ...one,
     status: compact({
       currentlyIn: byStage(current.get(one.id)),
@@ -106,7 +99,7 @@ function* byFreight<Item extends { freight: string }>(
   rows: Row[],
 ): Generator<void, Map<string, Array<Omit<Item, 'freight'>>>> {
   const groups = new Map<string, Array<Omit<Item, 'freight'>>>();
-  for (const { freight, ...item } of yield* table.fromRowsInTurn(rows)) {
+  for (const { freight, ...item } of yield* table.fromRowsInSlices(rows)) {
     yield;
     const group = groups.get(freight);
     if (group) {

@@ -23,11 +23,7 @@ interface SubscriptionRow {
   message: string | null;
 }
 
-/**
- * Returns the subscription states, ordered by origin and index.
- *
- * @internal
- */
+/** Returns the subscription states, ordered by origin and index. */
 export async function readSubscriptions(
   tx: Knex,
   pipelineId: string,
@@ -50,7 +46,6 @@ export async function readSubscriptions(
   );
 }
 
-/** @internal */
 export async function saveSubscription(
   tx: Knex,
   state: SubscriptionState,

@@ -10,10 +10,10 @@ import {
   at,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError, Store } from '../Store';
 
@@ -21,15 +21,15 @@ const ADA = 'user:default/ada';
 const BOB = 'user:default/bob';
 
 /** Retries on a revision conflict, like the engine. */
-async function changeAgain(
+async function changeWithRetry(
   store: Store,
   id: string,
-  changes: Happened,
+  changes: TestChanges,
 ): Promise<void> {
   for (;;) {
     const { revision } = (await store.getPipeline(id))!;
     try {
-      await write(store, id, revision, changes, when(1));
+      await writeChanges(store, id, revision, changes, when(1));
       return;
     } catch (error) {
       if (!(error instanceof RevisionConflictError)) {
@@ -111,7 +111,7 @@ describeEachDatabase('approvals', databases => {
     const people = Array.from({ length: 8 }, (_, n) => `user:default/p${n}`);
     await Promise.all(
       people.map(by =>
-        changeAgain(store, id, { approvals: [anApproval({ by })] }),
+        changeWithRetry(store, id, { approvals: [anApproval({ by })] }),
       ),
     );
     expect((await read()).map(({ by }) => by)).toEqual(people);
@@ -130,7 +130,7 @@ describePostgres('concurrent approvals', databases => {
     const people = Array.from({ length: 9 }, (_, n) => `user:default/p${n}`);
     await Promise.all(
       people.map((by, n) =>
-        changeAgain(stores[n % 3], id, { approvals: [anApproval({ by })] }),
+        changeWithRetry(stores[n % 3], id, { approvals: [anApproval({ by })] }),
       ),
     );
     const { approvals } = (await store.readSnapshot(id))!;
@@ -184,7 +184,13 @@ describeEachDatabase('overrides', databases => {
       goodDocument({ entityRef: 'component:default/other' }),
       when(0),
     );
-    await write(store, other.id, 1, { overridesRevoked: ['O1'] }, when(1));
+    await writeChanges(
+      store,
+      other.id,
+      1,
+      { overridesRevoked: ['O1'] },
+      when(1),
+    );
     expect(await read()).toEqual([anOverride()]);
   });
 
@@ -220,14 +226,14 @@ describeEachDatabase('check results', databases => {
     const read = async (freightLimit?: number) =>
       (await store.readSnapshot(id, { freightLimit }))!.checks;
     await change({ freightCreated: [freight(1), freight(2)] });
-    const asked = aCheck({
+    const unanswered = aCheck({
       unansweredSince: at(1),
       error: 'No answer within 5 seconds.',
       failures: 3,
     });
     const other = aCheck({ freight: freight(2).id });
-    await change({ checks: [other, asked] });
-    expect(await read()).toEqual([asked, other]);
+    await change({ checks: [other, unanswered] });
+    expect(await read()).toEqual([unanswered, other]);
     const answered = aCheck({
       answer: {
         at: at(5),

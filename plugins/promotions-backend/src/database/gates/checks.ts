@@ -2,14 +2,12 @@ import { Knex } from 'knex';
 import { checks } from '../tables/checks';
 
 /** How long a result is retained after it was due for a refresh. */
-const KEPT_MS = 24 * 60 * 60 * 1000;
+const RETENTION_MS = 24 * 60 * 60 * 1000;
 
 /**
  * Deletes check results that expired more than a day ago. Results that
  * something is waiting for are refreshed when they expire, so they are never
  * deleted.
- *
- * @internal
  */
 export async function pruneChecks(
   tx: Knex,
@@ -28,11 +26,7 @@ export async function pruneChecks(
     .delete();
 }
 
-/**
- * Selects the results that are past the retention period.
- *
- * @internal
- */
+/** Selects the results that are past the retention period. */
 export function oldChecks(
   tx: Knex,
   pipelineId: string,
@@ -40,5 +34,5 @@ export function oldChecks(
 ): Knex.QueryBuilder {
   return tx(checks.name)
     .where({ pipeline_id: pipelineId })
-    .where('ask_again_at', '<', now.getTime() - KEPT_MS);
+    .where('ask_again_at', '<', now.getTime() - RETENTION_MS);
 }

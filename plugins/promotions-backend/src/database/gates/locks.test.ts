@@ -4,13 +4,13 @@ import {
   at,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   pipeline,
   promotion,
   stage,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError } from '../Store';
 
@@ -29,8 +29,8 @@ describeEachDatabase('locks', databases => {
       goodDocument({ entityRef: OTHER, pipeline: document }),
       when(0),
     );
-    const apply = async (id: string, changes: Happened, seconds = 0) =>
-      write(
+    const apply = async (id: string, changes: TestChanges, seconds = 0) =>
+      writeChanges(
         store,
         id,
         (await store.getPipeline(id))!.revision,

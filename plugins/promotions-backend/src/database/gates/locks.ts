@@ -1,9 +1,9 @@
 import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { Part, sortedBy } from '../sql/batchedReads';
-import { deleteGone } from '../sql/saveChanged';
-import { add } from '../sql/batchedInserts';
+import { Selection, sortedBy } from '../sql/batchedReads';
+import { deleteRemoved } from '../sql/saveChanged';
+import { queueInsert } from '../sql/batchedInserts';
 import { Changed, ItemOf } from '../tables';
 import { locks } from '../tables/locks';
 import { Row } from '../tables/Table';
@@ -11,28 +11,25 @@ import { Row } from '../tables/Table';
 /**
  * Selects the named locks, whichever pipeline holds them, and all locks of this
  * pipeline.
- *
- * @internal
  */
-export function partOfLocks(
+export function selectLocks(
   tx: Knex,
   pipelineId: string,
   names: string[],
-): Part<Row> {
+): Selection<Row> {
   // A union, so that each half can use its own index.
-  const asked = tx(locks.name)
+  const wanted = tx(locks.name)
     .where({ pipeline_id: pipelineId })
     .select('lock')
     .union(tx(locks.name).where(keyIn(tx, 'lock', names)).select('lock'));
   const held = tx('held_locks as l')
     .join('pipelines as p', 'p.id', 'l.pipeline_id')
-    .whereIn('l.lock', asked)
+    .whereIn('l.lock', wanted)
     .select('l.*', 'p.entity_ref')
     .as('held');
   return { columns: [...locks.columns, 'entity_ref'], rows: tx.from(held) };
 }
 
-/** @internal */
 export function toLocks(rows: Row[]): HeldLock[] {
   return sortedBy(rows, ['lock']).map(row => ({
     ...locks.fromRow(row),
@@ -43,8 +40,6 @@ export function toLocks(rows: Row[]): HeldLock[] {
 /**
  * Releases and acquires locks. Acquiring a lock that is already held fails with
  * a unique violation.
- *
- * @internal
  */
 export async function saveLocks(
   tx: Knex,
@@ -52,11 +47,14 @@ export async function saveLocks(
   changed: Changed<ItemOf<'locks'>>[],
 ): Promise<void> {
   const released = changed.map(({ before }) => ({ before }));
-  await deleteGone(tx, pipelineId, locks, released);
-  const taken = changed.flatMap(({ after }) => after ?? []);
-  if (taken.length > 0) {
+  await deleteRemoved(tx, pipelineId, locks, released);
+  const acquired = changed.flatMap(({ after }) => after ?? []);
+  if (acquired.length > 0) {
     // Acquire in name order to avoid deadlocks.
-    taken.sort((a, b) => (a.lock < b.lock ? -1 : 1));
-    await add(tx, tx(locks.name).insert(taken.map(lock => locks.toRow(lock))));
+    acquired.sort((a, b) => (a.lock < b.lock ? -1 : 1));
+    await queueInsert(
+      tx,
+      tx(locks.name).insert(acquired.map(lock => locks.toRow(lock))),
+    );
   }
 }

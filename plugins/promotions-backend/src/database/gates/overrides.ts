@@ -3,37 +3,31 @@ import { Knex } from 'knex';
 import { Millis } from '../sql/rows';
 import { overrides } from '../tables/overrides';
 import { Row } from '../tables/Table';
-import { Part } from '../sql/batchedReads';
+import { Selection } from '../sql/batchedReads';
 
 /**
  * How long an expired override is retained. After that it appears only in the
  * timeline.
  */
-const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
+const RETENTION_MS = 7 * 24 * 60 * 60 * 1000;
 
 /**
  * Selects the overrides within the retention period. The period is measured
  * from the pipeline's last change, so no clock is needed.
  *
  * @param freight - freight IDs; defaults to all freight
- *
- * @internal
  */
-export function partOfOverrides(
+export function selectOverrides(
   tx: Knex,
   pipeline: { id: string; updated_at: Millis },
   freight: string[] | undefined,
-): Part<Row> {
+): Selection<Row> {
   const { columns, rows } = overrides.of(tx, pipeline.id, freight);
-  const since = Number(pipeline.updated_at) - KEPT_MS;
+  const since = Number(pipeline.updated_at) - RETENTION_MS;
   return { columns, rows: rows.where('expires_at', '>', since) };
 }
 
-/**
- * Deletes the overrides that are past the retention period.
- *
- * @internal
- */
+/** Deletes the overrides that are past the retention period. */
 export async function pruneOverrides(
   tx: Knex,
   pipelineId: string,
@@ -51,11 +45,7 @@ export async function pruneOverrides(
     .delete();
 }
 
-/**
- * Selects the overrides that are past the retention period.
- *
- * @internal
- */
+/** Selects the overrides that are past the retention period. */
 export function oldOverrides(
   tx: Knex,
   pipelineId: string,
@@ -63,14 +53,12 @@ export function oldOverrides(
 ): Knex.QueryBuilder {
   return tx(overrides.name)
     .where({ pipeline_id: pipelineId })
-    .where('expires_at', '<=', now.getTime() - KEPT_MS);
+    .where('expires_at', '<=', now.getTime() - RETENTION_MS);
 }
 
 /**
  * Returns undefined if the override was revoked or pruned. Also finds overrides
  * of freight that is too old for a snapshot.
- *
- * @internal
  */
 export async function getOverride(
   tx: Knex,

@@ -2,7 +2,7 @@ import { StoredPlanPart } from '@promotions/backstage-plugin-promotions-common';
 import { PlanBound } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { add } from '../sql/batchedInserts';
+import { queueInsert } from '../sql/batchedInserts';
 import { inBatches } from '../sql/rows';
 
 const TABLE = 'plan_parts';
@@ -10,7 +10,7 @@ const TABLE = 'plan_parts';
 /** A plan's digest is two SHA-256 hashes in hex, joined by a dot. */
 const HALVES = ['substr(plan, 1, 64)', 'substr(plan, 66)'];
 
-/** Reads the plans of the approvals and overrides; no query without any. @internal */
+/** Reads the plans of the approvals and overrides; no query without any. */
 export async function readPlanParts(
   tx: Knex,
   pipelineId: string,
@@ -27,7 +27,7 @@ export async function readPlanParts(
       };
 }
 
-/** Adds parts, which older freight may have stored already. @internal */
+/** Adds parts, which older freight may have stored already. */
 export async function savePlanParts(
   tx: Knex,
   pipelineId: string,
@@ -36,11 +36,14 @@ export async function savePlanParts(
   const rows = parts.map(part => ({ ...part, pipeline_id: pipelineId }));
   for (const batch of inBatches(rows)) {
     const insert = tx(TABLE).insert(batch);
-    await add(tx, insert.onConflict(['pipeline_id', 'digest']).ignore());
+    await queueInsert(
+      tx,
+      insert.onConflict(['pipeline_id', 'digest']).ignore(),
+    );
   }
 }
 
-/** Deletes the parts that no approval or override refers to. @internal */
+/** Deletes the parts that no approval or override refers to. */
 export async function prunePlanParts(
   tx: Knex,
   pipelineId: string,
@@ -64,8 +67,6 @@ export async function prunePlanParts(
  * Lists, by pipeline, the freight with approvals or overrides that an earlier
  * version stored without a plan, or mandatory gate rejections without an
  * environment.
- *
- * @internal
  */
 export async function listFreightWithoutPlans(
   tx: Knex,

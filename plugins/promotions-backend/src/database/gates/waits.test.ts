@@ -10,12 +10,12 @@ import {
   ENTITY,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   pipeline,
   promotion,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError } from '../Store';
 
@@ -31,8 +31,8 @@ describeEachDatabase('waits', databases => {
       when(0),
     );
     const ids = [all.id, other.id];
-    const apply = async (n: number, changes: Happened, seconds = 0) =>
-      write(
+    const apply = async (n: number, changes: TestChanges, seconds = 0) =>
+      writeChanges(
         store,
         ids[n],
         (await store.getPipeline(ids[n]))!.revision,
@@ -166,7 +166,7 @@ describeEachDatabase('waits', databases => {
     expect(await due(9)).toEqual([ids[1]]);
     // A write based on an earlier read conflicts.
     await expect(
-      write(store, ids[1], before, { wakeAt: null }, when(9)),
+      writeChanges(store, ids[1], before, { wakeAt: null }, when(9)),
     ).rejects.toThrow(RevisionConflictError);
   });
 
@@ -317,7 +317,7 @@ describeEachDatabase('wakePipelines', databases => {
     );
     const ids = [all.id, ...others.map(({ id }) => id)];
     for (const id of ids) {
-      await write(store, id, 1, { wakeAt: null }, when(0));
+      await writeChanges(store, id, 1, { wakeAt: null }, when(0));
     }
     return { ...all, ids };
   }
@@ -330,9 +330,9 @@ describeEachDatabase('wakePipelines', databases => {
     );
     expect(await store.duePipelines(when(4), 10)).toEqual([]);
     await expect(
-      write(store, ids[1], 2, { wakeAt: null }, when(5)),
+      writeChanges(store, ids[1], 2, { wakeAt: null }, when(5)),
     ).rejects.toThrow(RevisionConflictError);
-    await write(store, ids[0], 2, { wakeAt: null }, when(5));
+    await writeChanges(store, ids[0], 2, { wakeAt: null }, when(5));
   });
 
   it('defaults to all active pipelines that have a document', async () => {
@@ -356,8 +356,8 @@ describeEachDatabase('wakePipelines', databases => {
 
   it('keeps an earlier wake-up time', async () => {
     const { store, ids } = await setUp();
-    await write(store, ids[0], 2, { wakeAt: at(3) }, when(1));
-    await write(store, ids[1], 2, { wakeAt: at(30) }, when(1));
+    await writeChanges(store, ids[0], 2, { wakeAt: at(3) }, when(1));
+    await writeChanges(store, ids[1], 2, { wakeAt: at(30) }, when(1));
     await store.wakePipelines(when(5), [ids[0], ids[1]]);
     expect(await store.duePipelines(when(3), 10)).toEqual([ids[0]]);
     expect(await store.duePipelines(when(5), 10)).toEqual([ids[0], ids[1]]);

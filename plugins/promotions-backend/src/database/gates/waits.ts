@@ -5,14 +5,13 @@ import { keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import { fromCursor, toPage } from '../sql/paging';
 import { compact, fromOptionalJson, Millis, toIso } from '../sql/rows';
-import { deleteGone } from '../sql/saveChanged';
+import { deleteRemoved } from '../sql/saveChanged';
 import { WaitInStage } from '../types';
 import { Changed } from '../tables';
 import { Row } from '../tables/Table';
 import { waits } from '../tables/waits';
-import { add } from '../sql/batchedInserts';
+import { queueInsert } from '../sql/batchedInserts';
 
-/** @internal */
 export interface WaitRow {
   id: string;
   pipeline_id: string;
@@ -21,21 +20,17 @@ export interface WaitRow {
   since: Millis;
 }
 
-/**
- * Leaves unchanged waits alone, so that they keep their start time.
- *
- * @internal
- */
+/** Leaves unchanged waits alone, so that they keep their start time. */
 export async function saveWaits(
   tx: Knex,
   pipelineId: string,
   changed: Changed<Wait>[],
   now: Date,
 ): Promise<void> {
-  await deleteGone(tx, pipelineId, waits, changed);
+  await deleteRemoved(tx, pipelineId, waits, changed);
   for (const { after } of changed) {
     if (after) {
-      await add(
+      await queueInsert(
         tx,
         tx(waits.name).insert({
           ...waits.toRow(after),
@@ -55,8 +50,6 @@ type ListedRow = Row & WaitRow & { entity_ref: string; labels: string | null };
  *
  * @param query - `entityRefs` restricts the list to the pipelines of these
  * entities
- *
- * @internal
  */
 export async function listWaits(
   tx: Knex,

@@ -7,7 +7,7 @@ import {
   goodDocument,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 
 const DAY = 24 * 3600;
@@ -16,14 +16,17 @@ describeEachDatabase('prune', databases => {
   async function setUp() {
     const all = await storeWithPipeline(databases);
     await all.change({ freightCreated: [freight(1), freight(2)] });
-    const kept = async (table: string, column: string): Promise<string[]> => {
+    const storedValues = async (
+      table: string,
+      column: string,
+    ): Promise<string[]> => {
       const rows = await all.database.knex(table).select('*');
       return rows.map(row => row[column]).sort();
     };
     return {
       ...all,
-      checks: () => kept('check_answers', 'gate'),
-      overrides: () => kept('overrides', 'id'),
+      checks: () => storedValues('check_answers', 'gate'),
+      overrides: () => storedValues('overrides', 'id'),
     };
   }
 
@@ -80,7 +83,7 @@ describeEachDatabase('prune', databases => {
       goodDocument({ entityRef: 'component:default/other' }),
       when(0),
     );
-    await write(
+    await writeChanges(
       store,
       other.id,
       1,
@@ -96,11 +99,11 @@ describeEachDatabase('prune', databases => {
       aCheck({ gate: `g${n}`, askAgainAt: at(n) }),
     );
     await change({ checks: many });
-    const left = [];
+    const remaining = [];
     for (const n of [3, 4, 5]) {
       await change({ freightCreated: [freight(n)] }, 2 * DAY);
-      left.push((await checks()).length);
+      remaining.push((await checks()).length);
     }
-    expect(left).toEqual([250, 50, 0]);
+    expect(remaining).toEqual([250, 50, 0]);
   });
 });

@@ -5,13 +5,11 @@ import { prunePlanParts } from '../gates/planParts';
 import { PipelineChanges } from '../types';
 
 /** Maximum number of rows of each kind pruned per change. */
-const BATCH = 200;
+const BATCH_SIZE = 200;
 
 /**
  * Prunes expired rows. Runs only for changes that add such rows, which bounds
  * their growth without slowing other changes.
- *
- * @internal
  */
 export async function prune(
   tx: Knex,
@@ -32,9 +30,9 @@ export async function prune(
   ]);
   const kinds = new Set(old.map(({ kind }) => kind));
   if (kinds.has('checks')) {
-    await pruneChecks(tx, pipelineId, now, BATCH);
+    await pruneChecks(tx, pipelineId, now, BATCH_SIZE);
   }
   if (kinds.has('overrides')) {
-    await pruneOverrides(tx, pipelineId, now, BATCH);
+    await pruneOverrides(tx, pipelineId, now, BATCH_SIZE);
   }
 }

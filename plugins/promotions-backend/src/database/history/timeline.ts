@@ -18,9 +18,8 @@ import {
   toOptionalJson,
 } from '../sql/rows';
 import { NewTimelineEntry } from '../types';
-import { add } from '../sql/batchedInserts';
+import { queueInsert } from '../sql/batchedInserts';
 
-/** @internal */
 export interface TimelineRow {
   id: string;
   pipeline_id: string;
@@ -34,22 +33,17 @@ export interface TimelineRow {
   data: string | null;
 }
 
-/** @internal */
 export async function appendTimeline(
   tx: Knex,
   pipelineId: string,
   entries: NewTimelineEntry[],
   now: Date,
 ): Promise<TimelineEntry[]> {
-  const [told] = await appendTimelines(tx, [{ pipelineId, entries }], now);
-  return told.entries;
+  const [appended] = await appendTimelines(tx, [{ pipelineId, entries }], now);
+  return appended.entries;
 }
 
-/**
- * Appends entries to the timelines of several pipelines in one batch.
- *
- * @internal
- */
+/** Appends entries to the timelines of several pipelines in one batch. */
 export async function appendTimelines(
   tx: Knex,
   timelines: Array<{ pipelineId: string; entries: NewTimelineEntry[] }>,
@@ -63,7 +57,7 @@ export async function appendTimelines(
     entries.map(entry => toRow(pipelineId, entry)),
   );
   for (const batch of inBatches(rows)) {
-    await add(tx, tx<TimelineRow>('timeline').insert(batch));
+    await queueInsert(tx, tx<TimelineRow>('timeline').insert(batch));
   }
   return appended;
 }
@@ -83,11 +77,7 @@ function toRow(pipelineId: string, entry: TimelineEntry): TimelineRow {
   };
 }
 
-/**
- * Lists timeline entries, newest first.
- *
- * @internal
- */
+/** Lists timeline entries, newest first. */
 export async function listTimeline(
   tx: Knex,
   pipelineId: string,

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Fingerprinted, Resemblance } from './matching/resemblance';
 import { Database } from '../database';
 import { keyIn } from '../sql/dialect';
-import { record } from '../pipelines/documents';
+import { recordTimelineEntry } from '../pipelines/documents';
 import { lockPipelines, wakePipelines } from '../pipelines/pipelineLinks';
 import { PipelineRow } from '../pipelines/pipelines';
 import {
@@ -80,7 +80,7 @@ export class FingerprintStore {
     return row !== undefined;
   }
 
-  async noteArchivalChecked(ids: string[]): Promise<void> {
+  async markArchivalChecked(ids: string[]): Promise<void> {
     await this.database.write(async tx =>
       tx('pipelines')
         .where(keyIn(tx, 'id', await lockPipelines(tx, ids)))
@@ -162,15 +162,15 @@ export class FingerprintStore {
         revision: tx.raw('revision + 1'),
       });
       for (const { id, resembles } of checked) {
-        const known = fromOptionalJson<Resemblance[]>(resembles) ?? [];
+        const stored = fromOptionalJson<Resemblance[]>(resembles) ?? [];
         const found = byId
           .get(id)!
-          .found.filter(each => !known.some(k => k.id === each.id));
+          .found.filter(each => !stored.some(k => k.id === each.id));
         if (found.length > 0) {
           await pipelines([id]).update({
-            resembles: toJson([...known, ...found]),
+            resembles: toJson([...stored, ...found]),
           });
-          await record(tx, id, now, {
+          await recordTimelineEntry(tx, id, now, {
             kind: 'pipeline.unconfirmed',
             message:
               'The pipeline resembles an earlier one. Automatic promotion and rollback are paused until it is confirmed.',

@@ -3,7 +3,7 @@ import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common'
 import { Stored } from './matching/matchPipelines';
 import { RenameCandidate } from './matching/renames';
 import { Database } from '../database';
-import { record } from '../pipelines/documents';
+import { recordTimelineEntry } from '../pipelines/documents';
 import { wakePipelines } from '../pipelines/pipelineLinks';
 import {
   PipelineRow,
@@ -101,7 +101,7 @@ export class IdentityStore {
         tx<PipelineRow>('pipelines').where({ id: seen.id });
       assertUnchanged(await pipeline().forUpdate().first(), seen);
       await pipeline().update({ resembles: null, confirmed_by: confirmedBy });
-      await record(tx, seen.id, now, {
+      await recordTimelineEntry(tx, seen.id, now, {
         kind: 'pipeline.confirmed',
         actor: confirmedBy,
         message: 'The pipeline was confirmed as new.',

@@ -45,19 +45,19 @@ export function identify(
  * @param check - pause automation until new marks are compared with other pipelines
  */
 export function identityColumns(
-  known: PipelineRow | undefined,
+  stored: PipelineRow | undefined,
   row: PipelineRow,
   check: boolean,
 ): IdentityColumns {
   const { marks, declaration } = identify(row);
   const before = new Set(
-    known?.document
-      ? fromOptionalJson<Mark[]>(known.fingerprint) ?? identify(known).marks
+    stored?.document
+      ? fromOptionalJson<Mark[]>(stored.fingerprint) ?? identify(stored).marks
       : [],
   );
-  const pending = fromOptionalJson<Unchecked>(known?.unchecked ?? null);
+  const pending = fromOptionalJson<Unchecked>(stored?.unchecked ?? null);
   const unchecked: Unchecked = {
-    isNew: pending?.isNew || !known?.document,
+    isNew: pending?.isNew || !stored?.document,
     marks: [
       ...marks.filter(mark => !before.has(mark) && isWritten(kindOf(mark))),
       ...(pending?.marks ?? []),

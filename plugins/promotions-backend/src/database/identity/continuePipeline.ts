@@ -7,7 +7,7 @@ import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import {
   archivePipelines,
-  record,
+  recordTimelineEntry,
   savePipelineDocument,
 } from '../pipelines/documents';
 import { lockEntityLinks, lockPipelines } from '../pipelines/pipelineLinks';
@@ -93,7 +93,7 @@ export async function continuePipeline(
     },
     now,
   );
-  await record(tx, old.id, now, {
+  await recordTimelineEntry(tx, old.id, now, {
     kind: 'pipeline.continued',
     ...(confirmedBy && { actor: confirmedBy }),
     message:

@@ -43,8 +43,6 @@ interface LeaseColumns {
 /**
  * Returns the running promotions and open tasks that have no active lease and
  * whose `wakeAt` has passed, longest waiting first.
- *
- * @internal
  */
 export async function claimableWork(
   tx: Knex,
@@ -59,7 +57,7 @@ export async function claimableWork(
       .where(query =>
         query.whereNull('wake_at').orWhere('wake_at', '<=', now.getTime()),
       )
-      .where(leaseIsOver(tx, now))
+      .where(leaseExpired(tx, now))
       .orderByRaw('coalesce(wake_at, 0), id')
       .limit(limit)
       .select<Array<Pick<LeaseColumns, 'id' | 'wake_at'>>>('id', 'wake_at');
@@ -77,11 +75,7 @@ export async function claimableWork(
     .map(({ kind, id }) => ({ kind, id }));
 }
 
-/**
- * Returns the next time at which waiting work becomes due.
- *
- * @internal
- */
+/** Returns the next time at which waiting work becomes due. */
 export async function nextWorkAt(
   tx: Knex,
   after: Date,
@@ -101,8 +95,7 @@ export async function nextWorkAt(
   return instants.length > 0 ? toIso(Math.min(...instants)) : undefined;
 }
 
-/** @internal */
-export function leaseIsOver(tx: Knex, now: Date) {
+export function leaseExpired(tx: Knex, now: Date) {
   return (query: Knex.QueryBuilder) =>
     query
       .whereNull('lease_until')
@@ -115,8 +108,6 @@ export function leaseIsOver(tx: Knex, now: Date) {
  *
  * A single conditional write ensures that only one concurrent caller wins. On
  * PostgreSQL, leases use the database clock instead of `now`.
- *
- * @internal
  */
 export async function claimWork(
   tx: Knex,
@@ -129,7 +120,7 @@ export async function claimWork(
   const [claimed] = await tx(table)
     .where({ id: work.id })
     .whereRaw(isOpen)
-    .where(leaseIsOver(tx, now))
+    .where(leaseExpired(tx, now))
     .update({
       lease_worker: worker,
       lease_until: leaseTime(tx, now, leaseMs),
@@ -169,7 +160,7 @@ async function toTaskLease(
   steps: StepRecord[],
 ): Promise<WorkLease> {
   const task = tasks.fromRow(row);
-  const brought =
+  const promotionRow =
     task.promotionId === undefined
       ? undefined
       : await tx(promotions.name)
@@ -180,7 +171,7 @@ async function toTaskLease(
     task,
     pipelineId: row.pipeline_id,
     plan: fromJson<TaskPlan>(row.plan),
-    ...(brought && { promotion: promotions.fromRow(brought) }),
+    ...(promotionRow && { promotion: promotions.fromRow(promotionRow) }),
     steps,
     fence: row.fence,
   };
@@ -191,8 +182,6 @@ async function toTaskLease(
  * claimed.
  *
  * @throws LeaseLostError if the work was taken over or has finished
- *
- * @internal
  */
 export async function extendLease(
   tx: Knex,
@@ -201,7 +190,7 @@ export async function extendLease(
   now: Date,
   leaseMs: number,
 ): Promise<{ abortRequested: boolean }> {
-  const [extended] = await held(tx, work, fence)
+  const [extended] = await leasedWork(tx, work, fence)
     .update({ lease_until: leaseTime(tx, now, leaseMs) })
     .returning<Array<Pick<LeaseColumns, 'abort_requested_by'>>>(
       'abort_requested_by',
@@ -216,8 +205,6 @@ export async function extendLease(
  * Saves step states by index, atomically.
  *
  * @throws LeaseLostError if the work was taken over or has finished
- *
- * @internal
  */
 export async function saveSteps(
   tx: Knex,
@@ -226,8 +213,8 @@ export async function saveSteps(
   steps: StepRecord[],
 ): Promise<void> {
   // Lock the row to prevent a takeover during the write.
-  const holder = held(tx, work, fence).forUpdate();
-  if (!(await upsertSteps(tx, work, steps, holder))) {
+  const leased = leasedWork(tx, work, fence).forUpdate();
+  if (!(await upsertSteps(tx, work, steps, leased))) {
     throw leaseLost(work.id, work.kind);
   }
 }
@@ -237,8 +224,6 @@ export async function saveSteps(
  * if it was woken or an abort was requested during the lease.
  *
  * @throws LeaseLostError if the work was taken over or has finished
- *
- * @internal
  */
 export async function releaseWork(
   tx: Knex,
@@ -246,7 +231,7 @@ export async function releaseWork(
   fence: number,
   wakeAt: string,
 ): Promise<void> {
-  const [released] = await held(tx, work, fence)
+  const [released] = await leasedWork(tx, work, fence)
     .update({
       lease_worker: null,
       lease_until: null,
@@ -275,8 +260,6 @@ const WOKEN = 0;
  * Wakes the waiting steps of the given kinds. Their work runs now, or once more
  * if it is leased. Locks the work before its steps, in the same order as
  * `saveSteps`.
- *
- * @internal
  */
 export async function wakeSteps(
   tx: Knex,
@@ -311,10 +294,8 @@ export async function wakeSteps(
  * Verifies the lease and prevents a takeover until the transaction ends.
  *
  * @throws LeaseLostError
- *
- * @internal
  */
-export async function assertHeld(
+export async function assertLeased(
   tx: Knex,
   { ref, fence }: NonNullable<PipelineChanges['holder']>,
 ): Promise<void> {
@@ -333,7 +314,7 @@ export async function assertHeld(
  * Selects work that is leased with this fence. Excludes released work, so that
  * a late heartbeat cannot block other workers.
  */
-function held(tx: Knex, work: WorkRef, fence: number) {
+function leasedWork(tx: Knex, work: WorkRef, fence: number) {
   const { table, isOpen } = WORK[work.kind];
   return tx(table)
     .where({ id: work.id, fence })

@@ -7,7 +7,7 @@ import {
   step,
   task,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
 import { migrationsDirectory } from './migrate';
@@ -108,7 +108,7 @@ describeEachDatabase('the engine migration', databases => {
   it('rolls back with data in every new table, preserves older rows, and reapplies', async () => {
     const { store, knex, before, indicesBefore } = await withRows();
     const other = run('R4', { state: 'Progressing', startedAt: at(4) });
-    await write(
+    await writeChanges(
       store,
       'L1',
       7,

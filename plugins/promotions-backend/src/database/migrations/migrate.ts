@@ -2,7 +2,6 @@ import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
 
-/** @internal */
 export function migrationsDirectory(): string {
   return resolvePackagePath(
     '@promotions/backstage-plugin-promotions-backend',
@@ -14,8 +13,6 @@ export function migrationsDirectory(): string {
  * Runs pending migrations. On PostgreSQL, an advisory lock serializes replicas
  * that start at the same time. Knex's own lock is not enough: its table is
  * created without locking, and the lock survives a killed process.
- *
- * @internal
  */
 export async function migrate(knex: Knex): Promise<void> {
   const config = { directory: migrationsDirectory() };

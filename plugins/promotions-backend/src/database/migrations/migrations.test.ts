@@ -7,7 +7,7 @@ import {
   at,
   freight,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
 import { migrationsDirectory } from './migrate';
@@ -77,7 +77,7 @@ describeEachDatabase('the gates migration', databases => {
   it('rolls back to the rows of the first release, and reapplies', async () => {
     const { database, knex, before } = await withRows();
     const store = await Store.create({ database });
-    await write(
+    await writeChanges(
       store,
       'L1',
       7,

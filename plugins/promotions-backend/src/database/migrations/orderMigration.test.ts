@@ -88,7 +88,7 @@ describeEachDatabase('the freight order migration', databases => {
       sort_key: '',
       made_at: null,
     });
-    await store.placeFreight();
+    await store.backfillSortKeys();
     order.splice(2, 0, '1.9.2');
     expect(await listed(store)).toEqual(order);
   });

@@ -10,7 +10,7 @@ import {
   StoreWithPipeline,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { OutboxEntry, Store } from '../Store';
 import { writeOutbox } from './outbox';
@@ -36,20 +36,22 @@ function claim(store: Store, worker = 'a', limit = 100) {
 }
 
 function kinds(entries: OutboxEntry[]) {
-  return entries.map(({ kind, entry: told }) => told?.kind ?? kind);
+  return entries.map(
+    ({ kind, entry: timelineEntry }) => timelineEntry?.kind ?? kind,
+  );
 }
 
 /** Drains the entries that creating the pipeline wrote. */
-async function quiet(made: Promise<StoreWithPipeline>) {
-  const world = await made;
-  const { store } = world;
+async function drained(pending: Promise<StoreWithPipeline>) {
+  const fixture = await pending;
+  const { store } = fixture;
   await store.settleOutbox((await claim(store)).map(({ id }) => id));
-  return world;
+  return fixture;
 }
 
 describeEachDatabase('the outbox', databases => {
   it('lets a pipeline overtake the quiet entries of others, but not its own', async () => {
-    const { store, id, change } = await quiet(storeWithPipeline(databases));
+    const { store, id, change } = await drained(storeWithPipeline(databases));
     const other = await store.savePipelineDocument(
       { ...goodDocument(), entityRef: 'component:default/other' },
       when(0),
@@ -73,7 +75,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('writes one entry per timeline entry, plus a signal', async () => {
-    const { store, id, change } = await quiet(storeWithPipeline(databases));
+    const { store, id, change } = await drained(storeWithPipeline(databases));
 
     await change({
       timeline: [entry('freight.created'), entry('hold.set')],
@@ -101,14 +103,14 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('stays empty if the change fails', async () => {
-    const { store, id, change, revision } = await quiet(
+    const { store, id, change, revision } = await drained(
       storeWithPipeline(databases),
     );
     await change({ freightCreated: [freight(1)] });
     await store.settleOutbox((await claim(store)).map(e => e.id));
 
     await expect(
-      write(
+      writeChanges(
         store,
         id,
         (await revision()) - 1,
@@ -140,7 +142,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('requests approval once per freight that starts waiting', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     const wait = (gate: string, stage = 'prod') => ({
       kind: 'approval' as const,
       key: '',
@@ -166,21 +168,21 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('leases an entry to one worker until the lease expires', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('hold.set')] });
 
-    const held = await store.claimOutbox('a', new Date(), 0, 100);
-    expect(held).toHaveLength(2);
+    const leased = await store.claimOutbox('a', new Date(), 0, 100);
+    expect(leased).toHaveLength(2);
     // Let the lease expire on either clock.
     await new Promise(resolve => setTimeout(resolve, 5));
     const taken = await claim(store, 'b');
-    expect(taken.map(({ id }) => id)).toEqual(held.map(({ id }) => id));
+    expect(taken.map(({ id }) => id)).toEqual(leased.map(({ id }) => id));
     expect(taken.map(({ attempts }) => attempts)).toEqual([2, 2]);
     expect(await claim(store, 'a')).toEqual([]);
   });
 
   it('deletes settled entries', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('hold.set')] });
     const claimed = await store.claimOutbox('a', new Date(), 0, 100);
 
@@ -191,7 +193,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('blocks newer entries only while an older one of the same kind is leased or deferred', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     const [one, signal] = await claim(store);
     await change({ timeline: [entry('two')] }, 1);
@@ -206,7 +208,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('does not block other pipelines', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     await claim(store);
     const other = await store.savePipelineDocument(
@@ -221,7 +223,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('does not block entries behind a retried notification', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('one')] });
     const [one, signal] = await claim(store);
     await store.settleOutbox([signal.id]);
@@ -238,7 +240,7 @@ describeEachDatabase('the outbox', databases => {
   });
 
   it('returns the oldest entries first, up to the limit', async () => {
-    const { store, change } = await quiet(storeWithPipeline(databases));
+    const { store, change } = await drained(storeWithPipeline(databases));
     const many = Array.from({ length: 250 }, (_, n) => entry(`n${n}`));
     await change({ timeline: many });
 
@@ -267,7 +269,7 @@ describeEachDatabase('the outbox', databases => {
 
 describePostgres('the outbox on several replicas', databases => {
   it('delivers each entry once, in order within a pipeline', async () => {
-    const { database, store, change } = await quiet(
+    const { database, store, change } = await drained(
       storeWithPipeline(databases),
     );
     const replica = await Store.create(await database.replica());

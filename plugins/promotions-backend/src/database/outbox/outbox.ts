@@ -17,8 +17,8 @@ import {
   toJson,
 } from '../sql/rows';
 import { OutboxEntry } from '../types';
-import { oneAtATime } from '../pipelines/pipelineLinks';
-import { add } from '../sql/batchedInserts';
+import { lockExclusively } from '../pipelines/pipelineLinks';
+import { queueInsert } from '../sql/batchedInserts';
 
 interface OutboxRow {
   id: string;
@@ -38,7 +38,7 @@ type ClaimedRow = OutboxRow & { entity_ref: string | null };
 /**
  * Maximum length of a string in an entry's data. Longer strings are dropped.
  */
-const SHORT = 200;
+const MAX_STRING_LENGTH = 200;
 
 /** The outbound effects of a pipeline change. */
 interface Outgoing {
@@ -56,11 +56,7 @@ interface Outgoing {
   isQuiet?: boolean;
 }
 
-/**
- * Must be called in the transaction that makes the changes.
- *
- * @internal
- */
+/** Must be called in the transaction that makes the changes. */
 export async function writeOutbox(
   tx: Knex,
   outgoing: Outgoing[],
@@ -68,12 +64,18 @@ export async function writeOutbox(
 ): Promise<void> {
   const rows = outgoing.flatMap(each => rowsOf(each, now));
   for (const batch of inBatches(rows)) {
-    await add(tx, tx<OutboxRow>('outbox').insert(batch));
+    await queueInsert(tx, tx<OutboxRow>('outbox').insert(batch));
   }
 }
 
 function rowsOf(
-  { pipelineId, entries, begun = [], released = [], isQuiet = false }: Outgoing,
+  {
+    pipelineId,
+    entries,
+    begun: startedWaits = [],
+    released = [],
+    isQuiet = false,
+  }: Outgoing,
   now: Date,
 ): OutboxRow[] {
   const row = (
@@ -83,7 +85,7 @@ function rowsOf(
     id: newId(now),
     pipeline_id: pipelineId,
     kind,
-    entry: entry ? toJson({ ...entry, data: short(entry) }) : null,
+    entry: entry ? toJson({ ...entry, data: trimData(entry) }) : null,
     created_at: now.getTime(),
     attempts: 0,
     lease_worker: null,
@@ -93,9 +95,10 @@ function rowsOf(
   });
   return [
     ...entries.map(entry => row('timeline', entry)),
-    ...[...asked(begun, now), ...succeeded(released, now)].map(entry =>
-      row('notification', entry),
-    ),
+    ...[
+      ...approvalRequests(startedWaits, now),
+      ...releaseSuccesses(released, now),
+    ].map(entry => row('notification', entry)),
     ...(isQuiet ? [] : [row('signal')]),
   ];
 }
@@ -104,7 +107,7 @@ function rowsOf(
  * Data fields that are always copied: step payloads and set members. Both are
  * bounded in size, and unavailable elsewhere once the entry is archived.
  */
-const SENT_ON: Readonly<Record<string, readonly string[]>> = {
+const FORWARDED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'step.notified': ['to', 'set'],
   'step.published': ['payload'],
   'stage.failed': ['members'],
@@ -114,13 +117,13 @@ const SENT_ON: Readonly<Record<string, readonly string[]>> = {
 /**
  * Drops large data, such as decisions, which consumers read when they need it.
  */
-function short({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
+function trimData({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
   const kept = Object.entries(data).filter(
     ([key, value]) =>
-      SENT_ON[kind]?.includes(key) ||
+      FORWARDED_FIELDS[kind]?.includes(key) ||
       typeof value === 'number' ||
       typeof value === 'boolean' ||
-      (typeof value === 'string' && value.length <= SHORT),
+      (typeof value === 'string' && value.length <= MAX_STRING_LENGTH),
   );
   return kept.length > 0 ? Object.fromEntries(kept) : undefined;
 }
@@ -129,9 +132,9 @@ function short({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
  * Creates one entry per freight and stage, regardless of the number of approval
  * gates.
  */
-function asked(begun: Wait[], now: Date): TimelineEntry[] {
+function approvalRequests(startedWaits: Wait[], now: Date): TimelineEntry[] {
   const waits = new Map(
-    begun
+    startedWaits
       .filter(({ kind }) => kind === 'approval')
       .map(wait => [JSON.stringify([wait.stage, wait.freight]), wait]),
   );
@@ -150,7 +153,7 @@ function asked(begun: Wait[], now: Date): TimelineEntry[] {
  * Creates one entry per promotion whose release succeeded, so a set gets only
  * one.
  */
-function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
+function releaseSuccesses(runs: StageRun[], now: Date): TimelineEntry[] {
   return [...new Map(runs.map(run => [run.promotionId, run])).values()]
     .filter(({ promotionId }) => promotionId !== undefined)
     .map(({ stage, freight, promotionId, message }) => ({
@@ -176,8 +179,6 @@ function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
  * claimed from behind them.
  *
  * Claims are serialized, so that two workers cannot take entries out of order.
- *
- * @internal
  */
 export async function claimOutbox(
   tx: Knex,
@@ -186,7 +187,7 @@ export async function claimOutbox(
   leaseMs: number,
   limit: number,
 ): Promise<OutboxEntry[]> {
-  await oneAtATime(tx, 'outbox');
+  await lockExclusively(tx, 'outbox');
   const next = () => claimable(tx, now, limit);
   const take = (chosen: Knex.QueryBuilder) => {
     if (isPostgres(tx)) {
@@ -210,10 +211,10 @@ export async function claimOutbox(
   if (rows.length === limit && rows.some(row => row.is_quiet)) {
     // Select by pipeline, so that a pipeline's own quiet entries still go
     // first.
-    const awaited = next()
+    const urgent = next()
       .where('waiting.is_quiet', false)
       .select('waiting.pipeline_id');
-    rows.push(...(await take(next().whereIn('waiting.pipeline_id', awaited))));
+    rows.push(...(await take(next().whereIn('waiting.pipeline_id', urgent))));
   }
   return rows.map(toEntry).sort((a, b) => (a.id < b.id ? -1 : 1));
 }
@@ -240,10 +241,8 @@ function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
 
 /**
  * Records the audiences that a partially delivered notification has reached.
- *
- * @internal
  */
-export async function noteReached(
+export async function saveReachedAudiences(
   tx: Knex,
   id: string,
   audiences: string[],
@@ -253,11 +252,7 @@ export async function noteReached(
     .update({ reached: toJson(audiences) });
 }
 
-/**
- * Deletes entries that were sent.
- *
- * @internal
- */
+/** Deletes entries that were sent. */
 export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
   await tx<OutboxRow>('outbox').where(keyIn(tx, 'id', ids)).delete();
 }
@@ -265,8 +260,6 @@ export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
 /**
  * Schedules a retry after `delayMs`. `as` changes the kind of the entries, for
  * when only that part remains to be sent.
- *
- * @internal
  */
 export async function deferOutbox(
   tx: Knex,

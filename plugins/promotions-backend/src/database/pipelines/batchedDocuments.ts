@@ -4,9 +4,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { archivePipelines, entriesOf, isAnother, readingOf } from './documents';
+import {
+  archivePipelines,
+  entriesOf,
+  hasNewRevision,
+  toUpdatedRow,
+} from './documents';
 import { markDue } from '../scheduling/due';
-import { deleteGoneConditions } from '../conditions/goneConditions';
+import { deleteObsoleteConditions } from '../conditions/obsoleteConditions';
 import { isContinuable, releaseRef } from '../identity/columns';
 import { writeOutbox } from '../outbox/outbox';
 import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
@@ -24,8 +29,6 @@ import { appendTimelines } from '../history/timeline';
  * @param continued - selects the stored pipeline that the document continues
  * @param wakeAt - when the engine should process the changed pipelines
  * @returns the summaries, in the order of the updates
- *
- * @internal
  */
 export async function saveOnlyDocuments(
   tx: Knex,
@@ -47,19 +50,19 @@ export async function saveOnlyDocuments(
   const stored = await find();
   const readings = updates.map(update => {
     const all = stored.filter(row => row.entity_ref === update.entityRef);
-    const known = continued(
+    const existing = continued(
       all.filter(each => isContinuable(each, update.entity)),
       update,
     );
-    const row = readingOf(update, known, now);
-    row.expiry_at = known?.expiry_at ?? null;
-    if (row.document !== null && isAnother(known, row)) {
-      const planned = Number(known?.wake_at ?? Infinity);
+    const row = toUpdatedRow(update, existing, now);
+    row.expiry_at = existing?.expiry_at ?? null;
+    if (row.document !== null && hasNewRevision(existing, row)) {
+      const planned = Number(existing?.wake_at ?? Infinity);
       row.wake_at = Math.min(planned, wakeAt.getTime());
       // Otherwise extended conditions would postpone this wake-up indefinitely.
       row.expiry_at = null;
     }
-    return { update, all, known, row };
+    return { update, all, known: existing, row };
   });
   for (const { all, row } of readings) {
     const occupant = all.find(
@@ -74,23 +77,25 @@ export async function saveOnlyDocuments(
     .insert(rows)
     .onConflict('id')
     .merge(Object.keys(rows[0]).filter(column => column !== 'id'));
-  const told = readings
-    .map(({ update, known, row }) => ({
+  const timelines = readings
+    .map(({ update, known: existing, row }) => ({
       pipelineId: row.id,
-      entries: entriesOf(update, known, row, now),
+      entries: entriesOf(update, existing, row, now),
     }))
     .filter(({ entries }) => entries.length > 0);
   // Each signal costs a request, and few pipelines of a large wave are open in
   // a browser.
   const isQuiet = wakeAt > now;
-  const appended = await appendTimelines(tx, told, now);
+  const appended = await appendTimelines(tx, timelines, now);
   await writeOutbox(
     tx,
     appended.map(each => ({ ...each, isQuiet })),
     now,
   );
 
-  const changed = readings.filter(({ known, row }) => isAnother(known, row));
+  const changed = readings.filter(({ known: existing, row }) =>
+    hasNewRevision(existing, row),
+  );
   const withConditions: string[] = await tx(conditions.name)
     .where(
       keyIn(
@@ -100,18 +105,19 @@ export async function saveOnlyDocuments(
       ),
     )
     .pluck('pipeline_id');
-  for (const { known, row } of changed) {
-    const inForce = fromOptionalJson<Pipeline>(row.document);
-    if (!inForce) {
+  for (const { known: existing, row } of changed) {
+    const active = fromOptionalJson<Pipeline>(row.document);
+    if (!active) {
       continue;
     }
     if (
-      stagesOf(inForce) !== stagesOf(fromOptionalJson(known?.document ?? null))
+      stagesOf(active) !==
+      stagesOf(fromOptionalJson(existing?.document ?? null))
     ) {
-      await saveStages(tx, row.id, inForce);
+      await saveStages(tx, row.id, active);
     }
     if (withConditions.includes(row.id)) {
-      await deleteGoneConditions(tx, row.id, inForce);
+      await deleteObsoleteConditions(tx, row.id, active);
     }
     if (wakeAt <= now) {
       markDue(tx, [{ kind: 'pipeline', id: row.id }]);

@@ -5,11 +5,7 @@ import { PipelineRow } from './pipelines';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { DeclaredPipeline } from '../types';
 
-/**
- * Finds active pipelines by ID or entity. Returns only identifying fields.
- *
- * @internal
- */
+/** Finds active pipelines by ID or entity. Returns only identifying fields. */
 export async function findDeclared(
   tx: Knex,
   { ids, entityRefs }: { ids: string[]; entityRefs: string[] },
@@ -31,7 +27,6 @@ export async function findDeclared(
   }));
 }
 
-/** @internal */
 export async function readDeclared(
   tx: Knex,
   ids: string[],
@@ -53,8 +48,6 @@ export async function readDeclared(
  *
  * Avoids `like`, which would need its wildcards escaped in two dialects. No
  * index would help anyway.
- *
- * @internal
  */
 export async function entitiesOfDocuments(
   tx: Knex,

@@ -12,7 +12,7 @@ import {
   stage,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 
 const API = 'api:default/accounts';
@@ -53,7 +53,7 @@ describeEachDatabase('dependencies', databases => {
       times: { startedAt?: string; finishedAt?: string },
       id = `P${++count}`,
     ) => {
-      await write(
+      await writeChanges(
         store,
         apiId,
         (await store.getPipeline(apiId))!.revision,

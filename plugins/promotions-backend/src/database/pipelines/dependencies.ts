@@ -33,19 +33,17 @@ interface LastRow {
 /**
  * Reads the input of dependency gates: the named stages in the pipelines of
  * related entities. Uses at most three queries.
- *
- * @internal
  */
 export async function readDependencies(
   tx: Knex,
   entity: Record<string, unknown>,
   gates: DependencyGate[],
 ): Promise<DependencyState[]> {
-  const asked = askedFor(entity, gates);
-  if (asked.length === 0) {
+  const wanted = dependenciesOf(entity, gates);
+  if (wanted.length === 0) {
     return [];
   }
-  const stages = await readStages(tx, asked);
+  const stages = await readStages(tx, wanted);
   const last = await readLast(
     tx,
     stages.flatMap(row => row.last_id ?? []),
@@ -60,7 +58,7 @@ export async function readDependencies(
       running: Boolean(row.running),
       last: row.last_id === null ? undefined : last.get(row.last_id),
     });
-  return asked.flatMap(({ relation, entityRef, stage }) =>
+  return wanted.flatMap(({ relation, entityRef, stage }) =>
     stages
       .filter(row => row.entity_ref === entityRef && row.stage === stage)
       .map(row => stateOf(relation, row)),
@@ -68,11 +66,14 @@ export async function readDependencies(
 }
 
 /** Returns the distinct combinations of relation, entity and stage. */
-function askedFor(entity: Record<string, unknown>, gates: DependencyGate[]) {
+function dependenciesOf(
+  entity: Record<string, unknown>,
+  gates: DependencyGate[],
+) {
   const relations = Array.isArray(entity.relations)
     ? (entity.relations as Relation[])
     : [];
-  const asked = gates.flatMap(gate =>
+  const wanted = gates.flatMap(gate =>
     relations
       .filter(({ type }) => type === gate.relation)
       .map(({ targetRef }) => ({
@@ -83,7 +84,7 @@ function askedFor(entity: Record<string, unknown>, gates: DependencyGate[]) {
   );
   return [
     ...new Map(
-      asked.map(one => [
+      wanted.map(one => [
         JSON.stringify([one.relation, one.entityRef, one.stage]),
         one,
       ]),
@@ -98,7 +99,7 @@ function askedFor(entity: Record<string, unknown>, gates: DependencyGate[]) {
  */
 async function readStages(
   tx: Knex,
-  asked: Array<{ entityRef: string; stage: string }>,
+  wanted: Array<{ entityRef: string; stage: string }>,
 ): Promise<StageRow[]> {
   const ofStage = (alias: string) =>
     tx(`promotions as ${alias}`).whereRaw(
@@ -108,8 +109,8 @@ async function readStages(
   const rows = await tx('pipelines as p')
     .join('pipeline_stages as s', 's.pipeline_id', 'p.id')
     .whereNull('p.archived_at')
-    .where(keyIn(tx, 'p.entity_ref', unique(asked.map(a => a.entityRef))))
-    .where(keyIn(tx, 's.stage', unique(asked.map(a => a.stage))))
+    .where(keyIn(tx, 'p.entity_ref', unique(wanted.map(a => a.entityRef))))
+    .where(keyIn(tx, 's.stage', unique(wanted.map(a => a.stage))))
     .select<StageRow[]>(
       { pipeline_id: 'p.id' },
       'p.name',
@@ -152,13 +153,13 @@ async function readLast(
     .where(keyIn(tx, 'pipeline_id', unique(rows.map(row => row.pipeline_id))))
     .where(keyIn(tx, 'id', unique([...promoted.values()].flat())))
     .select('*');
-  const known = new Map(
+  const freightByKey = new Map(
     freightRows.map(row => [keyOf(row.pipeline_id, row.id), toFreight(row)]),
   );
   return new Map(
     rows.map(row => {
       const freight = (promoted.get(row.id) ?? []).flatMap(
-        id => known.get(keyOf(row.pipeline_id, id)) ?? [],
+        id => freightByKey.get(keyOf(row.pipeline_id, id)) ?? [],
       );
       return [
         row.id,

@@ -8,7 +8,7 @@ import {
   REF,
   stage,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
 
@@ -80,7 +80,7 @@ describeEachDatabase('documents', databases => {
   it('take effect in a new revision and wake the pipeline when changed', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
-    await write(store, id, 1, { wakeAt: null }, when(1));
+    await writeChanges(store, id, 1, { wakeAt: null }, when(1));
     const changed = pipeline({ name: 'renamed', stages: [stage('only')] });
     const summary = await store.savePipelineDocument(
       goodDocument({ pipeline: changed }),
@@ -103,7 +103,7 @@ describeEachDatabase('documents', databases => {
   it('wake the pipeline when the entity changes, since gates can read it', async () => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
-    await write(store, id, 1, { wakeAt: null }, when(1));
+    await writeChanges(store, id, 1, { wakeAt: null }, when(1));
     const entity = { kind: 'Component', metadata: { name: 'renamed' } };
     const summary = await store.savePipelineDocument(
       goodDocument({ entity }),
@@ -152,8 +152,8 @@ describeEachDatabase('documents', databases => {
     const store = await emptyStore();
     const { id } = await store.savePipelineDocument(goodDocument(), when(0));
     await store.savePipelineDocument(brokenDocument(), when(1));
-    const mended = await store.savePipelineDocument(goodDocument(), when(2));
-    expect(mended).toMatchObject({
+    const fixed = await store.savePipelineDocument(goodDocument(), when(2));
+    expect(fixed).toMatchObject({
       state: 'Active',
       document: { state: 'Good', errors: [], inForceSince: at(0) },
     });

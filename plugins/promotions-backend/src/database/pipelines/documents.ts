@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { fileOf, isTemplateRef } from '../identity/matching/locations';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { markDue } from '../scheduling/due';
-import { deleteGoneConditions } from '../conditions/goneConditions';
+import { deleteObsoleteConditions } from '../conditions/obsoleteConditions';
 import {
   identityColumns,
   isContinuable,
@@ -44,8 +44,6 @@ const ACTOR = 'promotions';
  * makes the pipeline due, provided it has a document. Appends
  * `document.changed`, `document.broken`, `document.mended` and
  * `pipeline.restored` to the timeline as applicable.
- *
- * @internal
  */
 export async function savePipelineDocument(
   tx: Knex,
@@ -63,18 +61,18 @@ export async function savePipelineDocument(
     rows.find(each => isContinuable(each, update.entity));
   if (dependents.length > 0) {
     const before = continued(await find());
-    if (isAnother(before, readingOf(update, before, now))) {
+    if (hasNewRevision(before, toUpdatedRow(update, before, now))) {
       await lockPipelines(tx, [...dependents, before?.id ?? '']);
     }
   }
   const rows = await find().forUpdate();
-  const known = continued(rows);
-  const occupant = rows.find(each => each !== known);
+  const existing = continued(rows);
+  const occupant = rows.find(each => each !== existing);
   if (occupant) {
     await releaseRef(tx, occupant);
   }
-  const row = readingOf(update, known, now);
-  if (known) {
+  const row = toUpdatedRow(update, existing, now);
+  if (existing) {
     // Omit the ID: updating it makes SQLite check every foreign key that
     // references it.
     const { id, ...columns } = row;
@@ -82,12 +80,17 @@ export async function savePipelineDocument(
   } else {
     await tx<PipelineRow>('pipelines').insert(row);
   }
-  await tell(tx, row.id, entriesOf(update, known, row, now), now);
-  if (isAnother(known, row)) {
-    const inForce = fromOptionalJson<Pipeline>(row.document);
-    await saveStages(tx, row.id, inForce);
-    if (known && inForce) {
-      await deleteGoneConditions(tx, row.id, inForce);
+  await appendAndPublish(
+    tx,
+    row.id,
+    entriesOf(update, existing, row, now),
+    now,
+  );
+  if (hasNewRevision(existing, row)) {
+    const active = fromOptionalJson<Pipeline>(row.document);
+    await saveStages(tx, row.id, active);
+    if (existing && active) {
+      await deleteObsoleteConditions(tx, row.id, active);
     }
     markDue(
       tx,
@@ -102,11 +105,7 @@ export async function savePipelineDocument(
   return { ...toSummary(row), declared: row.declared };
 }
 
-/**
- * Returns the document state of the entities' active pipelines.
- *
- * @internal
- */
+/** Returns the document state of the entities' active pipelines. */
 export async function listReadings(
   tx: Knex,
   entityRefs: string[],
@@ -126,10 +125,8 @@ export async function listReadings(
 /**
  * Updates the read time of valid, unchanged documents. Skips locked rows
  * instead of waiting for them.
- *
- * @internal
  */
-export async function noteRead(
+export async function markDocumentsRead(
   tx: Knex,
   ids: string[],
   now: Date,
@@ -144,8 +141,8 @@ export async function noteRead(
     .update({ read_at: now.getTime() });
 }
 
-/** Appends one entry to the timeline of a pipeline, and publishes it. @internal */
-export function record(
+/** Appends one entry to the timeline of a pipeline, and publishes it. */
+export function recordTimelineEntry(
   tx: Knex,
   pipelineId: string,
   now: Date,
@@ -154,22 +151,27 @@ export function record(
   },
 ): Promise<void> {
   const at = now.toISOString();
-  return tell(tx, pipelineId, [{ at, actor: ACTOR, ...entry }], now);
+  return appendAndPublish(
+    tx,
+    pipelineId,
+    [{ at, actor: ACTOR, ...entry }],
+    now,
+  );
 }
 
-async function tell(
+async function appendAndPublish(
   tx: Knex,
   pipelineId: string,
   entries: NewTimelineEntry[],
   now: Date,
 ): Promise<void> {
   if (entries.length > 0) {
-    const told = await appendTimeline(tx, pipelineId, entries, now);
-    await writeOutbox(tx, [{ pipelineId, entries: told }], now);
+    const appended = await appendTimeline(tx, pipelineId, entries, now);
+    await writeOutbox(tx, [{ pipelineId, entries: appended }], now);
   }
 }
 
-export function isAnother(
+export function hasNewRevision(
   before: PipelineRow | undefined,
   after: PipelineRow,
 ): boolean {
@@ -177,56 +179,57 @@ export function isAnother(
 }
 
 /** Builds the pipeline row that results from reading the document. */
-export function readingOf(
+export function toUpdatedRow(
   update: PipelineDocumentUpdate,
-  known: PipelineRow | undefined,
+  existing: PipelineRow | undefined,
   now: Date,
 ): PipelineRow {
   const { status } = update;
-  const good = status.state === 'Good' && update.pipeline !== undefined;
+  const isValid = status.state === 'Good' && update.pipeline !== undefined;
   const row: PipelineRow = {
-    id: known?.id ?? newId(now),
+    id: existing?.id ?? newId(now),
     entity_ref: update.entityRef,
     ref: update.ref,
-    name: known?.name ?? update.ref,
-    title: known?.title ?? null,
-    description: known?.description ?? null,
-    state: good ? 'Active' : 'Broken',
-    revision: known?.revision ?? 1,
-    declared: known?.declared ?? 1,
-    document: known?.document ?? null,
-    source: known?.source ?? null,
+    name: existing?.name ?? update.ref,
+    title: existing?.title ?? null,
+    description: existing?.description ?? null,
+    state: isValid ? 'Active' : 'Broken',
+    revision: existing?.revision ?? 1,
+    declared: existing?.declared ?? 1,
+    document: existing?.document ?? null,
+    source: existing?.source ?? null,
     etag: update.etag ?? null,
-    document_state: good ? 'Good' : 'Broken',
+    document_state: isValid ? 'Good' : 'Broken',
     document_url: status.url ?? null,
     document_errors: toJson(status.errors),
     read_at: toOptionalMillis(status.readAt) ?? now.getTime(),
-    in_force_since: known?.in_force_since ?? null,
+    in_force_since: existing?.in_force_since ?? null,
     entity: toJson(update.entity),
-    wake_at: known?.wake_at ?? null,
-    fingerprint: known?.fingerprint ?? null,
-    declaration: known?.declaration ?? null,
-    unchecked: known?.unchecked ?? null,
-    resembles: known?.resembles ?? null,
-    confirmed_by: known?.confirmed_by ?? null,
+    wake_at: existing?.wake_at ?? null,
+    fingerprint: existing?.fingerprint ?? null,
+    declaration: existing?.declaration ?? null,
+    unchecked: existing?.unchecked ?? null,
+    resembles: existing?.resembles ?? null,
+    confirmed_by: existing?.confirmed_by ?? null,
     replaced_by: null,
     archived_at: null,
-    created_at: known?.created_at ?? now.getTime(),
-    updated_at: known?.updated_at ?? now.getTime(),
+    created_at: existing?.created_at ?? now.getTime(),
+    updated_at: existing?.updated_at ?? now.getTime(),
   };
-  if (good) {
-    putInForce(row, update.pipeline, update.source, known, now);
+  if (isValid) {
+    activateDocument(row, update.pipeline, update.source, existing, now);
   }
-  if (known && matters(known, row)) {
-    row.revision = known.revision + 1;
+  if (existing && hasVisibleChange(existing, row)) {
+    row.revision = existing.revision + 1;
     row.updated_at = now.getTime();
-    row.declared = known.declared + (declaresOther(known, row) ? 1 : 0);
+    row.declared =
+      existing.declared + (hasNewDeclaration(existing, row) ? 1 : 0);
   }
-  if (row.document !== null && isAnother(known, row)) {
+  if (row.document !== null && hasNewRevision(existing, row)) {
     row.wake_at = now.getTime();
     Object.assign(
       row,
-      identityColumns(known, row, update.checkIdentity ?? false),
+      identityColumns(existing, row, update.checkIdentity ?? false),
     );
   }
   return row;
@@ -236,11 +239,11 @@ export function readingOf(
  * Only called for valid documents; after a broken one, the last valid document
  * stays in use.
  */
-function putInForce(
+function activateDocument(
   row: PipelineRow,
   pipeline: Pipeline | undefined,
   source: string | undefined,
-  known: PipelineRow | undefined,
+  existing: PipelineRow | undefined,
   now: Date,
 ): void {
   row.name = pipeline?.name ?? row.name;
@@ -248,20 +251,20 @@ function putInForce(
   row.description = pipeline?.description ?? null;
   row.source = source ?? null;
   row.document = toOptionalJson(pipeline);
-  if (!known || !sameJson(known.document, row.document)) {
+  if (!existing || !sameJson(existing.document, row.document)) {
     row.in_force_since = now.getTime();
   }
 }
 
 /** Whether the change is visible to decisions or users. */
-function matters(before: PipelineRow, after: PipelineRow): boolean {
+function hasVisibleChange(before: PipelineRow, after: PipelineRow): boolean {
   return (
     before.archived_at !== null ||
     before.state !== after.state ||
     hasMoved(before, after) ||
     before.document_url !== after.document_url ||
     !sameJson(before.document_errors, after.document_errors) ||
-    declaresOther(before, after)
+    hasNewDeclaration(before, after)
   );
 }
 
@@ -273,7 +276,7 @@ function hasMoved(before: PipelineRow, after: PipelineRow): boolean {
   );
 }
 
-function declaresOther(before: PipelineRow, after: PipelineRow): boolean {
+function hasNewDeclaration(before: PipelineRow, after: PipelineRow): boolean {
   return (
     !sameJson(before.document, after.document) ||
     !sameJson(before.entity, after.entity)
@@ -342,8 +345,6 @@ function brokenMessage(after: PipelineRow): string {
  * Archives the entity's pipelines that are not in `keepRefs`, appends
  * `pipeline.archived` to their timelines, and returns how many there were. Only
  * their waits are deleted. Archived pipelines are never due.
- *
- * @internal
  */
 export async function archivePipelines(
   tx: Knex,
@@ -377,7 +378,7 @@ export async function archivePipelines(
         wake_at: null,
         revision: tx.raw('revision + 1'),
       });
-    await record(tx, id, now, {
+    await recordTimelineEntry(tx, id, now, {
       kind: 'pipeline.archived',
       message: 'The catalog no longer declares the pipeline.',
     });

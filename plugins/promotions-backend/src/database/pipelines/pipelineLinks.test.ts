@@ -4,12 +4,12 @@ import {
   aWait,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   pipeline,
   promotion,
   stage,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError, Store } from '../Store';
 
@@ -74,10 +74,10 @@ describePostgres('linked pipelines', databases => {
     store: Store,
     id: string,
     revision: number,
-    changes: Happened,
+    changes: TestChanges,
   ): Promise<boolean> {
     try {
-      await write(store, id, revision, changes, NOW);
+      await writeChanges(store, id, revision, changes, NOW);
       return true;
     } catch (error) {
       if (error instanceof RevisionConflictError) {
@@ -90,7 +90,7 @@ describePostgres('linked pipelines', databases => {
   async function writeAgain(
     store: Store,
     id: string,
-    changes: Happened,
+    changes: TestChanges,
   ): Promise<void> {
     for (;;) {
       const { revision } = (await store.getPipeline(id))!;
@@ -101,10 +101,10 @@ describePostgres('linked pipelines', databases => {
   }
 
   it('hold a lock one at a time, without starvation', async () => {
-    const EACH = 6;
+    const PER_PIPELINE = 6;
     const { store, stores, ids } = await setUp(['a', 'b', 'c']);
     for (const id of ids) {
-      const all = Array.from({ length: EACH }, (_, n) => freight(n));
+      const all = Array.from({ length: PER_PIPELINE }, (_, n) => freight(n));
       await writeAgain(store, id, {
         freightCreated: all,
         promotionsCreated: all.map((f, n) =>
@@ -113,20 +113,20 @@ describePostgres('linked pipelines', databases => {
         wakeAt: at(0),
       });
     }
-    let left = ids.length * EACH;
-    const inside: string[] = [];
-    const most: number[] = [];
+    let remaining = ids.length * PER_PIPELINE;
+    const holders: string[] = [];
+    const holderCounts: number[] = [];
     const ends: Array<Promise<void>> = [];
 
     async function end(by: Store, id: string, promotionId: string) {
-      inside.splice(inside.indexOf(promotionId), 1);
+      holders.splice(holders.indexOf(promotionId), 1);
       await writeAgain(by, id, {
         promotionsUpdated: [
           { id: promotionId, phase: 'Succeeded', finishedAt: at(9) },
         ],
         wakeAt: NOW.toISOString(),
       });
-      left--;
+      remaining--;
     }
 
     async function pass(by: Store, id: string) {
@@ -154,8 +154,8 @@ describePostgres('linked pipelines', databases => {
           wakeAt: null,
         });
         if (started) {
-          inside.push(pending.id);
-          most.push(inside.length);
+          holders.push(pending.id);
+          holderCounts.push(holders.length);
           ends.push(end(by, id, pending.id));
         }
       }
@@ -163,17 +163,17 @@ describePostgres('linked pipelines', databases => {
 
     await Promise.all(
       stores.map(async by => {
-        for (let idle = 0; left > 0 && idle < 50; ) {
+        for (let idle = 0; remaining > 0 && idle < 50; ) {
           const due = await by.duePipelines(NOW, 10);
           await Promise.all(due.map(id => pass(by, id)));
-          idle = due.length + inside.length > 0 ? 0 : idle + 1;
+          idle = due.length + holders.length > 0 ? 0 : idle + 1;
         }
       }),
     );
     await Promise.all(ends);
-    expect(left).toBe(0);
-    expect(Math.max(...most)).toBe(1);
-    expect(most).toHaveLength(ids.length * EACH);
+    expect(remaining).toBe(0);
+    expect(Math.max(...holderCounts)).toBe(1);
+    expect(holderCounts).toHaveLength(ids.length * PER_PIPELINE);
     expect((await store.readSnapshot(ids[0]))?.locks).toEqual([]);
   }, 60_000);
 
@@ -202,9 +202,10 @@ describePostgres('linked pipelines', databases => {
       const ending = writeAgain(stores[2], a, {
         promotionsUpdated: [{ id, phase: 'Succeeded', finishedAt: at(2) }],
       });
-      const [look] = await Promise.all([waiting, ending]);
+      const [snapshot] = await Promise.all([waiting, ending]);
       const sawTheEnd =
-        look.locks.length === 0 && look.dependencies[0].running === false;
+        snapshot.locks.length === 0 &&
+        snapshot.dependencies[0].running === false;
       const due = await store.duePipelines(NOW, 10);
       expect(sawTheEnd || due.includes(b)).toBe(true);
     }

@@ -27,8 +27,6 @@ const RULES_LINK = 'rules';
  * links until the transaction ends.
  *
  * @returns IDs of the pipelines to wake, possibly including this one
- *
- * @internal
  */
 export async function lockLinks(
   tx: Knex,
@@ -36,11 +34,11 @@ export async function lockLinks(
   { locks = [], waits = [], moved }: PipelineChanges,
 ): Promise<string[]> {
   const released = locks.flatMap(({ before }) => before?.lock ?? []);
-  const begun = waits.flatMap(({ after }) =>
+  const startedWaits = waits.flatMap(({ after }) =>
     after && after.kind !== 'approval' ? after : [],
   );
   await serialize(tx, {
-    shared: begun.map(({ kind, key }) =>
+    shared: startedWaits.map(({ kind, key }) =>
       kind === 'lock' ? lockLink(key) : entityLink(entityOf(key)),
     ),
     exclusive: [
@@ -65,8 +63,6 @@ export async function lockLinks(
  * before locking any row.
  *
  * @returns IDs of the pipelines to wake
- *
- * @internal
  */
 export async function lockEntityLinks(
   tx: Knex,
@@ -94,8 +90,6 @@ export async function lockEntityLinks(
  * For changing policies or freezes. Blocks pipelines from being added or
  * changed until the transaction ends, so that none misses the new rule. Call
  * before locking any row.
- *
- * @internal
  */
 export async function lockRuleLinks(tx: Knex): Promise<void> {
   await serialize(tx, { shared: [], exclusive: [RULES_LINK] });
@@ -104,11 +98,9 @@ export async function lockRuleLinks(tx: Knex): Promise<void> {
 /**
  * Takes a named exclusive lock until the transaction ends. Call before locking
  * any row.
- *
- * @internal
  */
-export async function oneAtATime(tx: Knex, what: string): Promise<void> {
-  await serialize(tx, { shared: [], exclusive: [what] });
+export async function lockExclusively(tx: Knex, name: string): Promise<void> {
+  await serialize(tx, { shared: [], exclusive: [name] });
 }
 
 /**
@@ -116,8 +108,6 @@ export async function oneAtATime(tx: Knex, what: string): Promise<void> {
  * decisions based on earlier reads are rejected and re-evaluated.
  *
  * @param ids - defaults to all pipelines
- *
- * @internal
  */
 export async function wakePipelines(
   tx: Knex,
@@ -164,11 +154,7 @@ async function waitingFor(
   return rows.map(row => row.pipeline_id);
 }
 
-/**
- * Locks pipeline rows in ID order, to avoid deadlocks.
- *
- * @internal
- */
+/** Locks pipeline rows in ID order, to avoid deadlocks. */
 export async function lockPipelines(
   tx: Knex,
   ids: string[] | undefined,
@@ -212,10 +198,10 @@ async function serialize(
   }
   const functions = new Map<bigint, string>();
   for (const link of links.shared) {
-    functions.set(numberOf(link), 'pg_advisory_xact_lock_shared');
+    functions.set(advisoryLockKey(link), 'pg_advisory_xact_lock_shared');
   }
   for (const link of links.exclusive) {
-    functions.set(numberOf(link), 'pg_advisory_xact_lock');
+    functions.set(advisoryLockKey(link), 'pg_advisory_xact_lock');
   }
   const ordered = [...functions].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [number, name] of ordered) {
@@ -224,7 +210,7 @@ async function serialize(
 }
 
 /** Advisory lock keys are numbers, shared by all users of the database. */
-function numberOf(link: string): bigint {
+function advisoryLockKey(link: string): bigint {
   return createHash('sha256')
     .update(`promotions:${link}`)
     .digest()

@@ -13,7 +13,7 @@ import {
   pipeline,
   stage,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
 import { savePipelineDocument } from './documents';
@@ -92,10 +92,10 @@ describeEachDatabase('a new policy or freeze', databases => {
     const { store } = await setUp(databases);
     const [id] = await store.createFreeze(aFreeze({ stages: ['live'] }), NOW);
     const { revision } = (await store.getPipeline(id))!;
-    await expect(write(store, id, revision - 1, {}, NOW)).rejects.toMatchObject(
-      { name: 'RevisionConflictError' },
-    );
-    await write(store, id, revision, {}, NOW);
+    await expect(
+      writeChanges(store, id, revision - 1, {}, NOW),
+    ).rejects.toMatchObject({ name: 'RevisionConflictError' });
+    await writeChanges(store, id, revision, {}, NOW);
   });
 
   it('also wakes its previous pipelines when updated or deleted', async () => {
@@ -203,7 +203,7 @@ describePostgres('a policy change', databases => {
       documentOf('new', [stage('new')]),
       when(0),
     );
-    const making = store
+    const creating = store
       .createPolicy(aPolicy({ stages: ['new'] }), NOW)
       .then(ids => {
         woken = ids;
@@ -213,7 +213,7 @@ describePostgres('a policy change', databases => {
     }
     expect(woken).toBeUndefined();
     await saving.commit();
-    await making;
+    await creating;
     expect(woken).toEqual([id]);
 
     async function waiting(): Promise<number> {

@@ -14,7 +14,7 @@ import { keyIn } from '../sql/dialect';
 import { PipelineRow } from './pipelines';
 import { fromJson, toJson } from '../sql/rows';
 import { writeOutbox } from '../outbox/outbox';
-import { TellStage } from '../types';
+import { DescribeStage } from '../types';
 import { lockRuleLinks, wakePipelines } from './pipelineLinks';
 import { appendTimelines } from '../history/timeline';
 
@@ -27,8 +27,6 @@ interface StageRow {
 /**
  * Stores stage names and labels separately, so that dependencies, policies and
  * freezes can be matched without reading documents.
- *
- * @internal
  */
 export async function saveStages(
   tx: Knex,
@@ -49,16 +47,16 @@ export async function saveStages(
 }
 
 /** Number of pipelines matched and woken per page. */
-const PAGE = 500;
+const PAGE_SIZE = 500;
 
 /** Page size when documents must be read. */
-const DOCUMENTS = 50;
+const DOCUMENT_PAGE_SIZE = 50;
 
 /** The context of a policy or freeze change. */
 export interface RuleChange {
   now: Date;
   /** Builds the timeline entry for each affected stage. */
-  tell?: TellStage;
+  tell?: DescribeStage;
   environments: Environments;
 }
 
@@ -75,12 +73,10 @@ interface ChangedRule {
  *
  * @param change - returns the rule before and after; empty if it does not exist
  * @returns IDs of the woken pipelines
- *
- * @internal
  */
 export async function changeRules(
   tx: Knex,
-  { now, tell, environments }: RuleChange,
+  { now, tell: describeStage, environments }: RuleChange,
   change: () => Promise<ChangedRule>,
 ): Promise<string[]> {
   await lockRuleLinks(tx);
@@ -93,14 +89,16 @@ export async function changeRules(
   const woken: string[] = [];
   for (let after: string | undefined = ''; after !== undefined; ) {
     const page = await readPage(tx, after, rule, environments);
-    const ids = page.meant.map(({ id }) => id);
+    const ids = page.affected.map(({ id }) => id);
     await wakePipelines(tx, now, ids);
-    if (tell) {
-      const told = page.meant.map(({ id, stages }) => ({
+    if (describeStage) {
+      const timelines = page.affected.map(({ id, stages }) => ({
         pipelineId: id,
-        entries: stages.map(({ name, ...meant }) => tell(name, meant)),
+        entries: stages.map(({ name, ...affected }) =>
+          describeStage(name, affected),
+        ),
       }));
-      await writeOutbox(tx, await appendTimelines(tx, told, now), now);
+      await writeOutbox(tx, await appendTimelines(tx, timelines, now), now);
     }
     woken.push(...ids);
     after = page.last;
@@ -110,7 +108,7 @@ export async function changeRules(
   return woken;
 }
 
-interface MeantPipeline {
+interface AffectedPipeline {
   id: string;
   stages: Array<{ name: string; was: boolean; is: boolean }>;
 }
@@ -121,7 +119,7 @@ async function readPage(
   after: string,
   rule: ChangedRule,
   environments: Environments,
-): Promise<{ meant: MeantPipeline[]; last?: string }> {
+): Promise<{ affected: AffectedPipeline[]; last?: string }> {
   const scopes = [rule.before, rule.after];
   // Documents are large, so read them only if the stages' environments are
   // needed.
@@ -130,14 +128,14 @@ async function readPage(
   )
     ? (['document'] as const)
     : [];
-  const limit = read.length > 0 ? DOCUMENTS : PAGE;
+  const limit = read.length > 0 ? DOCUMENT_PAGE_SIZE : PAGE_SIZE;
   const rows = await tx<PipelineRow>('pipelines')
     .where('id', '>', after)
     .whereNull('archived_at')
     .whereNotNull('document')
     .orderBy('id')
     .limit(limit)
-    .select<KnownRow[]>('id', 'entity', 'entity_ref', ...read);
+    .select<ScopeRow[]>('id', 'entity', 'entity_ref', ...read);
   const stages =
     read.length > 0
       ? new Map(
@@ -151,33 +149,38 @@ async function readPage(
   const selective = scopes.some(
     scope => (scope?.entities ?? scope?.selection) !== undefined,
   );
-  const meant = rows.map(({ id, entity }) => {
-    const known = selective ? fromJson<Record<string, unknown>>(entity) : {};
-    return { id, stages: stagesMeant(rule, known, stages.get(id) ?? []) };
+  const affected = rows.map(({ id, entity }) => {
+    const parsedEntity = selective
+      ? fromJson<Record<string, unknown>>(entity)
+      : {};
+    return {
+      id,
+      stages: affectedStages(rule, parsedEntity, stages.get(id) ?? []),
+    };
   });
   return {
-    meant: meant.filter(pipeline => pipeline.stages.length > 0),
+    affected: affected.filter(pipeline => pipeline.stages.length > 0),
     last: rows.length < limit ? undefined : rows[rows.length - 1].id,
   };
 }
 
-type KnownRow = Pick<PipelineRow, 'id' | 'entity' | 'entity_ref'> & {
+type ScopeRow = Pick<PipelineRow, 'id' | 'entity' | 'entity_ref'> & {
   document?: string | null;
 };
 
 function assignedStages(
-  { id, entity_ref: entityRef, document }: KnownRow,
+  { id, entity_ref: entityRef, document }: ScopeRow,
   environments: Environments,
 ): RuledStage[] {
   const pipeline = fromJson<Pipeline>(document ?? '{}');
   return environments.assign(pipeline, { id, entityRef }).pipeline.stages;
 }
 
-function stagesMeant(
+function affectedStages(
   { before, after }: ChangedRule,
   entity: Record<string, unknown>,
   stages: RuledStage[],
-): MeantPipeline['stages'] {
+): AffectedPipeline['stages'] {
   const of = (scope: FreezeScope | undefined) =>
     new Set(scope ? matchingStages(scope, entity, stages) : []);
   const [was, is] = [of(before), of(after)];
@@ -187,7 +190,7 @@ function stagesMeant(
       was: was.has(stage),
       is: is.has(stage),
     }))
-    .filter(meant => meant.was || meant.is);
+    .filter(affected => affected.was || affected.is);
 }
 
 async function readStages(

@@ -6,7 +6,7 @@ import {
   goodDocument,
   pipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
 
@@ -90,7 +90,7 @@ describeEachDatabase('pipelines', databases => {
     const { store, ids } = await storeOf(['a', 'b', 'c', 'd']);
     const wake = [at(30), at(10), null, at(20)];
     for (const [index, wakeAt] of wake.entries()) {
-      await write(store, ids[index], 1, { wakeAt }, when(5));
+      await writeChanges(store, ids[index], 1, { wakeAt }, when(5));
     }
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
     expect(await store.duePipelines(when(10), 10)).toEqual([ids[1]]);

@@ -19,7 +19,6 @@ import {
   toOptionalIso,
 } from '../sql/rows';
 
-/** @internal */
 export interface PipelineRow {
   id: string;
   entity_ref: string;
@@ -61,11 +60,7 @@ export interface PipelineRow {
   updated_at: Millis;
 }
 
-/**
- * Excludes the document, which is large.
- *
- * @internal
- */
+/** Excludes the document, which is large. */
 export const SUMMARY_COLUMNS = [
   'id',
   'entity_ref',
@@ -87,7 +82,6 @@ export const SUMMARY_COLUMNS = [
 
 type SummaryRow = Pick<PipelineRow, (typeof SUMMARY_COLUMNS)[number]>;
 
-/** @internal */
 export function toSummary(row: SummaryRow): PipelineSummary {
   return compact({
     id: row.id,
@@ -111,7 +105,6 @@ export function toSummary(row: SummaryRow): PipelineSummary {
   });
 }
 
-/** @internal */
 export async function getPipeline(
   tx: Knex,
   id: string,
@@ -124,10 +117,8 @@ export async function getPipeline(
 
 /**
  * Returns the summary and the active document, if there has been a valid one.
- *
- * @internal
  */
-export async function openPipeline(
+export async function getPipelineWithDocument(
   tx: Knex,
   id: string,
 ): Promise<{ summary: PipelineSummary; pipeline?: Pipeline } | undefined> {
@@ -145,7 +136,6 @@ export async function openPipeline(
   );
 }
 
-/** @internal */
 export async function getPipelineDocument(tx: Knex, id: string) {
   const row = await tx<PipelineRow>('pipelines')
     .where({ id })
@@ -163,11 +153,7 @@ export async function getPipelineDocument(tx: Knex, id: string) {
   );
 }
 
-/**
- * Returns the entity refs that have an active pipeline.
- *
- * @internal
- */
+/** Returns the entity refs that have an active pipeline. */
 export async function listPipelineEntities(tx: Knex): Promise<string[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .whereNull('archived_at')
@@ -176,11 +162,7 @@ export async function listPipelineEntities(tx: Knex): Promise<string[]> {
   return rows.map(row => row.entity_ref);
 }
 
-/**
- * Lists pipelines by name.
- *
- * @internal
- */
+/** Lists pipelines by name. */
 export async function listPipelines(
   tx: Knex,
   query: {
@@ -222,8 +204,6 @@ export async function listPipelines(
 /**
  * Returns the IDs of pipelines whose `wakeAt` has passed or that have
  * unprocessed events, longest waiting first.
- *
- * @internal
  */
 export async function duePipelines(
   tx: Knex,
@@ -244,11 +224,7 @@ export async function duePipelines(
   return rows.map(({ id }) => id);
 }
 
-/**
- * Returns the earliest `wakeAt`, optionally only after the given time.
- *
- * @internal
- */
+/** Returns the earliest `wakeAt`, optionally only after the given time. */
 export async function nextWakeAt(
   tx: Knex,
   after?: Date,

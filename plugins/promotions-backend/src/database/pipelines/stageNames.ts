@@ -3,11 +3,7 @@ import { Knex } from 'knex';
 /** Any activity in a stage leaves a row in one of these tables. */
 const TABLES = ['timeline', 'promotions', 'stays', 'conditions'];
 
-/**
- * Returns the names of all stages that ever had activity.
- *
- * @internal
- */
+/** Returns the names of all stages that ever had activity. */
 export async function listStageNames(
   tx: Knex,
   pipelineId: string,

@@ -17,9 +17,9 @@ describeEachDatabase('conditions', databases => {
       condition({ stage: 'prod' }),
     ];
     await change({ conditions: all });
-    const kept = (await store.readSnapshot(id))!.conditions;
-    expect(kept).toHaveLength(4);
-    expect(kept).toEqual(expect.arrayContaining(all));
+    const stored = (await store.readSnapshot(id))!.conditions;
+    expect(stored).toHaveLength(4);
+    expect(stored).toEqual(expect.arrayContaining(all));
   });
 
   it('keep their transition time while the status is unchanged', async () => {

@@ -1,14 +1,13 @@
 import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
-import { add } from '../sql/batchedInserts';
-import { Part } from '../sql/batchedReads';
+import { queueInsert } from '../sql/batchedInserts';
+import { Selection } from '../sql/batchedReads';
 import { fromJson, inBatches, toJson } from '../sql/rows';
 import { PipelineChanges, WorkRef } from '../types';
 
 const TABLE = 'pinned_inputs';
 
-/** @internal */
 export async function savePinnedInputs(
   tx: Knex,
   pinned: NonNullable<PipelineChanges['pinnedInputs']>,
@@ -20,15 +19,14 @@ export async function savePinnedInputs(
     inputs: toJson(facts),
   }));
   for (const batch of inBatches(rows)) {
-    await add(tx, tx(TABLE).insert(batch));
+    await queueInsert(tx, tx(TABLE).insert(batch));
   }
 }
 
-/** @internal */
-export function partOfPinnedInputs(
+export function selectPinnedInputs(
   tx: Knex,
   work: WorkRef | undefined,
-): Part<{ inputs: string }> {
+): Selection<{ inputs: string }> {
   const rows = tx(TABLE).where({ work_id: work?.id ?? '' });
   return { columns: ['inputs'], rows };
 }
@@ -37,15 +35,13 @@ export function partOfPinnedInputs(
  * Changes the pinned inputs of the work, if it has any.
  *
  * Locks the row, because the tasks of a promotion run in parallel.
- *
- * @internal
  */
 export async function changePinnedInputs(
   tx: Knex,
   work: WorkRef,
   change: (facts: PromotionFacts) => PromotionFacts,
 ): Promise<void> {
-  const { rows } = partOfPinnedInputs(tx, work);
+  const { rows } = selectPinnedInputs(tx, work);
   const select = rows.clone().first('inputs');
   const row = await (isPostgres(tx) ? select.forUpdate() : select);
   if (row) {

@@ -12,7 +12,7 @@ import { compact, fromJson, optional, toJson } from '../sql/rows';
  * Number of recent promotions whose external revisions are read, in addition to
  * the requested ones.
  */
-const NEWEST = 100;
+const RECENT_PROMOTIONS = 100;
 
 interface PromotedRow {
   id: string;
@@ -25,8 +25,6 @@ interface PromotedRow {
 /**
  * Returns the external revisions produced by the given promotions and by the
  * pipeline's most recent ones, newest first.
- *
- * @internal
  */
 export async function readPromotedRevisions(
   tx: Knex,
@@ -36,7 +34,7 @@ export async function readPromotedRevisions(
   const newest = tx('promotions')
     .where({ pipeline_id: pipelineId })
     .orderBy('id', 'desc')
-    .limit(NEWEST)
+    .limit(RECENT_PROMOTIONS)
     .select('id')
     .as('newest');
   const rows = await tx('promotions as p')
@@ -79,10 +77,8 @@ export async function readPromotedRevisions(
 /**
  * Stores the external revisions that a watch discovered after a promotion, on
  * the step that registered the watch.
- *
- * @internal
  */
-export async function saveLeftOutside(
+export async function saveOutsideRevisions(
   tx: Knex,
   {
     pipelineId,
@@ -101,19 +97,19 @@ export async function saveLeftOutside(
     .where({ 'p.pipeline_id': pipelineId, 'p.stage': stage })
     .whereNotNull('s.health_checks')
     .orderBy('p.id', 'desc')
-    .limit(NEWEST)
+    .limit(RECENT_PROMOTIONS)
     .select<Array<{ promotion_id: string; position: number; checks: string }>>(
       's.promotion_id',
       's.position',
       's.health_checks as checks',
     );
-  const asking = steps.find(({ checks }) =>
+  const watchingStep = steps.find(({ checks }) =>
     fromJson<ConditionWatch[]>(checks).some(each =>
       isDeepStrictEqual(each, watch),
     ),
   );
-  if (asking) {
-    const { promotion_id, position } = asking;
+  if (watchingStep) {
+    const { promotion_id, position } = watchingStep;
     await tx('promotion_steps')
       .where({ promotion_id, position })
       .update({ left_outside: toJson(left) });

@@ -8,7 +8,7 @@ import {
   step,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { LeaseLostError, RevisionConflictError } from '../Store';
 
@@ -159,7 +159,7 @@ describeEachDatabase('promotions', databases => {
       },
       when(0),
     );
-    await write(
+    await writeChanges(
       store,
       other.id,
       other.revision,
@@ -182,7 +182,7 @@ describeEachDatabase('promotions', databases => {
       when(0),
       -1,
     );
-    const held = await store.claimWork(
+    const lease = await store.claimWork(
       { kind: 'promotion', id: 'P1' },
       'b',
       when(60),
@@ -202,9 +202,9 @@ describeEachDatabase('promotions', databases => {
       });
     await expect(end(old!.fence)).rejects.toThrow(LeaseLostError);
     expect((await store.readSnapshot(id))?.current).toEqual([]);
-    await end(held!.fence);
+    await end(lease!.fence);
     expect((await store.readSnapshot(id))?.current).toHaveLength(1);
-    await expect(end(held!.fence)).rejects.toThrow(LeaseLostError);
+    await expect(end(lease!.fence)).rejects.toThrow(LeaseLostError);
   });
 
   it('are counted until they finish', async () => {
@@ -213,10 +213,10 @@ describeEachDatabase('promotions', databases => {
       Pending: 0,
       Running: 0,
     });
-    const made = [1, 2, 3].map(n => freight(n));
+    const created = [1, 2, 3].map(n => freight(n));
     await change({
-      freightCreated: made,
-      promotionsCreated: made.map((one, n) =>
+      freightCreated: created,
+      promotionsCreated: created.map((one, n) =>
         promotion(id, `P${n}`, 'dev', one),
       ),
     });

@@ -13,32 +13,26 @@ import { Knex } from 'knex';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { isEnding } from '../snapshots/difference';
 import { fromCursor, toPage } from '../sql/paging';
-import { fromJson, Millis, NOT_HELD, toJson } from '../sql/rows';
-import { createSteps, partOfSteps, toSteps } from './steps';
+import { fromJson, Millis, NO_LEASE, toJson } from '../sql/rows';
+import { createSteps, selectSteps, toSteps } from './steps';
 import { PipelineChanges } from '../types';
 import { Changed } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
-import { Part, readTogether } from '../sql/batchedReads';
-import { add } from '../sql/batchedInserts';
+import { Selection, readBatch } from '../sql/batchedReads';
+import { queueInsert } from '../sql/batchedInserts';
 
 /** A key for a set of freight that does not depend on order. */
 function freightKey(freight: string[]): string {
   return [...new Set(freight)].sort().join(',');
 }
 
-/**
- * SQL condition: the promotion carries more than one freight.
- *
- * @internal
- */
+/** SQL condition: the promotion carries more than one freight. */
 export const IS_SET = "freight_key like '%,%'";
 
 /**
  * SQL condition: the promotion with this table alias carries the freight in the
  * column.
- *
- * @internal
  */
 export function carries(tx: Knex, promotion: string, column: string): string {
   return isPostgres(tx)
@@ -49,8 +43,6 @@ export function carries(tx: Knex, promotion: string, column: string): string {
 /**
  * Writes finishing promotions first, so that a stage never has two running. An
  * abort request makes the promotion due immediately.
- *
- * @internal
  */
 export async function savePromotions(
   tx: Knex,
@@ -58,12 +50,12 @@ export async function savePromotions(
   changed: Changed<Promotion>[],
   created: NewPromotion[],
 ): Promise<void> {
-  const made = new Map(created.map(one => [one.promotion.id, one]));
+  const createdById = new Map(created.map(one => [one.promotion.id, one]));
   for (const { before, after } of [
     ...changed.filter(isEnding),
     ...changed.filter(change => !isEnding(change)),
   ]) {
-    const fresh = after && made.get(after.id);
+    const fresh = after && createdById.get(after.id);
     if (after && before) {
       const columns = promotions.changedColumns(before, after);
       await tx(promotions.name)
@@ -71,10 +63,10 @@ export async function savePromotions(
         .update({
           ...columns,
           ...(columns.abort_requested_by && { wake_at: null }),
-          ...(hasPromotionEnded(after) && NOT_HELD),
+          ...(hasPromotionEnded(after) && NO_LEASE),
         });
     } else if (fresh) {
-      await add(
+      await queueInsert(
         tx,
         tx(promotions.name).insert({
           ...promotions.toRow(after),
@@ -90,7 +82,7 @@ export async function savePromotions(
   }
 }
 
-/** Replaces the stage and steps of promotions that have run no step. @internal */
+/** Replaces the stage and steps of promotions that have run no step. */
 export async function replacePlans(
   tx: Knex,
   replanned: NonNullable<PipelineChanges['replanned']>,
@@ -100,32 +92,28 @@ export async function replacePlans(
     const row = await tx(promotions.name).where({ id }).first('plan');
     const plan = toJson({ ...fromJson<PromotionPlan>(row.plan), stage });
     await tx(promotions.name).where({ id }).update({ plan });
-    await partOfSteps(tx, work).rows.delete();
+    await selectSteps(tx, work).rows.delete();
     await createSteps(tx, work, steps);
   }
 }
 
-function partOfPromotion(tx: Knex, id: string): Part<Row> {
+function selectPromotion(tx: Knex, id: string): Selection<Row> {
   return {
     columns: [...promotions.columns, 'plan'],
     rows: tx(promotions.name).where({ id }),
   };
 }
 
-/**
- * Reads a promotion with its plan and steps, in one query.
- *
- * @internal
- */
+/** Reads a promotion with its plan and steps, in one query. */
 export async function getPromotion(
   tx: Knex,
   id: string,
 ): Promise<
   { promotion: Promotion; plan: PromotionPlan; steps: StepRecord[] } | undefined
 > {
-  const { found, steps } = await readTogether(tx, {
-    found: partOfPromotion(tx, id),
-    steps: partOfSteps(tx, { kind: 'promotion', id }),
+  const { found, steps } = await readBatch(tx, {
+    found: selectPromotion(tx, id),
+    steps: selectSteps(tx, { kind: 'promotion', id }),
   });
   const [row] = found;
   return (
@@ -137,7 +125,6 @@ export async function getPromotion(
   );
 }
 
-/** @internal */
 export async function findByIdempotencyKey(
   tx: Knex,
   pipelineId: string,
@@ -149,11 +136,7 @@ export async function findByIdempotencyKey(
   return row && promotions.fromRow(row);
 }
 
-/**
- * Lists promotions, newest first.
- *
- * @internal
- */
+/** Lists promotions, newest first. */
 export async function listPromotions(
   tx: Knex,
   query: {
@@ -190,11 +173,7 @@ export async function listPromotions(
   });
 }
 
-/**
- * Counts unfinished promotions by phase.
- *
- * @internal
- */
+/** Counts unfinished promotions by phase. */
 export async function countOpenPromotions(
   tx: Knex,
 ): Promise<Record<'Pending' | 'Running', number>> {
@@ -214,8 +193,6 @@ export async function countOpenPromotions(
 
 /**
  * Records that a step of the promotion changed a place that its environment owns.
- *
- * @internal
  */
 export async function markWroteToEnvironment(tx: Knex, id: string) {
   await tx(promotions.name)

@@ -5,12 +5,12 @@ import {
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { carries } from './promotions';
-import { Part, readTogether, sortedBy } from '../sql/batchedReads';
+import { Selection, readBatch, sortedBy } from '../sql/batchedReads';
 import { runs } from '../tables/runs';
 import { Row } from '../tables/Table';
 
 /** What happened after a promotion's steps succeeded. */
-export interface Followed {
+export interface PromotionOutcome {
   run?: StageRun;
   /** The promotion that rolled the stage back from this freight. */
   rollback?: Pick<Promotion, 'reason'> & { by?: string };
@@ -19,30 +19,28 @@ export interface Followed {
 /**
  * Returns the outcomes of promotions in one pipeline, by promotion ID, in one
  * query.
- *
- * @internal
  */
-export async function readFollowed(
+export async function readPromotionOutcomes(
   tx: Knex,
   pipelineId: string,
   promotions: readonly Promotion[],
-): Promise<Map<string, Followed>> {
-  const followed = new Map<string, Followed>();
+): Promise<Map<string, PromotionOutcome>> {
+  const outcomes = new Map<string, PromotionOutcome>();
   const released = promotions.filter(({ phase }) => phase === 'Succeeded');
   if (released.length === 0) {
-    return followed;
+    return outcomes;
   }
   const ids = released.map(({ id }) => id);
   const stages = [...new Set(released.map(({ stage }) => stage))];
   const freight = [...new Set(released.flatMap(one => one.freight))];
-  const found = await readTogether(tx, {
-    runs: partOfFollowing(tx, pipelineId, { ids, stages, freight }),
-    rollbacks: partOfRollbacks(tx, pipelineId, released),
+  const found = await readBatch(tx, {
+    runs: selectRuns(tx, pipelineId, { ids, stages, freight }),
+    rollbacks: selectRollbacks(tx, pipelineId, released),
   });
   for (const row of sortedBy(found.runs, ['started_at', 'id'])) {
     const run = runs.fromRow(row);
     if (run.promotionId !== undefined) {
-      followed.set(run.promotionId, { run });
+      outcomes.set(run.promotionId, { run });
     }
   }
   for (const { released_id: id, ...back } of found.rollbacks) {
@@ -50,16 +48,16 @@ export async function readFollowed(
       back.trigger === 'policy'
         ? { reason: back.reason ?? undefined }
         : { by: back.requested_by };
-    followed.set(id, { ...followed.get(id), rollback });
+    outcomes.set(id, { ...outcomes.get(id), rollback });
   }
-  return followed;
+  return outcomes;
 }
 
-function partOfFollowing(
+function selectRuns(
   tx: Knex,
   pipelineId: string,
   of: { ids: string[]; stages: string[]; freight: string[] },
-): Part<Row> {
+): Selection<Row> {
   const { columns, rows } = runs.of(tx, pipelineId);
   return {
     columns,
@@ -82,11 +80,11 @@ interface RollbackRow {
  * stage, if that was a rollback: either marked as one by a policy, or a
  * promotion of older freight by a user.
  */
-function partOfRollbacks(
+function selectRollbacks(
   tx: Knex,
   pipelineId: string,
   released: Promotion[],
-): Part<RollbackRow> {
+): Selection<RollbackRow> {
   const ids = released.map(({ id }) => id);
   const freightOf = (promotion: string, as: string) =>
     `join freight as ${as} on ${as}.pipeline_id = ${promotion}.pipeline_id and ${carries(

@@ -16,11 +16,7 @@ interface LogRow {
   message: string;
 }
 
-/**
- * Limits on stored step logs.
- *
- * @internal
- */
+/** Limits on stored step logs. */
 export interface LogLimits {
   /** Maximum number of lines per promotion or task. */
   logLines: number;
@@ -28,24 +24,21 @@ export interface LogLimits {
   logLineLength: number;
 }
 
-/** @internal */
 export const DEFAULT_LOG_LIMITS: LogLimits = {
   logLines: 10_000,
   logLineLength: 8_000,
 };
 
-function full(lines: number): string {
+function truncationNotice(lines: number): string {
   return `Log truncated after ${lines.toLocaleString('en')} lines.`;
 }
 
 /** Rows per insert. */
-const ROWS_AT_ONCE = 500;
+const BATCH_SIZE = 500;
 
 /**
  * Appends lines up to the limit, followed by one truncation notice. IDs always
  * increase, even across processes with different clocks.
- *
- * @internal
  */
 export async function appendLog(
   tx: Knex,
@@ -66,12 +59,16 @@ export async function appendLog(
   if (room < 0) {
     return;
   }
-  const kept = lines.slice(0, room);
+  const accepted = lines.slice(0, room);
   if (lines.length > room) {
     const first = lines[room];
-    kept.push({ ...first, level: 'warn', message: full(logLines) });
+    accepted.push({
+      ...first,
+      level: 'warn',
+      message: truncationNotice(logLines),
+    });
   }
-  const rows = withIds(kept, last).map(({ id, step, ...line }) => ({
+  const rows = withIds(accepted, last).map(({ id, step, ...line }) => ({
     id,
     work_id: work.id,
     position: step,
@@ -80,10 +77,8 @@ export async function appendLog(
     level: line.level,
     message: storable(line.message, logLineLength),
   }));
-  for (let start = 0; start < rows.length; start += ROWS_AT_ONCE) {
-    await tx<LogRow>('step_logs').insert(
-      rows.slice(start, start + ROWS_AT_ONCE),
-    );
+  for (let start = 0; start < rows.length; start += BATCH_SIZE) {
+    await tx<LogRow>('step_logs').insert(rows.slice(start, start + BATCH_SIZE));
   }
 }
 
@@ -108,8 +103,6 @@ function storable(message: string, length: number): string {
 /**
  * Lists log lines, oldest first. `cursor` points after the last line of the
  * page, for polling later lines.
- *
- * @internal
  */
 export async function listLog(
   tx: Knex,
@@ -139,11 +132,7 @@ export async function listLog(
   return { ...page, ...(cursor !== undefined && { cursor }) };
 }
 
-/**
- * Returns all stored lines of a promotion or task, oldest first.
- *
- * @internal
- */
+/** Returns all stored lines of a promotion or task, oldest first. */
 export async function allLines(tx: Knex, workId: string): Promise<LogLine[]> {
   const rows = await tx<LogRow>('step_logs')
     .where({ work_id: workId })
@@ -152,7 +141,6 @@ export async function allLines(tx: Knex, workId: string): Promise<LogLine[]> {
   return rows.map(toLine);
 }
 
-/** @internal */
 export async function deleteLines(tx: Knex, workIds: string[]): Promise<void> {
   await tx<LogRow>('step_logs').where(keyIn(tx, 'work_id', workIds)).delete();
 }

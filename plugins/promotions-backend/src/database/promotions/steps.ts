@@ -20,10 +20,9 @@ import {
   toOptionalMillis,
 } from '../sql/rows';
 import { WorkRef } from '../types';
-import { Part, sortedBy } from '../sql/batchedReads';
-import { add } from '../sql/batchedInserts';
+import { Selection, sortedBy } from '../sql/batchedReads';
+import { queueInsert } from '../sql/batchedInserts';
 
-/** @internal */
 export interface StepColumns {
   position: number;
   step_id: string;
@@ -44,7 +43,6 @@ export interface StepColumns {
   left_outside: string | null;
 }
 
-/** @internal */
 export const COLUMNS = [
   'position',
   'step_id',
@@ -116,47 +114,37 @@ function toStep(row: StepColumns): StepRecord {
   });
 }
 
-/**
- * Reads the steps in execution order.
- *
- * @internal
- */
+/** Reads the steps in execution order. */
 export async function readSteps(
   tx: Knex,
   work: WorkRef,
 ): Promise<StepRecord[]> {
-  const { columns, rows } = partOfSteps(tx, work);
+  const { columns, rows } = selectSteps(tx, work);
   return toSteps(await rows.select<StepColumns[]>(columns));
 }
 
-/** @internal */
-export function partOfSteps(tx: Knex, work: WorkRef): Part<StepColumns> {
+export function selectSteps(tx: Knex, work: WorkRef): Selection<StepColumns> {
   const { table, owner } = STEPS[work.kind];
   return { columns: COLUMNS, rows: tx(table).where({ [owner]: work.id }) };
 }
 
-/**
- * Converts rows and sorts them in execution order.
- *
- * @internal
- */
+/** Converts rows and sorts them in execution order. */
 export function toSteps(rows: StepColumns[]): StepRecord[] {
   return sortedBy(rows, ['position']).map(toStep);
 }
 
-/** @internal */
 export async function createSteps(
   tx: Knex,
   work: WorkRef,
   steps: StepRecord[],
 ): Promise<void> {
   for (const batch of inBatches(steps.map(step => toRow(work, step)))) {
-    await add(tx, tx(STEPS[work.kind].table).insert(batch));
+    await queueInsert(tx, tx(STEPS[work.kind].table).insert(batch));
   }
 }
 
 /** Numeric columns. Bindings in a `values` list need an explicit cast. */
-const NUMBERS: ReadonlySet<string> = new Set<keyof StepColumns>([
+const NUMERIC_COLUMNS: ReadonlySet<string> = new Set<keyof StepColumns>([
   'position',
   'attempts',
   'consecutive_errors',
@@ -171,26 +159,26 @@ const NUMBERS: ReadonlySet<string> = new Set<keyof StepColumns>([
  *
  * @param leased - selects and locks the work if the lease is valid
  * @returns whether the steps were written
- *
- * @internal
  */
 export async function upsertSteps(
   tx: Knex,
   work: WorkRef,
   steps: StepRecord[],
-  holder: Knex.QueryBuilder,
+  leased: Knex.QueryBuilder,
 ): Promise<boolean> {
   const { table, owner } = STEPS[work.kind];
   const rows = steps.map(step => toRow(work, step));
   const columns = Object.keys(rows[0]);
-  const ofOne = columns
-    .map(column => `cast(? as ${NUMBERS.has(column) ? 'bigint' : 'text'})`)
+  const placeholders = columns
+    .map(
+      column => `cast(? as ${NUMERIC_COLUMNS.has(column) ? 'bigint' : 'text'})`,
+    )
     .join(', ');
   const { sql, bindings } = tx
-    .from(holder.select('id').as('held'))
+    .from(leased.select('id').as('held'))
     .joinRaw(
       `cross join (values ${rows
-        .map(() => `(${ofOne})`)
+        .map(() => `(${placeholders})`)
         .join(', ')}) as written`,
       rows.flatMap(row => Object.values(row)),
     )
@@ -210,8 +198,7 @@ export async function upsertSteps(
   return (Array.isArray(written) ? written : written.rows).length > 0;
 }
 
-/** @internal */
-export interface AskingRow {
+export interface ApprovalStepRow {
   owner: string;
   step_id: string;
   started_at: Millis | null;
@@ -222,14 +209,12 @@ export interface AskingRow {
  * Selects the running approval steps of open work.
  *
  * @param open - selects the IDs of the open work
- *
- * @internal
  */
-export function partOfAsking(
+export function selectApprovalSteps(
   tx: Knex,
   kind: WorkRef['kind'],
   open: Knex.QueryBuilder,
-): Part<AskingRow> {
+): Selection<ApprovalStepRow> {
   const { table, owner } = STEPS[kind];
   const asking = tx(table)
     .whereIn(owner, open)
@@ -242,10 +227,9 @@ export function partOfAsking(
   };
 }
 
-/** @internal */
-export function toAsking(
+export function toApprovalSteps(
   kind: WorkRef['kind'],
-  rows: AskingRow[],
+  rows: ApprovalStepRow[],
 ): AskingStep[] {
   return sortedBy(rows, ['owner', 'step_id']).flatMap(row =>
     row.started_at === null
@@ -264,8 +248,6 @@ export function toAsking(
 /**
  * A correlated subquery for the running steps of these kinds in the given work
  * table.
- *
- * @internal
  */
 export function runningSteps(
   tx: Knex,
@@ -281,11 +263,7 @@ export function runningSteps(
     .select(tx.raw('1'));
 }
 
-/**
- * Makes the running steps of the work due immediately.
- *
- * @internal
- */
+/** Makes the running steps of the work due immediately. */
 export async function wakeStepsOf(tx: Knex, work: WorkRef): Promise<void> {
   const { table, owner } = STEPS[work.kind];
   await tx(table)

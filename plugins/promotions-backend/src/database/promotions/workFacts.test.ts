@@ -68,7 +68,7 @@ describeEachDatabase('readWorkFacts', databases => {
     await enter(3, 10);
     await enter(4, 20);
     await enter(3, 30);
-    const keptAt = async (second: number) => {
+    const otherFreightAt = async (second: number) => {
       const facts = await store.readWorkFacts({
         pipelineId: id,
         stage: 'dev',
@@ -77,10 +77,10 @@ describeEachDatabase('readWorkFacts', databases => {
       });
       return facts!.freight.slice(1).map(({ alias }) => alias);
     };
-    expect(await keptAt(9)).toEqual([]);
-    expect(await keptAt(10)).toEqual([charts(3).alias]);
-    expect(await keptAt(19)).toEqual([charts(3).alias]);
-    expect(await keptAt(20)).toEqual([charts(4).alias]);
-    expect(await keptAt(99)).toEqual([charts(3).alias]);
+    expect(await otherFreightAt(9)).toEqual([]);
+    expect(await otherFreightAt(10)).toEqual([charts(3).alias]);
+    expect(await otherFreightAt(19)).toEqual([charts(3).alias]);
+    expect(await otherFreightAt(20)).toEqual([charts(4).alias]);
+    expect(await otherFreightAt(99)).toEqual([charts(3).alias]);
   });
 });

@@ -3,20 +3,18 @@ import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/e
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { toFreight } from '../freight/freight';
-import { partOfPinnedInputs } from './pinnedInputs';
+import { selectPinnedInputs } from './pinnedInputs';
 import { PipelineRow } from '../pipelines/pipelines';
 import { fromJson, toMillis } from '../sql/rows';
 import { WorkFacts, WorkRef } from '../types';
 import { TABLES } from '../tables';
 import { Row } from '../tables/Table';
-import { Part, readTogether, sortedBy } from '../sql/batchedReads';
+import { Selection, readBatch, sortedBy } from '../sql/batchedReads';
 
 /**
  * Reads the input of steps: the current pipeline and entity, the requested
  * freight in order, and the freight of other origins that the stage ran at
  * `at`. Returns undefined if the pipeline does not exist.
- *
- * @internal
  */
 export async function readWorkFacts(
   tx: Knex,
@@ -36,15 +34,15 @@ export async function readWorkFacts(
     inputsOf?: WorkRef;
   },
 ): Promise<WorkFacts | undefined> {
-  const rows = await readTogether(tx, {
-    pipeline: partOfPipeline(tx, pipelineId),
-    pinned: partOfPinnedInputs(tx, inputsOf),
-    named: partOfFreight(
+  const rows = await readBatch(tx, {
+    pipeline: selectPipeline(tx, pipelineId),
+    pinned: selectPinnedInputs(tx, inputsOf),
+    named: selectFreight(
       tx('freight')
         .where({ pipeline_id: pipelineId })
         .where(keyIn(tx, 'id', ids)),
     ),
-    current: partOfFreight(
+    current: selectFreight(
       tx('freight')
         .where({ pipeline_id: pipelineId })
         .whereIn(
@@ -66,11 +64,11 @@ export async function readWorkFacts(
     return undefined;
   }
   const byId = new Map(rows.named.map(row => [row.id, toFreight(row)]));
-  const about = ids.flatMap(id => byId.get(id) ?? []);
+  const requested = ids.flatMap(id => byId.get(id) ?? []);
   const current = sortedBy(rows.current, ['origin']);
   const [pinned] = rows.pinned;
   const isOther = ({ origin }: Freight) =>
-    !about.some(freight => freight.origin === origin);
+    !requested.some(freight => freight.origin === origin);
   return {
     pipeline: {
       id: pipelineId,
@@ -78,21 +76,21 @@ export async function readWorkFacts(
       entityRef: pipeline.entity_ref,
     },
     entity: fromJson<Record<string, unknown>>(pipeline.entity),
-    freight: [...about, ...current.map(toFreight).filter(isOther)],
+    freight: [...requested, ...current.map(toFreight).filter(isOther)],
     ...(pinned && { pinned: fromJson<PromotionFacts>(pinned.inputs) }),
   };
 }
 
-function partOfPipeline(
+function selectPipeline(
   tx: Knex,
   id: string,
-): Part<Pick<PipelineRow, 'name' | 'entity_ref' | 'entity'>> {
+): Selection<Pick<PipelineRow, 'name' | 'entity_ref' | 'entity'>> {
   return {
     columns: ['name', 'entity_ref', 'entity'],
     rows: tx('pipelines').where({ id }),
   };
 }
 
-function partOfFreight(rows: Knex.QueryBuilder): Part<Row> {
+function selectFreight(rows: Knex.QueryBuilder): Selection<Row> {
   return { columns: TABLES.freight.columns, rows };
 }

@@ -6,26 +6,26 @@ import {
   at,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   pipeline,
   promotion,
   step,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { LeaseLostError, Store, WakeRef } from '../Store';
 
 async function setUp(databases: TestDatabases) {
   const { database, id, revision } = await storeWithPipeline(databases);
   const due: string[] = [];
-  const tell = ({ kind, id: ref }: WakeRef) =>
+  const format = ({ kind, id: ref }: WakeRef) =>
     `${kind} ${ref === id ? 'itself' : ref}`;
   const store = await Store.create({
     ...database,
     enqueue: async (tx, work) => {
       expect(tx.isCompleted()).toBe(false);
-      due.push(...work.map(tell));
+      due.push(...work.map(format));
     },
   });
   return {
@@ -33,9 +33,9 @@ async function setUp(databases: TestDatabases) {
     id,
     due,
     /** Applies the changes and returns what they queued. */
-    by: async (changes: Happened) => {
+    by: async (changes: TestChanges) => {
       due.length = 0;
-      await write(store, id, await revision(), changes, when(10));
+      await writeChanges(store, id, await revision(), changes, when(10));
       return [...due];
     },
   };
@@ -51,10 +51,10 @@ describeEachDatabase('due work', databases => {
 
   it('includes a promotion that starts or has an abort request', async () => {
     const { by, id, store } = await setUp(databases);
-    const made = freight(1);
-    await by({ freightCreated: [made] });
+    const created = freight(1);
+    await by({ freightCreated: [created] });
     expect(
-      await by({ promotionsCreated: [promotion(id, 'P1', 'dev', made)] }),
+      await by({ promotionsCreated: [promotion(id, 'P1', 'dev', created)] }),
     ).toEqual([]);
     expect(
       await by({ promotionsUpdated: [{ id: 'P1', phase: 'Running' }] }),
@@ -71,19 +71,19 @@ describeEachDatabase('due work', databases => {
 
   it('includes work that was woken during its lease, and wakes its steps', async () => {
     const { by, id, store, due } = await setUp(databases);
-    const made = freight(1);
+    const created = freight(1);
     const waiting = step(0, {
       uses: 'wait-for-deployment',
       state: 'Running',
       wakeAt: at(3600),
     });
     await by({
-      freightCreated: [made],
-      promotionsCreated: [promotion(id, 'P1', 'dev', made)],
+      freightCreated: [created],
+      promotionsCreated: [promotion(id, 'P1', 'dev', created)],
     });
     await by({ promotionsUpdated: [{ id: 'P1', phase: 'Running' }] });
     const work = { kind: 'promotion', id: 'P1' } as const;
-    const giveBack = async (meanwhile: () => Promise<unknown>) => {
+    const release = async (meanwhile: () => Promise<unknown>) => {
       const { fence } = (await store.claimWork(work, 'w', when(11), 60_000))!;
       await store.saveSteps(work, fence, [{ ...waiting, state: 'Running' }]);
       await meanwhile();
@@ -93,9 +93,9 @@ describeEachDatabase('due work', databases => {
       await store.releaseWork(work, fence, at(3600));
       return [...due];
     };
-    expect(await giveBack(async () => {})).toEqual([]);
+    expect(await release(async () => {})).toEqual([]);
     expect(
-      await giveBack(() => by({ stepsWoken: ['wait-for-deployment'] })),
+      await release(() => by({ stepsWoken: ['wait-for-deployment'] })),
     ).toEqual(['promotion P1']);
     const [after] = (await store.getPromotion('P1'))!.steps;
     expect(after.wakeAt).toBeUndefined();
@@ -117,10 +117,10 @@ describeEachDatabase('due work', databases => {
 
   it('is empty if the write fails', async () => {
     const { by, due, id } = await setUp(databases);
-    const made = freight(1);
+    const created = freight(1);
     await by({
-      freightCreated: [made],
-      promotionsCreated: [promotion(id, 'P1', 'dev', made)],
+      freightCreated: [created],
+      promotionsCreated: [promotion(id, 'P1', 'dev', created)],
     });
     await by({ promotionsUpdated: [{ id: 'P1', phase: 'Running' }] });
     await expect(
@@ -141,7 +141,7 @@ describeEachDatabase('due work', databases => {
       },
     });
     await expect(
-      write(store, id, await revision(), { wakeAt: at(5) }, when(10)),
+      writeChanges(store, id, await revision(), { wakeAt: at(5) }, when(10)),
     ).rejects.toThrow('The queue is full.');
     expect((await store.readSnapshot(id))?.wakeAt).toBe(at(0));
   });

@@ -7,25 +7,19 @@ const marked = new WeakMap<Knex, Map<string, WakeRef>>();
 /**
  * Marks work to be queued at the end of the transaction. Outside a transaction
  * this does nothing, and polling finds the work.
- *
- * @internal
  */
 export function markDue(tx: Knex, work: readonly WakeRef[]): void {
   if (work.length === 0 || !tx.isTransaction) {
     return;
   }
-  const known = marked.get(tx) ?? new Map<string, WakeRef>();
-  marked.set(tx, known);
+  const due = marked.get(tx) ?? new Map<string, WakeRef>();
+  marked.set(tx, due);
   for (const { kind, id } of work) {
-    known.set(`${kind} ${id}`, { kind, id });
+    due.set(`${kind} ${id}`, { kind, id });
   }
 }
 
-/**
- * Returns and clears the work that the transaction has marked as due.
- *
- * @internal
- */
+/** Returns and clears the work that the transaction has marked as due. */
 export function takeDue(tx: Knex): WakeRef[] {
   const due = [...(marked.get(tx)?.values() ?? [])];
   marked.delete(tx);

@@ -1,8 +1,7 @@
 import { Knex } from 'knex';
 import { RunningJob } from '../types';
 
-/** @internal */
-export async function noteRunning(
+export async function saveRunningJob(
   tx: Knex,
   running: RunningJob,
 ): Promise<void> {
@@ -12,23 +11,20 @@ export async function noteRunning(
     .merge();
 }
 
-/** @internal */
-export async function listRunning(tx: Knex): Promise<RunningJob[]> {
+export async function listRunningJobs(tx: Knex): Promise<RunningJob[]> {
   return tx<RunningJob>('running_jobs').select('job', 'beat');
 }
 
 /**
  * @returns whether the job still had this heartbeat; true for only one
  * concurrent caller
- *
- * @internal
  */
-export async function forgetRunning(
+export async function deleteRunningJob(
   tx: Knex,
   { job, beat }: RunningJob,
 ): Promise<boolean> {
-  const gone = await tx<RunningJob>('running_jobs')
+  const deleted = await tx<RunningJob>('running_jobs')
     .where({ job, beat })
     .delete();
-  return gone > 0;
+  return deleted > 0;
 }

@@ -14,8 +14,8 @@ describeEachDatabase('readLag', databases => {
   it('reports nothing when all work is done', async () => {
     const { store, change } = await storeWithPipeline(databases);
     await change({ wakeAt: at(60) });
-    const told = await store.claimOutbox('w', when(1), 1000, 100);
-    await store.settleOutbox(told.map(({ id }) => id));
+    const entries = await store.claimOutbox('w', when(1), 1000, 100);
+    await store.settleOutbox(entries.map(({ id }) => id));
     expect(await store.readLag(when(1))).toEqual({
       duePipelines: 0,
       claimableWork: 0,
@@ -30,16 +30,16 @@ describeEachDatabase('readLag', databases => {
       goodDocument({ entityRef: 'component:default/other' }),
       when(3),
     );
-    const made = freight(1);
+    const created = freight(1);
     await change({
-      freightCreated: [made],
-      promotionsCreated: [promotion(id, 'P1', 'dev', made)],
+      freightCreated: [created],
+      promotionsCreated: [promotion(id, 'P1', 'dev', created)],
       wakeAt: at(7),
     });
     await change({
       promotionsUpdated: [{ id: 'P1', phase: 'Running', startedAt: at(5) }],
     });
-    await store.takeEvents([pendingEvent(other.id, 4)], when(4));
+    await store.insertEvents([pendingEvent(other.id, 4)], when(4));
     const lag = await store.readLag(when(10));
     expect(lag).toMatchObject({
       duePipelines: 2,
@@ -55,7 +55,7 @@ describeEachDatabase('readLag', databases => {
 
   it('excludes events of archived pipelines', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    await store.takeEvents([pendingEvent(id, 4)], when(4));
+    await store.insertEvents([pendingEvent(id, 4)], when(4));
     expect((await store.readLag(when(5))).pendingEvents).toBe(1);
     await store.archivePipelines(ENTITY, [], when(5));
     const lag = await store.readLag(when(6));
@@ -65,10 +65,10 @@ describeEachDatabase('readLag', databases => {
 
   it('excludes work that is leased or not yet due', async () => {
     const { store, change, id } = await storeWithPipeline(databases);
-    const made = freight(1);
+    const created = freight(1);
     await change({
-      freightCreated: [made],
-      promotionsCreated: [promotion(id, 'P1', 'dev', made)],
+      freightCreated: [created],
+      promotionsCreated: [promotion(id, 'P1', 'dev', created)],
     });
     await change({ promotionsUpdated: [{ id: 'P1', phase: 'Running' }] });
     const work = { kind: 'promotion', id: 'P1' } as const;

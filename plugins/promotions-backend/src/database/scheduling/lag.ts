@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { pendingEvents } from '../events/events';
-import { leaseIsOver, WORK } from '../leases/leases';
+import { leaseExpired, WORK } from '../leases/leases';
 import { Millis, toOptionalIso } from '../sql/rows';
 
 interface Waiting {
@@ -8,11 +8,7 @@ interface Waiting {
   since: Millis | null;
 }
 
-/**
- * Returns the size and oldest entry of each backlog.
- *
- * @internal
- */
+/** Returns the size and oldest entry of each backlog. */
 export async function readLag(
   tx: Knex,
   now: Date,
@@ -70,7 +66,7 @@ function claimable(
     .where(query =>
       query.whereNull('wake_at').orWhere('wake_at', '<=', now.getTime()),
     )
-    .where(leaseIsOver(tx, now));
+    .where(leaseExpired(tx, now));
 }
 
 async function measure(

@@ -19,7 +19,7 @@ import { queriesOf } from '../__testUtils__/queries';
 /** An idle pipeline needs only the query for its row. */
 const MAX_QUERIES = 1;
 
-const asking: StepRecord = {
+const approvalStep: StepRecord = {
   index: 0,
   id: 'ask',
   uses: 'wait-for-approval',
@@ -36,7 +36,7 @@ const WRITES: Record<string, (all: StoreWithPipeline) => Promise<unknown>> = {
   'a step requests approval': async ({ store }) => {
     const work = { kind: 'promotion', id: 'P1' } as const;
     const lease = await store.claimWork(work, 'w', when(20), 60_000);
-    await store.saveSteps(work, lease!.fence, [asking]);
+    await store.saveSteps(work, lease!.fence, [approvalStep]);
   },
   'a policy is created': ({ store }) => store.createPolicy(aPolicy(), when(20)),
   'a freeze is created': ({ store }) => store.createFreeze(aFreeze(), when(20)),
@@ -75,29 +75,29 @@ describeEachDatabase('a cached snapshot', databases => {
   it('rereads only what may have changed', async () => {
     const { store, id, database, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
-    const look = () => store.readSnapshot(id, { toShow: true });
-    const first = await look();
-    const queries = await queriesOf(database.knex, look);
+    const read = () => store.readSnapshot(id, { toShow: true });
+    const first = await read();
+    const queries = await queriesOf(database.knex, read);
     expect(queries.length).toBeLessThanOrEqual(MAX_QUERIES);
-    expect((await look())?.freight).toBe(first?.freight);
+    expect((await read())?.freight).toBe(first?.freight);
   });
 
   it('reflects the extended expiry of a condition', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
-    const known = condition({ expiresAt: at(300) });
-    await change({ conditions: [known] });
+    const stored = condition({ expiresAt: at(300) });
+    await change({ conditions: [stored] });
     await store.readSnapshot(id, { toShow: true });
-    const again = { ...known, observedAt: at(30), expiresAt: at(330) };
+    const again = { ...stored, observedAt: at(30), expiresAt: at(330) };
     await store.extendConditions([
       { pipelineId: id, watchRevision: 1, condition: again },
     ]);
-    const shown = await store.readSnapshot(id, { toShow: true });
-    expect(shown?.conditions).toEqual([again]);
+    const snapshot = await store.readSnapshot(id, { toShow: true });
+    expect(snapshot?.conditions).toEqual([again]);
   });
 
   it('is immutable', async () => {
     const { store, id } = await filled();
-    const shown = await store.readSnapshot(id, { toShow: true });
-    expect(() => shown?.freight.reverse()).toThrow(TypeError);
+    const snapshot = await store.readSnapshot(id, { toShow: true });
+    expect(() => snapshot?.freight.reverse()).toThrow(TypeError);
   });
 });

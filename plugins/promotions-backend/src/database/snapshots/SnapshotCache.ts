@@ -2,25 +2,25 @@ import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/eng
 import { Knex } from 'knex';
 import { LRUCache } from 'lru-cache';
 import { toSummary } from '../pipelines/pipelines';
-import { readTogether } from '../sql/batchedReads';
+import { readBatch } from '../sql/batchedReads';
 import { toLocks } from '../gates/locks';
 import { toOptionalIso } from '../sql/rows';
 import {
   DeclaredRow,
-  partsOfAsking,
-  readDecidedRow,
+  selectOpenApprovalSteps,
+  readDecisionRow,
   readSnapshot,
   SnapshotOptions,
 } from './snapshot';
 import {
-  asksOthers,
+  dependsOnOtherPipelines,
   dependenciesOf,
-  partOfAskedLocks,
+  selectGateLocks,
 } from './snapshotDependencies';
-import { toAsking } from '../promotions/steps';
+import { toApprovalSteps } from '../promotions/steps';
 import { StoredSnapshot } from '../types';
 import { TABLES } from '../tables';
-import { partOfTasks, toTasks } from '../stageRuns/tasks';
+import { selectTasks, toTasks } from '../stageRuns/tasks';
 
 /**
  * Maximum number of cached facts about stages and freight, across all
@@ -28,7 +28,7 @@ import { partOfTasks, toTasks } from '../stageRuns/tasks';
  */
 const MAX_FACTS = 200_000;
 
-interface Kept {
+interface CacheEntry {
   /** See `versionOf`. */
   version: string;
   snapshot: StoredSnapshot;
@@ -44,12 +44,10 @@ interface Kept {
  * steps, condition expiry and the state of other pipelines. Events and external
  * revisions may be stale; only passes need them, and passes bypass the cache.
  * Archiving removes nothing that decisions read.
- *
- * @internal
  */
-export class KeptSnapshots {
+export class SnapshotCache {
   /** Keyed by pipeline ID. */
-  readonly #kept = new LRUCache<string, Kept>({ maxSize: MAX_FACTS });
+  readonly #entries = new LRUCache<string, CacheEntry>({ maxSize: MAX_FACTS });
 
   /**
    * Returns the cached snapshot if a single statement can confirm that it is
@@ -60,19 +58,19 @@ export class KeptSnapshots {
     id: string,
     options: SnapshotOptions,
   ): Promise<StoredSnapshot | undefined> {
-    const kept = this.#kept.get(id);
+    const entries = this.#entries.get(id);
     if (
-      !kept ||
-      isUnderWay(kept.snapshot) ||
-      mayBeExtended(kept.snapshot) ||
-      asksOthers({ ...kept.snapshot, ...options })
+      !entries ||
+      hasRunningWork(entries.snapshot) ||
+      mayBeExtended(entries.snapshot) ||
+      dependsOnOtherPipelines({ ...entries.snapshot, ...options })
     ) {
       return undefined;
     }
-    const row = await readDecidedRow(knex, id);
+    const row = await readDecisionRow(knex, id);
     // Another caller may have cached a newer snapshot in the meantime.
-    return row && this.#kept.get(id) === kept
-      ? this.#known(row, options)
+    return row && this.#entries.get(id) === entries
+      ? this.#lookup(row, options)
       : undefined;
   }
 
@@ -81,45 +79,45 @@ export class KeptSnapshots {
     id: string,
     options: SnapshotOptions,
   ): Promise<StoredSnapshot | undefined> {
-    const row = await readDecidedRow(tx, id);
+    const row = await readDecisionRow(tx, id);
     if (!row) {
       return undefined;
     }
-    const known = this.#known(row, options);
-    if (known) {
-      return { ...known, ...(await readChanging(tx, known, options)) };
+    const lookup = this.#lookup(row, options);
+    if (lookup) {
+      return { ...lookup, ...(await readVolatile(tx, lookup, options)) };
     }
     const snapshot = await readSnapshot(tx, row, options);
-    this.#kept.delete(id);
+    this.#entries.delete(id);
     // Do not cache partial snapshots, whose freight depends on events, or
     // archived pipelines, whose revision is not incremented by policy changes.
     if (snapshot.isWhole && snapshot.summary.state !== 'Archived') {
-      this.#keep(id, versionOf(row, options), snapshot);
+      this.#store(id, versionOf(row, options), snapshot);
     }
     return snapshot;
   }
 
-  #known(
+  #lookup(
     row: DeclaredRow,
     options: SnapshotOptions,
   ): StoredSnapshot | undefined {
-    const known = this.#kept.get(row.id);
-    if (known?.version !== versionOf(row, options)) {
+    const lookup = this.#entries.get(row.id);
+    if (lookup?.version !== versionOf(row, options)) {
       return undefined;
     }
     return {
-      ...known.snapshot,
+      ...lookup.snapshot,
       summary: toSummary(row),
       wakeAt: toOptionalIso(row.wake_at) ?? null,
     };
   }
 
-  #keep(id: string, version: string, snapshot: StoredSnapshot) {
+  #store(id: string, version: string, snapshot: StoredSnapshot) {
     // Freeze the lists, so that modifying a shared snapshot throws.
     const lists = Object.values(snapshot).filter(Array.isArray);
     lists.forEach(list => Object.freeze(list));
     const size = Math.max(1, factsOf(snapshot, lists));
-    this.#kept.set(id, { version, snapshot }, { size });
+    this.#entries.set(id, { version, snapshot }, { size });
   }
 }
 
@@ -142,7 +140,7 @@ function factsOf({ freight, pipeline }: StoredSnapshot, lists: unknown[][]) {
 }
 
 /** Workers change running work without a new revision. */
-function isUnderWay({ promotions, tasks }: StoredSnapshot): boolean {
+function hasRunningWork({ promotions, tasks }: StoredSnapshot): boolean {
   return (
     promotions.some(({ phase }) => phase === 'Running') ||
     tasks.some(isUnfinished)
@@ -155,9 +153,9 @@ function mayBeExtended({ conditions }: StoredSnapshot): boolean {
 }
 
 /** Reads the data that can change without a new revision. */
-async function readChanging(
+async function readVolatile(
   tx: Knex,
-  known: StoredSnapshot,
+  lookup: StoredSnapshot,
   options: SnapshotOptions,
 ): Promise<
   Pick<
@@ -165,23 +163,23 @@ async function readChanging(
     'tasks' | 'asking' | 'conditions' | 'locks' | 'dependencies'
   >
 > {
-  const { pipelineId } = known;
+  const { pipelineId } = lookup;
   const { conditions } = TABLES;
-  const asked = { ...known, ...options };
-  const rows = await readTogether(tx, {
-    tasks: partOfTasks(tx, pipelineId),
-    ...partsOfAsking(tx, pipelineId),
+  const inputs = { ...lookup, ...options };
+  const rows = await readBatch(tx, {
+    tasks: selectTasks(tx, pipelineId),
+    ...selectOpenApprovalSteps(tx, pipelineId),
     conditions: conditions.of(tx, pipelineId),
-    locks: partOfAskedLocks(tx, pipelineId, asked),
+    locks: selectGateLocks(tx, pipelineId, inputs),
   });
   return {
     tasks: toTasks(rows.tasks),
     asking: [
-      ...toAsking('promotion', rows.askingPromotions),
-      ...toAsking('task', rows.askingTasks),
+      ...toApprovalSteps('promotion', rows.askingPromotions),
+      ...toApprovalSteps('task', rows.askingTasks),
     ],
     conditions: conditions.fromRows(rows.conditions),
     locks: toLocks(rows.locks),
-    dependencies: await dependenciesOf(tx, asked),
+    dependencies: await dependenciesOf(tx, inputs),
   };
 }

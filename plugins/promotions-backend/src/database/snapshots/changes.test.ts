@@ -10,31 +10,31 @@ import {
   promotion,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError } from '../Store';
 
 describeEachDatabase('changes', databases => {
   it('increment the revision and set the wake-up time', async () => {
     const { store, id, revision } = await storeWithPipeline(databases);
-    await write(store, id, 1, { wakeAt: at(60) }, when(1));
+    await writeChanges(store, id, 1, { wakeAt: at(60) }, when(1));
     expect(await revision()).toBe(2);
     expect(await store.nextWakeAt()).toBe(at(60));
-    await write(store, id, 2, {}, when(2));
+    await writeChanges(store, id, 2, {}, when(2));
     expect(await store.nextWakeAt()).toBe(at(60));
-    await write(store, id, 3, { wakeAt: null }, when(3));
+    await writeChanges(store, id, 3, { wakeAt: null }, when(3));
     expect(await store.nextWakeAt()).toBeUndefined();
     expect((await store.getPipeline(id))?.updatedAt).toBe(at(3));
   });
 
   it('are rejected if based on an older revision', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    await write(store, id, 1, {}, when(1));
+    await writeChanges(store, id, 1, {}, when(1));
     await expect(
-      write(store, id, 1, { freightCreated: [freight(1)] }, when(2)),
+      writeChanges(store, id, 1, { freightCreated: [freight(1)] }, when(2)),
     ).rejects.toThrow(RevisionConflictError);
     expect(await store.countFreight(id)).toBe(0);
-    await expect(write(store, 'nobody', 1, {}, when(2))).rejects.toThrow(
+    await expect(writeChanges(store, 'nobody', 1, {}, when(2))).rejects.toThrow(
       RevisionConflictError,
     );
   });

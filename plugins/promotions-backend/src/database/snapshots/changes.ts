@@ -5,7 +5,7 @@ import { isUniqueViolation } from '../sql/errors';
 import { settleEvents } from '../events/events';
 import { saveForgeReports } from '../forges/reports';
 import { saveFreight } from '../freight/freight';
-import { assertHeld, wakeSteps } from '../leases/leases';
+import { assertLeased, wakeSteps } from '../leases/leases';
 import { saveLocks } from '../gates/locks';
 import { writeOutbox } from '../outbox/outbox';
 import { PipelineRow } from '../pipelines/pipelines';
@@ -14,8 +14,8 @@ import { savePlanParts } from '../gates/planParts';
 import { replacePlans, savePromotions } from '../promotions/promotions';
 import { prune } from '../history/prune';
 import { toOptionalMillis } from '../sql/rows';
-import { insertingTogether } from '../sql/batchedInserts';
-import { saveKept } from '../sql/saveChanged';
+import { withBatchedInserts } from '../sql/batchedInserts';
+import { saveKeyedTables } from '../sql/saveChanged';
 import { saveStays } from '../stageRuns/stays';
 import { PipelineChanges, RevisionConflictError, WorkRef } from '../types';
 import { saveTasks } from '../stageRuns/tasks';
@@ -33,8 +33,6 @@ import { changesVersions } from '../conditions/watchRevision';
  * Unique indexes catch conflicts that the revision cannot, such as a promotion
  * with the same ID in another pipeline. Both cases throw the same error, and
  * the caller re-evaluates.
- *
- * @internal
  */
 export async function applyChanges(
   tx: Knex,
@@ -44,7 +42,7 @@ export async function applyChanges(
   now: Date,
 ): Promise<void> {
   const woken = await lockLinks(tx, id, changes);
-  const raised = await tx<PipelineRow>('pipelines')
+  const updated = await tx<PipelineRow>('pipelines')
     .where({ id, revision })
     .update({
       revision: revision + 1,
@@ -54,17 +52,17 @@ export async function applyChanges(
       }),
       ...(changes.wakeAt !== undefined && {
         wake_at: toOptionalMillis(changes.wakeAt),
-        ...restingColumns(changes),
+        ...expiryColumns(changes),
       }),
       // The pipeline wakes itself: another of its stages waits for what it
       // released.
       ...(woken.includes(id) && { wake_at: now.getTime() }),
     });
-  if (raised === 0) {
+  if (updated === 0) {
     throw conflict(id);
   }
   try {
-    await insertingTogether(tx, () => writeChanges(tx, id, changes, now));
+    await withBatchedInserts(tx, () => writeChanges(tx, id, changes, now));
     await prune(tx, id, changes, now);
     if (changes.forgeReports) {
       await saveForgeReports(tx, { id, revision }, changes.forgeReports);
@@ -77,16 +75,16 @@ export async function applyChanges(
     now,
     woken.filter(other => other !== id),
   );
-  const again = woken.includes(id) || isReached(changes.wakeAt, now);
+  const isDueAgain = woken.includes(id) || isReached(changes.wakeAt, now);
   const { stepsWoken = [] } = changes;
   markDue(tx, [
     ...(stepsWoken.length > 0 ? await wakeSteps(tx, id, stepsWoken) : []),
-    ...(again ? [{ kind: 'pipeline' as const, id }] : []),
-    ...workToLookAt(changes),
+    ...(isDueAgain ? [{ kind: 'pipeline' as const, id }] : []),
+    ...workToWake(changes),
   ]);
 }
 
-function restingColumns({ wakeAt, restsUntil }: PipelineChanges) {
+function expiryColumns({ wakeAt, restsUntil }: PipelineChanges) {
   return {
     expiry_at: restsUntil === undefined ? null : toOptionalMillis(wakeAt),
     rests_until: toOptionalMillis(restsUntil),
@@ -98,7 +96,7 @@ function isReached(instant: string | null | undefined, now: Date): boolean {
 }
 
 /** Returns the promotions and tasks that a worker must start or abort. */
-function workToLookAt({
+function workToWake({
   promotions = [],
   tasks = [],
 }: PipelineChanges): WorkRef[] {
@@ -131,11 +129,11 @@ async function writeChanges(
 ): Promise<void> {
   const { appended } = changes;
   if (changes.holder) {
-    await assertHeld(tx, changes.holder);
+    await assertLeased(tx, changes.holder);
   }
   await saveFreight(tx, id, changes.freight ?? []);
   await saveStays(tx, id, changes.stays ?? [], appended?.stays ?? [], now);
-  await saveKept(tx, id, changes);
+  await saveKeyedTables(tx, id, changes);
   await recordDeployments(tx, id, changes, now);
   await saveTasks(tx, id, changes.tasks ?? [], appended?.tasks ?? []);
   await savePromotions(
@@ -152,7 +150,9 @@ async function writeChanges(
   await settleEvents(tx, appended?.events ?? [], now);
   await appendTransitions(tx, id, appended?.transitions ?? [], now);
   const entries = await appendTimeline(tx, id, appended?.timeline ?? [], now);
-  const begun = (changes.waits ?? []).flatMap(({ after }) => after ?? []);
+  const startedWaits = (changes.waits ?? []).flatMap(
+    ({ after }) => after ?? [],
+  );
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
     after?.state === 'Succeeded' &&
     before?.state !== 'Succeeded' &&
@@ -160,13 +160,15 @@ async function writeChanges(
       ? after
       : [],
   );
-  await writeOutbox(tx, [{ pipelineId: id, entries, begun, released }], now);
+  await writeOutbox(
+    tx,
+    [{ pipelineId: id, entries, begun: startedWaits, released }],
+    now,
+  );
 }
 
-/** @internal */
 export function conflict(id: string, cause?: unknown): RevisionConflictError {
-  return new RevisionConflictError(
-    `Pipeline ${id} was changed concurrently.`,
-    { cause },
-  );
+  return new RevisionConflictError(`Pipeline ${id} was changed concurrently.`, {
+    cause,
+  });
 }

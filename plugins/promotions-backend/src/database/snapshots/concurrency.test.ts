@@ -7,12 +7,12 @@ import {
   promotion,
   storeWithPipeline,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { RevisionConflictError, Store } from '../Store';
 
 const REPLICAS = 4;
-const AT_ONCE = 20;
+const CONCURRENCY = 20;
 
 /*
  * Several replicas share one PostgreSQL database, each with its own
@@ -29,7 +29,7 @@ describePostgres('concurrent replicas', databases => {
     );
     const each = <T>(work: (store: Store, n: number) => Promise<T>) =>
       Promise.allSettled(
-        Array.from({ length: AT_ONCE }, (_, n) =>
+        Array.from({ length: CONCURRENCY }, (_, n) =>
           work(stores[n % REPLICAS], n),
         ),
       );
@@ -47,11 +47,11 @@ describePostgres('concurrent replicas', databases => {
     const { store, id, each, revision } = await replicas();
     const { won, errors } = outcome(
       await each((replica, n) =>
-        write(replica, id, 1, { freightCreated: [freight(n)] }, when(n)),
+        writeChanges(replica, id, 1, { freightCreated: [freight(n)] }, when(n)),
       ),
     );
     expect(won).toBe(1);
-    expect(errors).toHaveLength(AT_ONCE - 1);
+    expect(errors).toHaveLength(CONCURRENCY - 1);
     for (const error of errors) {
       expect(error).toBeInstanceOf(RevisionConflictError);
     }
@@ -65,7 +65,7 @@ describePostgres('concurrent replicas', databases => {
       for (;;) {
         const { revision } = (await replica.getPipeline(id))!;
         try {
-          return await write(
+          return await writeChanges(
             replica,
             id,
             revision,
@@ -79,7 +79,7 @@ describePostgres('concurrent replicas', databases => {
         }
       }
     });
-    expect(await store.countFreight(id)).toBe(AT_ONCE);
+    expect(await store.countFreight(id)).toBe(CONCURRENCY);
   });
 
   it('create only one promotion for a stage and freight', async () => {
@@ -87,7 +87,7 @@ describePostgres('concurrent replicas', databases => {
     await change({ freightCreated: [freight(1)] });
     const { won, errors } = outcome(
       await each(async (replica, n) =>
-        write(
+        writeChanges(
           replica,
           id,
           (await replica.getPipeline(id))!.revision,
@@ -131,7 +131,7 @@ describePostgres('concurrent replicas', databases => {
     const { store, id, each } = await replicas();
     const { revision } = (await store.getPipeline(id))!;
     const results = await each((replica, n) =>
-      replica.takeEvents(
+      replica.insertEvents(
         // Use both orders.
         (n % 2 ? [1, 2, 3] : [3, 2, 1]).map(number => pendingEvent(id, number)),
         when(1),
@@ -189,7 +189,7 @@ describePostgres('concurrent replicas', databases => {
           case 2:
             return replica.readSnapshot(id);
           default:
-            return write(
+            return writeChanges(
               replica,
               id,
               (await replica.getPipeline(id))!.revision,

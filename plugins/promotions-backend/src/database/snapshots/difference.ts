@@ -141,16 +141,16 @@ function staysOf(
 ): Stay[] {
   return freight.flatMap(({ id, origin, status }) =>
     Object.entries(status.currentlyIn).map(([stage, { since }]) => {
-      const shown = current.find(
+      const currentEntry = current.find(
         entry => entry.stage === stage && entry.freight === id,
       );
       return {
-        ...shown,
+        ...currentEntry,
         stage,
         origin,
         freight: id,
         since,
-        current: shown !== undefined,
+        current: currentEntry !== undefined,
       };
     }),
   );

@@ -24,7 +24,7 @@ import {
   target,
   task,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { freightNamedBy } from '../freight/freightRevisions';
 import { queriesOf } from '../__testUtils__/queries';
@@ -32,11 +32,11 @@ import { queriesOf } from '../__testUtils__/queries';
 /** Upper bound, regardless of pipeline size. */
 const MAX_QUERIES = 13;
 
-const ASKED = ['lock', 'dependency'] as const;
+const GATE_KINDS = ['lock', 'dependency'] as const;
 
 /** Gates that depend on other pipelines. */
 function gates(stageName: string): Gate[] {
-  return ASKED.map(kind =>
+  return GATE_KINDS.map(kind =>
     kind === 'lock'
       ? { kind, name: kind, lock: `lock-of-${stageName}` }
       : { kind, name: kind, relation: 'dependsOn', stage: stageName },
@@ -305,7 +305,7 @@ describeEachDatabase('a snapshot', databases => {
     const stop = new AbortController();
     const writer = (async () => {
       for (let n = 0; !stop.signal.aborted; n++) {
-        await write(
+        await writeChanges(
           store,
           id,
           await revision(),

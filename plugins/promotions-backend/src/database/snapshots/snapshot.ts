@@ -1,18 +1,18 @@
 import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { inTurns } from '../../lib/inTurns';
-import { partsOfStatus, toWithStatus } from '../freight/freightStatus';
+import { runInSlices } from '../../lib/timeSlices';
+import { selectStatus, toWithStatus } from '../freight/freightStatus';
 import {
-  partOfEnvironments,
+  selectEnvironments,
   toEnvironments,
 } from '../administration/environments';
 import {
   freightOfEvents,
-  partOfEvents,
+  selectPendingEvents,
   toPendingEvents,
 } from '../events/events';
-import { partOfFreezes, toFreezes } from '../administration/freezes';
-import { partOfOverrides } from '../gates/overrides';
+import { selectFreezes, toFreezes } from '../administration/freezes';
+import { selectOverrides } from '../gates/overrides';
 import {
   PipelineRow,
   SUMMARY_COLUMNS,
@@ -20,42 +20,42 @@ import {
 } from '../pipelines/pipelines';
 import { readPlanParts } from '../gates/planParts';
 import { toLocks } from '../gates/locks';
-import { partOfPolicies, toPolicies } from '../administration/policies';
+import { selectPolicies, toPolicies } from '../administration/policies';
 import { readPromotedRevisions } from '../promotions/promotedRevisions';
 import { fromJson, toOptionalIso } from '../sql/rows';
-import { partOfRuns, toRuns } from '../stageRuns/runs';
+import { selectRuns, toRuns } from '../stageRuns/runs';
 import {
-  partOfCurrent,
-  partOfEarlierStays,
+  selectCurrent,
+  selectEarlierStays,
   toCurrent,
   toEarlierStays,
 } from '../stageRuns/stays';
 import {
-  partOfNewest,
-  partOfPassed,
+  selectNewestFreight,
+  selectPassedFreight,
   toSnapshotFreight,
 } from './snapshotFreight';
-import { dependenciesOf, partOfAskedLocks } from './snapshotDependencies';
+import { dependenciesOf, selectGateLocks } from './snapshotDependencies';
 import {
-  partOfEnded,
-  partOfInFlight,
+  selectFinished,
+  selectInFlight,
   readEarlierReleases,
-  toEnded,
+  toFinished,
 } from './snapshotPromotions';
 import { StoredSnapshot, WatchedSnapshot } from '../types';
-import { partOfAsking, toAsking } from '../promotions/steps';
+import { selectApprovalSteps, toApprovalSteps } from '../promotions/steps';
 import { FACT_NAMES, FactName, Facts, TABLES } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
-import { partOfTasks, TASK_IS_OPEN, toTasks } from '../stageRuns/tasks';
-import { Part, readTogether } from '../sql/batchedReads';
+import { selectTasks, TASK_IS_OPEN, toTasks } from '../stageRuns/tasks';
+import { Selection, readBatch } from '../sql/batchedReads';
 import { WATCH_REVISION } from '../conditions/watchRevision';
 
 /**
  * The columns that decisions need. Excludes the document source, which is
  * large.
  */
-const DECIDED_COLUMNS = [
+const DECISION_COLUMNS = [
   ...SUMMARY_COLUMNS,
   'document',
   'entity',
@@ -65,16 +65,11 @@ const DECIDED_COLUMNS = [
   'unchecked',
 ] as const;
 
-type DecidedRow = Pick<PipelineRow, (typeof DECIDED_COLUMNS)[number]>;
+type DecisionRow = Pick<PipelineRow, (typeof DECISION_COLUMNS)[number]>;
 
-/**
- * The row of a pipeline that has a valid document.
- *
- * @internal
- */
-export type DeclaredRow = DecidedRow & { document: string };
+/** The row of a pipeline that has a valid document. */
+export type DeclaredRow = DecisionRow & { document: string };
 
-/** @internal */
 export interface SnapshotOptions {
   freightLimit: number;
   freight?: string[];
@@ -84,26 +79,21 @@ export interface SnapshotOptions {
   withLeft?: boolean;
 }
 
-/**
- * Returns undefined if the pipeline never had a valid document.
- *
- * @internal
- */
-export async function readDecidedRow(
+/** Returns undefined if the pipeline never had a valid document. */
+export async function readDecisionRow(
   tx: Knex,
   id: string,
 ): Promise<DeclaredRow | undefined> {
   const row = await tx<PipelineRow>('pipelines')
     .where({ id })
-    .first<DecidedRow | undefined>(DECIDED_COLUMNS);
+    .first<DecisionRow | undefined>(DECISION_COLUMNS);
   return row && isDeclared(row) ? row : undefined;
 }
 
-function isDeclared(row: DecidedRow): row is DeclaredRow {
+function isDeclared(row: DecisionRow): row is DeclaredRow {
   return row.document !== null;
 }
 
-/** @internal */
 export async function readSnapshot(
   tx: Knex,
   row: DeclaredRow,
@@ -112,16 +102,16 @@ export async function readSnapshot(
   const { id } = row;
   const pipeline = fromJson<Pipeline>(row.document);
   const stages = pipeline.stages.map(stage => stage.name);
-  const first = await readTogether(tx, {
-    current: partOfCurrent(tx, id),
-    events: partOfEvents(tx, id),
-    inFlight: partOfInFlight(tx, id),
+  const first = await readBatch(tx, {
+    current: selectCurrent(tx, id),
+    events: selectPendingEvents(tx, id),
+    inFlight: selectInFlight(tx, id),
     targets: TABLES.targets.of(tx, id),
-    passed: partOfPassed(tx, id, pipeline),
-    policies: partOfPolicies(tx),
-    freezes: partOfFreezes(tx),
-    environments: partOfEnvironments(tx),
-    newest: partOfNewest(tx, id, options.freightLimit),
+    passed: selectPassedFreight(tx, id, pipeline),
+    policies: selectPolicies(tx),
+    freezes: selectFreezes(tx),
+    environments: selectEnvironments(tx),
+    newest: selectNewestFreight(tx, id, options.freightLimit),
   });
   const current = toCurrent(first.current);
   const events = toPendingEvents(first.events);
@@ -156,16 +146,22 @@ export async function readSnapshot(
     options.freight?.filter(name => name !== ''),
   );
   // No filter is needed if the snapshot has all freight.
-  const shown = whole ? undefined : freight.map(one => one.id);
+  const freightIds = whole ? undefined : freight.map(one => one.id);
   const policies = toPolicies(first.policies);
   const entity = fromJson<Record<string, unknown>>(row.entity);
-  const asked = { ...options, pipeline, entity, policies };
-  const rows = await readTogether(tx, {
-    ...partsOf(tx, row, shown),
-    runs: partOfRuns(tx, id, stages, shown),
-    tasks: partOfTasks(tx, id),
-    ended: partOfEnded(tx, id, stages, shown, pipeline.origins.length > 1),
-    earlierStays: partOfEarlierStays(tx, id, [
+  const gateInputs = { ...options, pipeline, entity, policies };
+  const rows = await readBatch(tx, {
+    ...selectDetails(tx, row, freightIds),
+    runs: selectRuns(tx, id, stages, freightIds),
+    tasks: selectTasks(tx, id),
+    ended: selectFinished(
+      tx,
+      id,
+      stages,
+      freightIds,
+      pipeline.origins.length > 1,
+    ),
+    earlierStays: selectEarlierStays(tx, id, [
       ...current,
       ...inFlight.flatMap(promotion =>
         promotion.freight.map(one => ({
@@ -174,9 +170,9 @@ export async function readSnapshot(
         })),
       ),
     ]),
-    locks: partOfAskedLocks(tx, id, asked),
+    locks: selectGateLocks(tx, id, gateInputs),
   });
-  const facts = await inTurns(toFacts(rows));
+  const facts = await runInSlices(toFacts(rows));
   return {
     summary: toSummary(row),
     wakeAt: toOptionalIso(row.wake_at) ?? null,
@@ -191,7 +187,7 @@ export async function readSnapshot(
     ...(row.unchecked && { unchecked: true }),
     pipeline,
     entity,
-    freight: await inTurns(toWithStatus(freight, rows)),
+    freight: await runInSlices(toWithStatus(freight, rows)),
     current,
     earlierStays: toEarlierStays(rows.earlierStays),
     runs: toRuns(rows.runs),
@@ -200,14 +196,14 @@ export async function readSnapshot(
     targets,
     ...facts,
     ...(await readPlanParts(tx, id, [...facts.approvals, ...facts.overrides])),
-    promotions: [...inFlight, ...toEnded(rows.ended)],
+    promotions: [...inFlight, ...toFinished(rows.ended)],
     ...(left && { left }),
     asking: [
-      ...toAsking('promotion', rows.askingPromotions),
-      ...toAsking('task', rows.askingTasks),
+      ...toApprovalSteps('promotion', rows.askingPromotions),
+      ...toApprovalSteps('task', rows.askingTasks),
     ],
     locks: toLocks(rows.locks),
-    dependencies: await dependenciesOf(tx, asked),
+    dependencies: await dependenciesOf(tx, gateInputs),
     policies,
     allFreezes: toFreezes(first.freezes),
     environments: toEnvironments(first.environments),
@@ -220,11 +216,7 @@ type WatchedRow = Pick<PipelineRow, 'entity_ref' | 'document' | 'entity'> & {
   watch_revision: number;
 };
 
-/**
- * Reads the data needed to probe a pipeline's conditions.
- *
- * @internal
- */
+/** Reads the data needed to probe a pipeline's conditions. */
 export async function readWatched(
   tx: Knex,
   id: string,
@@ -242,9 +234,9 @@ export async function readWatched(
   }
   const { columns, rows: allRuns } = TABLES.runs.of(tx, id);
   const freight = TABLES.freight.of(tx, id);
-  const currentIds = partOfCurrent(tx, id).rows.select('freight_id');
-  const rows = await readTogether(tx, {
-    current: partOfCurrent(tx, id),
+  const currentIds = selectCurrent(tx, id).rows.select('freight_id');
+  const rows = await readBatch(tx, {
+    current: selectCurrent(tx, id),
     freight: { ...freight, rows: freight.rows.whereIn('id', currentIds) },
     targets: TABLES.targets.of(tx, id),
     conditions: TABLES.conditions.of(tx, id),
@@ -265,25 +257,25 @@ export async function readWatched(
 }
 
 /** Selects data that is small in most pipelines. */
-function partsOf(tx: Knex, row: DecidedRow, shown: string[] | undefined) {
+function selectDetails(
+  tx: Knex,
+  row: DecisionRow,
+  freightIds: string[] | undefined,
+) {
   const { id } = row;
   return {
-    ...partsOfStatus(tx, id, shown),
-    ...partsOfFacts(tx, id, shown),
-    overrides: partOfOverrides(tx, row, shown),
+    ...selectStatus(tx, id, freightIds),
+    ...selectFacts(tx, id, freightIds),
+    overrides: selectOverrides(tx, row, freightIds),
     waits: TABLES.waits.of(tx, id),
-    ...partsOfAsking(tx, id),
+    ...selectOpenApprovalSteps(tx, id),
   };
 }
 
-/**
- * Selects the steps that are waiting for approval.
- *
- * @internal
- */
-export function partsOfAsking(tx: Knex, id: string) {
+/** Selects the steps that are waiting for approval. */
+export function selectOpenApprovalSteps(tx: Knex, id: string) {
   return {
-    askingPromotions: partOfAsking(
+    askingPromotions: selectApprovalSteps(
       tx,
       'promotion',
       tx('promotions')
@@ -291,7 +283,7 @@ export function partsOfAsking(tx: Knex, id: string) {
         .whereRaw("phase = 'Running'")
         .select('id'),
     ),
-    askingTasks: partOfAsking(
+    askingTasks: selectApprovalSteps(
       tx,
       'task',
       tx('tasks')
@@ -302,19 +294,19 @@ export function partsOfAsking(tx: Knex, id: string) {
   };
 }
 
-function partsOfFacts(tx: Knex, id: string, shown: string[] | undefined) {
+function selectFacts(tx: Knex, id: string, freightIds: string[] | undefined) {
   const parts = FACT_NAMES.map(name => {
     const table = TABLES[name];
     const isOfFreight = table.keyColumns.includes('freight_id');
-    return [name, table.of(tx, id, isOfFreight ? shown : undefined)];
+    return [name, table.of(tx, id, isOfFreight ? freightIds : undefined)];
   });
-  return Object.fromEntries(parts) as Record<FactName, Part<Row>>;
+  return Object.fromEntries(parts) as Record<FactName, Selection<Row>>;
 }
 
 function* toFacts(rows: Record<FactName, Row[]>): Generator<void, Facts> {
   const facts: Partial<Record<FactName, object[]>> = {};
   for (const name of FACT_NAMES) {
-    facts[name] = yield* TABLES[name].fromRowsInTurn(rows[name]);
+    facts[name] = yield* TABLES[name].fromRowsInSlices(rows[name]);
   }
   return facts as Facts;
 }

@@ -5,17 +5,21 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { readDependencies } from '../pipelines/dependencies';
-import { partOfLocks } from '../gates/locks';
-import { Part } from '../sql/batchedReads';
+import { selectLocks } from '../gates/locks';
+import { Selection } from '../sql/batchedReads';
 import { StoredSnapshot } from '../types';
 import { Row } from '../tables/Table';
 
 /** The sources of gates: the document, policies and the configuration. */
-interface Asking extends Pick<StoredSnapshot, 'pipeline' | 'policies'> {
+interface GateSources extends Pick<StoredSnapshot, 'pipeline' | 'policies'> {
   administrationGates?: Gate[];
 }
 
-function gatesOf({ pipeline, policies, administrationGates = [] }: Asking) {
+function gatesOf({
+  pipeline,
+  policies,
+  administrationGates = [],
+}: GateSources) {
   return [
     ...pipeline.stages.flatMap(stage => stage.gates),
     ...policies.flatMap(policy => policy.gates),
@@ -23,44 +27,32 @@ function gatesOf({ pipeline, policies, administrationGates = [] }: Asking) {
   ];
 }
 
-/**
- * Whether any gate depends on other pipelines.
- *
- * @internal
- */
-export function asksOthers(asking: Asking): boolean {
-  return gatesOf(asking).some(gate => isLock(gate) || isDependency(gate));
+/** Whether any gate depends on other pipelines. */
+export function dependsOnOtherPipelines(sources: GateSources): boolean {
+  return gatesOf(sources).some(gate => isLock(gate) || isDependency(gate));
 }
 
-/**
- * Selects the locks that the gates refer to.
- *
- * @internal
- */
-export function partOfAskedLocks(
+/** Selects the locks that the gates refer to. */
+export function selectGateLocks(
   tx: Knex,
   pipelineId: string,
-  asking: Asking,
-): Part<Row> {
-  const names = gatesOf(asking)
+  sources: GateSources,
+): Selection<Row> {
+  const names = gatesOf(sources)
     .filter(isLock)
     .map(({ lock }) => lock);
-  return partOfLocks(tx, pipelineId, names);
+  return selectLocks(tx, pipelineId, names);
 }
 
-/**
- * Reads the stages of other pipelines that the gates depend on.
- *
- * @internal
- */
+/** Reads the stages of other pipelines that the gates depend on. */
 export function dependenciesOf(
   tx: Knex,
-  asking: Asking & Pick<StoredSnapshot, 'entity'>,
+  sources: GateSources & Pick<StoredSnapshot, 'entity'>,
 ): Promise<StoredSnapshot['dependencies']> {
   return readDependencies(
     tx,
-    asking.entity,
-    gatesOf(asking).filter(isDependency),
+    sources.entity,
+    gatesOf(sources).filter(isDependency),
   );
 }
 

@@ -4,20 +4,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { isControlFlow } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { keyIn } from '../sql/dialect';
 import { NEWEST_FIRST, newestFreight, toFreight } from '../freight/freight';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 import { TABLES } from '../tables';
 import { freight } from '../tables/freight';
 import { Row } from '../tables/Table';
 
-/** @internal */
-export function partOfNewest(
+export function selectNewestFreight(
   tx: Knex,
   pipelineId: string,
   limit: number,
-): Part<Row> {
+): Selection<Row> {
   const columns = [...freight.columns, 'sort_key'];
   const newest = newestFreight(tx, pipelineId, limit)
     .select(columns)
@@ -32,8 +31,6 @@ export function partOfNewest(
  *
  * @param always - returns the IDs of required freight
  * @param names - IDs or aliases of requested freight
- *
- * @internal
  */
 export async function toSnapshotFreight(
   tx: Knex,
@@ -44,9 +41,9 @@ export async function toSnapshotFreight(
   names: string[] = [],
 ): Promise<{ freight: Freight[]; whole: boolean }> {
   const whole = found.length < limit;
-  const known = new Set(found.map(row => row.id));
+  const loadedIds = new Set(found.map(row => row.id));
   const wanted = whole ? [] : [...(await always()), ...names];
-  const missing = wanted.filter(name => !known.has(name));
+  const missing = wanted.filter(name => !loadedIds.has(name));
   const older =
     missing.length === 0
       ? []
@@ -61,9 +58,9 @@ export async function toSnapshotFreight(
           .select('*');
   const newest = sortedBy(found, ['sort_key', 'id']).reverse();
   return {
-    freight: await inTurns(
-      eachInTurn(
-        [...newest, ...older.filter(({ id }) => !known.has(id))],
+    freight: await runInSlices(
+      mapInSlices(
+        [...newest, ...older.filter(({ id }) => !loadedIds.has(id))],
         toFreight,
       ),
     ),
@@ -74,14 +71,12 @@ export async function toSnapshotFreight(
 /**
  * Selects freight that passed through a stage while it was a control-flow
  * stage. The stage now has steps, so the next promotion ends those stays.
- *
- * @internal
  */
-export function partOfPassed(
+export function selectPassedFreight(
   tx: Knex,
   pipelineId: string,
   { stages }: Pipeline,
-): Part<Row> {
+): Selection<Row> {
   const running = stages.filter(stage => !isControlFlow(stage));
   return {
     columns: ['freight_id'],

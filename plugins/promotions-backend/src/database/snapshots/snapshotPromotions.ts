@@ -2,21 +2,20 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn, tableOfKeys } from '../sql/dialect';
 import { IS_SET } from '../promotions/promotions';
-import { Part } from '../sql/batchedReads';
+import { Selection } from '../sql/batchedReads';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 
 const IN_FLIGHT = "phase in ('Pending', 'Running')";
-const ENDED = "phase not in ('Pending', 'Running')";
-const ENDED_ROLLBACK = `${ENDED} and rollback_of is not null`;
+const FINISHED = "phase not in ('Pending', 'Running')";
+const FINISHED_ROLLBACK = `${FINISHED} and rollback_of is not null`;
 const SUCCEEDED = "phase = 'Succeeded'";
 const INTERRUPTED = 'desired_state is not null';
 
 /** Number of earlier releases of each stage that a snapshot always has. */
 const EARLIER_RELEASES = 3;
 
-/** @internal */
-export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
+export function selectInFlight(tx: Knex, pipelineId: string): Selection<Row> {
   const { columns, rows } = promotions.of(tx, pipelineId);
   return { columns, rows: rows.whereRaw(IN_FLIGHT) };
 }
@@ -27,19 +26,17 @@ export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
  * success. Per stage and freight (the given freight, or all): the latest. Sets
  * cannot be looked up by member, so the latest sets are read, as many as there
  * is freight.
- *
- * @internal
  */
-export function partOfEnded(
+export function selectFinished(
   tx: Knex,
   pipelineId: string,
   stages: string[],
   freight: string[] | undefined,
   mayHaveSets = false,
-): Part<Row> {
+): Selection<Row> {
   const ofEachFreight = tx('promotions')
     .where({ pipeline_id: pipelineId })
-    .whereRaw(ENDED)
+    .whereRaw(FINISHED)
     .groupBy('stage', 'freight_key')
     .max({ id: 'id' })
     .as('of_each_freight');
@@ -53,7 +50,7 @@ export function partOfEnded(
             .from(
               tx('promotions')
                 .where({ pipeline_id: pipelineId })
-                .whereRaw(`${ENDED} and ${IS_SET}`)
+                .whereRaw(`${FINISHED} and ${IS_SET}`)
                 .orderBy('id', 'desc')
                 .limit(freight.length * stages.length)
                 .select('id')
@@ -83,8 +80,8 @@ export function partOfEnded(
         .from(ofEachFreight)
         .select('id')
         .union([
-          ofEachStage(ENDED),
-          ofEachStage(ENDED_ROLLBACK),
+          ofEachStage(FINISHED),
+          ofEachStage(FINISHED_ROLLBACK),
           ofEachStage(INTERRUPTED),
           ofEachStage(SUCCEEDED),
           ...sets,
@@ -93,20 +90,14 @@ export function partOfEnded(
   };
 }
 
-/**
- * Converts rows and sorts them, newest first.
- *
- * @internal
- */
-export function toEnded(rows: Row[]): Promotion[] {
+/** Converts rows and sorts them, newest first. */
+export function toFinished(rows: Row[]): Promotion[] {
   return promotions.fromRows(rows).reverse();
 }
 
 /**
  * Returns the ids of the freight that each stage received before its latest
  * promotion, so that it can be rolled back however old that freight is.
- *
- * @internal
  */
 export async function readEarlierReleases(
   tx: Knex,

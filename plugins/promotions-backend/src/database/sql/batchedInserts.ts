@@ -2,44 +2,41 @@ import { Knex } from 'knex';
 import { isPostgres } from './dialect';
 
 /** Buffered inserts per transaction. */
-const waiting = new WeakMap<Knex, Knex.QueryBuilder[]>();
+const buffers = new WeakMap<Knex, Knex.QueryBuilder[]>();
 
 /** PostgreSQL allows 65,535 parameters per statement. */
-const MOST_VALUES = 30_000;
+const MAX_PARAMETERS = 30_000;
 
 /**
  * Buffers the inserts that `work` makes through {@link queueInsert}, and sends
  * them when it returns. On PostgreSQL they become one statement, because a
  * round trip costs more than a row. Until then the rows are not visible, even
  * to `work`.
- *
- * @internal
  */
-export async function insertingTogether<T>(
+export async function withBatchedInserts<T>(
   tx: Knex,
   work: () => Promise<T>,
 ): Promise<T> {
   const inserts: Knex.QueryBuilder[] = [];
-  waiting.set(tx, inserts);
+  buffers.set(tx, inserts);
   let result: T;
   try {
     result = await work();
   } finally {
-    waiting.delete(tx);
+    buffers.delete(tx);
   }
   await (isPostgres(tx) ? sendAsOne(tx, inserts) : sendEach(inserts));
   return result;
 }
 
-/**
- * Runs an insert, or buffers it inside {@link withBatchedInserts}.
- *
- * @internal
- */
-export async function add(tx: Knex, insert: Knex.QueryBuilder): Promise<void> {
-  const others = waiting.get(tx);
-  if (others) {
-    others.push(insert);
+/** Runs an insert, or buffers it inside {@link withBatchedInserts}. */
+export async function queueInsert(
+  tx: Knex,
+  insert: Knex.QueryBuilder,
+): Promise<void> {
+  const buffer = buffers.get(tx);
+  if (buffer) {
+    buffer.push(insert);
   } else {
     await insert;
   }
@@ -71,7 +68,7 @@ async function sendAsOne(
   };
   for (const insert of inserts) {
     const part = insert.toSQL();
-    if (values + part.bindings.length > MOST_VALUES) {
+    if (values + part.bindings.length > MAX_PARAMETERS) {
       await send();
     }
     parts.push(part);

@@ -1,46 +1,38 @@
 import { Knex } from 'knex';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { isPostgres } from './dialect';
 import { manyRows } from './manyRows';
 import { preparedRows } from './preparedStatements';
 
-interface AnyPart {
+interface AnySelection {
   columns: readonly string[];
   /** A query without columns or ordering. */
   rows: Knex.QueryBuilder;
 }
 
-/**
- * A selection of rows and columns from one table, for `readBatch`.
- *
- * @internal
- */
-export interface Part<Row> extends AnyPart {
+/** A selection of rows and columns from one table, for `readBatch`. */
+export interface Selection<Row> extends AnySelection {
   columns: ReadonlyArray<keyof Row & string>;
 }
 
-/**
- * A row without its pipeline ID.
- *
- * @internal
- */
-export type Within<Row> = Omit<Row, 'pipeline_id'>;
+/** A row without its pipeline ID. */
+export type WithoutPipelineId<Row> = Omit<Row, 'pipeline_id'>;
 
 type RowsOf<Parts> = {
-  [Name in keyof Parts]: Parts[Name] extends Part<infer Row> ? Row[] : never;
+  [Name in keyof Parts]: Parts[Name] extends Selection<infer Row>
+    ? Row[]
+    : never;
 };
 
 /**
  * Reads several selections in one query, because round trips dominate the cost
  * of small reads. Rows are unordered and transferred as JSON, so numbers are
  * numbers on both databases.
- *
- * @internal
  */
-export async function readTogether<
-  Parts extends { [Name in keyof Parts]: AnyPart },
+export async function readBatch<
+  Parts extends { [Name in keyof Parts]: AnySelection },
 >(tx: Knex, parts: Parts): Promise<RowsOf<Parts>> {
-  const named: Array<[string, AnyPart]> = Object.entries(parts);
+  const named: Array<[string, AnySelection]> = Object.entries(parts);
   const [first, ...rest] = named.map(([name, { columns, rows }]) =>
     tx
       .from(rows.select(tx.raw(namesOf(columns))).as('part'))
@@ -54,8 +46,8 @@ export async function readTogether<
     tx,
     first.unionAll(rest),
   );
-  await inTurns(
-    eachInTurn(all, ({ name, content }) =>
+  await runInSlices(
+    mapInSlices(all, ({ name, content }) =>
       found[name].push(JSON.parse(content)),
     ),
   );
@@ -80,11 +72,7 @@ function asJson(tx: Knex, columns: readonly string[]): Knex.Raw {
   );
 }
 
-/**
- * Returns a copy sorted ascending by the columns, in order of precedence.
- *
- * @internal
- */
+/** Returns a copy sorted ascending by the columns, in order of precedence. */
 export function sortedBy<Row extends object>(
   rows: Row[],
   columns: ReadonlyArray<keyof Row>,

@@ -3,12 +3,9 @@ import { Knex } from 'knex';
 /**
  * Knex option that writes a constant `LIMIT` into the SQL. With a bound limit,
  * SQLite plans the whole statement again when it executes it.
- *
- * @internal
  */
 export const INLINE_LIMIT = { skipBinding: true };
 
-/** @internal */
 export function isPostgres(knex: Knex): boolean {
   return String(knex.client.config.client).includes('pg');
 }
@@ -26,8 +23,6 @@ export function assertSupported(knex: Knex): void {
 /**
  * SQL condition: the column is one of the keys. Uses a single parameter,
  * whereas `in (…)` needs one per key.
- *
- * @internal
  */
 export function keyIn(knex: Knex, column: string, keys: string[]): Knex.Raw {
   return isPostgres(knex)
@@ -38,11 +33,7 @@ export function keyIn(knex: Knex, column: string, keys: string[]): Knex.Raw {
       ]);
 }
 
-/**
- * A joinable table of the keys, with the single column `value`.
- *
- * @internal
- */
+/** A joinable table of the keys, with the single column `value`. */
 export function tableOfKeys(
   knex: Knex,
   alias: string,
@@ -53,25 +44,17 @@ export function tableOfKeys(
     : knex.raw('json_each(?) as ??', [JSON.stringify(keys), alias]);
 }
 
-/**
- * Runs raw SQL and returns its rows on either database.
- *
- * @internal
- */
+/** Runs raw SQL and returns its rows on either database. */
 export async function rowsOf<Row>(
   knex: Knex,
   sql: string,
   bindings: readonly Knex.RawBinding[],
 ): Promise<Row[]> {
-  const answer = await knex.raw(sql, bindings);
-  return isPostgres(knex) ? answer.rows : answer;
+  const result = await knex.raw(sql, bindings);
+  return isPostgres(knex) ? result.rows : result;
 }
 
-/**
- * A joinable table of text values. Each row must have one value per column.
- *
- * @internal
- */
+/** A joinable table of text values. Each row must have one value per column. */
 export function tableOfRows(
   knex: Knex,
   alias: string,

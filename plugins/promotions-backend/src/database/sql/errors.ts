@@ -32,7 +32,6 @@ function codeOf(error: unknown): string | undefined {
   return typeof code === 'string' ? code : undefined;
 }
 
-/** @internal */
 export function isUniqueViolation(error: unknown): boolean {
   return UNIQUE_VIOLATIONS.has(codeOf(error) ?? '');
 }
@@ -40,8 +39,6 @@ export function isUniqueViolation(error: unknown): boolean {
 /**
  * Whether the transaction was aborted in favor of a concurrent one, so that a
  * retry may succeed.
- *
- * @internal
  */
 export function isLostRace(error: unknown): boolean {
   return LOST_RACES.has(codeOf(error) ?? '');
@@ -50,8 +47,6 @@ export function isLostRace(error: unknown): boolean {
 /**
  * Maps values that cannot be stored to `InputError`, and foreign key violations
  * to `ConflictError`.
- *
- * @internal
  */
 export function toStoreError(error: unknown): unknown {
   const code = codeOf(error) ?? '';
@@ -65,7 +60,6 @@ export function toStoreError(error: unknown): unknown {
   return message ? new InputError(message, error) : error;
 }
 
-/** @internal */
 export function leaseLost(
   id: string,
   kind: WorkRef['kind'] = 'promotion',

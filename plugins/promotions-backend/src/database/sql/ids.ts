@@ -5,8 +5,6 @@ const next = monotonicFactory();
 /**
  * Returns a ULID that is monotonic within this process, even in the same
  * millisecond or if the clock goes back.
- *
- * @internal
  */
 export function newId(now: Date): string {
   return next(now.getTime());

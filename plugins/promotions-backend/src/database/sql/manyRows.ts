@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { inTurns } from '../../lib/inTurns';
+import { runInSlices } from '../../lib/timeSlices';
 
 /** The subset of a better-sqlite3 statement that is used here. */
 interface Statement<Row> {
@@ -10,8 +10,6 @@ interface Statement<Row> {
  * Reads a potentially large result. SQLite is synchronous, so rows are fetched
  * one by one while yielding to the event loop. That occupies the connection, so
  * it is only done in a transaction.
- *
- * @internal
  */
 export async function manyRows<Row>(
   tx: Knex,
@@ -25,10 +23,10 @@ export async function manyRows<Row>(
   const connection = await client.acquireConnection();
   client.emit('query', { sql, bindings });
   const statement: Statement<Row> = connection.prepare(sql);
-  return inTurns(collected(statement.iterate(...bindings)));
+  return runInSlices(collect(statement.iterate(...bindings)));
 }
 
-function* collected<Row>(rows: Iterable<Row>): Generator<void, Row[]> {
+function* collect<Row>(rows: Iterable<Row>): Generator<void, Row[]> {
   const all: Row[] = [];
   for (const row of rows) {
     all.push(row);

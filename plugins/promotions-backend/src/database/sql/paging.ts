@@ -8,8 +8,6 @@ export type SortKey = Array<string | number>;
  * Parses a cursor from `toPage` and checks the types of its key.
  *
  * @throws InputError if the cursor is invalid
- *
- * @internal
  */
 export function fromCursor<K extends Array<'string' | 'number'>>(
   cursor: string,
@@ -40,7 +38,6 @@ function parse(cursor: string): unknown {
   }
 }
 
-/** @internal */
 export function toCursor(key: SortKey): string {
   return Buffer.from(JSON.stringify(key)).toString('base64url');
 }
@@ -48,8 +45,6 @@ export function toCursor(key: SortKey): string {
 /**
  * Builds a page from up to `limit + 1` rows. The extra row indicates that there
  * is a next page.
- *
- * @internal
  */
 export function toPage<Row, T>(options: {
   rows: Row[];
@@ -58,12 +53,12 @@ export function toPage<Row, T>(options: {
   items: (rows: Row[]) => T[];
 }): Page<T> {
   const { rows, limit, key } = options;
-  const shown = rows.slice(0, limit);
-  const items = options.items(shown);
+  const pageRows = rows.slice(0, limit);
+  const items = options.items(pageRows);
   if (rows.length <= limit || limit < 1) {
     return { items };
   }
-  const last = key(shown[shown.length - 1]);
+  const last = key(pageRows[pageRows.length - 1]);
   return {
     items,
     nextCursor: toCursor(last),

@@ -8,18 +8,14 @@ const preparing = new WeakSet<Knex>();
  * Enables prepared statements for reads in this transaction, so that PostgreSQL
  * can reuse plans. Planning a long query takes several times as long as running
  * it.
- *
- * @internal
  */
-export function prepareWithin(tx: Knex): void {
+export function enablePreparedStatements(tx: Knex): void {
   preparing.add(tx);
 }
 
 /**
  * Runs a PostgreSQL query as a prepared statement, if enabled. The SQL text
  * must have few variants.
- *
- * @internal
  */
 export async function preparedRows<Row>(
   tx: Knex,
@@ -30,10 +26,10 @@ export async function preparedRows<Row>(
   }
   const { sql, bindings } = query.toSQL();
   const name = createHash('sha1').update(sql).digest('hex');
-  const answer = await tx
+  const result = await tx
     .raw(sql, bindings as Knex.RawBinding[])
     .options({ name: `promotions_${name}` });
-  return answer.rows;
+  return result.rows;
 }
 
 /** Invalid statement name, and duplicate prepared statement. */
@@ -42,8 +38,6 @@ const NOT_PREPARED = ['26000', '42P05'];
 /**
  * Behind a connection pooler, the next transaction may use a connection with
  * different prepared statements.
- *
- * @internal
  */
 export function isNotPrepared(error: unknown): boolean {
   return NOT_PREPARED.includes((error as { code?: string }).code ?? '');

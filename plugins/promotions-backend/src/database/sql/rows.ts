@@ -3,11 +3,7 @@ import { InputError } from '@backstage/errors';
 /** A bigint column. PostgreSQL returns it as a string. */
 export type Millis = number | string;
 
-/**
- * Converts an ISO 8601 timestamp to epoch milliseconds.
- *
- * @internal
- */
+/** Converts an ISO 8601 timestamp to epoch milliseconds. */
 export function toMillis(iso: string): number {
   const millis = Date.parse(iso);
   if (Number.isNaN(millis)) {
@@ -16,55 +12,40 @@ export function toMillis(iso: string): number {
   return millis;
 }
 
-/** @internal */
 export function toOptionalMillis(iso: string | null | undefined) {
   return iso === null || iso === undefined ? null : toMillis(iso);
 }
 
-/**
- * Converts epoch milliseconds to an ISO 8601 timestamp.
- *
- * @internal
- */
+/** Converts epoch milliseconds to an ISO 8601 timestamp. */
 export function toIso(millis: Millis): string {
   return new Date(Number(millis)).toISOString();
 }
 
-/** @internal */
 export function toOptionalIso(millis: Millis | null): string | undefined {
   return millis === null ? undefined : toIso(millis);
 }
 
-/** @internal */
 export function toJson(value: unknown): string {
   return JSON.stringify(value);
 }
 
-/** @internal */
 export function toOptionalJson(value: unknown): string | null {
   return value === undefined ? null : JSON.stringify(value);
 }
 
-/** @internal */
 export function fromJson<T>(json: string): T {
   return JSON.parse(json) as T;
 }
 
-/** @internal */
 export function fromOptionalJson<T>(json: string | null): T | undefined {
   return json === null ? undefined : fromJson<T>(json);
 }
 
-/**
- * Converts a nullable column to an optional property.
- *
- * @internal
- */
+/** Converts a nullable column to an optional property. */
 export function optional<T>(value: T | null): T | undefined {
   return value ?? undefined;
 }
 
-/** @internal */
 export function whenDefined<T, U>(
   value: T | undefined,
   map: (value: T) => U,
@@ -75,8 +56,6 @@ export function whenDefined<T, U>(
 /**
  * Removes undefined properties, so that a value read back strictly equals the
  * value written.
- *
- * @internal
  */
 export function compact<T extends object>(value: T): T {
   return Object.fromEntries(
@@ -84,21 +63,17 @@ export function compact<T extends object>(value: T): T {
   ) as T;
 }
 
-/**
- * Lease columns of work that is not leased, including all finished work.
- *
- * @internal
- */
-export const NOT_HELD = { lease_worker: null, lease_until: null };
+/** Lease columns of work that is not leased, including all finished work. */
+export const NO_LEASE = { lease_worker: null, lease_until: null };
 
 /** SQLite limits the number of parameters. */
-const ROWS_AT_ONCE = 100;
+const BATCH_SIZE = 100;
 
 /** Splits rows into batches that fit in one insert. */
 export function inBatches<Row>(rows: readonly Row[]): Row[][] {
   const batches: Row[][] = [];
-  for (let start = 0; start < rows.length; start += ROWS_AT_ONCE) {
-    batches.push(rows.slice(start, start + ROWS_AT_ONCE));
+  for (let start = 0; start < rows.length; start += BATCH_SIZE) {
+    batches.push(rows.slice(start, start + BATCH_SIZE));
   }
   return batches;
 }

@@ -2,10 +2,10 @@ import { Knex } from 'knex';
 import { inBatches } from './rows';
 import { Changed, FACT_NAMES, TableChanges, TABLES } from '../tables';
 import { Table } from '../tables/Table';
-import { add } from './batchedInserts';
+import { queueInsert } from './batchedInserts';
 
 /** Tables that are written by a plain upsert on their key. */
-const KEPT = [
+const KEYED_TABLES = [
   ...FACT_NAMES,
   'verifications',
   'clearings',
@@ -16,17 +16,13 @@ const KEPT = [
   'targets',
 ] as const;
 
-/**
- * Writes the changes to {@link KEYED_TABLES}.
- *
- * @internal
- */
-export async function saveKept(
+/** Writes the changes to {@link KEYED_TABLES}. */
+export async function saveKeyedTables(
   tx: Knex,
   pipelineId: string,
-  changes: Pick<TableChanges, (typeof KEPT)[number]>,
+  changes: Pick<TableChanges, (typeof KEYED_TABLES)[number]>,
 ): Promise<void> {
-  for (const name of KEPT) {
+  for (const name of KEYED_TABLES) {
     const changed: Changed<object>[] = changes[name] ?? [];
     await saveChanged(
       tx,
@@ -43,7 +39,7 @@ async function saveChanged(
   table: Table<object>,
   changed: Changed<object>[],
 ): Promise<void> {
-  await deleteGone(tx, pipelineId, table, changed);
+  await deleteRemoved(tx, pipelineId, table, changed);
   const rows = changed.flatMap(({ after }) =>
     after ? [{ ...table.toRow(after), pipeline_id: pipelineId }] : [],
   );
@@ -52,12 +48,11 @@ async function saveChanged(
     ? ['id']
     : ['pipeline_id', ...table.keyColumns];
   for (const batch of inBatches(rows)) {
-    await add(tx, tx(table.name).insert(batch).onConflict(key).merge());
+    await queueInsert(tx, tx(table.name).insert(batch).onConflict(key).merge());
   }
 }
 
-/** @internal */
-export async function deleteGone<Item extends object>(
+export async function deleteRemoved<Item extends object>(
   tx: Knex,
   pipelineId: string,
   table: Table<Item>,

@@ -2,8 +2,6 @@ import { Knex } from 'knex';
 
 /**
  * Selects the IDs of runs that are in progress or belong to current freight.
- *
- * @internal
  */
 export function openRuns(tx: Knex, pipelineId: string): Knex.QueryBuilder {
   const ofCurrent = tx('stays as s')

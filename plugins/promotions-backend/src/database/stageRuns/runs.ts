@@ -7,7 +7,7 @@ import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn, tableOfKeys } from '../sql/dialect';
 import { fromCursor, toPage } from '../sql/paging';
 import { openRuns } from './openRuns';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 import { Row } from '../tables/Table';
 import { runs } from '../tables/runs';
 import { listTasks } from './tasks';
@@ -28,15 +28,13 @@ const NEWEST_FIRST = [
  *
  * @param freight - restricts the failed runs to these freight IDs; defaults to
  * all freight
- *
- * @internal
  */
-export function partOfRuns(
+export function selectRuns(
   tx: Knex,
   pipelineId: string,
   stages: string[],
   freight: string[] | undefined,
-): Part<Row> {
+): Selection<Row> {
   const newestOfEach = tx.from(tableOfKeys(tx, 'each_stage', stages)).select(
     tx('stage_runs as newest')
       .where('newest.pipeline_id', pipelineId)
@@ -75,22 +73,14 @@ export function partOfRuns(
   };
 }
 
-/**
- * Converts rows and sorts them, newest first.
- *
- * @internal
- */
+/** Converts rows and sorts them, newest first. */
 export function toRuns(rows: Row[]): StageRun[] {
   return sortedBy(rows, ['started_at', 'id'])
     .reverse()
     .map(row => runs.fromRow(row));
 }
 
-/**
- * Reads a run with the tasks of all its rounds.
- *
- * @internal
- */
+/** Reads a run with the tasks of all its rounds. */
 export async function getRun(
   tx: Knex,
   id: string,
@@ -107,11 +97,7 @@ export async function getRun(
   );
 }
 
-/**
- * Lists runs, newest first.
- *
- * @internal
- */
+/** Lists runs, newest first. */
 export async function listRuns(
   tx: Knex,
   pipelineId: string,

@@ -16,21 +16,18 @@ import { StageHealthChecks } from '../types';
 import { Changed } from '../tables';
 import { Stay, stays } from '../tables/stays';
 import { Row } from '../tables/Table';
-import { Part, sortedBy } from '../sql/batchedReads';
-import { add } from '../sql/batchedInserts';
+import { Selection, sortedBy } from '../sql/batchedReads';
+import { queueInsert } from '../sql/batchedInserts';
 
 /**
  * Selects the current freight of each stage and origin. For a control-flow
  * stage, that is the last to pass through.
- *
- * @internal
  */
-export function partOfCurrent(tx: Knex, pipelineId: string): Part<Row> {
+export function selectCurrent(tx: Knex, pipelineId: string): Selection<Row> {
   const { columns, rows } = stays.of(tx, pipelineId);
   return { columns, rows: rows.whereRaw('is_current') };
 }
 
-/** @internal */
 export function toCurrent(rows: Row[]): CurrentFreight[] {
   return sortedBy(rows, ['stage', 'origin']).map(row => {
     const { current: _current, ...entry } = stays.fromRow(row);
@@ -48,14 +45,12 @@ interface EarlierRow {
 /**
  * Selects earlier stays of freight in the stages where it may be verified next:
  * where it is current or being promoted.
- *
- * @internal
  */
-export function partOfEarlierStays(
+export function selectEarlierStays(
   tx: Knex,
   pipelineId: string,
   places: Array<{ stage: string; freight: string }>,
-): Part<EarlierRow> {
+): Selection<EarlierRow> {
   const rows = tx
     .from(
       tableOfRows(
@@ -83,7 +78,6 @@ export function partOfEarlierStays(
   };
 }
 
-/** @internal */
 export function toEarlierStays(rows: EarlierRow[]): EarlierStay[] {
   return rows.map(row => ({
     stage: row.stage,
@@ -104,8 +98,6 @@ interface WatchedRow {
 /**
  * Lists the watches that steps registered for current freight in active
  * pipelines, in order of arrival within each pipeline.
- *
- * @internal
  */
 export async function listHealthChecks(
   tx: Knex,
@@ -143,8 +135,6 @@ export async function listHealthChecks(
 /**
  * Writes ending stays first, so that a stage never has two current freight of
  * one origin. A stay that is no longer current keeps its other columns.
- *
- * @internal
  */
 export async function saveStays(
   tx: Knex,
@@ -161,7 +151,7 @@ export async function saveStays(
     tx(stays.name)
       .where({ pipeline_id: pipelineId, stage, freight_id: freight })
       .whereNull('left_at');
-  const begun: Stay[] = [];
+  const started: Stay[] = [];
   for (const stay of ended) {
     if (open.delete(keyOf(stay))) {
       await rowsOf(stay).update({
@@ -169,7 +159,7 @@ export async function saveStays(
         is_current: false,
       });
     } else {
-      begun.push({ ...stay, current: false });
+      started.push({ ...stay, current: false });
     }
   }
   for (const { before, after } of changed) {
@@ -180,11 +170,11 @@ export async function saveStays(
           : { is_current: false },
       );
     } else if (after) {
-      begun.push(after);
+      started.push(after);
     }
   }
-  for (const stay of begun) {
-    await add(
+  for (const stay of started) {
+    await queueInsert(
       tx,
       tx(stays.name).insert({
         ...stays.toRow(stay),

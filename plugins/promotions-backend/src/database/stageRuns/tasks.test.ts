@@ -2,13 +2,13 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   freight,
-  Happened,
+  TestChanges,
   run,
   step,
   storeWithPipeline,
   task,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import {
   LeaseLostError,
@@ -51,7 +51,7 @@ describeEachDatabase('tasks of stage runs', databases => {
 
   it('are read back with their plan and steps', async () => {
     const { store, id, change, tasks } = await withRun();
-    const made = task('T1', inProgress, {
+    const created = task('T1', inProgress, {
       promotionId: 'P1',
       title: 'Smoke tests',
       blocking: false,
@@ -59,20 +59,20 @@ describeEachDatabase('tasks of stage runs', databases => {
     const trace = { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` };
     await change({
       tasksCreated: [
-        { ...made, plan: { ...made.plan, trace } },
+        { ...created, plan: { ...created.plan, trace } },
         { ...task('T2', inProgress, { position: 1 }), steps: [step(0)] },
       ],
     });
     expect(await store.getTask('T1')).toEqual({
       pipelineId: id,
-      task: made.task,
-      plan: { ...made.plan, trace },
-      steps: made.steps,
+      task: created.task,
+      plan: { ...created.plan, trace },
+      steps: created.steps,
     });
     expect((await store.getTask('T2'))!.steps).toEqual([step(0)]);
     expect(await store.getTask('T3')).toBeUndefined();
     expect((await tasks()).map(each => each.id)).toEqual(['T1', 'T2']);
-    expect((await tasks())[0]).toEqual(made.task);
+    expect((await tasks())[0]).toEqual(created.task);
   });
 
   it('fail the whole change if their position is taken', async () => {
@@ -170,9 +170,9 @@ describeEachDatabase('tasks of stage runs', databases => {
         due.push(...woken.filter(({ kind }) => kind === 'task'));
       },
     });
-    const wokenBy = async (changes: Happened) => {
+    const wokenBy = async (changes: TestChanges) => {
       due.length = 0;
-      await write(store, id, await revision(), changes, when(1));
+      await writeChanges(store, id, await revision(), changes, when(1));
       return due.map(woken => woken.id);
     };
     const by = { abortRequestedBy: 'user:default/ada' };

@@ -9,20 +9,18 @@ import {
   TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { compact, fromJson, NOT_HELD, toJson } from '../sql/rows';
+import { compact, fromJson, NO_LEASE, toJson } from '../sql/rows';
 import { openRuns } from './openRuns';
 import { createSteps, readSteps } from '../promotions/steps';
 import { Changed } from '../tables';
 import { Row } from '../tables/Table';
 import { tasks } from '../tables/tasks';
-import { Part } from '../sql/batchedReads';
-import { add } from '../sql/batchedInserts';
+import { Selection } from '../sql/batchedReads';
+import { queueInsert } from '../sql/batchedInserts';
 
 /**
  * Matches the tasks that workers run. A literal, so that the planner can use
  * the partial index.
- *
- * @internal
  */
 export const TASK_IS_OPEN = "state in ('Pending', 'Progressing')";
 
@@ -30,8 +28,6 @@ export const TASK_IS_OPEN = "state in ('Pending', 'Progressing')";
  * Updates only changed columns, because claiming a task also modifies its row.
  * An abort request makes the task due immediately. A second task in the same
  * position violates the unique index.
- *
- * @internal
  */
 export async function saveTasks(
   tx: Knex,
@@ -39,9 +35,9 @@ export async function saveTasks(
   changed: Changed<StageTask>[],
   created: NewTask[],
 ): Promise<void> {
-  const made = new Map(created.map(one => [one.task.id, one]));
+  const createdById = new Map(created.map(one => [one.task.id, one]));
   for (const { before, after } of changed) {
-    const fresh = after && made.get(after.id);
+    const fresh = after && createdById.get(after.id);
     if (after && before) {
       const columns = tasks.changedColumns(before, after);
       await tx(tasks.name)
@@ -49,10 +45,10 @@ export async function saveTasks(
         .update({
           ...columns,
           ...(columns.abort_requested_by && { wake_at: null }),
-          ...(!isUnfinished(after) && NOT_HELD),
+          ...(!isUnfinished(after) && NO_LEASE),
         });
     } else if (fresh) {
-      await add(
+      await queueInsert(
         tx,
         tx(tasks.name).insert({
           ...tasks.toRow(after),
@@ -69,10 +65,8 @@ export async function saveTasks(
 /**
  * Selects the tasks of the current round of runs that are in progress or belong
  * to current freight.
- *
- * @internal
  */
-export function partOfTasks(tx: Knex, pipelineId: string): Part<Row> {
+export function selectTasks(tx: Knex, pipelineId: string): Selection<Row> {
   return {
     columns: tasks.columns,
     rows: tx(tasks.name)
@@ -85,14 +79,11 @@ export function partOfTasks(tx: Knex, pipelineId: string): Part<Row> {
 
 /**
  * Converts rows and sorts them: newest round first, then by phase and position.
- *
- * @internal
  */
 export function toTasks(rows: Row[]): StageTask[] {
-  return rows.map(row => tasks.fromRow(row)).sort(byPlace);
+  return rows.map(row => tasks.fromRow(row)).sort(byPosition);
 }
 
-/** @internal */
 export async function getTask(
   tx: Knex,
   id: string,
@@ -116,11 +107,7 @@ export async function getTask(
   );
 }
 
-/**
- * Lists the tasks of a run: newest round first, then by phase and position.
- *
- * @internal
- */
+/** Lists the tasks of a run: newest round first, then by phase and position. */
 export async function listTasks(
   tx: Knex,
   runId: string,
@@ -135,7 +122,7 @@ export async function listTasks(
 /** Verification comes before the promotion phase. */
 const PHASES: TaskPhase[] = ['verification', 'promotionTasks'];
 
-function byPlace(a: StageTask, b: StageTask): number {
+function byPosition(a: StageTask, b: StageTask): number {
   return (
     compare(a.runId, b.runId) ||
     b.round - a.round ||

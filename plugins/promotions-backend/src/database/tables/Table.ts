@@ -1,7 +1,7 @@
 import { Knex } from 'knex';
-import { eachInTurn } from '../../lib/inTurns';
+import { mapInSlices } from '../../lib/timeSlices';
 import { keyIn } from '../sql/dialect';
-import { Part, sortedBy } from '../sql/batchedReads';
+import { Selection, sortedBy } from '../sql/batchedReads';
 import { Column, Columns, Stored } from './column';
 
 export type Row = Record<string, Stored>;
@@ -17,7 +17,7 @@ type Property<Item> = [
   Column<NonNullable<Item[keyof Item]>>,
 ];
 
-interface Description<Item> {
+interface TableDefinition<Item> {
   name: string;
   /** Properties that identify an item within its pipeline. */
   key: ReadonlyArray<keyof Item & string>;
@@ -38,7 +38,7 @@ export class Table<Item extends object> {
   readonly #order: readonly string[];
   readonly #properties: ReadonlyArray<Property<Item>>;
 
-  constructor({ name, key, columns, order }: Description<Item>) {
+  constructor({ name, key, columns, order }: TableDefinition<Item>) {
     this.name = name;
     this.#key = key;
     this.#properties = Object.entries(columns) as Property<Item>[];
@@ -85,8 +85,8 @@ export class Table<Item extends object> {
   }
 
   /** Like `fromRows`, for large results. Run it with {@link runInSlices}. */
-  fromRowsInTurn(rows: Row[]): Generator<void, Item[]> {
-    return eachInTurn(sortedBy(rows, this.#order), row => this.fromRow(row));
+  fromRowsInSlices(rows: Row[]): Generator<void, Item[]> {
+    return mapInSlices(sortedBy(rows, this.#order), row => this.fromRow(row));
   }
 
   /**
@@ -94,7 +94,7 @@ export class Table<Item extends object> {
    *
    * @param freight - freight IDs; defaults to all freight
    */
-  of(tx: Knex, pipelineId: string, freight?: string[]): Part<Row> {
+  of(tx: Knex, pipelineId: string, freight?: string[]): Selection<Row> {
     const rows = tx(this.name).where({ pipeline_id: pipelineId });
     return {
       columns: this.columns,
@@ -111,16 +111,22 @@ export class Table<Item extends object> {
     const fresh = new Map(after.map(item => [this.#nameOf(item), item]));
     const changed: Changed<Item>[] = [];
     for (const [key, item] of fresh) {
-      const known = old.get(key);
+      const previous = old.get(key);
       old.delete(key);
       if (
-        known !== item &&
-        !(known && Object.keys(this.changedColumns(known, item)).length === 0)
+        previous !== item &&
+        !(
+          previous &&
+          Object.keys(this.changedColumns(previous, item)).length === 0
+        )
       ) {
-        changed.push({ before: known, after: item });
+        changed.push({ before: previous, after: item });
       }
     }
-    return [...changed, ...[...old.values()].map(gone => ({ before: gone }))];
+    return [
+      ...changed,
+      ...[...old.values()].map(removed => ({ before: removed })),
+    ];
   }
 
   /** Returns the columns that differ, with their new values. */

@@ -39,7 +39,7 @@ export interface TemplateUse {
 }
 
 /** The result of rendering a template: a pipeline or its errors. */
-export type MadePipeline = Pick<
+export type RenderedPipeline = Pick<
   TemplateUse,
   'template' | 'inForce' | 'inputs' | 'wave'
 > & { update: PipelineDocumentUpdate };
@@ -99,12 +99,12 @@ export class TemplateUses {
   }
 
   save(
-    made: MadePipeline[],
+    rendered: RenderedPipeline[],
     now: Date,
     wakeAt?: Date,
   ): Promise<PipelineSummary[]> {
     return this.database.write(async tx => {
-      const updates = made.map(({ update }) => update);
+      const updates = rendered.map(({ update }) => update);
       const saved = await saveOnlyDocuments(
         tx,
         updates,
@@ -114,13 +114,15 @@ export class TemplateUses {
       );
       await tx<UseRow>(USES)
         .insert(
-          made.map(({ update, template, inForce, inputs, wave }, index) => ({
-            ...{ template, inputs, wave },
-            entity_ref: update.entityRef,
-            pipeline_id: saved[index].id,
-            in_force: inForce ?? null,
-            is_broken: !update.pipeline,
-          })),
+          rendered.map(
+            ({ update, template, inForce, inputs, wave }, index) => ({
+              ...{ template, inputs, wave },
+              entity_ref: update.entityRef,
+              pipeline_id: saved[index].id,
+              in_force: inForce ?? null,
+              is_broken: !update.pipeline,
+            }),
+          ),
         )
         .onConflict('entity_ref')
         .merge();
@@ -132,7 +134,7 @@ export class TemplateUses {
    * Records that a wave reached these entities without changing their
    * pipelines.
    */
-  async reached(entityRefs: string[], wave: string): Promise<void> {
+  async markReached(entityRefs: string[], wave: string): Promise<void> {
     await this.database.single(async tx =>
       tx<UseRow>(USES)
         .where(keyIn(tx, 'entity_ref', entityRefs))

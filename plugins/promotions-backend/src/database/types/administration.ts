@@ -16,7 +16,7 @@ export interface WaitInStage extends Wait {
  * @param applies - whether the rule applied to the stage before (`was`) and
  * applies now (`is`); at least one is true
  */
-export type TellStage = (
+export type DescribeStage = (
   stage: string,
-  meant: { was: boolean; is: boolean },
+  applies: { was: boolean; is: boolean },
 ) => NewTimelineEntry;

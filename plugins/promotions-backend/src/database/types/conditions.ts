@@ -25,7 +25,7 @@ export interface ProbeRef {
 }
 
 /** A request to lease a probe for `holdMs`, or until it is settled. */
-export type ProbeAsk = ProbeRef & { holdMs: number };
+export type ProbeRequest = ProbeRef & { holdMs: number };
 
 /** Either a lease to run the probe now, or the time until it is due. */
 export type ProbeClaim =

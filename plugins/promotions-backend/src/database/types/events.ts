@@ -19,13 +19,13 @@ export interface DeclaredPipeline {
 /**
  * The fields of a target's latest report that are needed to detect a change.
  */
-export type Reported = Pick<
+export type LatestReport = Pick<
   TargetState,
   'revision' | 'phase' | 'at' | 'receivedAt' | 'reports'
 > & { sender?: string };
 
 /** The result of polling a sender's controller. */
-export interface AskedSender {
+export interface SenderPoll {
   sender: string;
   /** Absent if polling succeeds. */
   error?: string;

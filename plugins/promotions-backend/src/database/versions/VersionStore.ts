@@ -49,13 +49,13 @@ export class VersionStore {
    * false if none is left.
    */
   async indexMore(): Promise<boolean> {
-    const isLeft = await this.database.single(async tx =>
+    const hasMore = await this.database.single(async tx =>
       Boolean(await withoutTerms(tx).first()),
     );
-    if (isLeft) {
+    if (hasMore) {
       await this.database.write(addMissingTerms);
     }
-    return isLeft;
+    return hasMore;
   }
 
   /** Lists the pipelines that have matching freight, by name. */
@@ -66,7 +66,7 @@ export class VersionStore {
     const { limit, cursor, entityRefs } = query;
     const rows: PipelineName[] = await this.database.single(async knex => {
       const select = knex('pipelines')
-        .whereIn('id', termsFound(knex, search).select('pipeline_id'))
+        .whereIn('id', matchingTerms(knex, search).select('pipeline_id'))
         .whereNull('archived_at')
         .orderBy(['name', 'id'])
         .limit(limit + 1)
@@ -86,18 +86,21 @@ export class VersionStore {
       rows,
       limit,
       key: ({ name, id }) => [name, id],
-      items: shown =>
-        shown.map(row => ({ ...row, title: row.title ?? undefined })),
+      items: pageRows =>
+        pageRows.map(row => ({ ...row, title: row.title ?? undefined })),
     });
   }
 
   /** Returns the matching freight of the pipelines, newest first. */
-  found(search: VersionSearch, pipelineIds: string[]): Promise<FreightKey[]> {
+  findFreight(
+    search: VersionSearch,
+    pipelineIds: string[],
+  ): Promise<FreightKey[]> {
     return this.database.single(async tx =>
       tx('freight')
         .whereIn(
           ['pipeline_id', 'id'],
-          termsFound(tx, search)
+          matchingTerms(tx, search)
             .where(keyIn(tx, 'pipeline_id', pipelineIds))
             .select('pipeline_id', 'freight_id'),
         )
@@ -112,13 +115,13 @@ export class VersionStore {
    */
   places(pipelineIds: string[]): Promise<StoredPlace[]> {
     return this.database.read(async tx => {
-      const theirs = keyIn(tx, 'pipeline_id', pipelineIds);
+      const inPipelines = keyIn(tx, 'pipeline_id', pipelineIds);
       const stays: PlaceRow[] = await tx('stays')
-        .where(theirs)
+        .where(inPipelines)
         .whereRaw('is_current')
         .select({ ...PLACE, since: 'since' });
       const open: Array<PlaceRow & { phase: string }> = await tx('promotions')
-        .where(theirs)
+        .where(inPipelines)
         .whereRaw("phase in ('Pending', 'Running')")
         .select({
           ...PLACE,
@@ -126,8 +129,10 @@ export class VersionStore {
           since: 'created_at',
           phase: 'phase',
         });
-      const waits: PlaceRow[] = await tx('waits').where(theirs).select(PLACE);
-      const targets: Row[] = await tx(TABLES.targets.name).where(theirs);
+      const waits: PlaceRow[] = await tx('waits')
+        .where(inPipelines)
+        .select(PLACE);
+      const targets: Row[] = await tx(TABLES.targets.name).where(inPipelines);
       const promoted = (phase: string, state: StoredPlace['state']) =>
         open
           .filter(row => row.phase === phase)
@@ -185,8 +190,7 @@ export class VersionStore {
   }
 }
 
-/** @internal */
-export function termsFound(knex: Knex, { terms, prefixes }: VersionSearch) {
+export function matchingTerms(knex: Knex, { terms, prefixes }: VersionSearch) {
   return knex('freight_terms').where(any => {
     any.where(keyIn(knex, 'term', terms));
     for (const prefix of prefixes) {

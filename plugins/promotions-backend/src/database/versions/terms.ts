@@ -5,9 +5,8 @@ import { isPostgres, tableOfRows } from '../sql/dialect';
 import { fromJson } from '../sql/rows';
 
 /** Number of freight indexed per transaction. */
-const AT_ONCE = 500;
+const BATCH_SIZE = 500;
 
-/** @internal */
 export async function saveTerms(
   tx: Knex,
   freight: Array<{ pipelineId: string; id: string; artifacts: Artifact[] }>,
@@ -22,11 +21,7 @@ export async function saveTerms(
   );
 }
 
-/**
- * Selects freight that an earlier release wrote without search terms.
- *
- * @internal
- */
+/** Selects freight that an earlier release wrote without search terms. */
 export function withoutTerms(tx: Knex): Knex.QueryBuilder {
   return tx('freight')
     .whereRaw('not has_terms')
@@ -34,13 +29,9 @@ export function withoutTerms(tx: Knex): Knex.QueryBuilder {
     .select('pipeline_id', 'id');
 }
 
-/**
- * Indexes the next batch of {@link withoutTerms}.
- *
- * @internal
- */
+/** Indexes the next batch of {@link withoutTerms}. */
 export async function addMissingTerms(tx: Knex): Promise<void> {
-  const next = withoutTerms(tx).limit(AT_ONCE);
+  const next = withoutTerms(tx).limit(BATCH_SIZE);
   const rows: Array<Record<string, string>> = await tx('freight')
     // This lock mode still lets the engine insert rows that reference the
     // freight.

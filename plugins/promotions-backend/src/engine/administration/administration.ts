@@ -13,11 +13,11 @@ import {
   assertNameIsFree,
   assertNotConfigured,
   assertPosition,
-  found,
-  Made,
+  orNotFound,
+  AuditFields,
   orThrow,
 } from './declarations';
-import { tellFreeze, tellPolicy } from './toldRules';
+import { freezeEntries, policyEntries } from './ruleEntries';
 
 /*
  * Policies and freezes managed through the API, in addition to those in the
@@ -67,7 +67,7 @@ export async function createPolicy(
   await access.store.createPolicy(
     policy,
     now,
-    tellPolicy(policy, { actor: actor.ref, now }),
+    policyEntries(policy, { actor: actor.ref, now }),
   );
   return policy;
 }
@@ -91,9 +91,9 @@ export async function updatePolicy(
   const woken = await access.store.updatePolicy(
     policy,
     now,
-    tellPolicy(policy, { actor: actor.ref, now }),
+    policyEntries(policy, { actor: actor.ref, now }),
   );
-  found(woken, 'policy', id);
+  orNotFound(woken, 'policy', id);
   return policy;
 }
 
@@ -107,9 +107,9 @@ export async function deletePolicy(
   const woken = await access.store.deletePolicy(
     id,
     now,
-    tellPolicy(policy, { actor: actor.ref, now }),
+    policyEntries(policy, { actor: actor.ref, now }),
   );
-  found(woken, 'policy', id);
+  orNotFound(woken, 'policy', id);
 }
 
 /** Throws like {@link createPolicy}. */
@@ -129,7 +129,7 @@ export async function createFreeze(
   await access.store.createFreeze(
     freeze,
     now,
-    tellFreeze(freeze, { actor: actor.ref, now }),
+    freezeEntries(freeze, { actor: actor.ref, now }),
   );
   return freeze;
 }
@@ -153,9 +153,9 @@ export async function updateFreeze(
   const woken = await access.store.updateFreeze(
     freeze,
     now,
-    tellFreeze(freeze, { actor: actor.ref, now }),
+    freezeEntries(freeze, { actor: actor.ref, now }),
   );
-  found(woken, 'freeze', id);
+  orNotFound(woken, 'freeze', id);
   return freeze;
 }
 
@@ -169,22 +169,22 @@ export async function deleteFreeze(
   const woken = await access.store.deleteFreeze(
     id,
     now,
-    tellFreeze(freeze, { actor: actor.ref, now }),
+    freezeEntries(freeze, { actor: actor.ref, now }),
   );
-  found(woken, 'freeze', id);
+  orNotFound(woken, 'freeze', id);
 }
 
 function readPolicy(
   access: PipelineAccess,
   request: PolicyRequest,
-  made: Made,
+  audit: AuditFields,
 ): Policy {
   const { configured, registry } = access;
   const { position = 0, ...fields } = request;
   assertPosition(position);
   const policy: Policy = {
     ...orThrow(parsePolicy(fields, { registry })),
-    ...made,
+    ...audit,
     position,
     source: 'database',
   };
@@ -195,12 +195,12 @@ function readPolicy(
 function readFreeze(
   access: PipelineAccess,
   request: FreezeRequest,
-  made: Made,
+  audit: AuditFields,
 ): Freeze {
   const { configured } = access;
   const freeze: Freeze = {
     ...orThrow(parseFreeze(request)),
-    ...made,
+    ...audit,
     source: 'database',
   };
   assertNameIsFree(freeze, configured.freezes);
@@ -226,7 +226,7 @@ async function storedPolicy(
   id: string,
 ): Promise<Policy> {
   assertNotConfigured(id, configured.policies, 'policy');
-  return found(await store.getPolicy(id), 'policy', id);
+  return orNotFound(await store.getPolicy(id), 'policy', id);
 }
 
 /**
@@ -238,5 +238,5 @@ async function storedFreeze(
   id: string,
 ): Promise<Freeze> {
   assertNotConfigured(id, configured.freezes, 'freeze');
-  return found(await store.getFreeze(id), 'freeze', id);
+  return orNotFound(await store.getFreeze(id), 'freeze', id);
 }

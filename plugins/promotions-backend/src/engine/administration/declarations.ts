@@ -7,7 +7,7 @@ import { Parsed } from './schemas';
 
 /* Validation shared by policies, freezes and environments. */
 
-export type Made = Pick<
+export type AuditFields = Pick<
   Policy,
   'id' | 'createdBy' | 'createdAt' | 'updatedBy' | 'updatedAt'
 >;
@@ -23,9 +23,13 @@ export function assertPosition(position: number): void {
  * @throws NotFoundError if the value is undefined, for example after a
  * concurrent delete
  */
-export function found<T>(value: T | undefined, what: string, id: string): T {
+export function orNotFound<T>(
+  value: T | undefined,
+  kind: string,
+  id: string,
+): T {
   if (value === undefined) {
-    throw new NotFoundError(`Unknown ${what} ${id}.`);
+    throw new NotFoundError(`Unknown ${kind} ${id}.`);
   }
   return value;
 }
@@ -34,12 +38,12 @@ export function found<T>(value: T | undefined, what: string, id: string): T {
 export function assertNotConfigured(
   id: string,
   configured: ReadonlyArray<{ id: string; name: string }>,
-  what: string,
+  kind: string,
 ): void {
-  const rule = configured.find(known => known.id === id);
+  const rule = configured.find(each => each.id === id);
   if (rule) {
     throw new ConflictError(
-      `The ${what} ${rule.name} is defined in the Backstage configuration. Change it there.`,
+      `The ${kind} ${rule.name} is defined in the Backstage configuration. Change it there.`,
     );
   }
 }
@@ -49,7 +53,7 @@ export function assertNameIsFree(
   { name }: { name: string },
   configured: ReadonlyArray<{ name: string }>,
 ): void {
-  if (configured.some(known => known.name === name)) {
+  if (configured.some(each => each.name === name)) {
     throw new ConflictError(
       `name: ${name} is already used in the configuration. Choose another name.`,
     );

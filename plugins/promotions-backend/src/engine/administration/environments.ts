@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isFreezeOver,
-  listed,
+  formatList,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { parseEnvironment } from './schemas';
@@ -19,8 +19,8 @@ import {
   assertNameIsFree,
   assertNotConfigured,
   assertPosition,
-  found,
-  Made,
+  orNotFound,
+  AuditFields,
   orThrow,
 } from './declarations';
 
@@ -74,7 +74,7 @@ export async function updateEnvironment(
     createdAt,
     name,
     formerNames = [],
-  } = await stored(access, id);
+  } = await storedEnvironment(access, id);
   // Append only: plans refer to the environment by its first name.
   const names =
     name === request.name ? formerNames : [...new Set([...formerNames, name])];
@@ -93,29 +93,29 @@ export async function deleteEnvironment(
   access: PipelineAccess,
   id: string,
 ): Promise<void> {
-  const environment = await stored(access, id);
-  const users = await usersOf(access, environment);
-  if (users.length > 0) {
+  const environment = await storedEnvironment(access, id);
+  const usedBy = await rulesUsing(access, environment);
+  if (usedBy.length > 0) {
     throw new ConflictError(
-      `The environment ${environment.name} is used by ${listed(
-        users,
-      )}. Change or delete ${users.length > 1 ? 'them' : 'it'} first.`,
+      `The environment ${environment.name} is used by ${formatList(
+        usedBy,
+      )}. Change or delete ${usedBy.length > 1 ? 'them' : 'it'} first.`,
     );
   }
-  const isGone = await access.store.deleteEnvironment(id, access.now());
-  found(isGone || undefined, 'environment', id);
-  access.environments?.forget();
+  const isDeleted = await access.store.deleteEnvironment(id, access.now());
+  orNotFound(isDeleted || undefined, 'environment', id);
+  access.environments?.invalidate();
 }
 
 async function save(
   access: PipelineAccess,
   { position = 0, ...fields }: EnvironmentRequest,
-  made: Made & Pick<Environment, 'formerNames'>,
+  audit: AuditFields & Pick<Environment, 'formerNames'>,
 ): Promise<Environment> {
   assertPosition(position);
   const environment: Environment = {
     ...orThrow(parseEnvironment(fields)),
-    ...made,
+    ...audit,
     position,
     source: 'database',
   };
@@ -123,7 +123,7 @@ async function save(
   assertNameIsFree(environment, configured);
   const renamed = (await access.store.listEnvironments()).find(
     ({ id, name, formerNames }) =>
-      id !== made.id &&
+      id !== audit.id &&
       name !== environment.name &&
       formerNames?.includes(environment.name),
   );
@@ -133,7 +133,7 @@ async function save(
     );
   }
   await access.store.saveEnvironment(environment, access.now());
-  access.environments?.forget();
+  access.environments?.invalidate();
   return withWarnings(environment, configured);
 }
 
@@ -146,7 +146,7 @@ function withWarnings(
 }
 
 /** Returns the rules that name the environment, such as `the policy release`. */
-async function usersOf(
+async function rulesUsing(
   { configured, store, now }: PipelineAccess,
   environment: Environment,
 ): Promise<string[]> {
@@ -163,16 +163,14 @@ async function usersOf(
     grant: configured.grants ?? [],
     'chat channel': configured.chat ?? [],
   };
-  const known = new Environments([
+  const all = new Environments([
     ...(configured.environments ?? []),
     environment,
   ]);
   return Object.entries(rules).flatMap(([kind, list]) =>
     list
       .filter(rule =>
-        environmentsNamedBy(rule).some(
-          name => known.find(name) === environment,
-        ),
+        environmentsNamedBy(rule).some(name => all.find(name) === environment),
       )
       .map(({ name }) => `the ${kind} ${name}`),
   );
@@ -191,13 +189,13 @@ async function allPages<T>(
   return items;
 }
 
-async function stored(
+async function storedEnvironment(
   { configured, store }: PipelineAccess,
   id: string,
 ): Promise<Environment> {
   assertNotConfigured(id, configured.environments ?? [], 'environment');
   const all = await store.listEnvironments();
-  return found(
+  return orNotFound(
     all.find(environment => environment.id === id),
     'environment',
     id,

@@ -22,7 +22,7 @@ import {
   AssignedPipeline,
   NO_ENVIRONMENTS,
 } from '../../outbound/environments/Environments';
-import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
+import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { StoredSnapshot } from '../../database/Store';
 
 /**
@@ -63,7 +63,7 @@ export interface RulesAccess {
   configured: ConfiguredRules;
   people: People;
   /** Optional. Defaults to no environments. */
-  environments?: Pick<KnownEnvironments, 'current' | 'from' | 'forget'>;
+  environments?: Pick<EnvironmentCache, 'current' | 'from' | 'forget'>;
   /** Condition sources available to the `check` gates of policies. */
   registry: ParseGatesOptions['registry'];
 }
@@ -83,13 +83,14 @@ export async function withRules(
   {
     configured,
     people,
-    environments: known,
+    environments: environmentCache,
   }: Pick<RulesAccess, 'configured' | 'people' | 'environments'>,
   { pipeline: declared, ...rest }: StoredSnapshot,
   now: Date,
 ): Promise<EngineSnapshot> {
   const { pipelineId: id, entityRef } = rest;
-  const environments = known?.from(rest.environments) ?? NO_ENVIRONMENTS;
+  const environments =
+    environmentCache?.from(rest.environments) ?? NO_ENVIRONMENTS;
   const { pipeline, memberships } = environments.assign(declared, {
     id,
     entityRef,
@@ -108,11 +109,11 @@ export async function withRules(
   const rules = stored.pipeline.stages.map(
     stage => [stage.name, rulesOf(stage)] as const,
   );
-  const ofEach = <K extends keyof StageRules>(key: K) =>
+  const byStage = <K extends keyof StageRules>(key: K) =>
     Object.fromEntries(
       rules.map(([stage, of]) => [stage, of[key]] as const),
     ) as Record<string, StageRules[K]>;
-  const mandatoryGates = ofEach('mandatoryGates');
+  const mandatoryGates = byStage('mandatoryGates');
   const gates = stored.pipeline.stages.flatMap(stage => [
     ...stage.gates,
     ...mandatoryGates[stage.name].map(({ gate }) => gate),
@@ -130,10 +131,10 @@ export async function withRules(
         { senders, targets },
       ]),
     ),
-    autoPromotion: ofEach('autoPromotion'),
-    autoRollback: ofEach('autoRollback'),
+    autoPromotion: byStage('autoPromotion'),
+    autoRollback: byStage('autoRollback'),
     mandatoryGates,
-    freezes: ofEach('freezes'),
+    freezes: byStage('freezes'),
     people:
       approvals.length === 0
         ? { owners: [], members: {}, unknownUsers: [] }

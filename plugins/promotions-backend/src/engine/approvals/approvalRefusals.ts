@@ -23,15 +23,15 @@ export function refusalOf(
   stage: Stage,
   freight: FreightWithStatus,
   gate: ApprovalGate,
-  who: Who,
+  vote: Vote,
 ): string | undefined {
   return refusal(snapshot, {
     gate,
-    who,
+    vote,
     freight,
     stage: stage.name,
     requestedBy: requesterOf(snapshot, stage.name, freight.id),
-    asking: `The gate ${gate.name}`,
+    subject: `The gate ${gate.name}`,
   });
 }
 
@@ -40,49 +40,49 @@ export function stepRefusalOf(
   snapshot: PipelineSnapshot,
   { gate, stage, step, requestedBy }: StepApproval,
   freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>,
-  who: Who,
+  vote: Vote,
 ): string | undefined {
   return refusal(snapshot, {
     gate,
-    who,
+    vote,
     freight,
     stage,
     requestedBy,
-    asking: `The step ${step}`,
+    subject: `The step ${step}`,
   });
 }
 
-type Who = Pick<Approval, 'by' | 'decision'>;
+type Vote = Pick<Approval, 'by' | 'decision'>;
 
 function refusal(
   snapshot: PipelineSnapshot,
-  asked: {
+  options: {
     gate: ApprovalGate;
-    who: Who;
+    vote: Vote;
     freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>;
     stage: string;
     requestedBy: string | undefined;
     /** The gate or step, capitalized for the start of a sentence. */
-    asking: string;
+    subject: string;
   },
 ): string | undefined {
-  const { gate, who, freight, stage, requestedBy, asking } = asked;
-  const unknown = notKnown(snapshot, gate);
-  if (unknown) {
-    return unknown;
+  const { gate, vote, freight, stage, requestedBy, subject } = options;
+  const unavailable = approversUnavailable(snapshot, gate);
+  if (unavailable) {
+    return unavailable;
   }
   const approvers = resolveApprovers(gate.from, snapshot.people);
-  if (!isApprover(approvers, who.by)) {
-    const may = approvers.named.join(', ');
-    return `You are not an approver for ${lowerFirst(asking)} of ${stage}. ${
-      may ? `Approvers: ${may}.` : 'The entity has no owner.'
+  if (!isApprover(approvers, vote.by)) {
+    const approverList = approvers.named.join(', ');
+    return `You are not an approver for ${lowerFirst(subject)} of ${stage}. ${
+      approverList ? `Approvers: ${approverList}.` : 'The entity has no owner.'
     }`;
   }
-  return isSelfApproval(gate, who, requestedBy)
+  return isSelfApproval(gate, vote, requestedBy)
     ? `You requested the promotion of ${freightVersion(
         freight,
       )} to ${stage}, and ${lowerFirst(
-        asking,
+        subject,
       )} does not allow self-approval. Another user must approve it.`
     : undefined;
 }
@@ -95,7 +95,7 @@ function lowerFirst(text: string): string {
  * Returns why the gate's approvers cannot be resolved, or undefined if they
  * can.
  */
-export function notKnown(
+export function approversUnavailable(
   { people }: PipelineSnapshot,
   gate: ApprovalGate,
 ): string | undefined {

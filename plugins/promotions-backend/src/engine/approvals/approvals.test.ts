@@ -32,7 +32,7 @@ async function request(setup: TestEngine, freight: string, actor = ADA) {
   return promotion!;
 }
 
-const say = (
+const vote = (
   setup: TestEngine,
   freight: string,
   actor: Actor,
@@ -69,11 +69,11 @@ describeEachDatabase('a promotion request', databases => {
       decision: { verdict: 'Waiting' },
     });
 
-    expect(await say(setup, freight, RITA)).toMatchObject({
+    expect(await vote(setup, freight, RITA)).toMatchObject({
       verdict: 'Waiting',
     });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    expect(await say(setup, freight, UMA)).toMatchObject({
+    expect(await vote(setup, freight, UMA)).toMatchObject({
       verdict: 'Eligible',
     });
     expect(await setup.promotions()).toMatchObject([
@@ -114,7 +114,7 @@ describeEachDatabase('a promotion request', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA, { decision: 'reject' });
+    await vote(setup, freight, RITA, { decision: 'reject' });
     expect(await setup.promotions()).toMatchObject([
       { phase: 'Pending', message: expect.stringContaining('rita') },
     ]);
@@ -143,13 +143,13 @@ describeEachDatabase('approving', databases => {
       people,
     });
     const freight = await setup.freight('1.0.0');
-    await expect(say(setup, freight, ADA)).rejects.toMatchObject({
+    await expect(vote(setup, freight, ADA)).rejects.toMatchObject({
       name: 'NotAllowedError',
       message:
         'You are not an approver for the gate release of dev. Approvers: group:default/release.',
     });
-    await say(setup, freight, RITA);
-    expect(await say(setup, freight, UMA)).toMatchObject({
+    await vote(setup, freight, RITA);
+    expect(await vote(setup, freight, UMA)).toMatchObject({
       verdict: 'Eligible',
     });
   });
@@ -163,13 +163,13 @@ describeEachDatabase('approving', databases => {
       );
       const freight = await setup.freight('1.0.0');
       const ci: Actor = { ref: 'service:ci', kind: 'service' };
-      await expect(say(setup, freight, ci, { decision })).rejects.toMatchObject(
-        {
-          name: 'NotAllowedError',
-          message:
-            'Only users can approve, and service:ci is a service. Use user credentials.',
-        },
-      );
+      await expect(
+        vote(setup, freight, ci, { decision }),
+      ).rejects.toMatchObject({
+        name: 'NotAllowedError',
+        message:
+          'Only users can approve, and service:ci is a service. Use user credentials.',
+      });
       expect((await setup.store.readSnapshot(setup.id))!.approvals).toEqual([]);
     },
   );
@@ -181,7 +181,7 @@ describeEachDatabase('approving', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, { ref: 'user:default/Ada', kind: 'person' });
-    await expect(say(setup, freight, ADA)).rejects.toMatchObject({
+    await expect(vote(setup, freight, ADA)).rejects.toMatchObject({
       name: 'NotAllowedError',
       message: expect.stringContaining('does not allow self-approval'),
     });
@@ -194,11 +194,11 @@ describeEachDatabase('approving', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
-    await expect(say(setup, freight, ADA)).rejects.toMatchObject({
+    await expect(vote(setup, freight, ADA)).rejects.toMatchObject({
       name: 'NotAllowedError',
       message: expect.stringContaining('does not allow self-approval'),
     });
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
@@ -209,7 +209,7 @@ describeEachDatabase('approving', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
-    await say(setup, freight, ADA);
+    await vote(setup, freight, ADA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
@@ -221,7 +221,7 @@ describeEachDatabase('approving', databases => {
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
     expect(
-      await say(setup, freight, ADA, { decision: 'reject' }),
+      await vote(setup, freight, ADA, { decision: 'reject' }),
     ).toMatchObject({ verdict: 'Blocked' });
   });
 
@@ -231,7 +231,7 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release')),
     );
     const freight = await setup.freight('1.0.0');
-    await say(setup, freight, ADA);
+    await vote(setup, freight, ADA);
     expect(await request(setup, freight, ADA)).toMatchObject({
       phase: 'Pending',
     });
@@ -251,11 +251,11 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release', { count: 2 })),
     );
     const freight = await setup.freight('1.0.0');
-    const first = await say(setup, freight, RITA);
+    const first = await vote(setup, freight, RITA);
     await setup.settle();
     const before = await setup.store.readSnapshot(setup.id);
     setup.advanceSeconds(60);
-    const again = await say(setup, freight, RITA);
+    const again = await vote(setup, freight, RITA);
     expect(again.requirements).toEqual(first.requirements);
     expect(await setup.store.readSnapshot(setup.id)).toEqual(before);
   });
@@ -266,10 +266,10 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release', { count: 2, expiresAfter: 60_000 })),
     );
     const freight = await setup.freight('1.0.0');
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     setup.advanceSeconds(60);
-    await say(setup, freight, RITA);
-    expect(await say(setup, freight, UMA)).toMatchObject({
+    await vote(setup, freight, RITA);
+    expect(await vote(setup, freight, UMA)).toMatchObject({
       verdict: 'Eligible',
     });
   });
@@ -284,12 +284,12 @@ describeEachDatabase('approving', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     setup.advanceSeconds(60);
     await setup.settle();
-    expect(await say(setup, freight, RITA, { gate: 'security' })).toMatchObject(
-      { verdict: 'Waiting' },
-    );
+    expect(
+      await vote(setup, freight, RITA, { gate: 'security' }),
+    ).toMatchObject({ verdict: 'Waiting' });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
   });
 
@@ -299,12 +299,12 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release')),
     );
     const freight = await setup.freight('1.0.0');
-    await say(setup, freight, RITA, { decision: 'reject' });
-    expect(await say(setup, freight, UMA)).toMatchObject({
+    await vote(setup, freight, RITA, { decision: 'reject' });
+    expect(await vote(setup, freight, UMA)).toMatchObject({
       verdict: 'Blocked',
     });
     setup.advanceSeconds(1);
-    expect(await say(setup, freight, RITA)).toMatchObject({
+    expect(await vote(setup, freight, RITA)).toMatchObject({
       verdict: 'Eligible',
     });
     const { approvals } = (await setup.store.readSnapshot(setup.id))!;
@@ -322,7 +322,7 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release'), approvalGate('security')),
     );
     const freight = await setup.freight('1.0.0');
-    const { requirements } = await say(setup, freight, RITA);
+    const { requirements } = await vote(setup, freight, RITA);
     expect(
       requirements.flatMap(({ id, status, kind }) =>
         kind === 'approval' ? [[id, status]] : [],
@@ -371,10 +371,10 @@ describeEachDatabase('approving', databases => {
     });
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await expect(say(setup, freight, RITA)).rejects.toThrow(
+    await expect(vote(setup, freight, RITA)).rejects.toThrow(
       'gate: unknown gate or freeze release in dev. Available: careful/release.',
     );
-    await say(setup, freight, RITA, { gate: 'careful/release' });
+    await vote(setup, freight, RITA, { gate: 'careful/release' });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
@@ -383,7 +383,7 @@ describeEachDatabase('approving', databases => {
     ['freight', { freight: 'never-heard-of' }, 'InputError'],
     ['gate', { gate: 'nothing' }, 'InputError'],
     ['approval gate', { gate: 'slow' }, 'InputError'],
-  ])('refuses an unknown %s', async (_, wrong, name) => {
+  ])('refuses an unknown %s', async (_, invalid, name) => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release'), {
@@ -401,7 +401,7 @@ describeEachDatabase('approving', databases => {
           freight,
           gate: 'release',
           decision: 'approve',
-          ...wrong,
+          ...invalid,
         },
         RITA,
       ),
@@ -424,7 +424,7 @@ describeEachDatabase('approving', databases => {
       },
       ADA,
     );
-    await expect(say(setup, freight.id, RITA)).rejects.toMatchObject({
+    await expect(vote(setup, freight.id, RITA)).rejects.toMatchObject({
       name: 'ConflictError',
       message: expect.stringContaining('no longer accepts versions of other'),
     });
@@ -432,7 +432,7 @@ describeEachDatabase('approving', databases => {
     const { entityRef } = (await setup.store.getPipeline(setup.id))!;
     await setup.store.archivePipelines(entityRef, [], setup.clock.now);
     const { freight: ours } = (await setup.store.readSnapshot(setup.id))!;
-    await expect(say(setup, ours[0].id, RITA)).rejects.toMatchObject({
+    await expect(vote(setup, ours[0].id, RITA)).rejects.toMatchObject({
       name: 'ConflictError',
     });
   });
@@ -453,14 +453,14 @@ describeEachDatabase('withdrawing', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     await expect(withdraw(setup, freight, UMA)).rejects.toMatchObject({
       name: 'NotFoundError',
     });
     expect(await withdraw(setup, freight, RITA)).toMatchObject({
       verdict: 'Waiting',
     });
-    await say(setup, freight, UMA);
+    await vote(setup, freight, UMA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
     expect(await setup.timelineKinds()).toContain('gate.approvalWithdrawn');
   });
@@ -472,8 +472,8 @@ describeEachDatabase('withdrawing', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA, { decision: 'reject' });
-    await say(setup, freight, UMA);
+    await vote(setup, freight, RITA, { decision: 'reject' });
+    await vote(setup, freight, UMA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
     await withdraw(setup, freight, RITA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
@@ -486,7 +486,7 @@ describeEachDatabase('withdrawing', databases => {
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     await withdraw(setup, freight, RITA);
     await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
@@ -501,7 +501,7 @@ describeEachDatabase('freight that is too old for the snapshot', databases => {
     );
     const { store } = setup;
     const old = await setup.freight('1.0.0');
-    await say(setup, old, RITA);
+    await vote(setup, old, RITA);
     await setup.freight('2.0.0');
     const readSnapshot = store.readSnapshot.bind(store);
     jest
@@ -570,7 +570,7 @@ describeSqlite('while the catalog is unavailable', databases => {
         message: expect.stringContaining('The catalog is unavailable.'),
       },
     ]);
-    await expect(say(setup, freight, RITA)).rejects.toMatchObject({
+    await expect(vote(setup, freight, RITA)).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
       message: expect.stringContaining('The catalog is unavailable.'),
     });
@@ -586,7 +586,7 @@ describeSqlite('while the catalog is unavailable', databases => {
       { phase: 'Pending', message: expect.stringContaining('from release') },
     ]);
     expect(await setup.engine.inboxOf(setup.id, ['dev'], RITA)).toHaveLength(1);
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
@@ -605,7 +605,7 @@ describeSqlite('while the catalog is unavailable', databases => {
       }),
     });
     const freight = await setup.freight('1.0.0');
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     const { people } = setup.access;
     setup.access.people = {
       directoryFor: async (...args) => {
@@ -623,7 +623,7 @@ describeSqlite('while the catalog is unavailable', databases => {
     setup.state.down = false;
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
-    await say(setup, freight, RITA);
+    await vote(setup, freight, RITA);
     setup.state.down = true;
     setup.advanceSeconds(3600);
     await setup.finish('dev');

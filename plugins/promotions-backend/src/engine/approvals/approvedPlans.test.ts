@@ -361,7 +361,7 @@ describeSqlite('a changed plan', databases => {
 
 describeEachDatabase('a promotion waiting at an approval step', databases => {
   const ask = { id: 'ask', uses: 'wait-for-approval' };
-  const asking = (value: string): Stage => ({
+  const withApprovalStep = (value: string): Stage => ({
     promotion: {
       steps: [
         ask,
@@ -374,7 +374,7 @@ describeEachDatabase('a promotion waiting at an approval step', databases => {
 
   it('uses the grants of the current entity', async () => {
     const outboundFor = jest.fn((_entity: object) => createMockOutbound());
-    const stage = asking('${{ entity.metadata.name }}');
+    const stage = withApprovalStep('${{ entity.metadata.name }}');
     const dev = await setUp(databases, stage, { worker: { outboundFor } });
     try {
       const promotion = await dev.request();
@@ -395,7 +395,7 @@ describeEachDatabase('a promotion waiting at an approval step', databases => {
   });
 
   it('shows and uses the inputs from its start, plus its own changes', async () => {
-    const dev = await setUp(databases, asking(READS), { worker: {} });
+    const dev = await setUp(databases, withApprovalStep(READS), { worker: {} });
     const { engine, id, about } = dev;
     try {
       await engine.updateFreight(id, about.freight, { alias: 'first' }, ADA);

@@ -114,13 +114,13 @@ describeEachDatabase('an override', databases => {
       promotion: { phase: 'Running', reason: 'It burns.' },
       decision: { verdict: 'Eligible' },
     });
-    const told = { by: RITA.ref, reason: 'It burns.' };
-    const kept = await overrides();
-    expect(kept).toHaveLength(2);
-    expect(kept).toEqual(
+    const audit = { by: RITA.ref, reason: 'It burns.' };
+    const stored = await overrides();
+    expect(stored).toHaveLength(2);
+    expect(stored).toEqual(
       expect.arrayContaining([
-        expect.objectContaining({ gate: 'slow', ...told }),
-        expect.objectContaining({ gate: 'release', ...told }),
+        expect.objectContaining({ gate: 'slow', ...audit }),
+        expect.objectContaining({ gate: 'release', ...audit }),
       ]),
     );
   });
@@ -135,7 +135,7 @@ describeEachDatabase('an override', databases => {
         withGates(VERY_SLOW, approvalGate('release')),
       );
       const freight = await setup.freight('1.0.0');
-      const ask = () =>
+      const sendRequest = () =>
         setup.engine.createPromotion(
           setup.id,
           {
@@ -150,12 +150,12 @@ describeEachDatabase('an override', databases => {
         );
       const overrides = async () =>
         (await setup.store.readSnapshot(setup.id))?.overrides;
-      return { setup, freight, ask, overrides };
+      return { setup, freight, ask: sendRequest, overrides };
     }
 
     it('lasts until the promotion ends, even if approval comes late', async () => {
-      const { setup, freight, ask, overrides } = await requested();
-      const { promotion } = await ask();
+      const { setup, freight, ask: sendRequest, overrides } = await requested();
+      const { promotion } = await sendRequest();
       expect(await overrides()).toMatchObject([{ promotionId: promotion!.id }]);
       setup.advanceSeconds(2 * days);
       await setup.settle();
@@ -184,18 +184,18 @@ describeEachDatabase('an override', databases => {
     });
 
     it('ends when the promotion is aborted before it starts', async () => {
-      const { setup, ask, overrides } = await requested();
-      const { promotion } = await ask();
+      const { setup, ask: sendRequest, overrides } = await requested();
+      const { promotion } = await sendRequest();
       await setup.engine.abortPromotion(promotion!.id, RITA);
       expect(await overrides()).toEqual([]);
     });
 
     it('is created and recorded once for repeated requests', async () => {
-      const { setup, ask, overrides } = await requested();
-      const { promotion } = await ask();
+      const { setup, ask: sendRequest, overrides } = await requested();
+      const { promotion } = await sendRequest();
       const before = await overrides();
       setup.advanceSeconds(60);
-      expect(await ask()).toMatchObject({
+      expect(await sendRequest()).toMatchObject({
         outcome: 'existing',
         promotion: { id: promotion!.id },
       });
@@ -416,11 +416,11 @@ describeEachDatabase('an override', databases => {
       () => ({ gates: ['fast'] }),
       'gates[0]: unknown gate or freeze fast in dev. Available: slow.',
     ],
-  ])('%s is refused', async (_, wrong, message) => {
+  ])('%s is refused', async (_, invalid, message) => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await expect(
-      overrideSlowGate(setup, freight, wrong(setup)),
+      overrideSlowGate(setup, freight, invalid(setup)),
     ).rejects.toMatchObject({
       name: 'InputError',
       message: expect.stringContaining(message),

@@ -18,7 +18,7 @@ import {
   releasePlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
-import { findFreight, findStage } from '../lookUp';
+import { findFreight, findStage } from '../lookup';
 import { readFacts, withPinnedInputs } from '../work/facts';
 import { ofPromotion } from '../work/work';
 

@@ -9,7 +9,7 @@ import {
   conditionAt,
   findCondition,
   REPORTED_CONDITIONS,
-  tell,
+  appendTimeline,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -18,7 +18,7 @@ import {
   PipelineAccess,
 } from '../changePipeline';
 import { Actor } from '../callers';
-import { assertActive, findFreight } from '../lookUp';
+import { assertActive, findFreight } from '../lookup';
 
 /**
  * Default limit per stage. Every decision about the pipeline reads all
@@ -75,11 +75,11 @@ export async function reportCondition(
         lastTransitionAt: at,
         expiresAt: expiryOf(request.ttl, now),
       };
-      const known = findCondition(snapshot, condition);
-      if (!known) {
-        assertRoom(snapshot, stage, access.conditionsPerStage);
+      const existing = findCondition(snapshot, condition);
+      if (!existing) {
+        assertBelowLimit(snapshot, stage, access.conditionsPerStage);
       }
-      const from = known && conditionAt(known, now.getTime()).status;
+      const from = existing && conditionAt(existing, now.getTime()).status;
       const after = withConditions(snapshot, [condition]);
       const about = target ? ` of ${target}` : '';
       return {
@@ -87,7 +87,7 @@ export async function reportCondition(
         next:
           from === status
             ? after
-            : tell(after, {
+            : appendTimeline(after, {
                 at,
                 kind: 'condition.reported',
                 actor: actor.ref,
@@ -106,15 +106,15 @@ export async function reportCondition(
 }
 
 /** @throws ConflictError */
-function assertRoom(
+function assertBelowLimit(
   { conditions }: EngineSnapshot,
   { name }: Stage,
-  most: number = MAX_CONDITIONS,
+  limit: number = MAX_CONDITIONS,
 ): void {
-  const here = conditions.filter(({ stage }) => stage === name);
-  if (here.length >= most) {
+  const stageConditions = conditions.filter(({ stage }) => stage === name);
+  if (stageConditions.length >= limit) {
     throw new ConflictError(
-      `${name} has ${here.length} conditions, which is the limit. Reuse their types instead of reporting a new type each time.`,
+      `${name} has ${stageConditions.length} conditions, which is the limit. Reuse their types instead of reporting a new type each time.`,
     );
   }
 }

@@ -3,7 +3,7 @@ import {
   conditionAt,
   ENGINE_ACTOR,
   findCondition,
-  tell,
+  appendTimeline,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepCondition } from '@promotions/backstage-plugin-promotions-node';
@@ -12,11 +12,11 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../changePipeline';
-import { Holder } from '../work/holder';
+import { LeaseRef } from '../work/leaseRef';
 import { MAX_CONDITIONS } from './reportCondition';
 
 /** The leased work whose step reports conditions. */
-export interface ReportingWork extends Holder {
+export interface ReportingWork extends LeaseRef {
   pipelineId: string;
   stage: string;
   /** Freight IDs. */
@@ -39,7 +39,7 @@ export async function reportFromStep(
   reported: StepCondition[],
 ): Promise<string[]> {
   const report = (read: EngineSnapshot, now: Date) => {
-    const refused: string[] = [];
+    const skipped: string[] = [];
     let next = read;
     for (const condition of reported) {
       const problem = problemOf(
@@ -49,16 +49,16 @@ export async function reportFromStep(
         access.conditionsPerStage,
       );
       if (problem) {
-        refused.push(problem);
+        skipped.push(problem);
       } else {
-        next = take(next, {
+        next = recordCondition(next, {
           ...conditionOf(work, uses, condition),
           observedAt: now.toISOString(),
           lastTransitionAt: now.toISOString(),
         });
       }
     }
-    return { next, result: refused };
+    return { next, result: skipped };
   };
   return changePipeline(access, work.pipelineId, report, { holder: work });
 }
@@ -67,7 +67,7 @@ function problemOf(
   { pipeline, conditions }: EngineSnapshot,
   work: ReportingWork,
   { type, target }: StepCondition,
-  most: number = MAX_CONDITIONS,
+  limit: number = MAX_CONDITIONS,
 ): string | undefined {
   const stage = pipeline.stages.find(({ name }) => name === work.stage);
   if (!stage) {
@@ -76,13 +76,15 @@ function problemOf(
   if (target !== undefined && !stage.targets.some(t => t.name === target)) {
     return `The condition ${type} was not recorded: ${stage.name} has no target ${target}.`;
   }
-  const here = conditions.filter(known => known.stage === stage.name);
-  const isKnown = here.some(
-    known => known.type === type && known.target === target,
+  const stageConditions = conditions.filter(
+    existing => existing.stage === stage.name,
   );
-  return isKnown || here.length < most
+  const exists = stageConditions.some(
+    existing => existing.type === type && existing.target === target,
+  );
+  return exists || stageConditions.length < limit
     ? undefined
-    : `The condition ${type} was not recorded: ${stage.name} has ${here.length} conditions, which is the limit.`;
+    : `The condition ${type} was not recorded: ${stage.name} has ${stageConditions.length} conditions, which is the limit.`;
 }
 
 function conditionOf(
@@ -104,17 +106,20 @@ function conditionOf(
 }
 
 /** Records the condition, with a timeline entry if its status changed. */
-function take(snapshot: EngineSnapshot, condition: Condition): EngineSnapshot {
+function recordCondition(
+  snapshot: EngineSnapshot,
+  condition: Condition,
+): EngineSnapshot {
   const { type, stage, target, status, freight, message, source } = condition;
   const at = condition.observedAt;
-  const known = findCondition(snapshot, condition);
-  const from = known && conditionAt(known, Date.parse(at)).status;
+  const existing = findCondition(snapshot, condition);
+  const from = existing && conditionAt(existing, Date.parse(at)).status;
   if (from === status) {
-    return known && known.status === from && isSame(known, condition)
+    return existing && existing.status === from && isSame(existing, condition)
       ? snapshot
       : withConditions(snapshot, [condition]);
   }
-  return tell(withConditions(snapshot, [condition]), {
+  return appendTimeline(withConditions(snapshot, [condition]), {
     at,
     kind: 'condition.reported',
     actor: ENGINE_ACTOR,
@@ -133,14 +138,15 @@ function take(snapshot: EngineSnapshot, condition: Condition): EngineSnapshot {
  */
 const REFRESH_MS = 60_000;
 
-function isSame(known: Condition, condition: Condition): boolean {
-  const age = Date.parse(condition.observedAt) - Date.parse(known.observedAt);
+function isSame(existing: Condition, condition: Condition): boolean {
+  const age =
+    Date.parse(condition.observedAt) - Date.parse(existing.observedAt);
   return (
     age < REFRESH_MS &&
-    known.reason === condition.reason &&
-    known.message === condition.message &&
-    known.url === condition.url &&
-    known.freight === condition.freight &&
-    known.source === condition.source
+    existing.reason === condition.reason &&
+    existing.message === condition.message &&
+    existing.url === condition.url &&
+    existing.freight === condition.freight &&
+    existing.source === condition.source
   );
 }

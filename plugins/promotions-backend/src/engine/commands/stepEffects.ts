@@ -7,7 +7,7 @@ import {
 import {
   changeFreight,
   ENGINE_ACTOR,
-  tell,
+  appendTimeline,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { WorkRef } from '../../database/Store';
@@ -16,8 +16,8 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../changePipeline';
-import { freightNamed, withoutStatus } from '../lookUp';
-import { Holder } from '../work/holder';
+import { freightNamed, withoutStatus } from '../lookup';
+import { LeaseRef } from '../work/leaseRef';
 
 /** Identifies the step that causes a change, for the timeline. */
 export interface ActingStep {
@@ -33,22 +33,22 @@ export interface ActingStep {
   /** Start of the first attempt, in ISO 8601. */
   startedAt: string;
   /** Nothing is written once this lease is lost. */
-  holder?: Holder;
+  holder?: LeaseRef;
   /** Nothing is written once this signal is aborted. */
   signal?: AbortSignal;
 }
 
 /** A notification or event from a step, delivered after it is stored. */
-export interface StepTold {
+export interface StepMessage {
   kind: 'step.notified' | 'step.published';
   message: string;
   data: Record<string, unknown>;
 }
 
 /** Timeline entries read per query. */
-const PAGE = 100;
+const PAGE_SIZE = 100;
 /** Maximum clock skew between replicas. */
-const SKEW_MS = 15 * 60_000;
+const MAX_CLOCK_SKEW_MS = 15 * 60_000;
 
 /**
  * Updates the alias or metadata of freight on behalf of a step. Idempotent, so
@@ -69,14 +69,14 @@ export async function changeFreightByStep(
   const { pipelineId, stage, promotionId } = step;
   // Read the freight first, because the requested alias depends on it.
   const stored = await access.store.getFreight(pipelineId, step.freight);
-  const wanted = stored && change(withoutStatus(stored)).alias;
-  const changeIt = (snapshot: EngineSnapshot, now: Date) => {
+  const requestedAlias = stored && change(withoutStatus(stored)).alias;
+  const applyChange = (snapshot: EngineSnapshot, now: Date) => {
     step.signal?.throwIfAborted();
-    const known = snapshot.freight.find(({ id }) => id === step.freight);
-    if (!known) {
+    const existing = snapshot.freight.find(({ id }) => id === step.freight);
+    if (!existing) {
       throw new NotFoundError(`Freight ${step.freight} not found.`);
     }
-    const before = withoutStatus(known);
+    const before = withoutStatus(existing);
     const update = change(before);
     const freight: Freight = { ...before, ...update };
     if (isDeepStrictEqual(freight, before)) {
@@ -84,13 +84,13 @@ export async function changeFreightByStep(
     }
     const { alias } = freight;
     const holder = freightNamed(snapshot, alias);
-    if (holder && holder !== known) {
+    if (holder && holder !== existing) {
       throw new ConflictError(
         `The alias ${alias} is already used by other freight in the pipeline.`,
       );
     }
     return {
-      next: tell(changeFreight(snapshot, freight.id, update), {
+      next: appendTimeline(changeFreight(snapshot, freight.id, update), {
         at: now.toISOString(),
         kind: 'freight.updated',
         actor: ENGINE_ACTOR,
@@ -110,9 +110,9 @@ export async function changeFreightByStep(
       result: { freight, changed: true },
     };
   };
-  const result = await changePipeline(access, pipelineId, changeIt, {
+  const result = await changePipeline(access, pipelineId, applyChange, {
     holder: step.holder,
-    freight: [step.freight, wanted ?? ''],
+    freight: [step.freight, requestedAlias ?? ''],
   });
   if (step.inputsOf) {
     // Later steps see this change, but none that others made since the start.
@@ -132,19 +132,19 @@ export async function changeFreightByStep(
  *
  * @throws LeaseLostError if the step's worker has lost its lease
  */
-export async function tellByStep(
+export async function recordStepMessage(
   access: PipelineAccess,
   step: ActingStep,
-  { kind, message, data }: StepTold,
+  { kind, message, data }: StepMessage,
 ): Promise<void> {
   const { pipelineId, stage, freight, promotionId, key } = step;
   const write = async (snapshot: EngineSnapshot, now: Date) => {
     step.signal?.throwIfAborted();
-    if (await wasTold(access, step, kind)) {
+    if (await isRecorded(access, step, kind)) {
       return { result: undefined };
     }
     return {
-      next: tell(snapshot, {
+      next: appendTimeline(snapshot, {
         at: now.toISOString(),
         kind,
         actor: ENGINE_ACTOR,
@@ -161,25 +161,27 @@ export async function tellByStep(
 }
 
 /** Searches the timeline, back to the step's start, for its entry. */
-async function wasTold(
+async function isRecorded(
   { store }: Pick<PipelineAccess, 'store'>,
   { pipelineId, stage, key, startedAt }: ActingStep,
-  kind: StepTold['kind'],
+  kind: StepMessage['kind'],
 ): Promise<boolean> {
-  const since = Date.parse(startedAt) - SKEW_MS;
+  const since = Date.parse(startedAt) - MAX_CLOCK_SKEW_MS;
   let cursor: string | undefined;
   do {
     const page = await store.listTimeline(pipelineId, {
       stage,
-      limit: PAGE,
+      limit: PAGE_SIZE,
       cursor,
     });
-    if (page.items.some(told => told.kind === kind && told.data?.key === key)) {
+    if (
+      page.items.some(entry => entry.kind === kind && entry.data?.key === key)
+    ) {
       return true;
     }
     const oldest = page.items.at(-1);
-    const isEnough = !oldest || Date.parse(oldest.at) < since;
-    cursor = isEnough ? undefined : page.nextCursor;
+    const reachedStart = !oldest || Date.parse(oldest.at) < since;
+    cursor = reachedStart ? undefined : page.nextCursor;
   } while (cursor !== undefined);
   return false;
 }

@@ -11,7 +11,7 @@ import {
 import { Store } from '../../database/Store';
 
 /** The parts of a pipeline needed to validate an event. */
-export interface KnownPipeline {
+export interface DeclaredPipeline {
   id: string;
   entityRef: string;
   /** Absent if the document has never been valid. */
@@ -21,15 +21,15 @@ export interface KnownPipeline {
   environments: ReadonlyMap<string, Environment>;
 }
 
-interface Remembered
-  extends Pick<KnownPipeline, 'places' | 'entity' | 'environments'> {
+interface CacheEntry
+  extends Pick<DeclaredPipeline, 'places' | 'entity' | 'environments'> {
   declared: number;
   /** The environments at the time the entry was cached. */
-  among: Environments;
+  allEnvironments: Environments;
 }
 
 /** Each entry takes a few kilobytes. */
-const MOST_REMEMBERED = 2000;
+const MAX_CACHE_ENTRIES = 2000;
 
 /**
  * Finds the pipelines that events refer to. Their documents are cached, and
@@ -37,8 +37,8 @@ const MOST_REMEMBERED = 2000;
  * outdated document.
  */
 export class DeclaredPipelines {
-  readonly #remembered = new LRUCache<string, Remembered>({
-    max: MOST_REMEMBERED,
+  readonly #cache = new LRUCache<string, CacheEntry>({
+    max: MAX_CACHE_ENTRIES,
   });
 
   constructor(
@@ -49,7 +49,7 @@ export class DeclaredPipelines {
   /** Returns the matching pipelines for each event. */
   async find(
     events: Array<Pick<IncomingDeployment, 'entityRef' | 'pipeline'>>,
-  ): Promise<KnownPipeline[][]> {
+  ): Promise<DeclaredPipeline[][]> {
     const found = await this.store.findDeclared({
       ids: unique(events.map(e => (e.entityRef ? undefined : e.pipeline))),
       entityRefs: unique(events.map(e => e.entityRef)),
@@ -58,12 +58,12 @@ export class DeclaredPipelines {
     return events.map(({ entityRef, pipeline }) =>
       found.flatMap(({ id, name, ...row }) => {
         const content = contents.get(id);
-        const isMeant =
+        const isMatch =
           entityRef === undefined
             ? id === pipeline
             : row.entityRef === entityRef &&
               (pipeline === undefined || pipeline === name || pipeline === id);
-        return isMeant && content
+        return isMatch && content
           ? [{ ...content, id, entityRef: row.entityRef }]
           : [];
       }),
@@ -72,39 +72,42 @@ export class DeclaredPipelines {
 
   async #contents(
     found: Awaited<ReturnType<Store['findDeclared']>>,
-  ): Promise<Map<string, Remembered>> {
-    const contents = new Map<string, Remembered>();
-    const unknown = new Map<string, string>();
-    const among = await this.environments();
+  ): Promise<Map<string, CacheEntry>> {
+    const contents = new Map<string, CacheEntry>();
+    const misses = new Map<string, string>();
+    const allEnvironments = await this.environments();
     for (const { id, declared, entityRef } of found) {
-      const remembered = this.#remembered.get(id);
-      if (remembered?.declared === declared && remembered.among === among) {
-        contents.set(id, remembered);
+      const cache = this.#cache.get(id);
+      if (
+        cache?.declared === declared &&
+        cache.allEnvironments === allEnvironments
+      ) {
+        contents.set(id, cache);
       } else {
-        unknown.set(id, entityRef);
+        misses.set(id, entityRef);
       }
     }
     const read =
-      unknown.size > 0
-        ? await this.store.readDeclared([...unknown.keys()])
-        : [];
+      misses.size > 0 ? await this.store.readDeclared([...misses.keys()]) : [];
     for (const { id, declared, pipeline, entity } of read) {
       const content = {
         declared,
         entity,
         places: pipeline && places(pipeline),
-        among,
+        among: allEnvironments,
         environments: new Map(
           pipeline &&
             Array.from(
-              among.assign(pipeline, { id, entityRef: unknown.get(id)! })
-                .memberships,
+              allEnvironments.assign(pipeline, {
+                id,
+                entityRef: misses.get(id)!,
+              }).memberships,
               ([stage, { environment }]) => [stage, environment],
             ),
         ),
       };
       contents.set(id, content);
-      this.#remembered.set(id, content);
+      this.#cache.set(id, content);
     }
     return contents;
   }

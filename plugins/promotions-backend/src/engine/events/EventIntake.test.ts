@@ -15,7 +15,7 @@ import { Store } from '../../database/Store';
 import { EventSender } from '../callers';
 import { EventIntake, IntakeOptions } from './EventIntake';
 
-const CLUSTER: EventSender = { name: 'cluster', maySpeakFor: () => true };
+const CLUSTER: EventSender = { name: 'cluster', mayReportFor: () => true };
 
 const anEvent = (
   number: number,
@@ -54,19 +54,19 @@ async function setUp(
       calls.push(`readDeclared ${ids.length}`);
       return store.readDeclared(ids);
     },
-    knownEvents: events => {
+    findDuplicateEvents: events => {
       calls.push(`knownEvents ${events.length}`);
-      return store.knownEvents(events);
+      return store.findDuplicateEvents(events);
     },
-    takeEvents: (events, now) => {
+    insertEvents: (events, now) => {
       calls.push(`takeEvents ${events.length}`);
-      return store.takeEvents(events, now);
+      return store.insertEvents(events, now);
     },
   };
   const intake = new EventIntake({
     store: { ...counted, ...options.store?.(counted) },
     now: () => when(1),
-    taken: (pipelineId, stages) => taken.push([pipelineId, stages]),
+    onStored: (pipelineId, stages) => taken.push([pipelineId, stages]),
     limits: options.limits,
   });
   return {
@@ -76,7 +76,7 @@ async function setUp(
     taken,
     intake,
     take: (event: IncomingDeployment, sender = CLUSTER) =>
-      intake.take(event, sender),
+      intake.accept(event, sender),
     pending: async () => (await store.readSnapshot(id))?.events ?? [],
   };
 }
@@ -104,8 +104,8 @@ describeEachDatabase('EventIntake', databases => {
     });
     const { take, taken } = await setUp(databases, {
       store: real => ({
-        takeEvents: async (events, now) => {
-          const fresh = await real.takeEvents(events, now);
+        insertEvents: async (events, now) => {
+          const fresh = await real.insertEvents(events, now);
           await committed;
           return fresh;
         },
@@ -175,7 +175,7 @@ describeEachDatabase('EventIntake', databases => {
     );
     const narrow: EventSender = {
       name: 'narrow',
-      maySpeakFor: entity =>
+      mayReportFor: entity =>
         (entity as { metadata: { name: string } }).metadata.name === 'other',
     };
     const statuses = await Promise.all([
@@ -204,7 +204,7 @@ describeEachDatabase('EventIntake', databases => {
     const stuck = new Promise<never>(() => {});
     const { take } = await setUp(databases, {
       limits: { waiting: 2, batch: 1, timeoutMs: 200 },
-      store: () => ({ takeEvents: () => stuck }),
+      store: () => ({ insertEvents: () => stuck }),
     });
     const first = take(anEvent(1));
     await new Promise(resolve => setTimeout(resolve, 50));
@@ -219,11 +219,11 @@ describeEachDatabase('EventIntake', databases => {
     let down = true;
     const { take, pending } = await setUp(databases, {
       store: real => ({
-        takeEvents: (events, now) => {
+        insertEvents: (events, now) => {
           if (down) {
             throw new Error('The connection was closed.');
           }
-          return real.takeEvents(events, now);
+          return real.insertEvents(events, now);
         },
       }),
     });
@@ -236,11 +236,11 @@ describeEachDatabase('EventIntake', databases => {
   it('stores the rest of a batch when one event is invalid', async () => {
     const { take, pending } = await setUp(databases, {
       store: real => ({
-        takeEvents: (events, now) => {
+        insertEvents: (events, now) => {
           if (events.some(({ message }) => message === 'bad')) {
             throw new InputError('Not storable.');
           }
-          return real.takeEvents(events, now);
+          return real.insertEvents(events, now);
         },
       }),
     });

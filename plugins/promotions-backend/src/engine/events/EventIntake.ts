@@ -6,7 +6,7 @@ import { Environments } from '../../outbound/environments/Environments';
 import { Store } from '../../database/Store';
 import { EventOutcome, EventSender } from '../callers';
 import { DeclaredPipelines } from './DeclaredPipelines';
-import { judge } from './judge';
+import { validateEvent } from './validateEvent';
 
 /** Batching and backpressure limits for incoming events. */
 export interface IntakeLimits {
@@ -27,19 +27,19 @@ export const DEFAULT_INTAKE: IntakeLimits = {
   timeoutMs: 10_000,
 };
 
-const TAKEN: EventOutcome = {
+const ACCEPTED: EventOutcome = {
   status: 202,
   message: 'The event was accepted and is being processed.',
 };
 
-const REPEATED: EventOutcome = {
+const DUPLICATE: EventOutcome = {
   status: 202,
   message: 'The event was already accepted. Sending it again has no effect.',
 };
 
 /** Whether the event was a duplicate. */
-export function isRepeated(outcome: EventOutcome): boolean {
-  return outcome === REPEATED;
+export function isDuplicate(outcome: EventOutcome): boolean {
+  return outcome === DUPLICATE;
 }
 
 export interface IntakeOptions {
@@ -50,7 +50,7 @@ export interface IntakeOptions {
   environments?: () => Promise<Environments>;
   now: () => Date;
   /** Called after new events for these stages are committed. */
-  taken(pipelineId: string, stages: string[]): void;
+  onStored(pipelineId: string, stages: string[]): void;
   limits?: Partial<IntakeLimits>;
   logger?: LoggerService;
 }
@@ -60,7 +60,7 @@ interface Arrival {
   sender: EventSender;
   receivedAt: Date;
   timeout: NodeJS.Timeout;
-  answer(outcome: EventOutcome): void;
+  respond(outcome: EventOutcome): void;
   fail(error: unknown): void;
 }
 
@@ -97,7 +97,7 @@ export class EventIntake {
    * @throws ServiceUnavailableError if the queue is full or the write times
    * out; the sender should retry
    */
-  async take(
+  async accept(
     event: IncomingDeployment,
     sender: EventSender,
   ): Promise<EventOutcome> {
@@ -112,8 +112,8 @@ export class EventIntake {
         event,
         sender,
         receivedAt: this.options.now(),
-        timeout: setTimeout(() => this.#giveUp(arrival), timeoutMs),
-        answer: outcome => {
+        timeout: setTimeout(() => this.#timeOut(arrival), timeoutMs),
+        respond: outcome => {
           clearTimeout(arrival.timeout);
           resolve(outcome);
         },
@@ -123,14 +123,14 @@ export class EventIntake {
         },
       };
       this.#waiting.add(arrival);
-      this.#arm();
+      this.#scheduleWrite();
     });
   }
 
   /** Resolves when no events are queued or being written. */
   async drain(): Promise<void> {
     while (this.#waiting.size > 0 || this.#writing) {
-      this.#arm();
+      this.#scheduleWrite();
       await (this.#writing ?? new Promise(done => setTimeout(done, 1)));
     }
   }
@@ -139,7 +139,7 @@ export class EventIntake {
    * An event that is being written may still be committed; a retry with the
    * same ID is then a no-op.
    */
-  #giveUp(arrival: Arrival) {
+  #timeOut(arrival: Arrival) {
     this.#waiting.delete(arrival);
     arrival.fail(
       new ServiceUnavailableError(
@@ -148,7 +148,7 @@ export class EventIntake {
     );
   }
 
-  #arm() {
+  #scheduleWrite() {
     if (this.#writing || this.#timer || this.#waiting.size === 0) {
       return;
     }
@@ -158,7 +158,7 @@ export class EventIntake {
         this.#timer = undefined;
         this.#writing = this.#writeNext().finally(() => {
           this.#writing = undefined;
-          this.#arm();
+          this.#scheduleWrite();
         });
       },
       isFull ? 0 : this.#limits.delayMs,
@@ -171,7 +171,7 @@ export class EventIntake {
     try {
       await this.#write(batch);
     } catch (error) {
-      await this.#failed(batch, error);
+      await this.#handleFailure(batch, error);
     }
   }
 
@@ -179,7 +179,7 @@ export class EventIntake {
    * Retries the events one by one after an input error, so that one bad event
    * does not fail the batch.
    */
-  async #failed(batch: Arrival[], error: unknown): Promise<void> {
+  async #handleFailure(batch: Arrival[], error: unknown): Promise<void> {
     if (!(error instanceof InputError)) {
       this.options.logger?.error(
         `Failed to store ${batch.length} deployment events`,
@@ -200,13 +200,13 @@ export class EventIntake {
   async #write(batch: Arrival[]): Promise<void> {
     const { store, now } = this.options;
     const accepted = await this.#accept(batch);
-    const fresh = await store.takeEvents(
+    const fresh = await store.insertEvents(
       accepted.map(({ pending }) => pending),
       now(),
     );
-    this.#tell(accepted.filter((_, index) => fresh[index]));
+    this.#notify(accepted.filter((_, index) => fresh[index]));
     accepted.forEach(({ arrival }, index) =>
-      arrival.answer(fresh[index] ? TAKEN : REPEATED),
+      arrival.respond(fresh[index] ? ACCEPTED : DUPLICATE),
     );
   }
 
@@ -214,41 +214,41 @@ export class EventIntake {
   async #accept(batch: Arrival[]): Promise<Accepted[]> {
     const found = await this.#pipelines.find(batch.map(({ event }) => event));
     const accepted: Accepted[] = [];
-    const unlessTaken: Array<[Arrival, EventOutcome]> = [];
+    const unlessStored: Array<[Arrival, EventOutcome]> = [];
     batch.forEach((arrival, index) => {
       const { event, sender } = arrival;
-      const judged = judge(event, sender, found[index]);
-      if (!judged.refused) {
-        const pending = { ...pendingEvent(arrival), ...judged };
+      const validation = validateEvent(event, sender, found[index]);
+      if (!validation.refused) {
+        const pending = { ...pendingEvent(arrival), ...validation };
         accepted.push({ arrival, pending });
-      } else if (judged.unlessTaken) {
-        unlessTaken.push([arrival, judged.refused]);
+      } else if (validation.unlessTaken) {
+        unlessStored.push([arrival, validation.refused]);
       } else {
-        arrival.answer(judged.refused);
+        arrival.respond(validation.refused);
       }
     });
-    if (unlessTaken.length > 0) {
-      const known = await this.options.store.knownEvents(
-        unlessTaken.map(([{ event, sender }]) => ({
+    if (unlessStored.length > 0) {
+      const isStored = await this.options.store.findDuplicateEvents(
+        unlessStored.map(([{ event, sender }]) => ({
           sender: sender.name,
           id: event.id,
         })),
       );
-      unlessTaken.forEach(([arrival, refused], index) =>
-        arrival.answer(known[index] ? REPEATED : refused),
+      unlessStored.forEach(([arrival, refused], index) =>
+        arrival.respond(isStored[index] ? DUPLICATE : refused),
       );
     }
     return accepted;
   }
 
-  #tell(fresh: Accepted[]) {
+  #notify(fresh: Accepted[]) {
     const stages = new Map<string, Set<string>>();
     for (const { pending } of fresh) {
       const { pipelineId, stage } = pending;
       stages.set(pipelineId, (stages.get(pipelineId) ?? new Set()).add(stage));
     }
     stages.forEach((names, pipelineId) =>
-      this.options.taken(pipelineId, [...names]),
+      this.options.onStored(pipelineId, [...names]),
     );
   }
 }

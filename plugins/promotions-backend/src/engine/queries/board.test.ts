@@ -3,7 +3,12 @@ import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
-import { freight, pipeline, stage, write } from '@promotions/testkit/fixtures';
+import {
+  freight,
+  pipeline,
+  stage,
+  writeChanges,
+} from '@promotions/testkit/fixtures';
 import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { queriesOf } from '../../database/__testUtils__/queries';
 
@@ -44,7 +49,7 @@ async function countQueries(
   const { now } = clock;
   const all = Array.from({ length: size.freight }, (_, n) => freight(n));
   const snapshot = await store.readSnapshot(id);
-  await write(
+  await writeChanges(
     store,
     id,
     snapshot!.revision,
@@ -64,10 +69,11 @@ async function countQueries(
     },
     now,
   );
-  const look = () => engine.board(id, { freightLimit: 50 }, EVERYTHING, ADA);
-  const queries = (await queriesOf(knex, look)).length;
-  const queriesAgain = (await queriesOf(knex, look)).length;
-  const board = await look();
+  const readBoard = () =>
+    engine.board(id, { freightLimit: 50 }, EVERYTHING, ADA);
+  const queries = (await queriesOf(knex, readBoard)).length;
+  const queriesAgain = (await queriesOf(knex, readBoard)).length;
+  const board = await readBoard();
   return {
     queries,
     queriesAgain,
@@ -79,17 +85,17 @@ async function countQueries(
 
 describeEachDatabase('the board', databases => {
   it('uses the same number of queries regardless of size', async () => {
-    const little = await countQueries(databases, { stages: 2, freight: 5 });
-    const much = await countQueries(databases, { stages: 20, freight: 500 });
-    expect(much).toEqual({
+    const small = await countQueries(databases, { stages: 2, freight: 5 });
+    const large = await countQueries(databases, { stages: 20, freight: 500 });
+    expect(large).toEqual({
       queries: expect.any(Number),
       queriesAgain: 1,
       shown: 50,
       named: expect.any(Array),
       total: 500,
     });
-    expect(much.queries).toBe(little.queries);
-    expect(much.queries).toBeLessThanOrEqual(10);
+    expect(large.queries).toBe(small.queries);
+    expect(large.queries).toBeLessThanOrEqual(10);
   });
 
   it('paginates freight, including freight that is too old for the snapshot', async () => {

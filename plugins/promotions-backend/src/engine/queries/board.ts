@@ -7,7 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { isStale } from '@promotions/backstage-plugin-promotions-common/engine';
 import { firstPageOf } from '../../database/freight/freight';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Store } from '../../database/Store';
 import { buildStage } from './boardStage';
 import {
@@ -39,7 +39,7 @@ export async function readBoard(
     }
     return emptyBoard(undeclared, permissions, now());
   }
-  return inTurns(
+  return runInSlices(
     buildBoard({
       snapshot,
       freight: await readBoardFreight(store, snapshot, {
@@ -75,8 +75,8 @@ export async function readBoardFreight(
   }
   const page = await store.listFreightIds(pipelineId, query);
   const total = await store.countFreight(pipelineId);
-  const known = new Map(freight.map(one => [one.id, one]));
-  const items = page.items.flatMap(id => known.get(id) ?? []);
+  const byId = new Map(freight.map(one => [one.id, one]));
+  const items = page.items.flatMap(id => byId.get(id) ?? []);
   return items.length === page.items.length
     ? { ...page, items, total }
     : { ...(await store.listFreight(pipelineId, query)), total };
@@ -100,10 +100,10 @@ export async function readOriginNotes(
   return states
     .filter(({ origin, index }) => index < (subscribed.get(origin) ?? 0))
     .flatMap(({ origin, error, message }) => {
-      const told = error ?? message;
-      return told === undefined
+      const text = error ?? message;
+      return text === undefined
         ? []
-        : [{ origin, message: told, failed: error !== undefined }];
+        : [{ origin, message: text, failed: error !== undefined }];
     });
 }
 
@@ -120,10 +120,10 @@ export function* buildBoard(options: {
   viewer: Pick<Viewer, 'ref' | 'hidden'>;
 }): Generator<void, Board> {
   const { snapshot, freight, originNotes, permissions, now } = options;
-  const stages = yield* eachInTurn(snapshot.pipeline.stages, stage =>
+  const stages = yield* mapInSlices(snapshot.pipeline.stages, stage =>
     buildStage({ ...options, stage }),
   );
-  const approvals = yield* eachInTurn(snapshot.approvals, approval =>
+  const approvals = yield* mapInSlices(snapshot.approvals, approval =>
     isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
   );
   return {

@@ -61,7 +61,7 @@ describeEachDatabase('a board stage', databases => {
       ],
     });
     const freight = await setup.freight('1.0.0');
-    const told = async () => {
+    const shownFreezes = async () => {
       const [{ requirements }] = (
         await setup.engine.decisions(setup.id, { stage: 'dev', freight }, ADA)
       ).items;
@@ -71,10 +71,16 @@ describeEachDatabase('a board stage', databases => {
       ];
     };
     const names = ['past', 'nightly', 'coming', 'unreadable'];
-    expect(await told()).toEqual([names, names.map(name => `freeze/${name}`)]);
+    expect(await shownFreezes()).toEqual([
+      names,
+      names.map(name => `freeze/${name}`),
+    ]);
     setup.advanceSeconds(60);
-    const left = names.slice(1);
-    expect(await told()).toEqual([left, left.map(name => `freeze/${name}`)]);
+    const remaining = names.slice(1);
+    expect(await shownFreezes()).toEqual([
+      remaining,
+      remaining.map(name => `freeze/${name}`),
+    ]);
   });
 
   it("ignores the viewer's own approval in the viewer's decisions", async () => {

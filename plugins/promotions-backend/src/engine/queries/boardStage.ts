@@ -29,7 +29,7 @@ import {
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 import { BoardPermissions, Viewer } from '../callers';
-import { newestFirst } from '../lookUp';
+import { newestFirst } from '../lookup';
 
 /** Builds the board's view of one stage. */
 export function buildStage(options: {
@@ -41,10 +41,10 @@ export function buildStage(options: {
 }): BoardStage {
   const { snapshot, stage, permissions, now, viewer } = options;
   const { hidden } = viewer;
-  const here = <T extends { stage: string }>(items: T[]) =>
+  const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === stage.name);
-  const promotions = here(snapshot.promotions);
-  const run = here(snapshot.runs).sort((a, b) =>
+  const promotions = inStage(snapshot.promotions);
+  const run = inStage(snapshot.runs).sort((a, b) =>
     b.startedAt.localeCompare(a.startedAt),
   )[0];
   const controlFlow = isControlFlow(stage);
@@ -74,18 +74,20 @@ export function buildStage(options: {
     upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
     targets: stage.targets.map(target => ({
       ...target,
-      state: here(snapshot.targets).find(s => s.target === target.name),
+      state: inStage(snapshot.targets).find(s => s.target === target.name),
     })),
     requiredTargets: stage.requiredTargets,
     gates: gatesOf(snapshot, stage),
     freezes: of(snapshot.freezes, stage) ?? [],
-    current: here(snapshot.current),
+    current: inStage(snapshot.current),
     run,
     tasks: snapshot.tasks.filter(task => task.runId === run?.id),
-    conditions: here(snapshot.conditions),
+    conditions: inStage(snapshot.conditions),
     healthy: healthTypes(
       stage,
-      here(snapshot.current).flatMap(({ healthChecks = [] }) => healthChecks),
+      inStage(snapshot.current).flatMap(
+        ({ healthChecks = [] }) => healthChecks,
+      ),
     ),
     promotion: running && withOutcome(running),
     queue: promotions
@@ -98,7 +100,7 @@ export function buildStage(options: {
       ? passingView({ snapshot, stage, now, hidden })
       : autoPromotionView({ snapshot, stage, now, hidden }),
     autoRollback: autoRollbackView(snapshot, stage, controlFlow),
-    holds: here(snapshot.holds),
+    holds: inStage(snapshot.holds),
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
     ...(!controlFlow && {
@@ -145,8 +147,8 @@ function asksOf(
   now: Date,
 ): Pick<BoardStage, 'asks'> {
   const asks = stepApprovals(snapshot)
-    .filter(asked => asked.stage === stage.name)
-    .map(asked => decideStepApproval(snapshot, asked, now));
+    .filter(stepApproval => stepApproval.stage === stage.name)
+    .map(stepApproval => decideStepApproval(snapshot, stepApproval, now));
   return asks.length > 0 ? { asks } : {};
 }
 
@@ -200,13 +202,13 @@ function autoPromotionView(options: AutomaticOptions): AutoPromotionView {
   const { snapshot, stage } = options;
   const policy = of(snapshot.autoPromotion, stage);
   const candidates = selectCandidates(options);
-  const acting = candidates.find(c => c.promote !== null) ?? candidates[0];
+  const selected = candidates.find(c => c.promote !== null) ?? candidates[0];
   return {
     enabled: policy?.enabled === true && !stage.promotion.manual,
     policy: policy?.policy,
-    candidate: acting?.promote ?? undefined,
-    reason: acting?.reason,
-    message: acting?.message ?? 'The stage accepts no versions.',
+    candidate: selected?.promote ?? undefined,
+    reason: selected?.reason,
+    message: selected?.message ?? 'The stage accepts no versions.',
   };
 }
 
@@ -227,13 +229,13 @@ function autoRollbackView(
     gracePeriod = 0,
   } = of(snapshot.autoRollback, stage) ?? {};
   if (enabled) {
-    const lasting =
+    const duration =
       gracePeriod > 0 ? ` for ${formatDuration(gracePeriod)}` : '';
     return {
       enabled,
       policy,
       gracePeriod,
-      message: `If a release fails or is unhealthy${lasting}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
+      message: `If a release fails or is unhealthy${duration}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
     };
   }
   return {

@@ -1,10 +1,10 @@
 import { NotFoundError } from '@backstage/errors';
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import { createDecider } from '@promotions/backstage-plugin-promotions-common/engine';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { PipelineAccess, readSnapshot } from '../changePipeline';
 import { Actor } from '../callers';
-import { findFreight } from '../lookUp';
+import { findFreight } from '../lookup';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
 /**
@@ -24,7 +24,7 @@ export async function decisions(
     freight: query.freight === undefined ? [] : [query.freight],
     toShow: true,
   });
-  const about =
+  const selectedFreight =
     query.freight === undefined
       ? snapshot.freight
       : [findFreight(snapshot, query.freight)];
@@ -36,11 +36,11 @@ export async function decisions(
   }
   const now = access.now();
   const decide = createDecider(snapshot, now, { actor: actor.ref });
-  const asked = stages.flatMap(stage =>
-    about.map(one => ({ stage, freight: one })),
+  const pairs = stages.flatMap(stage =>
+    selectedFreight.map(one => ({ stage, freight: one })),
   );
-  const items = await inTurns(
-    eachInTurn(asked, ({ stage, freight }) => {
+  const items = await runInSlices(
+    mapInSlices(pairs, ({ stage, freight }) => {
       const decision = decide(stage, freight);
       access.telemetry?.count('decisions', { verdict: decision.verdict });
       return query.freight === undefined

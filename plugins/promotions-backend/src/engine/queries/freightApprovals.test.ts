@@ -23,15 +23,15 @@ const approval = (about: string, by: string): Approval => ({
 
 describe('withApprovals', () => {
   it('adds to each freight only its own approvals', () => {
-    const said = ['user:default/ada', 'user:default/bob'].map(by =>
+    const approvals = ['user:default/ada', 'user:default/bob'].map(by =>
       approval(first.id, by),
     );
-    const [told, silent] = withApprovals(
+    const [approved, untouched] = withApprovals(
       [first, second],
-      [...said, approval('elsewhere', 'user:default/eve')],
+      [...approvals, approval('elsewhere', 'user:default/eve')],
     );
-    expect(told.status.approvals).toEqual(said);
-    expect(silent).toBe(second);
+    expect(approved.status.approvals).toEqual(approvals);
+    expect(untouched).toBe(second);
     expect(first.status).not.toHaveProperty('approvals');
   });
 });

@@ -11,14 +11,14 @@ export function withApprovals(
   freight: FreightWithStatus[],
   approvals: readonly Approval[],
 ): FreightWithStatus[] {
-  const said = new Map(freight.map(({ id }) => [id, [] as Approval[]]));
+  const byFreight = new Map(freight.map(({ id }) => [id, [] as Approval[]]));
   for (const approval of approvals) {
-    said.get(approval.freight)?.push(approval);
+    byFreight.get(approval.freight)?.push(approval);
   }
   return freight.map(item => {
-    const about = said.get(item.id) ?? [];
-    return about.length > 0
-      ? { ...item, status: { ...item.status, approvals: about } }
+    const own = byFreight.get(item.id) ?? [];
+    return own.length > 0
+      ? { ...item, status: { ...item.status, approvals: own } }
       : item;
   });
 }

@@ -18,7 +18,7 @@ import {
   withoutSealedOutput,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from '../changePipeline';
-import { withoutStatus } from '../lookUp';
+import { withoutStatus } from '../lookup';
 import { pipelineName } from './getRun';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 
@@ -43,7 +43,7 @@ export async function getPromotion(
     (
       await Promise.all(ids.map(id => store.getFreight(pipeline.id, id)))
     ).flatMap(f => (f ? [withoutStatus(f)] : []));
-  const followed = await store.readFollowed(pipeline.id, [promotion]);
+  const followed = await store.readPromotionOutcomes(pipeline.id, [promotion]);
   const { run, rollback } = followed.get(promotion.id) ?? {};
   const asks = await asksOf(access, promotion, steps);
   const passedOver = steps
@@ -116,9 +116,9 @@ async function asksOf(
     ? Promise.all(
         stepApprovals(snapshot)
           .filter(({ work }) => work.id === id)
-          .map(asked => decideStepApproval(snapshot, asked, access.now()))
-          .map(asked =>
-            withRunningPlan(access.store, snapshot, promotion, asked),
+          .map(request => decideStepApproval(snapshot, request, access.now()))
+          .map(request =>
+            withRunningPlan(access.store, snapshot, promotion, request),
           ),
       )
     : [];

@@ -25,12 +25,14 @@ export async function getRun(
   runId: string,
 ): Promise<StageRunDetails> {
   const { run, tasks, pipelineId } = await findRun(access, runId);
-  const pipeline = await findPipeline(access, pipelineId, () => noRun(runId));
+  const pipeline = await findPipeline(access, pipelineId, () =>
+    runNotFound(runId),
+  );
   return {
     ...run,
     tasks,
     pipeline: pipelineName(pipeline),
-    permissions: await possibleOf(access, pipeline, run),
+    permissions: await possibleActions(access, pipeline, run),
   };
 }
 
@@ -41,10 +43,10 @@ export async function getTask(
 ): Promise<TaskDetails> {
   const found = await access.store.getTask(taskId);
   if (!found) {
-    throw noTask(taskId);
+    throw taskNotFound(taskId);
   }
   const pipeline = await findPipeline(access, found.pipelineId, () =>
-    noTask(taskId),
+    taskNotFound(taskId),
   );
   return {
     ...found.task,
@@ -53,7 +55,7 @@ export async function getTask(
   };
 }
 
-async function possibleOf(
+async function possibleActions(
   access: PipelineAccess,
   pipeline: PipelineSummary,
   run: StageRun,
@@ -64,13 +66,13 @@ async function possibleOf(
   if (!snapshot) {
     return { rerun: [], abort: false };
   }
-  const now = snapshot.runs.find(({ id }) => id === run.id) ?? run;
+  const latest = snapshot.runs.find(({ id }) => id === run.id) ?? run;
   const isActive = pipeline.state !== 'Archived';
   return {
     rerun: TASK_PHASES.filter(
-      phase => isActive && canRerun({ snapshot, run: now, phase }).possible,
+      phase => isActive && canRerun({ snapshot, run: latest, phase }).possible,
     ),
-    abort: canAbort({ snapshot, run: now }).possible,
+    abort: canAbort({ snapshot, run: latest }).possible,
   };
 }
 
@@ -78,7 +80,7 @@ async function possibleOf(
 export async function findRun({ store }: PipelineAccess, runId: string) {
   const found = await store.getRun(runId);
   if (!found) {
-    throw noRun(runId);
+    throw runNotFound(runId);
   }
   return found;
 }
@@ -104,10 +106,10 @@ export function pipelineName(pipeline: PipelineSummary): PipelineName {
   return { id, entityRef, name, title };
 }
 
-function noRun(runId: string): Error {
+function runNotFound(runId: string): Error {
   return new NotFoundError(`Stage run ${runId} not found.`);
 }
 
-function noTask(taskId: string): Error {
+function taskNotFound(taskId: string): Error {
   return new NotFoundError(`Task ${taskId} not found.`);
 }

@@ -1,6 +1,6 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, storeWithPipeline, when } from '@promotions/testkit/fixtures';
-import { readHealth, unaskedFor } from './health';
+import { readHealth, failingSenders } from './health';
 
 describeEachDatabase('readHealth', databases => {
   it('reports the length and lag of each queue', async () => {
@@ -25,9 +25,9 @@ describeEachDatabase('readHealth', databases => {
 
   it('counts the configured senders that cannot be polled', async () => {
     const { store } = await storeWithPipeline(databases);
-    await store.noteAsked('eu', undefined, when(1));
-    await store.noteAsked('us', 'No answer.', when(1));
-    await store.noteAsked('removed', 'No answer.', when(1));
+    await store.saveSenderPoll('eu', undefined, when(1));
+    await store.saveSenderPoll('us', 'No answer.', when(1));
+    await store.saveSenderPoll('removed', 'No answer.', when(1));
 
     const health = (names: string[]) => readHealth(store, when(2), 1, names);
     expect((await health(['eu', 'us', 'new'])).asked).toEqual({
@@ -35,7 +35,7 @@ describeEachDatabase('readHealth', databases => {
       failing: 1,
     });
     expect(await health([])).not.toHaveProperty('asked');
-    expect(await unaskedFor(store, ['eu', 'us'], when(5))).toEqual(
+    expect(await failingSenders(store, ['eu', 'us'], when(5))).toEqual(
       new Map([['us', 4_000]]),
     );
   });

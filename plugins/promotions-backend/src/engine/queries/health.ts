@@ -14,14 +14,14 @@ export async function readHealth(
   store: Pick<Store, 'readLag' | 'readAsked'>,
   now: Date,
   behindAfterMs: number = BEHIND_MS,
-  askedSenders: string[] = [],
+  polledSenders: string[] = [],
 ): Promise<EngineHealth> {
   const at = now.toISOString();
   let lag: Awaited<ReturnType<Store['readLag']>>;
   let failing: Map<string, number>;
   try {
     lag = await store.readLag(now);
-    failing = await unaskedFor(store, askedSenders, now);
+    failing = await failingSenders(store, polledSenders, now);
   } catch {
     return { status: 'down', at, queues: [] };
   }
@@ -45,8 +45,8 @@ export async function readHealth(
     status: isBehind ? 'behind' : 'ok',
     at,
     queues,
-    ...(askedSenders.length > 0 && {
-      asked: { senders: askedSenders.length, failing: failing.size },
+    ...(polledSenders.length > 0 && {
+      asked: { senders: polledSenders.length, failing: failing.size },
     }),
   };
 }
@@ -55,12 +55,12 @@ export async function readHealth(
  * Returns the given senders whose controllers cannot be polled, mapped to how
  * long they have been failing, in milliseconds.
  */
-export async function unaskedFor(
+export async function failingSenders(
   store: Pick<Store, 'readAsked'>,
   names: string[],
   now: Date,
 ): Promise<Map<string, number>> {
-  const all = names.length > 0 ? await store.readAsked() : [];
+  const all = names.length > 0 ? await store.readSenderPolls() : [];
   return new Map(
     all
       .filter(

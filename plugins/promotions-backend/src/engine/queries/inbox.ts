@@ -19,8 +19,8 @@ import {
   readSnapshotIfDeclared,
 } from '../changePipeline';
 import { Actor } from '../callers';
-import { decideAsked } from './decideAsked';
-import { otherMembers, withoutStatus } from '../lookUp';
+import { approvalDecision } from './approvalDecision';
+import { otherMembers, withoutStatus } from '../lookup';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 
 /**
@@ -60,21 +60,23 @@ export function inboxIn(
   now: Date,
 ): InboxItem[] {
   return [
-    ...atGates(snapshot, stages, actor, now),
-    ...atSteps(snapshot, stages, actor, now),
+    ...gateItems(snapshot, stages, actor, now),
+    ...stepItems(snapshot, stages, actor, now),
   ];
 }
 
-function atGates(
+function gateItems(
   snapshot: EngineSnapshot,
   stages: string[],
   actor: Actor,
   now: Date,
 ): InboxItem[] {
-  return waiting(snapshot, stages).flatMap(({ stage, freight }) => {
-    const decision = decideAsked(snapshot, stage, freight, now, undefined);
+  return waitingFreight(snapshot, stages).flatMap(({ stage, freight }) => {
+    const decision = approvalDecision(snapshot, stage, freight, now, undefined);
     const gates = decision.requirements
-      .filter(asked => isFor(snapshot, stage, freight, asked, actor))
+      .filter(request =>
+        canApproveGate(snapshot, stage, freight, request, actor),
+      )
       .map(({ id }) => id);
     return gates.length === 0
       ? []
@@ -82,7 +84,7 @@ function atGates(
           {
             pipeline: pipelineOf(snapshot),
             stage: stage.name,
-            ...whatShips(
+            ...releaseContents(
               snapshot,
               stage,
               freight,
@@ -102,28 +104,34 @@ function atGates(
 }
 
 /** Approvals requested by steps, regardless of the stage's current gates. */
-function atSteps(
+function stepItems(
   snapshot: EngineSnapshot,
   stages: string[],
   actor: Actor,
   now: Date,
 ): InboxItem[] {
-  return stepApprovals(snapshot).flatMap(asked => {
-    const stage = snapshot.pipeline.stages.find(s => s.name === asked.stage);
-    const freight = snapshot.freight.find(f => f.id === asked.freight);
-    const decision = decideStepApproval(snapshot, asked, now);
-    const promotion = promotionOf(snapshot, asked);
+  return stepApprovals(snapshot).flatMap(request => {
+    const stage = snapshot.pipeline.stages.find(s => s.name === request.stage);
+    const freight = snapshot.freight.find(f => f.id === request.freight);
+    const decision = decideStepApproval(snapshot, request, now);
+    const promotion = promotionOf(snapshot, request);
     return stage &&
       freight &&
       stages.includes(stage.name) &&
-      isForAtStep(snapshot, asked, freight, decision.requirements[0], actor)
+      canApproveStep(
+        snapshot,
+        request,
+        freight,
+        decision.requirements[0],
+        actor,
+      )
       ? [
           {
             pipeline: pipelineOf(snapshot),
             stage: stage.name,
-            ...whatShips(snapshot, stage, freight, promotion?.freight),
+            ...releaseContents(snapshot, stage, freight, promotion?.freight),
             promotion,
-            gates: [asked.gate.name],
+            gates: [request.gate.name],
             decision,
           },
         ]
@@ -139,16 +147,16 @@ export function promotionOf(
   { tasks, promotions }: EngineSnapshot,
   { work }: StepApproval,
 ): Promotion | undefined {
-  const wanted =
+  const promotionId =
     work.kind === 'promotion'
       ? work.id
       : tasks.find(({ id }) => id === work.id)?.promotionId;
-  return promotions.find(({ id }) => id === wanted);
+  return promotions.find(({ id }) => id === promotionId);
 }
 
-function isForAtStep(
+function canApproveStep(
   snapshot: EngineSnapshot,
-  asked: StepApproval,
+  request: StepApproval,
   freight: FreightWithStatus,
   { status, approval }: Requirement,
   { ref }: Actor,
@@ -156,7 +164,7 @@ function isForAtStep(
   return (
     status === 'Waiting' &&
     !approval?.approvals.some(({ by }) => by === ref) &&
-    stepRefusalOf(snapshot, asked, freight, {
+    stepRefusalOf(snapshot, request, freight, {
       by: ref,
       decision: 'approve',
     }) === undefined
@@ -166,7 +174,7 @@ function isForAtStep(
 /**
  * Returns the freight that was waiting at an approval gate in the last pass.
  */
-function waiting(
+function waitingFreight(
   snapshot: EngineSnapshot,
   stages: string[],
 ): Array<{ stage: Stage; freight: FreightWithStatus }> {
@@ -188,7 +196,7 @@ function waiting(
   });
 }
 
-function isFor(
+function canApproveGate(
   snapshot: EngineSnapshot,
   stage: Stage,
   freight: FreightWithStatus,
@@ -198,7 +206,7 @@ function isFor(
   if (kind !== 'approval' || status !== 'Waiting') {
     return false;
   }
-  const gate = stageGates(snapshot, stage).find(known => known.id === id)?.gate;
+  const gate = stageGates(snapshot, stage).find(each => each.id === id)?.gate;
   return (
     gate?.kind === 'approval' &&
     !approval?.approvals.some(({ by }) => by === ref) &&
@@ -214,7 +222,7 @@ function pipelineOf({ summary }: EngineSnapshot): InboxItem['pipeline'] {
   return { id, entityRef, name, title };
 }
 
-function whatShips(
+function releaseContents(
   snapshot: EngineSnapshot,
   stage: Stage,
   freight: FreightWithStatus,

@@ -8,7 +8,7 @@ export async function withOutcomes<P extends Promotion>(
   pipelineId: string,
   promotions: readonly P[],
 ): Promise<P[]> {
-  const followed = await store.readFollowed(pipelineId, promotions);
+  const followed = await store.readPromotionOutcomes(pipelineId, promotions);
   return promotions.map(promotion => ({
     ...promotion,
     outcome: releaseOutcome({ promotion, ...followed.get(promotion.id) }),

@@ -15,7 +15,7 @@ const MAX_QUERIES = { 'better-sqlite3': 21, pg: 16 };
 const MAX_FOR_PROMOTION = 11;
 
 describeEachDatabase('query counts', databases => {
-  const most = MAX_QUERIES[databases.client];
+  const maxQueries = MAX_QUERIES[databases.client];
 
   async function counting() {
     const opened: TestDatabase[] = [];
@@ -29,11 +29,11 @@ describeEachDatabase('query counts', databases => {
     const count = async (work: () => Promise<unknown>) =>
       (await queriesOf(opened[0].knex, work)).length;
     let events = 0;
-    const take = async (revision: string, howMany: number) => {
+    const take = async (revision: string, eventCount: number) => {
       setup.advanceSeconds(1);
       const at = setup.clock.now.toISOString();
-      await setup.store.takeEvents(
-        Array.from({ length: howMany }, () => ({
+      await setup.store.insertEvents(
+        Array.from({ length: eventCount }, () => ({
           pipelineId: setup.id,
           id: `event-${++events}`,
           sender: 'cluster',
@@ -57,7 +57,7 @@ describeEachDatabase('query counts', databases => {
     const one = await take('1.1.0', 1);
     const many = await take('1.2.0', 60);
     expect(many).toBeLessThanOrEqual(one);
-    expect(one).toBeLessThanOrEqual(most);
+    expect(one).toBeLessThanOrEqual(maxQueries);
     const { events = [], current = [] } = (await store.readSnapshot(id)) ?? {};
     expect(events).toEqual([]);
     expect(current).toHaveLength(1);
@@ -72,6 +72,6 @@ describeEachDatabase('query counts', databases => {
     const finished = await count(() => finish('dev'));
     expect((await promotions('dev'))[0]).toMatchObject({ phase: 'Succeeded' });
     expect(created).toBeLessThanOrEqual(MAX_FOR_PROMOTION);
-    expect(finished).toBeLessThanOrEqual(most);
+    expect(finished).toBeLessThanOrEqual(maxQueries);
   });
 });

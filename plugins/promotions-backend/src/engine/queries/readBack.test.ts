@@ -34,7 +34,7 @@ const STAGES = ['dev', 'staging', 'choice', 'prod'];
 const stage = fc.constantFrom(...STAGES);
 const version = fc.constantFrom('1.0.0', '2.0.0', '3.0.0');
 
-type Do = (setup: TestEngine, count: number) => Promise<unknown>;
+type Action = (setup: TestEngine, count: number) => Promise<unknown>;
 
 const freightOf = async ({ store, id }: TestEngine, name: string) =>
   (await store.readSnapshot(id))!.freight.find(({ artifacts: [artifact] }) =>
@@ -42,12 +42,12 @@ const freightOf = async ({ store, id }: TestEngine, name: string) =>
   )?.id ?? 'none';
 
 /** Random actions of users, workers and clusters. Some are refused. */
-const deeds = fc.oneof(
+const actions = fc.oneof(
   {
     weight: 8,
     arbitrary: fc
       .tuple(stage, version, fc.constantFrom('Succeeded', 'Failed', 'Started'))
-      .map(([to, v, phase]): [string, Do] => [
+      .map(([to, v, phase]): [string, Action] => [
         `${v} goes to ${to}, ${phase}`,
         async (setup, count) => {
           const freight = await freightOf(setup, v);
@@ -61,10 +61,12 @@ const deeds = fc.oneof(
         },
       ]),
   },
-  version.map(v => [`freight ${v}`, setup => setup.freight(v)] as [string, Do]),
+  version.map(
+    v => [`freight ${v}`, setup => setup.freight(v)] as [string, Action],
+  ),
   fc
     .tuple(stage, version)
-    .map(([to, v]): [string, Do] => [
+    .map(([to, v]): [string, Action] => [
       `promote ${v} to ${to}`,
       async setup =>
         setup.engine.createPromotion(
@@ -75,17 +77,17 @@ const deeds = fc.oneof(
     ]),
   fc
     .tuple(stage, fc.constantFrom('Succeeded' as const, 'Failed' as const))
-    .map(([to, phase]): [string, Do] => [
+    .map(([to, phase]): [string, Action] => [
       `${phase} in ${to}`,
       setup => setup.finish(to, phase),
     ]),
   fc
     .tuple(stage, version, fc.constantFrom('Succeeded', 'Failed', 'Started'))
-    .map(([to, v, phase]): [string, Do] => [
+    .map(([to, v, phase]): [string, Action] => [
       `${to} reports ${v} ${phase}`,
       (setup, count) => setup.event(`e${count}`, to, v, phase as 'Succeeded'),
     ]),
-  fc.tuple(stage, fc.boolean()).map(([to, on]): [string, Do] => [
+  fc.tuple(stage, fc.boolean()).map(([to, on]): [string, Action] => [
     `${on ? 'hold' : 'resume'} ${to}`,
     async ({ engine, id }) => {
       const request = { stage: to, origin: 'app' };
@@ -94,7 +96,7 @@ const deeds = fc.oneof(
         : engine.liftHold(id, request, ADA));
     },
   ]),
-  fc.boolean().map((has): [string, Do] => [
+  fc.boolean().map((has): [string, Action] => [
     `choice has ${has ? 'a target' : 'none'}`,
     async ({ store, id, clock }) => {
       const document = goodDocument({ pipeline: withChoice(has ? ['x'] : []) });
@@ -104,13 +106,13 @@ const deeds = fc.oneof(
   ]),
   fc
     .integer({ min: 1, max: 600 })
-    .map((seconds): [string, Do] => [
+    .map((seconds): [string, Action] => [
       `${seconds} s`,
       async setup => setup.advanceSeconds(seconds),
     ]),
 );
 
-type Known = Pick<
+type Comparable = Pick<
   PipelineSnapshot,
   | 'freight'
   | 'current'
@@ -124,7 +126,7 @@ type Known = Pick<
 >;
 
 /** Sorts the snapshot, and omits what a pass does not plan. */
-function known(snapshot: Known) {
+function normalize(snapshot: Comparable) {
   const inOrder = (items: object[]) =>
     items
       .map(item => stringifySorted(item))
@@ -158,7 +160,7 @@ describeEachDatabase('the planned snapshot', databases => {
   it('equals the snapshot that is read back', async () => {
     await fc.assert(
       fc.asyncProperty(
-        fc.array(deeds, { minLength: 10, maxLength: 40 }),
+        fc.array(actions, { minLength: 10, maxLength: 40 }),
         async history => {
           const setup = await createTestEngine(databases, {
             pipeline: withChoice(),
@@ -167,10 +169,10 @@ describeEachDatabase('the planned snapshot', databases => {
           const done: string[] = [];
           const all: Array<PipelineSnapshot | undefined> = [];
           setup.access.written = (_id, { snapshot }) => all.push(snapshot);
-          for (const [count, [name, deed]] of history.entries()) {
+          for (const [count, [name, action]] of history.entries()) {
             setup.advanceSeconds(1);
             all.length = 0;
-            await deed(setup, count).then(
+            await action(setup, count).then(
               () => done.push(name),
               () => {},
             );
@@ -180,9 +182,9 @@ describeEachDatabase('the planned snapshot', databases => {
             // Only the newest ended runs and promotions are read.
             const isRead = ({ id }: { id: string }) =>
               [...read.runs, ...read.promotions].some(one => one.id === id);
-            expect({ done, ...known(read) }).toEqual({
+            expect({ done, ...normalize(read) }).toEqual({
               done,
-              ...known({
+              ...normalize({
                 ...planned,
                 runs: planned.runs.filter(isRead),
                 promotions: planned.promotions.filter(isRead),

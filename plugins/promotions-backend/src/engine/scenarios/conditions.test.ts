@@ -7,7 +7,7 @@ import {
   RITA,
   TestEngine,
 } from '@promotions/testkit/engine';
-import { write } from '@promotions/testkit/fixtures';
+import { writeChanges } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('a reported condition', databases => {
   const HEALTHY = {
@@ -112,7 +112,7 @@ describeEachDatabase('a reported condition', databases => {
     const setup = await createTestEngine(databases);
     await report(setup, {}, { type: 'Type0' });
     const before = (await setup.store.readSnapshot(setup.id))!;
-    await write(
+    await writeChanges(
       setup.store,
       setup.id,
       before.revision,

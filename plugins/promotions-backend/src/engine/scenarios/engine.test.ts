@@ -106,10 +106,10 @@ describeEachDatabase('the engine', databases => {
   it('returns the existing promotion for a repeated request', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
-    const ask = (actor: Actor) =>
+    const promote = (actor: Actor) =>
       setup.engine.createPromotion(setup.id, { stage: 'dev', freight }, actor);
-    const first = await ask(ADA);
-    const second = await ask(RITA);
+    const first = await promote(ADA);
+    const second = await promote(RITA);
     expect(second.outcome).toBe('existing');
     expect(second.promotion?.id).toBe(first.promotion?.id);
     expect(await promotionsOf(setup)).toHaveLength(1);
@@ -119,18 +119,18 @@ describeEachDatabase('the engine', databases => {
     const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
-    const ask = (freight: string) =>
+    const promote = (freight: string) =>
       setup.engine.createPromotion(
         setup.id,
         { stage: 'dev', freight },
         ADA,
         'key-1',
       );
-    const first = await ask(f1);
+    const first = await promote(f1);
     await setup.finish('dev', 'Failed');
-    const again = await ask(f1);
+    const again = await promote(f1);
     expect(again.promotion?.id).toBe(first.promotion?.id);
-    await expect(ask(f2)).rejects.toThrow('idempotency key');
+    await expect(promote(f2)).rejects.toThrow('idempotency key');
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 
@@ -227,8 +227,8 @@ describeEachDatabase('the engine', databases => {
     ).rejects.toThrow('control-flow stage');
     await engine.clearFreight(id, { stage: 'staging', freight }, RITA);
     await engine.reconcile(id);
-    const { freight: known } = (await setup.store.readSnapshot(id))!;
-    expect(known[0].status.verifiedIn).toHaveProperty('staging');
+    const { freight: stored } = (await setup.store.readSnapshot(id))!;
+    expect(stored[0].status.verifiedIn).toHaveProperty('staging');
   });
 
   it('counts earlier time in the stage as soak time once freight is verified', async () => {
@@ -355,7 +355,7 @@ describeEachDatabase('the engine', databases => {
     const setup = await createTestEngine(databases);
     expect((await setup.event('e1', 'nowhere', '1.0.0')).status).toBe(422);
     expect(
-      await setup.store.knownEvents([{ sender: 'cluster', id: 'e1' }]),
+      await setup.store.findDuplicateEvents([{ sender: 'cluster', id: 'e1' }]),
     ).toEqual([false]);
   });
 
@@ -452,13 +452,13 @@ describePostgres('two replicas', databases => {
   it('create one promotion for concurrent requests for the same freight', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
-    const ask = (actor: Actor): Promise<CreatePromotionResponse> =>
+    const promote = (actor: Actor): Promise<CreatePromotionResponse> =>
       setup.engine.createPromotion(setup.id, { stage: 'dev', freight }, actor);
-    const answers = await Promise.all(
-      [ADA, RITA, ADA, RITA, ADA, RITA].map(ask),
+    const responses = await Promise.all(
+      [ADA, RITA, ADA, RITA, ADA, RITA].map(promote),
     );
-    expect(new Set(answers.map(a => a.promotion?.id)).size).toBe(1);
-    expect(answers.filter(a => a.outcome === 'created')).toHaveLength(1);
+    expect(new Set(responses.map(a => a.promotion?.id)).size).toBe(1);
+    expect(responses.filter(a => a.outcome === 'created')).toHaveLength(1);
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 

@@ -29,8 +29,8 @@ async function release(
 
 /** Returns each promotion's outcome, as in the promotion list. */
 async function outcomes({ store, id, promotions }: TestEngine) {
-  const told = await withOutcomes(store, id, await promotions('dev'));
-  return Object.fromEntries(told.map(one => [one.id, one.outcome?.state]));
+  const items = await withOutcomes(store, id, await promotions('dev'));
+  return Object.fromEntries(items.map(one => [one.id, one.outcome?.state]));
 }
 
 const boardOf = async (setup: TestEngine) =>
@@ -144,7 +144,7 @@ describeEachDatabase('a release', databases => {
     pipeline.origins.push({ ...pipeline.origins[0], name: 'config' });
     dev.freight.push({ ...dev.freight[0], origin: 'config' });
     const setup = await createTestEngine(databases, { pipeline });
-    const make = async (origin: string, version: string) => {
+    const createFreight = async (origin: string, version: string) => {
       setup.advanceSeconds(1);
       const { freight } = await setup.engine.createFreight(
         setup.id,
@@ -153,9 +153,13 @@ describeEachDatabase('a release', databases => {
       );
       return freight.id;
     };
-    const old = await make('app', '1.0.0');
-    const config = await make('config', '1.5.0');
-    const first = await release(setup, await make('app', '2.0.0'), '2.0.0');
+    const old = await createFreight('app', '1.0.0');
+    const config = await createFreight('config', '1.5.0');
+    const first = await release(
+      setup,
+      await createFreight('app', '2.0.0'),
+      '2.0.0',
+    );
     const second = await release(setup, config, '1.5.0');
     expect(await outcomes(setup)).toMatchObject({ [first]: 'Succeeded' });
 

@@ -33,7 +33,7 @@ async function requested(
   return freight;
 }
 
-function say(
+function vote(
   setup: TestEngine,
   engine: Engine,
   freight: string,
@@ -47,18 +47,18 @@ function say(
   );
 }
 
-const asksFor = (count: number) => ({
+const requiringApprovals = (count: number) => ({
   pipeline: linearPipeline({ dev: [approvalGate('release', { count })] }),
 });
 
 describePostgres('concurrent requests on two replicas', databases => {
   it('start the promotion once when two users approve', async () => {
-    const setup = await createTestEngine(databases, asksFor(2));
+    const setup = await createTestEngine(databases, requiringApprovals(2));
     const other = await setup.replica();
     const freight = await requested(setup);
     const decisions = await Promise.all([
-      say(setup, setup.engine, freight, RITA),
-      say(setup, other, freight, UMA),
+      vote(setup, setup.engine, freight, RITA),
+      vote(setup, other, freight, UMA),
     ]);
     expect(decisions.map(({ verdict }) => verdict).sort()).toEqual([
       'Eligible',
@@ -73,24 +73,24 @@ describePostgres('concurrent requests on two replicas', databases => {
   });
 
   it('lose none of ten approvals', async () => {
-    const setup = await createTestEngine(databases, asksFor(10));
+    const setup = await createTestEngine(databases, requiringApprovals(10));
     const other = await setup.replica();
     const freight = await requested(setup);
     await Promise.all(
       Array.from({ length: 10 }, (_, n) =>
-        say(setup, n % 2 ? other : setup.engine, freight, person(n)),
+        vote(setup, n % 2 ? other : setup.engine, freight, person(n)),
       ),
     );
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('count repeated approvals of one user once', async () => {
-    const setup = await createTestEngine(databases, asksFor(2));
+    const setup = await createTestEngine(databases, requiringApprovals(2));
     const other = await setup.replica();
     const freight = await requested(setup);
     const decisions = await Promise.all(
       Array.from({ length: 8 }, (_, n) =>
-        say(setup, n % 2 ? other : setup.engine, freight, RITA),
+        vote(setup, n % 2 ? other : setup.engine, freight, RITA),
       ),
     );
     expect(decisions.every(({ verdict }) => verdict === 'Waiting')).toBe(true);
@@ -102,17 +102,17 @@ describePostgres('concurrent requests on two replicas', databases => {
 
   it('start the promotion only if an approval precedes a withdrawal', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await createTestEngine(databases, asksFor(2));
+      const setup = await createTestEngine(databases, requiringApprovals(2));
       const other = await setup.replica();
       const freight = await requested(setup);
-      await say(setup, setup.engine, freight, RITA);
+      await vote(setup, setup.engine, freight, RITA);
       await Promise.all([
         setup.engine.withdrawApproval(
           setup.id,
           { stage: 'dev', freight, gate: 'release' },
           RITA,
         ),
-        say(setup, other, freight, UMA),
+        vote(setup, other, freight, UMA),
       ]);
       const kinds = await setup.timelineKinds();
       const [promotion] = await setup.promotions();
@@ -129,12 +129,12 @@ describePostgres('concurrent requests on two replicas', databases => {
 
   it('start the promotion only if an approval precedes a rejection', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await createTestEngine(databases, asksFor(1));
+      const setup = await createTestEngine(databases, requiringApprovals(1));
       const other = await setup.replica();
       const freight = await requested(setup);
       await Promise.all([
-        say(setup, setup.engine, freight, RITA),
-        say(setup, other, freight, UMA, 'reject'),
+        vote(setup, setup.engine, freight, RITA),
+        vote(setup, other, freight, UMA, 'reject'),
       ]);
       const kinds = await setup.timelineKinds();
       const [promotion] = await setup.promotions();
@@ -148,11 +148,11 @@ describePostgres('concurrent requests on two replicas', databases => {
 
   it('never start a promotion under a freeze that is being created', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await createTestEngine(databases, asksFor(1));
+      const setup = await createTestEngine(databases, requiringApprovals(1));
       const other = await setup.replica();
       const freight = await requested(setup);
       await Promise.all([
-        say(setup, setup.engine, freight, RITA),
+        vote(setup, setup.engine, freight, RITA),
         other.createFreeze(
           {
             name: 'incident',
@@ -186,7 +186,7 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
     const setup = await createTestEngine(databases, waits);
     const ahead = await setup.replica(MINUTE);
     const freight = await requested(setup);
-    await say(setup, ahead, freight, RITA);
+    await vote(setup, ahead, freight, RITA);
     const [{ createdAt }] = await setup.promotions();
     const from = Date.parse(createdAt) - 1000;
     for (let minute = 1; minute <= 12; minute++) {
@@ -215,11 +215,11 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
   });
 
   it("use a user's last written decision, regardless of timestamps", async () => {
-    const setup = await createTestEngine(databases, asksFor(1));
+    const setup = await createTestEngine(databases, requiringApprovals(1));
     const ahead = await setup.replica(MINUTE);
     const freight = await setup.freight('1.0.0');
-    await say(setup, ahead, freight, RITA, 'approve');
-    await say(setup, setup.engine, freight, RITA, 'reject');
+    await vote(setup, ahead, freight, RITA, 'approve');
+    await vote(setup, setup.engine, freight, RITA, 'reject');
     for (const engine of [setup.engine, ahead]) {
       const { items } = await engine.decisions(
         setup.id,
@@ -246,11 +246,11 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
       'must be a time in the future',
     );
     await setup.engine.overrideGates(setup.id, request, RITA);
-    expect(await say(setup, ahead, freight, UMA)).toMatchObject({
+    expect(await vote(setup, ahead, freight, UMA)).toMatchObject({
       verdict: 'Waiting',
     });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    expect(await say(setup, setup.engine, freight, RITA)).toMatchObject({
+    expect(await vote(setup, setup.engine, freight, RITA)).toMatchObject({
       verdict: 'Eligible',
     });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);

@@ -39,8 +39,8 @@ const aTask = (
 
 /** dev has two verification tasks and one promotion task. */
 function pipeline(failFast: boolean): Pipeline {
-  const made = linearPipeline();
-  const [dev] = made.stages;
+  const created = linearPipeline();
+  const [dev] = created.stages;
   dev.targets = [];
   dev.requiredTargets = 0;
   dev.verification = {
@@ -49,7 +49,7 @@ function pipeline(failFast: boolean): Pipeline {
     tasks: [aTask('smoke', { name: 'Smoke tests' }), aTask('load')],
   };
   dev.promotionTasks = [aTask('announce', { blocking: false })];
-  return made;
+  return created;
 }
 
 /** Sets up freight in dev whose verification has started. */
@@ -59,15 +59,15 @@ async function verifying(databases: TestDatabases, failFast = true) {
   });
   const { engine, id, store, finish, advanceSeconds, clock, settle } = setup;
   const enter = async (version: string) => {
-    const made = await setup.freight(version);
+    const created = await setup.freight(version);
     const { promotion } = await engine.createPromotion(
       id,
-      { stage: 'dev', freight: made },
+      { stage: 'dev', freight: created },
       ADA,
     );
     await finish('dev');
     await settle();
-    return { entered: made, promotion: promotion!.id };
+    return { entered: created, promotion: promotion!.id };
   };
   const run = async (): Promise<StageRun> => {
     const { items } = await store.listRuns(id, { stage: 'dev', limit: 1 });
@@ -247,14 +247,14 @@ describeEachDatabase('a stage run', databases => {
 
     await end('smoke', 'Failed', 'It smokes.');
     await engine.rerun(runId, {}, ADA);
-    const itself = await engine.getRun(runId);
-    expect(itself).toMatchObject({
+    const runDetails = await engine.getRun(runId);
+    expect(runDetails).toMatchObject({
       id: runId,
       round: 2,
       pipeline: { id, name: 'podinfo' },
       permissions: { rerun: [], abort: true },
     });
-    expect(itself.tasks.map(each => [each.round, each.name])).toEqual([
+    expect(runDetails.tasks.map(each => [each.round, each.name])).toEqual([
       [2, 'smoke'],
       [2, 'load'],
       [1, 'smoke'],
@@ -321,7 +321,7 @@ describeEachDatabase('rerunning a stage run', databases => {
 
   it('reports the release once, when the run first succeeds', async () => {
     const { engine, end, run, store, clock } = await verifying(databases);
-    const told = async () => {
+    const releaseEntries = async () => {
       const entries = await store.claimOutbox('w', clock.now, 60_000, 1_000);
       await store.settleOutbox(entries.map(({ id }) => id));
       return entries.filter(({ entry }) => entry?.kind === 'release.succeeded')
@@ -335,16 +335,16 @@ describeEachDatabase('rerunning a stage run', databases => {
     };
     const { id } = await run();
     await end('smoke', 'Failed', 'It smokes.');
-    expect(await told()).toBe(0);
+    expect(await releaseEntries()).toBe(0);
 
     await engine.rerun(id, {}, ADA);
     await succeed();
-    expect(await told()).toBe(1);
+    expect(await releaseEntries()).toBe(1);
 
     for (const phase of ['verification', 'verification'] as const) {
       await engine.rerun(id, { phase }, ADA);
       await succeed();
-      expect(await told()).toBe(0);
+      expect(await releaseEntries()).toBe(0);
     }
   });
 
@@ -404,11 +404,11 @@ describeEachDatabase('rerunning a stage run', databases => {
     await end('smoke', 'Failed');
     const { id } = await run();
 
-    const asked = await Promise.allSettled(
+    const results = await Promise.allSettled(
       [ADA, RITA, ADA].map(actor => engine.rerun(id, {}, actor)),
     );
 
-    expect(asked.filter(({ status }) => status === 'fulfilled')).toHaveLength(
+    expect(results.filter(({ status }) => status === 'fulfilled')).toHaveLength(
       1,
     );
     expect((await run()).round).toBe(2);
@@ -422,7 +422,7 @@ describeEachDatabase('aborting a stage run', databases => {
     const { engine, claim, end, run, task, woken, entered, timelineKinds } =
       setup;
     await end('load');
-    const held = await claim('smoke');
+    const lease = await claim('smoke');
     const { id } = await run();
     woken();
 
@@ -440,8 +440,8 @@ describeEachDatabase('aborting a stage run', databases => {
       state: 'Deprecated',
       abortRequestedBy: RITA.ref,
     });
-    expect(woken()).toEqual([{ kind: 'task', id: held.task.id }]);
-    await expect(engine.finishTask(held, 'Succeeded')).rejects.toThrow(
+    expect(woken()).toEqual([{ kind: 'task', id: lease.task.id }]);
+    await expect(engine.finishTask(lease, 'Succeeded')).rejects.toThrow(
       LeaseLostError,
     );
     expect(await isVerified(setup, entered)).toBe(false);

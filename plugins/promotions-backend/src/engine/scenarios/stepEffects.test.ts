@@ -1,7 +1,10 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { createTestEngine } from '@promotions/testkit/engine';
-import { write } from '@promotions/testkit/fixtures';
-import { changeFreightByStep, tellByStep } from '../commands/stepEffects';
+import { writeChanges } from '@promotions/testkit/fixtures';
+import {
+  changeFreightByStep,
+  recordStepMessage,
+} from '../commands/stepEffects';
 
 describeEachDatabase("a step's message", databases => {
   it('is stored once, regardless of later timeline entries', async () => {
@@ -15,20 +18,20 @@ describeEachDatabase("a step's message", databases => {
       key: 'P1/tell',
       startedAt: clock.now.toISOString(),
     };
-    const tell = () =>
-      tellByStep(access, step, {
+    const publish = () =>
+      recordStepMessage(access, step, {
         kind: 'step.published',
         message: 'Told.',
         data: { topic: 'deployed' },
       });
-    const told = async () => {
+    const recorded = async () => {
       const { items } = await store.listTimeline(id, { limit: 1_000 });
       return items.filter(({ kind }) => kind === 'step.published').length;
     };
-    await tell();
+    await publish();
     advanceSeconds(60);
     const snapshot = await store.readSnapshot(id);
-    await write(
+    await writeChanges(
       store,
       id,
       snapshot!.revision,
@@ -43,39 +46,45 @@ describeEachDatabase("a step's message", databases => {
       },
       clock.now,
     );
-    await tell();
-    expect(await told()).toBe(1);
-    await tellByStep(
+    await publish();
+    expect(await recorded()).toBe(1);
+    await recordStepMessage(
       access,
       { ...step, key: 'P2/tell' },
       { kind: 'step.published', message: 'Told.', data: {} },
     );
-    expect(await told()).toBe(2);
+    expect(await recorded()).toBe(2);
   });
 
   it('is not stored after the step is aborted', async () => {
     const { access, clock, id, freight, store } = await createTestEngine(
       databases,
     );
-    const made = await freight('1.0.0');
+    const freightId = await freight('1.0.0');
     const stopped = new AbortController();
     stopped.abort(new Error('The step timed out.'));
     const step = {
       pipelineId: id,
       stage: 'dev',
-      freight: made,
+      freight: freightId,
       key: 'P1/tell',
       startedAt: clock.now.toISOString(),
       signal: stopped.signal,
     };
-    const told = { kind: 'step.notified' as const, message: 'Late.', data: {} };
+    const recorded = {
+      kind: 'step.notified' as const,
+      message: 'Late.',
+      data: {},
+    };
 
-    await expect(tellByStep(access, step, told)).rejects.toThrow('timed out');
+    await expect(recordStepMessage(access, step, recorded)).rejects.toThrow(
+      'timed out',
+    );
     await expect(
       changeFreightByStep(access, step, () => ({ metadata: { late: true } })),
     ).rejects.toThrow('timed out');
 
-    expect((await store.getFreight(id, made))?.metadata).toEqual({});
+    expect((await store.getFreight(id, freightId))?.metadata).toEqual({});
     const { items } = await store.listTimeline(id, { limit: 100 });
     expect(items.map(({ kind }) => kind)).not.toContain('step.notified');
   });

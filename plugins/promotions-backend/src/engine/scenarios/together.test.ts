@@ -17,9 +17,9 @@ import {
 } from '@promotions/testkit/engine';
 import { OutboxRecorder } from '../../integrations/outbox/__testUtils__/OutboxRecorder';
 import { notificationKind } from '../../integrations/notifications/kinds';
-import { toPromote, toRollBack } from '../../fleet/bulk/proposals';
-import { toTakeOut } from '../../fleet/bulk/toTakeOut';
-import { askedApproval } from '../approvals/askedApproval';
+import { proposePromotion, proposeRollback } from '../../fleet/bulk/proposals';
+import { proposeRemoval } from '../../fleet/bulk/proposeRemoval';
+import { pendingApproval } from '../approvals/pendingApproval';
 import { readSnapshot } from '../changePipeline';
 
 const steps = [{ uses: 'compose-output' }];
@@ -42,7 +42,7 @@ describeEachDatabase('a set of freight', databases => {
       }),
     });
     const { engine, id } = setup;
-    const make = async (origin: string, version: string) => {
+    const createFreight = async (origin: string, version: string) => {
       setup.advanceSeconds(1);
       const { freight } = await engine.createFreight(
         id,
@@ -62,7 +62,7 @@ describeEachDatabase('a set of freight', databases => {
     const dev = async () => (await boardStages(setup))[0];
     return {
       ...setup,
-      make,
+      make: createFreight,
       promote,
       dev,
       situation: async () => {
@@ -71,8 +71,8 @@ describeEachDatabase('a set of freight', databases => {
         return { snapshot, stage: only, now: setup.clock.now, actor: ADA.ref };
       },
       pair: async (app: string, chart = app) => [
-        await make('app', app),
-        await make('chart', chart),
+        await createFreight('app', app),
+        await createFreight('chart', chart),
       ],
       current: async () =>
         new Set((await dev()).current.map(({ freight }) => freight)),
@@ -107,7 +107,7 @@ describeEachDatabase('a set of freight', databases => {
     await setup.promote([app, chart]);
     await setup.finish('dev');
     const next = await setup.pair('2.0.0');
-    const { seen } = toPromote(await setup.situation());
+    const { seen } = proposePromotion(await setup.situation());
     await setup.promote([await setup.make('chart', '1.0.1')]);
     await expect(setup.promote(next, { replaces: app })).rejects.toThrow(
       '1.0.1 is being promoted',
@@ -201,9 +201,9 @@ describeEachDatabase('a set of freight', databases => {
       );
     await expect(override('nope')).rejects.toThrow('with[0]');
     expect((await setup.situation()).snapshot.overrides).toEqual([]);
-    const made = await override(chart);
-    expect(made).toMatchObject([{ freight: app }, { freight: chart }]);
-    expect(await override(chart)).toEqual(made);
+    const overrides = await override(chart);
+    expect(overrides).toMatchObject([{ freight: app }, { freight: chart }]);
+    expect(await override(chart)).toEqual(overrides);
     expect(await setup.promote([app, chart])).toMatchObject({
       phase: 'Running',
     });
@@ -284,19 +284,19 @@ describeEachDatabase('a set of freight', databases => {
       goodDocument({ pipeline: { ...snapshot.pipeline, stages } }),
       now,
     );
-    const failuresTold = async () => {
+    const failureEntries = async () => {
       const { items } = await setup.store.listTimeline(setup.id, { limit: 50 });
       return items.filter(entry => notificationKind(entry) === 'stage-failed');
     };
 
     await setup.event('1', 'dev', '1.0.0', 'Failed');
-    const told = await failuresTold();
-    expect(told).toHaveLength(1);
+    const entries = await failureEntries();
+    expect(entries).toHaveLength(1);
 
     await setup.event('2', 'dev', '1.0.0');
     const { run } = await setup.engine.getPromotion(promotion.id);
     await setup.engine.abortRun(run!.id, ADA);
-    expect(await failuresTold()).toEqual(told);
+    expect(await failureEntries()).toEqual(entries);
   });
 
   it('is deployed once the target has all of it, and verified by one task', async () => {
@@ -392,7 +392,7 @@ describeEachDatabase('a set of freight', databases => {
     expect(inbox.map(shipped)).toEqual([new Set(set), new Set(set)]);
     for (const freight of set) {
       expect(
-        await askedApproval(setup.access, setup.id, 'dev', freight),
+        await pendingApproval(setup.access, setup.id, 'dev', freight),
       ).toMatchObject({
         requirements: [{ id: 'ok' }],
         with: [{ id: set.find(id => id !== freight) }],
@@ -419,16 +419,18 @@ describeEachDatabase('a set of freight', databases => {
     await setup.finish('dev');
     const here = await setup.situation();
     const row = { offer: 'go', decision: { with: [{ verdict: 'Eligible' }] } };
-    expect(toRollBack(here)).toMatchObject(row);
-    expect(toTakeOut(here, ({ id }) => bad.includes(id))).toMatchObject([row]);
+    expect(proposeRollback(here)).toMatchObject(row);
+    expect(proposeRemoval(here, ({ id }) => bad.includes(id))).toMatchObject([
+      row,
+    ]);
   });
 
   it('is offered in bulk after a failure only with a new member', async () => {
     const setup = await setUp();
     await setup.promote(await setup.pair('1.0.0'));
     await setup.finish('dev', 'Failed');
-    expect(toPromote(await setup.situation()).offer).toBe('refused');
+    expect(proposePromotion(await setup.situation()).offer).toBe('refused');
     await setup.make('chart', '1.0.1');
-    expect(toPromote(await setup.situation()).offer).toBe('go');
+    expect(proposePromotion(await setup.situation()).offer).toBe('go');
   });
 });

@@ -24,7 +24,10 @@ const dependsOnCheckout: Gate = {
 const CHECKOUT = 'component:default/checkout';
 
 /** Adds a second pipeline, `checkout`. */
-async function besides(setup: TestEngine, gates: Record<string, Gate[]>) {
+async function addCheckoutPipeline(
+  setup: TestEngine,
+  gates: Record<string, Gate[]>,
+) {
   const { id } = await setup.store.savePipelineDocument(
     goodDocument({
       entityRef: CHECKOUT,
@@ -118,7 +121,7 @@ describeEachDatabase('a waiting promotion', databases => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
-    const other = await besides(setup, { dev: [lock] });
+    const other = await addCheckoutPipeline(setup, { dev: [lock] });
     const first = await promote(setup, setup.id, '1.0.0');
     expect(first.phase).toBe('Running');
     const second = await promote(setup, other, '2.0.0');
@@ -131,11 +134,11 @@ describeEachDatabase('a waiting promotion', databases => {
     });
     expect(await due(setup)).toEqual([]);
 
-    const told: unknown[] = [];
-    setup.access.written = (id, { wakeAt }) => told.push([id, wakeAt]);
+    const writes: unknown[] = [];
+    setup.access.written = (id, { wakeAt }) => writes.push([id, wakeAt]);
     setup.advanceSeconds(1);
     await end(setup, first.id);
-    expect(told).toEqual([[setup.id, null]]);
+    expect(writes).toEqual([[setup.id, null]]);
     expect(await due(setup)).toEqual([other]);
     await setup.engine.reconcile(other);
     expect(await phaseOf(setup, second.id)).toBe('Running');
@@ -150,7 +153,7 @@ describeEachDatabase('a waiting promotion', databases => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
-    const other = await besides(setup, { dev: [lock] });
+    const other = await addCheckoutPipeline(setup, { dev: [lock] });
     const first = await promote(setup, setup.id, '1.0.0');
     const second = await promote(setup, other, '2.0.0');
     await setup.settle();
@@ -163,7 +166,7 @@ describeEachDatabase('a waiting promotion', databases => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
-    const other = await besides(setup, { dev: [lock] });
+    const other = await addCheckoutPipeline(setup, { dev: [lock] });
     await promote(setup, setup.id, '1.0.0');
     await promote(setup, other, '2.0.0');
     expect(await due(setup)).toEqual([other]);
@@ -182,7 +185,7 @@ describeEachDatabase('a waiting promotion', databases => {
         },
       },
     });
-    const other = await besides(setup, {});
+    const other = await addCheckoutPipeline(setup, {});
     const theirs = await promote(setup, other, '2.0.0');
     const ours = await promote(setup, setup.id, '1.0.0');
     await setup.settle();
@@ -200,7 +203,7 @@ describePostgres('two replicas', databases => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
-    const other = await besides(setup, { dev: [lock] });
+    const other = await addCheckoutPipeline(setup, { dev: [lock] });
     const replica = { ...setup, engine: await setup.replica() };
     const [ours, theirs] = await Promise.all([
       promote(setup, setup.id, '1.0.0'),

@@ -33,7 +33,7 @@ describeSqlite('readFacts', databases => {
     pipeline.stages[0].freight = [direct('app'), direct('config')];
     const setup = await createTestEngine(databases, { pipeline });
     const { access, engine, store, id, advanceSeconds, finish, clock } = setup;
-    const make = async (origin: string, version: string) => {
+    const createFreight = async (origin: string, version: string) => {
       advanceSeconds(1);
       const { freight } = await engine.createFreight(
         id,
@@ -54,9 +54,9 @@ describeSqlite('readFacts', databases => {
       const { freight } = await readFacts(store, workOf(lease!));
       return freight.map(({ artifacts: [artifact] }) => artifact);
     };
-    await promote(await make('config', '1'));
+    await promote(await createFreight('config', '1'));
     await finish('dev');
-    const running = await promote(await make('app', '7'));
+    const running = await promote(await createFreight('app', '7'));
     const seen = await seenBy(running);
     expect(seen).toMatchObject([
       { name: 'app', version: '7' },
@@ -64,7 +64,7 @@ describeSqlite('readFacts', databases => {
     ]);
 
     // An event reports a config version that was deployed outside a promotion.
-    const other = await make('config', '2');
+    const other = await createFreight('config', '2');
     const since = clock.now.toISOString();
     const entry = { stage: 'dev', origin: 'config', freight: other, since };
     await changePipeline(access, id, snapshot => ({
@@ -80,6 +80,8 @@ describeSqlite('readFacts', databases => {
     await finish('dev');
     pipeline.stages[0].freight = [direct('app')];
     await store.savePipelineDocument(goodDocument({ pipeline }), clock.now);
-    expect(await seenBy(await promote(await make('app', '8')))).toHaveLength(1);
+    expect(
+      await seenBy(await promote(await createFreight('app', '8'))),
+    ).toHaveLength(1);
   });
 });

@@ -34,9 +34,9 @@ export async function readFacts(
     throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
   }
   const found = new Set(facts.freight.map(({ id }) => id));
-  const gone = freight.find(id => !found.has(id));
-  if (gone) {
-    throw new NotFoundError(`Freight ${gone} not found.`);
+  const missing = freight.find(id => !found.has(id));
+  if (missing) {
+    throw new NotFoundError(`Freight ${missing} not found.`);
   }
   // The stage may still have freight from an origin that it no longer requests.
   const origins = new Set(plan.stage.freight.map(({ origin }) => origin));

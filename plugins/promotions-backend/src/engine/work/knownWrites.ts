@@ -44,7 +44,9 @@ export function writesToEnvironment(
   if (steps.some(({ uses }) => uses === 'git-push')) {
     groups.push(steps.filter(({ uses }) => PUSH_STEPS.includes(uses)));
   }
-  return groups.some(group => environments.of(only(task, group), pipeline));
+  return groups.some(group =>
+    environments.of(withOnlySteps(task, group), pipeline),
+  );
 }
 
 function isWriter({ uses, with: config }: StepDefinition): boolean {
@@ -57,7 +59,7 @@ function isWriter({ uses, with: config }: StepDefinition): boolean {
  * Returns a copy of the stage that refers only to the resources of the given
  * steps.
  */
-function only(stage: Stage, steps: StepDefinition[]): Stage {
+function withOnlySteps(stage: Stage, steps: StepDefinition[]): Stage {
   const text = JSON.stringify(steps);
   const vars = Object.entries(stage.promotion.vars).filter(([name]) =>
     text.includes(`vars.${name}`),

@@ -96,7 +96,7 @@ export function nameOf({ ref }: Pick<Work, 'ref'>): string {
 }
 
 /** Formats the reason why a step did not succeed. */
-export function saidBy({
+export function stepFailureMessage({
   id,
   name,
   target,

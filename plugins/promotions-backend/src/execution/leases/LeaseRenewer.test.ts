@@ -22,7 +22,7 @@ const WORK: WorkRef = { kind: 'promotion', id: 'P1' };
 const SCAN_MS = 5_000;
 
 /** A process that can be paused: time passes, but its timers do not fire. */
-class Pausable {
+class PausableProcess {
   elapsed = 1_000_000;
   wall = Date.parse('2026-01-10T12:00:00.000Z');
 
@@ -54,7 +54,7 @@ describe('confirming a lease before a side effect', () => {
 
   it('skips the renewal while the lease is fresh', async () => {
     const extend = jest.fn();
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(extend);
     time.pass(LEASE_MS * 0.6 - 1);
     await renewer.confirm();
@@ -63,7 +63,7 @@ describe('confirming a lease before a side effect', () => {
 
   it('renews a lease that is no longer fresh', async () => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(extend);
     time.pass(LEASE_MS * 0.6);
     await renewer.confirm();
@@ -74,13 +74,13 @@ describe('confirming a lease before a side effect', () => {
     expect(extend).toHaveBeenCalledTimes(1);
   });
 
-  it.each<[string, (time: Pausable) => void]>([
+  it.each<[string, (time: PausableProcess) => void]>([
     ['the machine slept', time => (time.wall += LEASE_MS)],
     ['the clock was set back', time => (time.wall -= LEASE_MS)],
     ['the process was paused', time => (time.elapsed += LEASE_MS)],
   ])('renews the lease when %s', async (_name, happen) => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(extend);
     happen(time);
     await renewer.confirm();
@@ -88,7 +88,7 @@ describe('confirming a lease before a side effect', () => {
   });
 
   it('throws when another worker took over', async () => {
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(async () => {
       throw new LeaseLostError('another worker owns it');
     });
@@ -100,7 +100,7 @@ describe('confirming a lease before a side effect', () => {
 
   it('throws after the work ended or was released', async () => {
     const extend = jest.fn();
-    const renewer = new Pausable().renewer(extend);
+    const renewer = new PausableProcess().renewer(extend);
     renewer.stop();
     await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
     await renewer.check();
@@ -108,7 +108,7 @@ describe('confirming a lease before a side effect', () => {
   });
 
   it('throws when an abort was requested', async () => {
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(async () => ({ abortRequested: true }));
     time.pass(LEASE_MS * 0.7);
     await expect(renewer.confirm()).rejects.toThrow('It was aborted.');
@@ -119,7 +119,7 @@ describe('confirming a lease before a side effect', () => {
   });
 
   it('throws when the database fails', async () => {
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(async () => {
       throw new Error('The database is unavailable.');
     });
@@ -128,7 +128,7 @@ describe('confirming a lease before a side effect', () => {
   });
 
   it('throws when the database does not respond in time', async () => {
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(() => new Promise(() => {}));
     time.pass(LEASE_MS * 0.7);
     const confirmed = renewer.confirm();
@@ -137,7 +137,7 @@ describe('confirming a lease before a side effect', () => {
   });
 
   it('throws when the process is paused during the renewal', async () => {
-    const time = new Pausable();
+    const time = new PausableProcess();
     const renewer = time.renewer(async () => {
       time.pass(LEASE_MS * 2);
       return { abortRequested: false };
@@ -165,7 +165,7 @@ describeEachDatabase('a paused worker that lost its lease', databases => {
     const server = await TestServer.start(() => ({}));
     try {
       const { store, database } = await withRunning(databases);
-      const time = new Pausable();
+      const time = new PausableProcess();
       const old = await claim(store, 'paused', time.now());
       const renewer = time.renewer(store.extendLease.bind(store), old!.fence);
       const outbound = fencedOutboundTo([server.host], () => renewer.confirm());
@@ -185,7 +185,7 @@ describeEachDatabase('a paused worker that lost its lease', databases => {
       ).rejects.toThrow(LeaseLostError);
       // Reads are still allowed.
       await outbound.fetch(`${server.url}/look`, {});
-      expect(server.asked.map(({ path }) => path)).toEqual([
+      expect(server.recorded.map(({ path }) => path)).toEqual([
         '/before',
         '/look',
       ]);
@@ -199,7 +199,7 @@ describeEachDatabase('a paused worker that lost its lease', databases => {
 describeSqlite('the work of an unresponsive worker', databases => {
   it('is taken over within 30 seconds, regardless of scan timing', async () => {
     const { store } = await withRunning(databases);
-    const time = new Pausable();
+    const time = new PausableProcess();
     const start = time.now();
     await claim(store, 'silent', start);
     const after = (ms: number) => new Date(start.getTime() + ms);

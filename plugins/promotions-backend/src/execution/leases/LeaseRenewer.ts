@@ -5,13 +5,13 @@ import { Halt, throwIfHalted } from '../worker/halt';
 /**
  * Fraction of the lease duration after which an unrenewed lease counts as lost.
  */
-const CERTAIN = 0.9;
+const EXPIRY_FRACTION = 0.9;
 /**
  * Fraction of the lease duration after which a side effect must renew it first.
  */
-const FRESH = 0.6;
+const FRESH_FRACTION = 0.6;
 
-interface Reading {
+interface ClockReading {
   /** Monotonic time in milliseconds. */
   elapsed: number;
   /** Milliseconds since the Unix epoch. */
@@ -29,7 +29,7 @@ export class LeaseRenewer {
   #deadline?: NodeJS.Timeout;
   #stopped = false;
   /** Clock readings taken before the last successful renewal. */
-  #renewedAt?: Reading;
+  #renewedAt?: ClockReading;
 
   constructor(
     private readonly options: {
@@ -50,12 +50,15 @@ export class LeaseRenewer {
   }
 
   /** Reads both clocks. Call before acquiring or renewing a lease. */
-  static read(now: () => Date, elapsed = () => performance.now()): Reading {
+  static read(
+    now: () => Date,
+    elapsed = () => performance.now(),
+  ): ClockReading {
     return { elapsed: elapsed(), wall: now().getTime() };
   }
 
   /** @param before - the reading taken before the lease was acquired */
-  start(before: Reading) {
+  start(before: ClockReading) {
     this.#recordRenewal(before);
   }
 
@@ -151,10 +154,10 @@ export class LeaseRenewer {
     const now = this.#read();
     const { elapsed, wall } = this.#renewedAt;
     const passed = Math.max(now.elapsed - elapsed, Math.abs(now.wall - wall));
-    return passed < this.options.leaseMs * FRESH;
+    return passed < this.options.leaseMs * FRESH_FRACTION;
   }
 
-  #read(): Reading {
+  #read(): ClockReading {
     return LeaseRenewer.read(this.options.now, this.options.elapsed);
   }
 
@@ -164,7 +167,7 @@ export class LeaseRenewer {
     });
   }
 
-  #recordRenewal(since: Reading) {
+  #recordRenewal(since: ClockReading) {
     if (this.#renewedAt && this.#renewedAt.elapsed > since.elapsed) {
       // A later renewal has already completed.
       return;
@@ -175,7 +178,7 @@ export class LeaseRenewer {
       return;
     }
     const passed = this.#read().elapsed - since.elapsed;
-    const rest = this.options.leaseMs * CERTAIN - passed;
+    const rest = this.options.leaseMs * EXPIRY_FRACTION - passed;
     this.#deadline = setTimeout(() => this.halt('lost'), Math.max(0, rest));
     this.#scheduleRenewal();
   }

@@ -21,7 +21,7 @@ describe('LogSink', () => {
   afterEach(() => jest.useRealTimers());
 
   const stored: NewLogLine[] = [];
-  const keep = async (lines: NewLogLine[]) => {
+  const append = async (lines: NewLogLine[]) => {
     stored.push(...lines);
   };
   beforeEach(() => {
@@ -29,7 +29,7 @@ describe('LogSink', () => {
   });
 
   it('stores lines within 500 ms and forwards them to the backend log', async () => {
-    const { logger, steps } = sinkTo(keep);
+    const { logger, steps } = sinkTo(append);
     steps.info('Cloning', { url: 'https://git.example.com' });
     steps.child({ branch: 'main' }).warn('Slow');
     expect(stored).toEqual([]);
@@ -54,7 +54,7 @@ describe('LogSink', () => {
   });
 
   it('stores lines immediately when the buffer is full or flushed', async () => {
-    const { sink, steps } = sinkTo(keep);
+    const { sink, steps } = sinkTo(append);
     Array.from({ length: 200 }, (_, i) => steps.debug(`line ${i}`));
     await Promise.resolve();
     expect(stored).toHaveLength(200);
@@ -64,7 +64,7 @@ describe('LogSink', () => {
   });
 
   it('includes error messages and masks secrets', async () => {
-    const { sink, steps } = sinkTo(keep);
+    const { sink, steps } = sinkTo(append);
     const masked = new Mask(['s3cret-value']).logger(steps);
     masked.error(
       'It broke with s3cret-value:',
@@ -77,22 +77,22 @@ describe('LogSink', () => {
   });
 
   it('keeps the order of lines logged during a write', async () => {
-    let go = () => {};
+    let resume = () => {};
     const { sink, steps } = sinkTo(async lines => {
       await new Promise<void>(resolve => {
-        go = resolve;
+        resume = resolve;
       });
-      await keep(lines);
+      await append(lines);
     });
     steps.info('1');
     const first = sink.flush();
     await Promise.resolve();
     steps.info('2');
     const second = sink.flush();
-    go();
+    resume();
     await first;
     await jest.advanceTimersByTimeAsync(0);
-    go();
+    resume();
     await second;
     expect(stored.map(({ message }) => message)).toEqual(['1', '2']);
   });
@@ -104,7 +104,7 @@ describe('LogSink', () => {
       if (failures >= 0) {
         throw new Error('The database is unavailable.');
       }
-      await keep(lines);
+      await append(lines);
     });
     steps.info('1');
     await jest.advanceTimersByTimeAsync(500);
@@ -115,17 +115,17 @@ describe('LogSink', () => {
   });
 
   it('limits the buffer and reports dropped lines', async () => {
-    let away = true;
+    let unavailable = true;
     const { sink, steps } = sinkTo(async lines => {
-      if (away) {
+      if (unavailable) {
         throw new Error('The database is unavailable.');
       }
-      await keep(lines);
+      await append(lines);
     });
     for (let i = 0; i < 3_000; i++) {
       steps.info('x'.repeat(MAX_LINE_LENGTH));
     }
-    away = false;
+    unavailable = false;
     await sink.flush();
     await sink.flush();
     const last = stored.at(-1);
@@ -142,7 +142,7 @@ describe('LogSink', () => {
   });
 
   it('sends one line over the limit to signal truncation', async () => {
-    const { sink, steps } = sinkTo(keep);
+    const { sink, steps } = sinkTo(append);
     for (let i = 0; i < MAX_LINES + 100; i++) {
       steps.info('x');
       if (i % 100 === 0) {

@@ -20,9 +20,9 @@ export interface LogSinkOptions {
 }
 
 /** Number of buffered lines that triggers an immediate flush. */
-const FULL = 200;
+const FLUSH_THRESHOLD = 200;
 /** Maximum size of the buffer in characters. Further lines are dropped. */
-const MAX_WAITING = 8 * 1024 * 1024;
+const MAX_BUFFER_SIZE = 8 * 1024 * 1024;
 
 type Level = NewLogLine['level'];
 
@@ -37,7 +37,7 @@ export class LogSink {
   #bufferSize = 0;
   #accepted = 0;
   /** Number of dropped lines, and the last of them. */
-  #dropped?: Loss;
+  #dropped?: DroppedLines;
   #timer?: NodeJS.Timeout;
   #writing?: Promise<void>;
   readonly #limits: LogLimits;
@@ -63,7 +63,12 @@ export class LogSink {
           attempt: step.attempts,
           at: this.options.now().toISOString(),
           level,
-          message: lineOf(message, meta, labels, this.#limits.logLineLength),
+          message: formatLine(
+            message,
+            meta,
+            labels,
+            this.#limits.logLineLength,
+          ),
         });
       };
     return {
@@ -71,8 +76,11 @@ export class LogSink {
       warn: write('warn'),
       info: write('info'),
       debug: write('debug'),
-      child: more =>
-        this.loggerFor(step, backendLogger.child(more), { ...labels, ...more }),
+      child: childLabels =>
+        this.loggerFor(step, backendLogger.child(childLabels), {
+          ...labels,
+          ...childLabels,
+        }),
     };
   }
 
@@ -96,7 +104,7 @@ export class LogSink {
     if (this.#accepted > this.#limits.logLines) {
       return;
     }
-    if (this.#bufferSize + line.message.length > MAX_WAITING) {
+    if (this.#bufferSize + line.message.length > MAX_BUFFER_SIZE) {
       this.#dropped = { count: (this.#dropped?.count ?? 0) + 1, last: line };
       this.#scheduleFlush();
       return;
@@ -104,7 +112,7 @@ export class LogSink {
     this.#accepted += 1;
     this.#bufferSize += line.message.length;
     this.#lines.push(line);
-    if (this.#lines.length >= FULL && !this.#writing) {
+    if (this.#lines.length >= FLUSH_THRESHOLD && !this.#writing) {
       void this.flush();
     } else {
       this.#scheduleFlush();
@@ -121,11 +129,11 @@ export class LogSink {
   async #write(): Promise<void> {
     const { append, logger } = this.options;
     const lines = [...this.#lines];
-    const lost = this.#dropped;
+    const dropped = this.#dropped;
     try {
-      await append(lost ? [...lines, lossOf(lost)] : lines);
+      await append(dropped ? [...lines, droppedLinesWarning(dropped)] : lines);
       this.#lines.splice(0, lines.length);
-      this.#dropped = without(this.#dropped, lost);
+      this.#dropped = subtractReported(this.#dropped, dropped);
       lines.forEach(({ message }) => {
         this.#bufferSize -= message.length;
       });
@@ -136,12 +144,12 @@ export class LogSink {
   }
 }
 
-interface Loss {
+interface DroppedLines {
   count: number;
   last: NewLogLine;
 }
 
-function lossOf({ count, last }: Loss): NewLogLine {
+function droppedLinesWarning({ count, last }: DroppedLines): NewLogLine {
   return {
     ...last,
     level: 'warn',
@@ -150,13 +158,16 @@ function lossOf({ count, last }: Loss): NewLogLine {
 }
 
 /** Subtracts the dropped lines that have already been reported. */
-function without(lost: Loss | undefined, told: Loss | undefined) {
-  const count = (lost?.count ?? 0) - (told?.count ?? 0);
-  return lost && count > 0 ? { ...lost, count } : undefined;
+function subtractReported(
+  dropped: DroppedLines | undefined,
+  reported: DroppedLines | undefined,
+) {
+  const count = (dropped?.count ?? 0) - (reported?.count ?? 0);
+  return dropped && count > 0 ? { ...dropped, count } : undefined;
 }
 
 /** Formats a log line: the message, followed by its error or metadata. */
-function lineOf(
+function formatLine(
   message: string,
   meta: Error | JsonObject | undefined,
   labels: JsonObject,

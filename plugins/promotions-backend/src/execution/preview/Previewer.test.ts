@@ -56,13 +56,13 @@ describeSqlite('Previewer', databases => {
 
   const previewOf = async (
     promotion: StageDocument['promotion'],
-    more: Partial<StageDocument> = {},
+    overrides: Partial<StageDocument> = {},
     others: string[] = [],
-    longestMs?: number,
+    timeoutMs?: number,
   ) => {
     setup = await startStage(databases, {
       origins: ['app', ...others],
-      stage: { ...more, promotion },
+      stage: { ...overrides, promotion },
     });
     const registry = createRegistry();
     registry.addStepRunner(...builtInSteps, openRunner, hangRunner);
@@ -79,7 +79,7 @@ describeSqlite('Previewer', databases => {
       logger: mockServices.logger.mock(),
       workDirBase,
       uiBaseUrl: 'http://localhost:3000',
-      longestMs,
+      timeoutMs,
     });
     for (const origin of ['app', ...others]) {
       await setup.engine.createFreight(
@@ -92,13 +92,13 @@ describeSqlite('Previewer', databases => {
         ADA,
       );
     }
-    const answer = await previewer.preview(
+    const preview = await previewer.preview(
       setup.id,
       { stage: 'dev', freight: 'app', with: others },
       ADA,
     );
     expect(readdirSync(workDirBase)).toEqual([]);
-    return answer;
+    return preview;
   };
   const write = (content: string) => ({
     uses: 'file-write',
@@ -107,7 +107,7 @@ describeSqlite('Previewer', databases => {
   const file = { repository: 'here', path: 'version' };
 
   it('stops before the first step with side effects that is not skipped', async () => {
-    const answer = await previewOf({
+    const preview = await previewOf({
       steps: [
         { uses: 'open' },
         { uses: 'http', if: 'false', with: { url: 'https://example.com' } },
@@ -117,7 +117,7 @@ describeSqlite('Previewer', databases => {
       ],
     });
 
-    expect(answer).toEqual({
+    expect(preview).toEqual({
       files: [{ ...file, diff: '1.4.2 ***' }],
       stoppedBefore: 'call',
     });
@@ -134,7 +134,7 @@ describeSqlite('Previewer', databases => {
   });
 
   it('runs for each target', async () => {
-    const answer = await previewOf(
+    const preview = await previewOf(
       {
         forEachTarget: true,
         steps: [
@@ -146,7 +146,7 @@ describeSqlite('Previewer', databases => {
       { targets: [{ name: 'eu' }, { name: 'us' }] },
     );
 
-    expect(answer).toEqual({
+    expect(preview).toEqual({
       files: [
         { ...file, diff: 'eu' },
         { ...file, diff: 'us' },
@@ -156,7 +156,7 @@ describeSqlite('Previewer', databases => {
   });
 
   it('reports a failed step and the changes before it', async () => {
-    const answer = await previewOf({
+    const preview = await previewOf({
       steps: [
         { uses: 'open' },
         write('1'),
@@ -164,14 +164,14 @@ describeSqlite('Previewer', databases => {
       ],
     });
 
-    expect(answer).toEqual({
+    expect(preview).toEqual({
       files: [{ ...file, diff: '1' }],
       message: "Step 'Check': It is Friday.",
     });
   });
 
   it('reports a file once, even after the directory is rebuilt', async () => {
-    const answer = await previewOf({
+    const preview = await previewOf({
       steps: [
         { uses: 'open' },
         write('1'),
@@ -184,7 +184,7 @@ describeSqlite('Previewer', databases => {
       ],
     });
 
-    expect(answer).toEqual({ files: [{ ...file, diff: '2' }] });
+    expect(preview).toEqual({ files: [{ ...file, diff: '2' }] });
   });
 
   it('truncates long diffs', async () => {
@@ -199,14 +199,14 @@ describeSqlite('Previewer', databases => {
   });
 
   it('times out', async () => {
-    const answer = await previewOf(
+    const preview = await previewOf(
       { steps: [{ uses: 'hang' }] },
       {},
       [],
       4_000,
     );
 
-    expect(answer).toEqual({
+    expect(preview).toEqual({
       files: [],
       message: expect.stringMatching(/^The preview timed out/),
     });

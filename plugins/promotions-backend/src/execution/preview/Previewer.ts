@@ -20,36 +20,36 @@ import {
   findMembers,
   findStage,
   namedIn,
-} from '../../engine/lookUp';
+} from '../../engine/lookup';
 import { advance } from '../worker/advance';
 import {
   definitionOf,
   ofPromotion,
-  saidBy,
+  stepFailureMessage,
   Work,
 } from '../../engine/work/work';
 import { WorkDirs } from '../workDirs/WorkDirs';
 import { messageOf } from '../../lib/messageOf';
 import { addDiffs } from './fileDiffs';
-import { previewHost, PreviewSurroundings, Seen } from './previewHost';
+import { previewHost, PreviewDependencies, PreviewState } from './previewHost';
 
-const AT_ONCE = 4;
+const MAX_CONCURRENT_PREVIEWS = 4;
 
-const LONGEST = 30_000;
+const TIMEOUT_MS = 30_000;
 /** The part of the timeout that is reserved for steps to stop. */
-const GRACE = 2_000;
+const GRACE_MS = 2_000;
 
-const TOO_LONG =
+const TIMEOUT_MESSAGE =
   'The preview timed out. The promotion itself has a longer timeout.';
 
-export interface PreviewerOptions extends PreviewSurroundings {
+export interface PreviewerOptions extends PreviewDependencies {
   access: PipelineAccess;
-  longestMs?: number;
+  timeoutMs?: number;
 }
 
 /** Previews a promotion by running its first steps without side effects. */
 export class Previewer {
-  readonly #limit = pLimit(AT_ONCE);
+  readonly #limit = pLimit(MAX_CONCURRENT_PREVIEWS);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: PreviewerOptions) {}
@@ -111,25 +111,25 @@ export class Previewer {
 
   async #run(work: Work): Promise<Preview> {
     const { options } = this;
-    const { longestMs = LONGEST, workDirBase, logger } = options;
+    const { timeoutMs: longestMs = TIMEOUT_MS, workDirBase, logger } = options;
     const halt = AbortSignal.any([
       this.#stopped.signal,
-      AbortSignal.timeout(Math.max(0, longestMs - GRACE)),
+      AbortSignal.timeout(Math.max(0, longestMs - GRACE_MS)),
     ]);
     const files: FileDiff[] = [];
     const { host, seen } = previewHost(options, {
       work,
       halt,
-      graceMs: GRACE,
+      graceMs: GRACE_MS,
       // Collect the diffs before the working directory is removed.
       finish: () => addDiffs(files, seen, halt),
     });
     try {
-      for (const part of eachTarget(work, options.now())) {
+      for (const part of splitByTarget(work, options.now())) {
         await advance(part, host);
         await addDiffs(files, seen, halt);
       }
-      return { files, ...toldOf(work, seen, halt) };
+      return { files, ...stopReason(work, seen, halt) };
     } catch (error) {
       return { files: [], message: this.#errorMessage(error, halt) };
     } finally {
@@ -145,7 +145,7 @@ export class Previewer {
 
   #errorMessage(error: unknown, halt: AbortSignal): string {
     if (halt.aborted) {
-      return TOO_LONG;
+      return TIMEOUT_MESSAGE;
     }
     if (isTerminal(error)) {
       return messageOf(error);
@@ -159,7 +159,7 @@ export class Previewer {
  * Splits the work by target, so that no target waits for an earlier one as it
  * would in a promotion.
  */
-function eachTarget(work: Work, now: Date): Work[] {
+function splitByTarget(work: Work, now: Date): Work[] {
   const targets = new Set(work.steps.map(({ target }) => target));
   return [...targets].map(target => ({
     ...work,
@@ -172,13 +172,13 @@ function eachTarget(work: Work, now: Date): Work[] {
 }
 
 /** Explains why the preview stopped. */
-function toldOf(
+function stopReason(
   work: Work,
-  { steps, stopped }: Seen,
+  { steps, stopped }: PreviewState,
   halt: AbortSignal,
 ): Pick<Preview, 'stoppedBefore' | 'message'> {
   if (halt.aborted) {
-    return { message: TOO_LONG };
+    return { message: TIMEOUT_MESSAGE };
   }
   const failed = steps.find(
     ({ id, index, state, consecutiveErrors }) =>
@@ -189,6 +189,6 @@ function toldOf(
   const first = steps.find(({ id }) => stopped.has(id));
   return {
     ...(first && { stoppedBefore: first.id }),
-    ...(failed && { message: saidBy(failed) }),
+    ...(failed && { message: stepFailureMessage(failed) }),
   };
 }

@@ -1,9 +1,9 @@
 import { FileDiff } from '@promotions/backstage-plugin-promotions-common';
-import { Seen } from './previewHost';
+import { PreviewState } from './previewHost';
 
 /** Maximum characters of one diff, and of all diffs together. */
-const LONGEST = 100_000;
-const MOST = 1_000_000;
+const MAX_DIFF_LENGTH = 100_000;
+const MAX_TOTAL_LENGTH = 1_000_000;
 
 /**
  * Appends the steps' file changes, masked and truncated. Each step is queried
@@ -11,17 +11,23 @@ const MOST = 1_000_000;
  */
 export async function addDiffs(
   files: FileDiff[],
-  { asked }: Pick<Seen, 'asked'>,
+  { diffSources: asked }: Pick<PreviewState, 'asked'>,
   signal: AbortSignal,
 ): Promise<void> {
-  let left = files.reduce((sum, { diff }) => sum - diff.length, MOST);
+  let remaining = files.reduce(
+    (sum, { diff }) => sum - diff.length,
+    MAX_TOTAL_LENGTH,
+  );
   for (const [id, { runner, context }] of asked) {
     asked.delete(id);
     const changed = await runner.changedFiles!({ ...context, signal });
     // Mask before truncating: a partial secret may not be recognized.
     for (const file of context.withoutSecrets(changed)) {
-      const diff = wholeLines(file.diff, Math.min(LONGEST, left));
-      left -= diff.length;
+      const diff = truncateAtLine(
+        file.diff,
+        Math.min(MAX_DIFF_LENGTH, remaining),
+      );
+      remaining -= diff.length;
       files.push({
         ...file,
         diff,
@@ -31,8 +37,8 @@ export async function addDiffs(
   }
 }
 
-function wholeLines(text: string, most: number): string {
-  return text.length <= most
+function truncateAtLine(text: string, maxLength: number): string {
+  return text.length <= maxLength
     ? text
-    : text.slice(0, text.lastIndexOf('\n', most) + 1).slice(0, most);
+    : text.slice(0, text.lastIndexOf('\n', maxLength) + 1).slice(0, maxLength);
 }

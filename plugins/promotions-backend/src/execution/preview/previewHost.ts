@@ -9,10 +9,10 @@ import { readFacts } from '../../engine/work/facts';
 import { LogSink } from '../logs/LogSink';
 import { WorkHost } from '../worker/pass';
 import { Work } from '../../engine/work/work';
-import { WorkSurroundings } from '../worker/workHost';
+import { WorkDependencies } from '../worker/workHost';
 
-export type PreviewSurroundings = Pick<
-  WorkSurroundings,
+export type PreviewDependencies = Pick<
+  WorkDependencies,
   | 'limits'
   | 'logger'
   | 'now'
@@ -21,12 +21,12 @@ export type PreviewSurroundings = Pick<
   | 'uiBaseUrl'
   | 'workDirBase'
 > & {
-  store: Pick<WorkSurroundings['store'], 'readWorkFacts'>;
-  registry: Pick<WorkSurroundings['registry'], 'steps'>;
+  store: Pick<WorkDependencies['store'], 'readWorkFacts'>;
+  registry: Pick<WorkDependencies['registry'], 'steps'>;
 };
 
 /** The state of the steps of a preview. */
-export interface Seen {
+export interface PreviewState {
   steps: StepRecord[];
   /** IDs of the steps that cannot run in a preview and stopped a target. */
   stopped: Set<string>;
@@ -34,51 +34,56 @@ export interface Seen {
    * Steps that can report changed files, with their contexts. Keyed by ID,
    * because they run again when the working directory is rebuilt.
    */
-  asked: Map<string, { runner: StepRunner; context: StepContext<unknown> }>;
+  diffSources: Map<
+    string,
+    { runner: StepRunner; context: StepContext<unknown> }
+  >;
 }
 
 /** Replaces every secret, so that no diff can show one in any form. */
 const SECRET_PLACEHOLDER = 'secret-placeholder';
 
 /** Longer than any preview. */
-const FOR_EVER = 60 * 60_000;
+const NEVER_MS = 60 * 60_000;
 
 /**
  * Creates a host that runs steps like a worker, but without storing anything or
  * causing side effects.
  */
 export function previewHost(
-  surroundings: PreviewSurroundings,
+  dependencies: PreviewDependencies,
   parts: Pick<WorkHost, 'finish' | 'graceMs' | 'halt'> & { work: Work },
-): { host: WorkHost; seen: Seen } {
-  const { store, registry, now } = surroundings;
-  const logger = surroundings.logger.child({ preview: true });
-  const { work, ...given } = parts;
-  const seen: Seen = {
+): { host: WorkHost; seen: PreviewState } {
+  const { store, registry, now } = dependencies;
+  const logger = dependencies.logger.child({ preview: true });
+  const { work, ...overrides } = parts;
+  const seen: PreviewState = {
     steps: [...work.steps],
     stopped: new Set(),
-    asked: new Map(),
+    diffSources: new Map(),
   };
   const reachedBy = { planned: work.plan.stage };
   const host: WorkHost = {
-    ...given,
+    ...overrides,
     now,
     runner: uses => {
       const runner = registry.steps.get(uses);
       return (
         runner &&
-        (runner.preview ? noting(runner, seen) : stopper(runner, seen))
+        (runner.preview
+          ? withDiffTracking(runner, seen)
+          : blockingRunner(runner, seen))
       );
     },
     facts: () => readFacts(store, work),
     outbound: ({ entity, pipeline }, beforeEffect) =>
-      surroundings.outboundFor(entity, {
+      dependencies.outboundFor(entity, {
         for: { ...reachedBy, pipeline },
         beforeEffect,
       }),
     secrets: async () => {
       const { entity, pipeline } = await readFacts(store, work);
-      const granted = await surroundings.secretsFor(entity, {
+      const granted = await dependencies.secretsFor(entity, {
         ...reachedBy,
         pipeline,
       });
@@ -99,15 +104,18 @@ export function previewHost(
       throw new TerminalError('A preview cannot change external systems.');
     },
     log: new LogSink({ append: async () => {}, now, logger }),
-    limits: surroundings.limits,
-    workDirBase: surroundings.workDirBase,
-    uiBaseUrl: surroundings.uiBaseUrl,
+    limits: dependencies.limits,
+    workDirBase: dependencies.workDirBase,
+    uiBaseUrl: dependencies.uiBaseUrl,
     logger,
   };
   return { host, seen };
 }
 
-function noting(runner: StepRunner, { asked }: Seen): StepRunner {
+function withDiffTracking(
+  runner: StepRunner,
+  { diffSources: asked }: PreviewState,
+): StepRunner {
   const { uses, description, schema, defaults, buildsWorkDir } = runner;
   return {
     ...{ uses, description, schema, defaults, buildsWorkDir },
@@ -127,9 +135,9 @@ function noting(runner: StepRunner, { asked }: Seen): StepRunner {
  * Replaces a step that must not run. It never finishes, so later steps do not
  * run either.
  */
-function stopper(
+function blockingRunner(
   { uses, description }: StepRunner,
-  { stopped }: Seen,
+  { stopped }: PreviewState,
 ): StepRunner {
   return {
     uses,
@@ -137,7 +145,7 @@ function stopper(
     schema: { config: z.unknown() },
     run: async ({ alias }) => {
       stopped.add(alias);
-      return { status: 'Running', retryAfterMs: FOR_EVER };
+      return { status: 'Running', retryAfterMs: NEVER_MS };
     },
   };
 }

@@ -8,7 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { haltOf } from '../worker/halt';
 import { saveAll, WorkPass } from '../worker/pass';
-import { performStep } from '../retries/performStep';
+import { runOrRetryStep } from '../retries/runOrRetryStep';
 import { definitionOf } from '../../engine/work/work';
 
 /**
@@ -24,7 +24,7 @@ export async function leaveRequestsOpen(pass: WorkPass): Promise<boolean> {
   // reported as open.
   for (const { index, state } of waits) {
     if (state === 'Running' && !haltOf(host.halt)) {
-      await performStep(pass, index);
+      await runOrRetryStep(pass, index);
     }
   }
   if (!haltOf(host.halt)) {

@@ -9,7 +9,7 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import { Store } from '../../database/Store';
 import { hasResolved, keyOf } from '../../engine/healthChecks';
-import { passOf, WorkPass } from '../worker/pass';
+import { createPass, WorkPass } from '../worker/pass';
 import { promotionUrl, withdraw } from './withdraw';
 import { ofPromotion, Work } from '../../engine/work/work';
 
@@ -80,7 +80,7 @@ async function closeStaleRequests(
     const isStale = earlier.work.freight.some(id => !pass.freight.includes(id));
     if (isStale && steps.length > 0) {
       const earlierHost = host.earlierWork.hostFor(earlier.work);
-      await withdraw(await passOf(earlier.work, earlierHost), steps, {
+      await withdraw(await createPass(earlier.work, earlierHost), steps, {
         message: `Superseded by ${setName(promoted)}.`,
         url: promotionUrl(host, ref.id),
       });

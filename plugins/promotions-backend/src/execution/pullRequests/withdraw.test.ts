@@ -14,27 +14,27 @@ const STEPS: StepSpec[] = [
 
 /** A step that opens a request and closes it on withdrawal. */
 function proposing(close: () => void = () => {}) {
-  const told: Array<Withdrawal & { step: string; config: unknown }> = [];
+  const withdrawals: Array<Withdrawal & { step: string; config: unknown }> = [];
   const propose = bench.runner('propose', undefined, {
     withdraw: async (context, withdrawal) => {
       await context.beforeEffect();
       const { alias: step, config } = context;
-      told.push({ ...withdrawal, step, config });
+      withdrawals.push({ ...withdrawal, step, config });
       close();
       return [{ type: 'PullRequestOpen', status: 'False' }];
     },
   });
-  return { told, propose };
+  return { told: withdrawals, propose };
 }
 
 describe('withdrawing open requests', () => {
   it('withdraws on abort and names the user', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const host = bench.host(STEPS, { runners: [propose] });
     await host.advance();
     host.work.abortRequestedBy = 'user:default/ada';
     expect(await host.advance()).toEqual({ phase: 'Aborted' });
-    expect(told).toEqual([
+    expect(withdrawals).toEqual([
       {
         step: 'propose',
         config: { branch: 'change' },
@@ -48,7 +48,7 @@ describe('withdrawing open requests', () => {
   });
 
   it('names the superseding freight', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const by = {
       abortRequestedBy: 'promotion:p2',
       message: 'Superseded by brave-fox (2.0.0).',
@@ -59,7 +59,7 @@ describe('withdrawing open requests', () => {
     Object.assign(host.work.promotion!, by);
     await host.advance();
     expect(host.finished).toEqual({ phase: 'Aborted', message: by.message });
-    expect(told).toMatchObject([
+    expect(withdrawals).toMatchObject([
       {
         message: by.message,
         url: 'http://localhost:3000/promotions/runs/p2',
@@ -68,7 +68,7 @@ describe('withdrawing open requests', () => {
   });
 
   it('names the superseding freight even if another target failed', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const closed = new Set<string>();
     const merged = bench.runner('git-wait-for-pr', ({ target }) =>
       closed.has(target!.name)
@@ -100,31 +100,33 @@ describe('withdrawing open requests', () => {
       message,
     });
     expect(await host.advance()).toEqual({ phase: 'Failed' });
-    expect(new Set(told.map(one => one.message))).toEqual(new Set([message]));
+    expect(new Set(withdrawals.map(one => one.message))).toEqual(
+      new Set([message]),
+    );
   });
 
   it('waits until the aborting user is loaded', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const host = bench.host(STEPS, { runners: [propose] });
     await host.advance();
     host.halt('abort');
     expect(await host.advance()).toMatchObject({ phase: 'Running' });
     host.work.abortRequestedBy = 'user:default/ada';
     expect(await host.advance()).toEqual({ phase: 'Aborted' });
-    expect(told).toMatchObject([{ message: 'Aborted by ada.' }]);
+    expect(withdrawals).toMatchObject([{ message: 'Aborted by ada.' }]);
   });
 
   it('withdraws on failure without the failure details', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
       runners: [propose],
     });
     expect(await host.advance()).toEqual({ phase: 'Failed' });
-    expect(told[0].message).toBe('The promotion no longer needs this.');
+    expect(withdrawals[0].message).toBe('The promotion no longer needs this.');
   });
 
   it('withdraws only for the failed target', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const merge = bench.runner('git-merge-pr', ({ target }) => ({
       status: target?.name === 'eu' ? 'Succeeded' : 'Failed',
     }));
@@ -140,25 +142,25 @@ describe('withdrawing open requests', () => {
       },
     );
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
-    expect(told.map(({ step }) => step)).toEqual(['propose@us']);
+    expect(withdrawals.map(({ step }) => step)).toEqual(['propose@us']);
   });
 
   it('withdraws nothing on success', async () => {
-    const { told, propose } = proposing();
+    const { told: withdrawals, propose } = proposing();
     const host = bench.host([{ uses: 'propose' }], { runners: [propose] });
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
-    expect(told).toEqual([]);
+    expect(withdrawals).toEqual([]);
   });
 
   it('retries, and finishes the promotion even if cleanup fails', async () => {
-    const { told, propose } = proposing(() => {
+    const { told: withdrawals, propose } = proposing(() => {
       throw new Error('The forge is unavailable.');
     });
     const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
       runners: [propose],
     });
     expect(await host.advance()).toEqual({ phase: 'Failed' });
-    expect(told).toHaveLength(3);
+    expect(withdrawals).toHaveLength(3);
     expect(host.log.map(({ message }) => message)).toContain(
       'Cleanup failed: The forge is unavailable.',
     );

@@ -3,20 +3,20 @@ import { targetPhases } from '@promotions/backstage-plugin-promotions-common/eng
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
-import { contextOf, renderConfig } from '../stepContext/context';
+import { createStepContext, renderConfig } from '../stepContext/context';
 import { haltOf, throwIfLost } from '../worker/halt';
 import { EndPhase, WorkHost, WorkPass } from '../worker/pass';
 
 /** Retry limits: attempts per step, delay between them, and total timeout. */
-const TRIES = 3;
-const PAUSE_MS = 1_000;
-const LONGEST_MS = 30_000;
+const MAX_ATTEMPTS = 3;
+const RETRY_DELAY_MS = 1_000;
+const TIMEOUT_MS = 30_000;
 
 /**
  * Returns the started steps of failed work, or of failed targets, that may have
  * left something open, such as a pull request.
  */
-export function toWithdraw(
+export function stepsToWithdraw(
   pass: Pick<WorkPass, 'host' | 'plan' | 'steps'>,
   phase: EndPhase,
 ): StepRecord[] {
@@ -56,7 +56,7 @@ export async function withdraw(
   const stop = new AbortController();
   const timer = setTimeout(
     () => stop.abort(new Error('Cleanup timed out.')),
-    LONGEST_MS,
+    TIMEOUT_MS,
   );
   // Keep going on an abort: it is the reason for the cleanup.
   const onHalt = () => {
@@ -87,11 +87,11 @@ async function withdrawStep(
   const { host } = pass;
   const step = pass.steps[index];
   const runner = host.runner(step.uses);
-  for (let tried = 1; runner?.withdraw; tried++) {
+  for (let attempt = 1; runner?.withdraw; attempt++) {
     try {
       const rendered = await renderConfig(pass, index, runner);
       const { mask, flow } = rendered;
-      const context = contextOf(pass, {
+      const context = createStepContext(pass, {
         ...rendered,
         index,
         signal,
@@ -113,13 +113,13 @@ async function withdrawStep(
       if (haltOf(host.halt)?.kind === 'stop') {
         return;
       }
-      if (tried >= TRIES || signal.aborted) {
+      if (attempt >= MAX_ATTEMPTS || signal.aborted) {
         host.log
           .loggerFor(step, host.logger)
           .warn(`Cleanup failed: ${messageOf(error)}`);
         return;
       }
-      await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+      await sleep(RETRY_DELAY_MS, undefined, { signal }).catch(() => undefined);
     }
   }
 }

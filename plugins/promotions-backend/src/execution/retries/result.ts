@@ -1,6 +1,6 @@
 import {
   AttemptResult,
-  withoutMarks,
+  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   HealthCheck,
@@ -16,21 +16,21 @@ import type { Mask } from '../secrets/Mask';
 import {
   parseConditions,
   parseHealthChecks,
-  parseLeft,
+  parseRevisions,
 } from '../stepContext/reports';
 
 /** Default maximum size of a step's output, as JSON. */
-const MAX_OUTPUT = 64 * 1024;
+const MAX_OUTPUT_BYTES = 64 * 1024;
 
 /** The result of an attempt, and what it reports about the stage. */
-export type StepAnswer = AttemptResult & {
+export type ParsedStepResult = AttemptResult & {
   conditions?: StepCondition[];
   healthChecks?: HealthCheck[];
   left?: OutsideRevision[];
   redoFrom?: string;
 };
 
-const answer = z.union([
+const resultSchema = z.union([
   z.object({
     status: z.enum(['Succeeded', 'Skipped', 'Failed', 'Errored']),
     message: z.string().optional(),
@@ -63,10 +63,10 @@ export function parseStepResult(
   value: unknown,
   runner: StepRunner,
   mask?: Pick<Mask, 'text' | 'json'>,
-  maxOutputBytes: number = MAX_OUTPUT,
+  maxOutputBytes: number = MAX_OUTPUT_BYTES,
   protect = (output: Record<string, unknown>) => mask?.json(output) ?? output,
-): StepAnswer {
-  const parsed = answer.safeParse(value);
+): ParsedStepResult {
+  const parsed = resultSchema.safeParse(value);
   if (!parsed.success) {
     throw new Error(
       `The runner of '${runner.uses}' did not return a valid result.`,
@@ -78,20 +78,20 @@ export function parseStepResult(
     output === undefined
       ? undefined
       : parseOutput(output, runner, maxOutputBytes);
-  const told = parseConditions(conditions, runner.uses);
-  const revisions = parseLeft(left, runner.uses);
+  const reported = parseConditions(conditions, runner.uses);
+  const revisions = parseRevisions(left, runner.uses);
   const common = {
-    ...(text !== undefined && { message: shorten(withoutMarks(text)) }),
+    ...(text !== undefined && { message: shorten(withoutBackticks(text)) }),
     ...(json !== undefined && { output: protect(json) }),
-    ...(told && { conditions: mask?.json(told) ?? told }),
+    ...(reported && { conditions: mask?.json(reported) ?? reported }),
     ...(revisions && { left: mask?.json(revisions) ?? revisions }),
   };
   if (rest.status === 'Running') {
     return { ...rest, ...common };
   }
   const { healthChecks, ...ended } = rest;
-  const watched = parseHealthChecks(healthChecks, runner.uses, mask);
-  return { ...ended, ...common, ...(watched && { healthChecks: watched }) };
+  const checks = parseHealthChecks(healthChecks, runner.uses, mask);
+  return { ...ended, ...common, ...(checks && { healthChecks: checks }) };
 }
 
 function parseOutput(
@@ -99,23 +99,23 @@ function parseOutput(
   runner: StepRunner,
   maxBytes: number,
 ): Record<string, unknown> {
-  const wrong = (why: string) =>
-    new Error(`The output of '${runner.uses}' ${why}.`);
+  const invalid = (reason: string) =>
+    new Error(`The output of '${runner.uses}' ${reason}.`);
   let json: unknown;
   try {
     json = toPlainJson(output);
   } catch (error) {
-    throw wrong((error as Error).message);
+    throw invalid((error as Error).message);
   }
   if (!isPlainObject(json)) {
-    throw wrong('is not an object');
+    throw invalid('is not an object');
   }
   if (Buffer.byteLength(JSON.stringify(json)) > maxBytes) {
-    throw wrong(`is larger than ${maxBytes / 1024} KiB`);
+    throw invalid(`is larger than ${maxBytes / 1024} KiB`);
   }
   const checked = runner.schema.output?.safeParse(json);
   if (checked && !checked.success) {
-    throw wrong(`does not match its schema: ${formatIssues(checked.error)}`);
+    throw invalid(`does not match its schema: ${formatIssues(checked.error)}`);
   }
   return json;
 }
@@ -124,7 +124,7 @@ function parseOutput(
 export function resultOfError(error: unknown): AttemptResult {
   return {
     status: 'Errored',
-    message: withoutMarks(messageOf(error)),
+    message: withoutBackticks(messageOf(error)),
     terminal: isTerminal(error),
   };
 }

@@ -41,10 +41,10 @@ class World {
    */
   readonly published = new Map<string, string>();
   /** Steps that were restarted after they were stored as finished. */
-  readonly again: string[] = [];
+  readonly restarted: string[] = [];
   readonly replays: string[] = [];
   waits = 0;
-  flaws = 0;
+  flakyAttempts = 0;
   host!: MemoryHost;
 
   runners(): StepRunner[] {
@@ -57,8 +57,8 @@ class World {
       }),
       this.#runner('pure', false, () => ({ status: 'Succeeded' }), true),
       this.#runner('flaky', false, () => {
-        this.flaws += 1;
-        if (this.flaws === 1) {
+        this.flakyAttempts += 1;
+        if (this.flakyAttempts === 1) {
           throw new Error('The first attempt fails.');
         }
         return { status: 'Succeeded' };
@@ -97,7 +97,7 @@ class World {
           // Pure steps may start before they are stored.
           !(pure && stored?.state === 'Pending')
         ) {
-          this.again.push(context.alias);
+          this.restarted.push(context.alias);
         }
         return run(context);
       },
@@ -106,11 +106,11 @@ class World {
   }
 }
 
-type Left = 'intact' | 'missing' | 'stale';
+type DirectoryState = 'intact' | 'missing' | 'stale';
 
 async function runWithCrashes(
   crashAt: { write: number; when: 'before' | 'after' } | undefined,
-  left: Left,
+  state: DirectoryState,
 ) {
   directory.clear();
   const base = directory.resolve('base');
@@ -131,7 +131,7 @@ async function runWithCrashes(
     }
   };
   const workDir = join(base, host.work.ref.id);
-  for (let lives = 0; lives < 3; lives++) {
+  for (let restarts = 0; restarts < 3; restarts++) {
     // Runs at every startup.
     await sweepWorkDirs(base, async () => !host.finished);
     try {
@@ -143,9 +143,9 @@ async function runWithCrashes(
         expect(host.finished?.phase).toBe('Succeeded');
         break;
       }
-      if (left === 'missing') {
+      if (state === 'missing') {
         rmSync(workDir, { recursive: true, force: true });
-      } else if (left === 'stale' && existsSync(workDir)) {
+      } else if (state === 'stale' && existsSync(workDir)) {
         // Simulates a directory that another replica built up to an earlier
         // step.
         rmSync(`${workDir}.json`, { force: true });
@@ -158,7 +158,7 @@ async function runWithCrashes(
 
 const expected = 'cloned\n1 updated\n';
 
-function expectAsIfNothingHadHappened({
+function expectRecovered({
   host,
   world,
   workDir,
@@ -167,7 +167,7 @@ function expectAsIfNothingHadHappened({
   expect(host.states).toBe(
     'Succeeded Succeeded Succeeded Succeeded Skipped Succeeded Succeeded',
   );
-  expect(world.again).toEqual([]);
+  expect(world.restarted).toEqual([]);
   expect([...world.published.values()]).toEqual([expected]);
   expect(host.step('push')?.output).toEqual({ content: expected });
   expect(host.step('clone')?.output).toEqual({ lines: 1 });
@@ -183,24 +183,24 @@ const points = Array.from({ length: WRITES }, (_, index) => index + 1);
 describe('a promotion that crashes', () => {
   it('makes the expected number of writes without a crash', async () => {
     const run = await runWithCrashes(undefined, 'intact');
-    expectAsIfNothingHadHappened(run);
+    expectRecovered(run);
     expect(run.world.replays).toEqual([]);
     expect(run.host.writes).toBe(WRITES);
   });
 
-  describe.each<Left>(['intact', 'missing', 'stale'])(
+  describe.each<DirectoryState>(['intact', 'missing', 'stale'])(
     'with its directory %s',
-    left => {
+    state => {
       it.each(points)('recovers from a crash before write %s', async write => {
-        const run = await runWithCrashes({ write, when: 'before' }, left);
+        const run = await runWithCrashes({ write, when: 'before' }, state);
         expect(run.crashes).toBe(1);
-        expectAsIfNothingHadHappened(run);
+        expectRecovered(run);
       });
 
       it.each(points)('recovers from a crash after write %s', async write => {
-        const run = await runWithCrashes({ write, when: 'after' }, left);
+        const run = await runWithCrashes({ write, when: 'after' }, state);
         expect(run.crashes).toBe(1);
-        expectAsIfNothingHadHappened(run);
+        expectRecovered(run);
       });
     },
   );
@@ -266,7 +266,7 @@ describe('a step that always crashes the process', () => {
           throw new Crash('kill -9');
         }
       };
-      for (let lives = 0; lives < maxStarts; lives++) {
+      for (let restarts = 0; restarts < maxStarts; restarts++) {
         await expect(host.untilItEnds()).rejects.toThrow(Crash);
       }
       expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });

@@ -24,24 +24,24 @@ describeEachDatabase(
   'pipeline writes by a step whose worker lost its lease',
   databases => {
     /** Starts a stage whose worker pauses just before the step's write. */
-    async function stopped(stage: StageOptions['stage']) {
-      const here = await startStage(databases, {
+    async function startPaused(stage: StageOptions['stage']) {
+      const testEngine = await startStage(databases, {
         stage,
         topics: ['late'],
       });
-      setup = here;
-      const applyChanges = here.store.applyChanges.bind(here.store);
+      setup = testEngine;
+      const applyChanges = testEngine.store.applyChanges.bind(testEngine.store);
       let arrive = () => {};
       const arrived = new Promise<void>(resolve => {
         arrive = resolve;
       });
-      let go = () => {};
-      const gone = new Promise<void>(resolve => {
-        go = resolve;
+      let resume = () => {};
+      const resumed = new Promise<void>(resolve => {
+        resume = resolve;
       });
       let written: Promise<void> | undefined;
       jest
-        .spyOn(here.store, 'applyChanges')
+        .spyOn(testEngine.store, 'applyChanges')
         .mockImplementation(async (...args) => {
           const [, , { appended }] = args;
           const isOfStep = appended?.timeline.some(
@@ -52,16 +52,16 @@ describeEachDatabase(
             return applyChanges(...args);
           }
           arrive();
-          await gone;
+          await resumed;
           const writing = applyChanges(...args);
           written = writing;
           return writing;
         });
       return {
-        here,
+        here: testEngine,
         arrived,
         goOn: async () => {
-          go();
+          resume();
           while (!written) {
             await new Promise(resolve => setTimeout(resolve, 5));
           }
@@ -81,8 +81,11 @@ describeEachDatabase(
       }
     }
 
-    async function expectNothingWritten(here: TestEngine, freight: string) {
-      const stored = await here.store.getFreight(here.id, freight);
+    async function expectNothingWritten(
+      testEngine: TestEngine,
+      freight: string,
+    ) {
+      const stored = await testEngine.store.getFreight(testEngine.id, freight);
       expect(stored?.metadata).toEqual({});
       expect(stored?.alias).not.toBe('late');
       for (const kind of [
@@ -90,37 +93,45 @@ describeEachDatabase(
         'step.notified',
         'step.published',
       ]) {
-        expect(await here.timelineEntries(kind)).toEqual([]);
+        expect(await testEngine.timelineEntries(kind)).toEqual([]);
       }
     }
 
     it.each(STEPS)('rejects $uses in a promotion', async step => {
-      const { here, arrived, goOn } = await stopped({
+      const {
+        here: testEngine,
+        arrived,
+        goOn,
+      } = await startPaused({
         promotion: { steps: [step] },
       });
-      const { id, freight } = await here.promote('1.0.0');
+      const { id, freight } = await testEngine.promote('1.0.0');
       await arrived;
-      await takeOver(here, { kind: 'promotion', id });
+      await takeOver(testEngine, { kind: 'promotion', id });
 
       await expect(goOn()).rejects.toMatchObject({ name: 'LeaseLostError' });
 
-      await expectNothingWritten(here, freight[0]);
+      await expectNothingWritten(testEngine, freight[0]);
     });
 
     it('rejects a write in a task', async () => {
-      const { here, arrived, goOn } = await stopped({
+      const {
+        here: testEngine,
+        arrived,
+        goOn,
+      } = await startPaused({
         targets: [],
         promotion: { steps: [{ uses: 'compose-output' }] },
         verification: { tasks: [STEPS[0]] },
       });
-      const { freight } = await here.promote('1.0.0');
+      const { freight } = await testEngine.promote('1.0.0');
       await arrived;
-      const { id } = await here.knex('tasks').first('id');
-      await takeOver(here, { kind: 'task', id });
+      const { id } = await testEngine.knex('tasks').first('id');
+      await takeOver(testEngine, { kind: 'task', id });
 
       await expect(goOn()).rejects.toMatchObject({ name: 'LeaseLostError' });
 
-      await expectNothingWritten(here, freight[0]);
+      await expectNothingWritten(testEngine, freight[0]);
     });
   },
 );

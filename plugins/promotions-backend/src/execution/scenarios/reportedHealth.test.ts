@@ -96,9 +96,9 @@ describeEachDatabase(
       );
       // Polling stops once the requests in flight have finished.
       await until(async () => {
-        const before = remote.server.asked.length;
+        const before = remote.server.recorded.length;
         await sleep(1_500);
-        return remote.server.asked.length === before;
+        return remote.server.recorded.length === before;
       });
     });
 
@@ -162,7 +162,7 @@ describeEachDatabase(
         );
       });
       await until(async () =>
-        remote.server.asked.some(asked => asked.path === '/second'),
+        remote.server.recorded.some(asked => asked.path === '/second'),
       );
       expect((await setup.snapshot()).current).toHaveLength(1);
     });

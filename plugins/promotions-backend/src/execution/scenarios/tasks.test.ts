@@ -37,7 +37,7 @@ describeEachDatabase('tasks that send HTTP requests', databases => {
     });
     const { freight, tasks } = await setup.snapshot();
     expect(freight[0].status.verifiedIn).toHaveProperty('dev');
-    expect(remote.server.asked.map(({ path }) => path)).toEqual([
+    expect(remote.server.recorded.map(({ path }) => path)).toEqual([
       '/promote',
       '/verify',
       '/tell',
@@ -49,7 +49,7 @@ describeEachDatabase('tasks that send HTTP requests', databases => {
       task: { state: 'Succeeded', promotionId: promotion.id },
       steps: [{ state: 'Succeeded', attempts: 1, output: { status: 200 } }],
     });
-    const keys = remote.server.asked.map(
+    const keys = remote.server.recorded.map(
       ({ headers }) => headers['idempotency-key'],
     );
     expect(keys[1]).toBe(`${smoke.id}/${stored!.steps[0].id}`);
@@ -77,11 +77,13 @@ describeEachDatabase('tasks that send HTTP requests', databases => {
         'returned 500 (Internal Server Error) instead of',
       ),
     });
-    expect(remote.server.asked.map(({ path }) => path)).not.toContain('/tell');
+    expect(remote.server.recorded.map(({ path }) => path)).not.toContain(
+      '/tell',
+    );
   });
 
   it('receive an abort signal when their run is aborted', async () => {
-    let told = '';
+    let progress = '';
     setup = await startWatchedStage(
       databases,
       remote.server,
@@ -91,18 +93,18 @@ describeEachDatabase('tasks that send HTTP requests', databases => {
       },
       [
         runnerOf('slow', async ({ signal }) => {
-          told = 'started';
+          progress = 'started';
           await sleep(600_000, undefined, { signal }).catch(() => {});
-          told = 'stopped';
+          progress = 'stopped';
           return { status: 'Failed' };
         }),
       ],
     );
     await setup.promote('1.0.0');
-    await until(async () => told === 'started');
+    await until(async () => progress === 'started');
     const run = await until(() => runOf());
     await setup.engine.abortRun(run.id, ADA);
-    await until(async () => told === 'stopped');
+    await until(async () => progress === 'stopped');
     const [task] = (await setup.store.getRun(run.id))!.tasks;
     expect(task).toMatchObject({ state: 'Deprecated' });
     expect(await runOf()).toMatchObject({
@@ -150,7 +152,7 @@ describeEachDatabase('tasks that send HTTP requests', databases => {
       await setup.engine.abortRun(task.runId, ADA);
       expect(
         await until(async () =>
-          remote.server.asked.find(({ method }) => method === 'DELETE'),
+          remote.server.recorded.find(({ method }) => method === 'DELETE'),
         ),
       ).toMatchObject({ path: `/${id}` });
     },

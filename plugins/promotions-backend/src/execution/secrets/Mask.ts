@@ -11,8 +11,8 @@ import { formsOf } from './secretForms';
 export const MASK = '***';
 const MAX_DEPTH = 100;
 /** Minimum length of a prefix to mask. Shorter ones match unrelated text. */
-const SHORTEST_HEAD = 8;
-const LONGER_THAN_A_WORD = 20;
+const MIN_PREFIX_LENGTH = 8;
+const MIN_LONG_PREFIX_LENGTH = 20;
 
 /**
  * Replaces secrets with `***` in the output of a step or condition source.
@@ -25,7 +25,7 @@ export class Mask {
 
   constructor(
     values: Iterable<string>,
-    private readonly shortestHead = SHORTEST_HEAD,
+    private readonly minPrefixLength = MIN_PREFIX_LENGTH,
   ) {
     for (const value of values) {
       this.add(value);
@@ -44,8 +44,8 @@ export class Mask {
    * Returns a mask that ignores short prefixes, for values that rules evaluate:
    * the start of a secret may be a meaningful word.
    */
-  sparingWords(): Mask {
-    return new Mask(this.#values, LONGER_THAN_A_WORD);
+  ignoringShortPrefixes(): Mask {
+    return new Mask(this.#values, MIN_LONG_PREFIX_LENGTH);
   }
 
   text(text: string): string {
@@ -139,7 +139,7 @@ export class Mask {
   /** Returns the sorted, non-overlapping ranges that contain secrets. */
   #ranges(text: string): Array<[number, number]> {
     const found = this.#forms.flatMap(form =>
-      occurrences(text, form, this.shortestHead),
+      occurrences(text, form, this.minPrefixLength),
     );
     const merged: Array<[number, number]> = [];
     for (const [start, end] of found.sort(([a], [b]) => a - b)) {
@@ -157,19 +157,19 @@ export class Mask {
 function occurrences(
   text: string,
   form: string,
-  shortestHead: number,
+  minPrefixLength: number,
 ): Array<[number, number]> {
-  const head = Math.max(shortestHead, Math.ceil(form.length / 2));
-  const beginning = form.slice(0, head);
+  const prefixLength = Math.max(minPrefixLength, Math.ceil(form.length / 2));
+  const prefix = form.slice(0, prefixLength);
   const found: Array<[number, number]> = [];
-  let start = text.indexOf(beginning);
+  let start = text.indexOf(prefix);
   while (start >= 0) {
-    let length = beginning.length;
+    let length = prefix.length;
     while (length < form.length && text[start + length] === form[length]) {
       length += 1;
     }
     found.push([start, start + length]);
-    start = text.indexOf(beginning, start + 1);
+    start = text.indexOf(prefix, start + 1);
   }
   return found;
 }

@@ -6,7 +6,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
-import { StepAnswer } from '../retries/result';
+import { ParsedStepResult } from '../retries/result';
 import { SecretPaths } from './SecretPaths';
 import { StepSecrets } from './secrets';
 
@@ -78,7 +78,7 @@ export class SecretFlow {
   }
 
   /** Removes from a result, except its output, what may reveal a secret. */
-  answer(answer: StepAnswer): StepAnswer {
+  answer(answer: ParsedStepResult): ParsedStepResult {
     if (!this.#exposed) {
       return answer;
     }

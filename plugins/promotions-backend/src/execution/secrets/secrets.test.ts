@@ -54,7 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
 });
 afterEach(() => setup?.stop());
 
@@ -127,18 +127,18 @@ async function promote(
     outboundFor: outbounds.outboundFor,
     reachFor: outbounds.reachFor,
     secretsFor: outbounds.secretsFor,
-    logger: noting(logged),
+    logger: recordingLogger(logged),
     workDirBase: directory.resolve('work'),
     concurrency: 1,
   });
   const { id } = await setup.waitForEnd(await setup.promote('1.0.0'));
   const found = (await store.getPromotion(id))!;
-  return { ...found, logged, stored: await everything(db) };
+  return { ...found, logged, stored: await dumpTables(db) };
 }
 
 type Save = (owner: string) => Promise<unknown>;
 
-function noting(written: unknown[]): LoggerService {
+function recordingLogger(written: unknown[]): LoggerService {
   const note = (message: string, meta?: unknown) =>
     written.push(
       message,
@@ -158,7 +158,7 @@ function noting(written: unknown[]): LoggerService {
 }
 
 /** Dumps all tables. */
-async function everything({ knex }: TestDatabase): Promise<string> {
+async function dumpTables({ knex }: TestDatabase): Promise<string> {
   const names = await tables(knex);
   const rows = await Promise.all(
     names.map(async name => [name, await knex(name).select()]),
@@ -181,7 +181,7 @@ describeEachDatabase('a step with secrets', databases => {
     const { promotion, steps, logged, stored } = await promote(databases, [
       http({ id: 'call' }),
     ]);
-    expect(server.asked).toMatchObject([
+    expect(server.recorded).toMatchObject([
       {
         headers: { authorization: expect.stringContaining('s3cr') },
         body: JSON.stringify({ token: SECRET }),
@@ -316,7 +316,7 @@ describeEachDatabase('a step with secrets', databases => {
         /^The pipelines of component:default\/podinfo may not use the secret other\. They lack a grant .* `secrets` .*\(selected by "local", "a"\)\.$/,
       ),
     });
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('does not start after the grant is revoked', async () => {
@@ -337,7 +337,7 @@ describeEachDatabase('a step with secrets', databases => {
       'Errored',
     ]);
     expect(steps[2].message).toContain('may not use the secret token');
-    expect(server.asked).toHaveLength(1);
+    expect(server.recorded).toHaveLength(1);
     expectNoSecret(stored);
   });
 
@@ -349,7 +349,7 @@ describeEachDatabase('a step with secrets', databases => {
       state: 'Errored',
       message: expect.stringContaining('cannot be inspected or transformed'),
     });
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('masks them in configuration errors', async () => {
@@ -373,7 +373,7 @@ describeEachDatabase('a step with secrets', databases => {
     const outputs = { size: "r'${{ secrets.token }}'.substring(0, 4)" };
     const { steps } = await promote(databases, [http({ with: { outputs } })]);
     expect(steps[0].message).toContain('`outputs` cannot contain a secret');
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('does not quote the part of a secret that became a host name', async () => {

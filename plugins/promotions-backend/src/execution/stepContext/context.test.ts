@@ -97,7 +97,7 @@ describe('a runner', () => {
 
   it('receives copies that it can modify safely', async () => {
     let seen: StepContext<unknown> | undefined;
-    const vandal = bench.runner('vandal', context => {
+    const mutating = bench.runner('vandal', context => {
       // A snapshot of the context, without functions.
       seen = JSON.parse(JSON.stringify({ ...context, signal: undefined }));
       context.stage.name = 'other';
@@ -113,7 +113,7 @@ describe('a runner', () => {
         { uses: 'vandal', id: 'a', with: { a: 1 } },
         { uses: 'vandal', id: 'b', with: { a: 1 } },
       ],
-      { runners: [vandal] },
+      { runners: [mutating] },
     );
     await host.advance();
     expect(seen).toMatchObject({
@@ -134,7 +134,7 @@ describe('a runner', () => {
 
   it('receives the complete step context', async () => {
     let seen: StepContext<unknown> | undefined;
-    const look = bench.runner('look', context => {
+    const inspect = bench.runner('look', context => {
       seen = context;
       return { status: 'Succeeded' };
     });
@@ -159,20 +159,24 @@ describe('a runner', () => {
       createdBy: `origin:${origin}`,
     });
     const promoted = freight('f1', 'app');
-    const kept = freight('f2', 'base');
+    const existing = freight('f2', 'base');
     const { pipeline, entity } = createMockStepContext({ config: {} });
     const host = bench.host([{ uses: 'look' }], {
-      runners: [look],
+      runners: [inspect],
       stage: { freight: [request('app'), request('base')] },
       host: {
-        facts: async () => ({ pipeline, entity, freight: [promoted, kept] }),
+        facts: async () => ({
+          pipeline,
+          entity,
+          freight: [promoted, existing],
+        }),
       },
     });
     await host.advance();
-    const { signal, now, ...told } = seen!;
+    const { signal, now, ...rest } = seen!;
     expect(signal.aborted).toBe(false);
     expect(now()).toEqual(new Date('2026-01-10T12:00:00.000Z'));
-    expect(told).toEqual({
+    expect(rest).toEqual({
       config: {},
       state: {},
       alias: 'look',
@@ -184,7 +188,7 @@ describe('a runner', () => {
       target: undefined,
       trace: undefined,
       freightRequests: [request('app'), request('base')],
-      freight: [promoted, kept],
+      freight: [promoted, existing],
       workDir: expect.stringContaining(host.work.ref.id),
       uiBaseUrl: 'http://localhost:3000',
       logger: expect.objectContaining({ info: expect.any(Function) }),
@@ -251,29 +255,29 @@ describe('a runner', () => {
     const trace = { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` };
     const own = { traceparent: `00-${'a'.repeat(32)}-${'c'.repeat(16)}-01` };
     const seen: unknown[] = [];
-    const look = bench.runner('look', context => {
+    const inspect = bench.runner('look', context => {
       seen.push(context.trace);
       return { status: 'Succeeded' };
     });
     const steps = [{ uses: 'look' }];
-    await bench.host(steps, { runners: [look], trace }).advance();
+    await bench.host(steps, { runners: [inspect], trace }).advance();
     await bench
       .host(steps, {
-        runners: [look],
+        runners: [inspect],
         trace,
         host: { traced: (_step, run) => run(own) },
       })
       .advance();
-    await bench.host(steps, { runners: [look] }).advance();
+    await bench.host(steps, { runners: [inspect] }).advance();
     expect(seen).toEqual([trace, own, undefined]);
   });
 
   it('can confirm the lease and write to its log', async () => {
-    const asked: string[] = [];
+    const calls: string[] = [];
     const host = bench.host([{ uses: 'careful' }], {
       host: {
         beforeEffect: async () => {
-          asked.push('asked');
+          calls.push('asked');
         },
       },
       runners: [
@@ -285,37 +289,40 @@ describe('a runner', () => {
       ],
     });
     await host.advance();
-    expect(asked).toEqual(['asked']);
+    expect(calls).toEqual(['asked']);
     expect(host.log).toMatchObject([
       { step: 0, attempt: 1, level: 'info', message: 'Done' },
     ]);
   });
 
   it('cannot cause side effects after its timeout', async () => {
-    const asked: string[] = [];
-    let refused: unknown;
-    let answered = () => {};
+    const calls: string[] = [];
+    let rejection: unknown;
+    let done = () => {};
     const late = new Promise<void>(resolve => {
-      answered = resolve;
+      done = resolve;
     });
-    const deaf = bench.runner('deaf', async ({ beforeEffect, signal }) => {
-      await new Promise(resolve => signal.addEventListener('abort', resolve));
-      refused = await beforeEffect().catch(error => error);
-      answered();
-      return { status: 'Succeeded' };
-    });
+    const unresponsive = bench.runner(
+      'deaf',
+      async ({ beforeEffect, signal }) => {
+        await new Promise(resolve => signal.addEventListener('abort', resolve));
+        rejection = await beforeEffect().catch(error => error);
+        done();
+        return { status: 'Succeeded' };
+      },
+    );
     const host = bench.host([{ uses: 'deaf', retry: { timeout: 20 } }], {
       host: {
         beforeEffect: async () => {
-          asked.push('asked');
+          calls.push('asked');
         },
       },
-      runners: [deaf],
+      runners: [unresponsive],
     });
     await host.advance();
     await late;
-    expect(asked).toEqual([]);
-    expect(refused).toMatchObject({ message: 'The step timed out.' });
+    expect(calls).toEqual([]);
+    expect(rejection).toMatchObject({ message: 'The step timed out.' });
     expect(host.steps[0].state).toBe('Errored');
   });
 });

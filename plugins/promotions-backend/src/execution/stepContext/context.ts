@@ -15,10 +15,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { RenderError } from './errors';
 import { formatIssues } from './json';
-import { setHolder } from '../../engine/work/holder';
+import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
 import { WorkPass } from '../worker/pass';
-import { parseStepResult, StepAnswer } from '../retries/result';
+import { parseStepResult, ParsedStepResult } from '../retries/result';
 import { OutputSealer } from '../secrets/OutputSealer';
 import { HIDDEN, SecretFlow } from '../secrets/SecretFlow';
 import { secretsOf } from '../secrets/secrets';
@@ -67,12 +67,12 @@ export async function renderConfig(
   } catch (error) {
     throw secrets.readsOutputs
       ? new RenderError(`Invalid step configuration. ${HIDDEN}`)
-      : masked(error, mask);
+      : maskError(error, mask);
   }
 }
 
 /** Masks a configuration error, which may quote secret values. */
-function masked(error: unknown, mask: Mask): unknown {
+function maskError(error: unknown, mask: Mask): unknown {
   if (error instanceof RenderError) {
     return new RenderError(mask.text(error.message));
   }
@@ -105,26 +105,30 @@ async function parseConfig(
 export async function runStep(
   pass: WorkPass,
   options: RunOptions & { runner: StepRunner },
-): Promise<StepAnswer> {
+): Promise<ParsedStepResult> {
   const { runner, mask, flow, sealer, index } = options;
   const { host, plan } = pass;
-  const ask = async (trace: TraceContext | undefined) => {
+  const invoke = async (trace: TraceContext | undefined) => {
     try {
       flow.trackFiles(pass.workDirs.of(pass.steps[index]).secretPaths);
-      const result = await runner.run(contextOf(pass, { ...options, trace }));
-      const answer = parseStepResult(
+      const result = await runner.run(
+        createStepContext(pass, { ...options, trace }),
+      );
+      const parsed = parseStepResult(
         result,
         runner,
         mask,
         host.limits?.stepOutputBytes,
         output => sealer.seal(output, flow.secretKeys(output), mask),
       );
-      return flow.answer(answer);
+      return flow.answer(parsed);
     } catch (error) {
       throw flow.error(mask.error(error));
     }
   };
-  return host.traced ? host.traced(pass.steps[index], ask) : ask(plan.trace);
+  return host.traced
+    ? host.traced(pass.steps[index], invoke)
+    : invoke(plan.trace);
 }
 
 interface RunOptions extends RenderedConfig {
@@ -136,7 +140,7 @@ interface RunOptions extends RenderedConfig {
 }
 
 /** Builds a runner's context from copies, so that it cannot modify the pass. */
-export function contextOf(
+export function createStepContext(
   pass: WorkPass,
   options: RunOptions & { trace: TraceContext | undefined },
 ): StepContext<unknown> {
@@ -179,7 +183,7 @@ export function contextOf(
       return pass.workDirs.of(step).path;
     },
     uiBaseUrl: host.uiBaseUrl,
-    logger: options.flow.logger(loggerOf(pass, step, options.mask)),
+    logger: options.flow.logger(createStepLogger(pass, step, options.mask)),
     signal: options.signal,
     idempotencyKey: idempotencyKeyOf(pass, step),
     attempt: step.attempts,
@@ -202,12 +206,16 @@ export function contextOf(
       return found.flat();
     },
   };
-  setHolder(context, host.holder);
+  setLeaseRef(context, host.holder);
   return context;
 }
 
 /** Masks secrets before they reach either log. */
-function loggerOf({ ref, host }: WorkPass, step: StepRecord, mask: Mask) {
-  const own = host.logger.child({ [ref.kind]: ref.id, step: step.id });
-  return mask.logger(host.log.loggerFor(step, own));
+function createStepLogger(
+  { ref, host }: WorkPass,
+  step: StepRecord,
+  mask: Mask,
+) {
+  const stepLogger = host.logger.child({ [ref.kind]: ref.id, step: step.id });
+  return mask.logger(host.log.loggerFor(step, stepLogger));
 }

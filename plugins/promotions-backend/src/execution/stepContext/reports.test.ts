@@ -28,8 +28,10 @@ const watches = (checks: HealthCheck[]) =>
     sources: new Map([['http', httpConditionSource]]),
     reach: {
       repository: () => undefined,
-      url: asked =>
-        asked.includes('example.com') ? undefined : `No grant for ${asked}.`,
+      url: address =>
+        address.includes('example.com')
+          ? undefined
+          : `No grant for ${address}.`,
       secret: () => undefined,
     },
     stage: STAGE,
@@ -142,7 +144,7 @@ describe('conditions that a step reports', () => {
 });
 
 describe('health checks that a step registers', () => {
-  const asking = (
+  const registering = (
     healthChecks: unknown,
     options: { status?: string; continueOnError?: boolean } = {},
   ) =>
@@ -157,11 +159,11 @@ describe('health checks that a step registers', () => {
     });
 
   it('are stored with defaults and watched after success', async () => {
-    const host = asking([CHECK, { ...CHECK, target: 'eu', every: 5_000 }]);
+    const host = registering([CHECK, { ...CHECK, target: 'eu', every: 5_000 }]);
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
-    const kept = [WATCH, { ...WATCH, target: 'eu', every: 5_000 }];
-    expect(host.step('ask')?.healthChecks).toEqual(kept);
-    expect(host.watched).toEqual(kept);
+    const stored = [WATCH, { ...WATCH, target: 'eu', every: 5_000 }];
+    expect(host.step('ask')?.healthChecks).toEqual(stored);
+    expect(host.watched).toEqual(stored);
   });
 
   it('use the last one if several steps register the same condition', async () => {
@@ -182,7 +184,7 @@ describe('health checks that a step registers', () => {
   });
 
   it('are ignored unless the step succeeded', async () => {
-    const host = asking([CHECK], { status: 'Skipped' });
+    const host = registering([CHECK], { status: 'Skipped' });
     await host.advance();
     expect(host.step('ask')?.healthChecks).toBeUndefined();
     expect(host.watched).toEqual([]);
@@ -218,7 +220,7 @@ describe('health checks that a step registers', () => {
       'not JSON',
     ],
   ])('are rejected without a retry %s', async (_n, checks, message) => {
-    const host = asking(checks);
+    const host = registering(checks);
     expect(await host.advance()).toEqual({ phase: 'Errored' });
     expect(host.step('ask')).toMatchObject({ attempts: 1 });
     expect(host.step('ask')?.message).toContain(message);

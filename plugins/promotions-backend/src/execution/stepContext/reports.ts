@@ -14,25 +14,28 @@ import { formatIssues, toPlainJson } from './json';
 import type { Mask } from '../secrets/Mask';
 
 /** Maximum number of entries in each list of a result. */
-const MOST = 50;
-const LONGEST = 2_000;
+const MAX_ENTRIES = 50;
+const MAX_TEXT_LENGTH = 2_000;
 /** In milliseconds. The same minimums apply in pipeline documents. */
-const MIN_INTERVAL = 1_000;
-const MIN_TIMEOUT = 100;
+const MIN_INTERVAL_MS = 1_000;
+const MIN_TIMEOUT_MS = 100;
 
 /** The only built-in condition type that steps may report. */
-const OF_STEPS = 'PullRequestOpen';
+const STEP_CONDITION_TYPE = 'PullRequestOpen';
 
 const reportedType = z
   .string()
   .regex(CONDITION_TYPE_PATTERN, CONDITION_TYPE_HELP)
-  .refine(name => name === OF_STEPS || !REPORTED_CONDITIONS.includes(name), {
-    error: 'is reserved for Promotions',
-  });
+  .refine(
+    name => name === STEP_CONDITION_TYPE || !REPORTED_CONDITIONS.includes(name),
+    {
+      error: 'is reserved for Promotions',
+    },
+  );
 
 const text = z
   .string()
-  .transform(value => value.replaceAll('\0', '').slice(0, LONGEST));
+  .transform(value => value.replaceAll('\0', '').slice(0, MAX_TEXT_LENGTH));
 
 const conditions = z
   .array(
@@ -43,12 +46,12 @@ const conditions = z
       message: text.optional(),
       url: z
         .url({ protocol: /^https?$/ })
-        .max(LONGEST)
+        .max(MAX_TEXT_LENGTH)
         .optional(),
       target: z.string().optional(),
     }),
   )
-  .max(MOST);
+  .max(MAX_ENTRIES);
 
 const healthChecks = z
   .array(
@@ -58,12 +61,12 @@ const healthChecks = z
         uses: z.string().min(1),
         with: z.record(z.string(), z.unknown()).optional(),
         target: z.string().optional(),
-        every: z.int().min(MIN_INTERVAL).optional(),
-        timeout: z.int().min(MIN_TIMEOUT).optional(),
-        ttl: z.int().min(MIN_INTERVAL).optional(),
+        every: z.int().min(MIN_INTERVAL_MS).optional(),
+        timeout: z.int().min(MIN_TIMEOUT_MS).optional(),
+        ttl: z.int().min(MIN_INTERVAL_MS).optional(),
         blocking: z.boolean().optional(),
         until: z.string().min(1).optional(),
-        about: z.string().max(LONGEST).optional(),
+        about: z.string().max(MAX_TEXT_LENGTH).optional(),
       })
       .refine(
         ({ every, ttl }) =>
@@ -71,25 +74,25 @@ const healthChecks = z
         { path: ['ttl'], error: 'must be at least as long as `every`' },
       ),
   )
-  .max(MOST);
+  .max(MAX_ENTRIES);
 
 /** Matches the user info, query and fragment of a URL. */
 const CREDENTIALS = /^([a-z][a-z\d+.-]*:\/\/)[^/?#]*@|[?#].*$/gis;
 
-const left = z
+const revisions = z
   .array(
     z.strictObject({
       revision: text.pipe(z.string().min(1)),
       repository: z
         .string()
-        .transform(address => address.replace(CREDENTIALS, '$1'))
+        .transform(url => url.replace(CREDENTIALS, '$1'))
         .pipe(text)
         .optional(),
       branch: text.optional(),
       unchanged: z.boolean().optional(),
     }),
   )
-  .max(MOST);
+  .max(MAX_ENTRIES);
 
 /** @throws Error if the conditions are invalid */
 export function parseConditions(
@@ -111,11 +114,11 @@ export function parseConditions(
  *
  * @throws Error if the revisions are invalid
  */
-export function parseLeft(
+export function parseRevisions(
   value: unknown,
   uses: string,
 ): OutsideRevision[] | undefined {
-  const parsed = left.optional().safeParse(value);
+  const parsed = revisions.optional().safeParse(value);
   if (!parsed.success) {
     throw new Error(
       `'${uses}' reported invalid revisions: ${formatIssues(parsed.error)}.`,
@@ -135,11 +138,11 @@ export function parseHealthChecks(
   uses: string,
   mask: Pick<Mask, 'json'> | undefined,
 ): HealthCheck[] | undefined {
-  const wrong = (why: string) =>
-    new TerminalError(`'${uses}' reported invalid health checks: ${why}.`);
+  const invalid = (reason: string) =>
+    new TerminalError(`'${uses}' reported invalid health checks: ${reason}.`);
   const parsed = healthChecks.optional().safeParse(value);
   if (!parsed.success) {
-    throw wrong(formatIssues(parsed.error));
+    throw invalid(formatIssues(parsed.error));
   }
   if (!parsed.data) {
     return undefined;
@@ -148,10 +151,10 @@ export function parseHealthChecks(
   try {
     json = toPlainJson(parsed.data) as HealthCheck[];
   } catch (error) {
-    throw wrong((error as Error).message);
+    throw invalid((error as Error).message);
   }
   if (mask && JSON.stringify(mask.json(json)) !== JSON.stringify(json)) {
-    throw wrong('they contain a secret, which cannot be stored');
+    throw invalid('they contain a secret, which cannot be stored');
   }
   return json;
 }

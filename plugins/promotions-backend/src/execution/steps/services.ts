@@ -11,14 +11,17 @@ export interface StepServices {
  * Fallback polling interval of waiting steps. Most changes wake them at once,
  * but some, such as catalog changes, do not.
  */
-export const LOOK_AGAIN_MS = 60_000;
+export const POLL_INTERVAL_MS = 60_000;
 
 /** Default timeout of steps that wait for an external system. */
-export const PATIENCE_MS = 60 * 60 * 1000;
+export const DEFAULT_WAIT_TIMEOUT_MS = 60 * 60 * 1000;
 
 /** Returns the delay until the next poll, in milliseconds. */
-export function lookAgainAfter(now: Date, until: string | undefined): number {
+export function nextPollDelay(now: Date, until: string | undefined): number {
   return until === undefined
-    ? LOOK_AGAIN_MS
-    : Math.min(LOOK_AGAIN_MS, Math.max(0, Date.parse(until) - now.getTime()));
+    ? POLL_INTERVAL_MS
+    : Math.min(
+        POLL_INTERVAL_MS,
+        Math.max(0, Date.parse(until) - now.getTime()),
+      );
 }

@@ -1,7 +1,7 @@
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';
 import { ActingStep } from '../../engine/commands/stepEffects';
 import { inputsOwner } from '../../engine/work/facts';
-import { holderOf } from '../../engine/work/holder';
+import { leaseRefOf } from '../../engine/work/leaseRef';
 import {
   Freight,
   Promotion,
@@ -12,7 +12,7 @@ import {
  * Returns the freight of the promotion or task, without the stage's freight
  * from other origins.
  */
-export function movedFreight(context: {
+export function subjectFreight(context: {
   freight: Freight[];
   promotion?: Promotion;
   task?: StageTask;
@@ -46,7 +46,7 @@ export function actingStep(
     inputsOf: inputsOwner(context),
     key: idempotencyKey,
     startedAt,
-    holder: holderOf(context),
+    holder: leaseRefOf(context),
     signal,
   };
 }

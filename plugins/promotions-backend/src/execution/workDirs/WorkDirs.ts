@@ -44,7 +44,7 @@ export class WorkDir {
   }
 
   /** Whether the directory exists and was built by exactly these attempts. */
-  async holds(attempts: string[]): Promise<boolean> {
+  async isBuiltBy(attempts: string[]): Promise<boolean> {
     const before = this.#lastIdentity;
     if ((await this.identity()) !== before) {
       // The cached marker belongs to a directory that was replaced.
@@ -83,22 +83,22 @@ export class WorkDir {
   }
 
   /** The last result of {@link identity}. */
-  get seen(): string | undefined {
+  get lastIdentity(): string | undefined {
     return this.#lastIdentity;
   }
 
   /** Marks the contents as unknown until `markBuilt` is called. */
-  async changing(): Promise<void> {
+  async invalidate(): Promise<void> {
     this.#cachedMarker = undefined;
     await rm(this.#markerPath, { force: true });
   }
 
-  async built(attempts: string[]): Promise<void> {
-    const note = [attempts, this.secretPaths]
+  async markBuilt(attempts: string[]): Promise<void> {
+    const marker = [attempts, this.secretPaths]
       .map(line => `${JSON.stringify(line)}\n`)
       .join('');
-    await writeFile(this.#markerPath, note, { mode: 0o600 });
-    this.#cachedMarker = note;
+    await writeFile(this.#markerPath, marker, { mode: 0o600 });
+    this.#cachedMarker = marker;
   }
 
   /** Creates or empties the directory. */
@@ -109,7 +109,7 @@ export class WorkDir {
   }
 
   async remove(): Promise<void> {
-    await this.changing();
+    await this.invalidate();
     await rm(this.path, { recursive: true, force: true, maxRetries: 3 });
   }
 }
@@ -151,7 +151,7 @@ export class WorkDirs {
 /**
  * Matches entries named after a promotion or task ID. Others are never removed.
  */
-const OWN = /^([0-9A-Z]{26})(\.\d+)?(\.json)?$/;
+const ENTRY_PATTERN = /^([0-9A-Z]{26})(\.\d+)?(\.json)?$/;
 
 /**
  * Removes the working directories of work that ended on another replica or just
@@ -166,14 +166,14 @@ export async function sweepWorkDirs(
   const entries = await readdir(base).catch(() => []);
   const names = new Map<string, Set<string>>();
   for (const entry of entries) {
-    const [, id, part = ''] = OWN.exec(entry) ?? [];
+    const [, id, part = ''] = ENTRY_PATTERN.exec(entry) ?? [];
     if (id) {
       names.set(id, (names.get(id) ?? new Set()).add(`${id}${part}`));
     }
   }
-  for (const [id, own] of names) {
+  for (const [id, directories] of names) {
     if (!(await isOpen(id))) {
-      for (const name of own) {
+      for (const name of directories) {
         await new WorkDir(base, name).remove();
       }
     }

@@ -62,23 +62,23 @@ describe('the working directory', () => {
     'is rebuilt for a step that failed because it was removed %s',
     async (_, when) => {
       const seen: string[][] = [];
-      const takeAway = () =>
+      const removeBase = () =>
         rmSync(directory.resolve('base'), { recursive: true });
-      const robbed = runnerOf('robbed', ({ workDir, attempt }) => {
+      const interrupted = runnerOf('robbed', ({ workDir, attempt }) => {
         if (attempt === 1) {
           if (when === 'within') {
-            takeAway();
+            removeBase();
           }
           throw new TerminalError('File a not found.');
         }
         seen.push(readdirSync(workDir));
         return { status: 'Succeeded' };
       });
-      const host = hostFor([write('a'), robbed]);
+      const host = hostFor([write('a'), interrupted]);
       host.onWrite = (_write, moment) => {
         const { attempts } = host.steps[1];
         if (when === 'before' && moment === 'after' && attempts === 1) {
-          takeAway();
+          removeBase();
         }
       };
       expect(await host.untilItEnds()).toEqual({ phase: 'Succeeded' });

@@ -6,14 +6,14 @@ import {
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
-import { runAttempt } from '../retries/attempt';
+import { runAttempt } from '../retries/runAttempt';
 import { renderConfig, runStep } from '../stepContext/context';
 import { haltOf, throwIfLost } from '../worker/halt';
 import { WorkPass } from '../worker/pass';
 import { WorkDir } from './WorkDirs';
 
 /** Number of attempts to build a directory before the step fails. */
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
 /** If not ready, `failure` is set unless the pass was halted. */
 interface Prepared {
@@ -35,24 +35,24 @@ export async function prepareWorkDir(
   const { host } = pass;
   const workDir = pass.workDirs.of(pass.steps[index]);
   const builders = buildersBefore(pass, index);
-  const wanted = builders.map(attemptKey);
+  const expected = builders.map(attemptKey);
   try {
-    for (let tried = 1; !(await workDir.holds(wanted)); tried++) {
+    for (let attempt = 1; !(await workDir.isBuiltBy(expected)); attempt++) {
       const result = await rebuild(pass, workDir, builders);
       if (result === 'halted') {
         return { ready: false };
       }
       if (result === undefined) {
-        await workDir.built(wanted);
-      } else if (result.terminal || tried >= TRIES) {
+        await workDir.markBuilt(expected);
+      } else if (result.terminal || attempt >= MAX_ATTEMPTS) {
         return { ready: false, failure: result };
       } else {
         const initialMs = host.rebuildDelayMs ?? 1_000;
-        await pause(backoffDelay(tried - 1, { initialMs }), host.halt);
+        await pause(backoffDelay(attempt - 1, { initialMs }), host.halt);
       }
     }
     if (runner.buildsWorkDir) {
-      await workDir.changing();
+      await workDir.invalidate();
     }
     return { ready: haltOf(host.halt) === undefined };
   } catch (error) {
@@ -66,7 +66,7 @@ export async function markBuilt(pass: WorkPass, index: number): Promise<void> {
   const builders = [...buildersBefore(pass, index), pass.steps[index]];
   const workDir = pass.workDirs.of(pass.steps[index]);
   try {
-    await workDir.built(builders.map(attemptKey));
+    await workDir.markBuilt(builders.map(attemptKey));
   } catch (error) {
     // Without the marker the directory is rebuilt, which is slower but correct.
     pass.host.logger.warn(

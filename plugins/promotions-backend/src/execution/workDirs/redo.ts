@@ -1,6 +1,6 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
-  beginAnew,
+  resetStep,
   endStep,
   hasEnded,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -17,35 +17,35 @@ import { idempotencyKeyOf } from '../../engine/work/work';
  */
 export async function redo(
   pass: WorkPass,
-  asking: StepRecord,
+  requester: StepRecord,
   from: string,
 ): Promise<void> {
   const { host } = pass;
   const before = pass.steps
-    .slice(0, asking.index)
-    .filter(step => step.target === asking.target && hasEnded(step));
+    .slice(0, requester.index)
+    .filter(step => step.target === requester.target && hasEnded(step));
   const first = before.findIndex(step => idempotencyKeyOf(pass, step) === from);
   if (first < 0) {
     const message = `Cannot rerun an earlier step: no step has the key '${from}'.`;
-    await save(pass, endStep(asking, 'Errored', message, host.now()));
+    await save(pass, endStep(requester, 'Errored', message, host.now()));
     return;
   }
-  const again = before.slice(first).filter((step, place) => {
+  const toRerun = before.slice(first).filter((step, position) => {
     const runner = host.runner(step.uses);
-    return place === 0 || runner?.buildsWorkDir || runner?.pure;
+    return position === 0 || runner?.buildsWorkDir || runner?.pure;
   });
-  const { wakeAt, ...rest } = asking;
-  const [earliest, ...others] = again.map(beginAnew);
+  const { wakeAt, ...rest } = requester;
+  const [earliest, ...others] = toRerun.map(resetStep);
   // Reset to Pending, so that it starts only if the rerun steps succeed.
   const changed: StepRecord[] = [
     { ...earliest, wakeAt },
     ...others,
     { ...rest, state: 'Pending' },
   ];
-  for (const step of again) {
+  for (const step of toRerun) {
     host.log
       .loggerFor(step, host.logger)
-      .info(`Rerunning for step '${asking.id}': ${asking.message}`);
+      .info(`Rerunning for step '${requester.id}': ${requester.message}`);
   }
   await host.log.flush();
   await saveAll(pass, changed);

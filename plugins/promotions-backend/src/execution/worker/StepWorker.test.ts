@@ -89,10 +89,10 @@ describeEachDatabase('a worker', databases => {
   afterEach(() => setup?.stop());
 
   it('runs a started promotion and makes its freight current', async () => {
-    let told: StepContext<unknown> | undefined;
+    let received: StepContext<unknown> | undefined;
     setup = await setUp(databases, [
       runnerOf('look', context => {
-        told = context;
+        received = context;
         return { status: 'Succeeded', output: { x: 1 } };
       }),
     ]);
@@ -107,7 +107,7 @@ describeEachDatabase('a worker', databases => {
     expect(await setup.current()).toEqual([
       expect.objectContaining({ stage: 'one', promotionId: promotion.id }),
     ]);
-    expect(told).toMatchObject({
+    expect(received).toMatchObject({
       pipeline: { name: 'podinfo', entityRef: 'component:default/podinfo' },
       entity: { metadata: { name: 'podinfo' } },
       freight: [{ artifacts: [{ version: '1.0.0' }] }],
@@ -142,12 +142,12 @@ describeEachDatabase('a worker', databases => {
 
   it('respects the concurrency limit', async () => {
     let running = 0;
-    let most = 0;
+    let maxRunning = 0;
     setup = await setUp(databases, [
       runnerOf('count', async () => {
         running += 1;
-        most = Math.max(most, running);
-        while (most < 2) {
+        maxRunning = Math.max(maxRunning, running);
+        while (maxRunning < 2) {
           await sleep(5);
         }
         await sleep(50);
@@ -161,7 +161,7 @@ describeEachDatabase('a worker', databases => {
     }
     setup.worker({ concurrency: 2 });
     await Promise.all(promotions.map(p => ended(setup, p)));
-    expect(most).toBe(2);
+    expect(maxRunning).toBe(2);
   });
 
   it('aborts a running step immediately', async () => {
@@ -320,10 +320,10 @@ describeEachDatabase('a worker', databases => {
     }
 
     it.concurrent('polls a waiting step when it is due', async () => {
-      const asked: number[] = [];
+      const pollTimes: number[] = [];
       const setup = await start([
         runnerOf('ask', ({ attempt }) => {
-          asked.push(Date.now());
+          pollTimes.push(Date.now());
           return attempt === 1
             ? { status: 'Running', retryAfterMs: 1_000 }
             : { status: 'Succeeded' };
@@ -332,8 +332,8 @@ describeEachDatabase('a worker', databases => {
       // Rule out the periodic scan.
       setup.worker({ scanIntervalMs: 60_000 });
       await ended(setup, await setup.promote());
-      expect(asked[1] - asked[0]).toBeGreaterThanOrEqual(1_000);
-      expect(asked[1] - asked[0]).toBeLessThan(30_000);
+      expect(pollTimes[1] - pollTimes[0]).toBeGreaterThanOrEqual(1_000);
+      expect(pollTimes[1] - pollTimes[0]).toBeLessThan(30_000);
     });
 
     it.concurrent('renews its lease during a long step', async () => {
@@ -433,16 +433,16 @@ describeEachDatabase('a worker', databases => {
           }),
         ]);
         const { store, engine } = setup;
-        const awayOnce = () => {
-          let away = true;
+        const failOnce = () => {
+          let shouldFail = true;
           return () => {
-            if (away) {
-              away = false;
+            if (shouldFail) {
+              shouldFail = false;
               throw new Error('The database is unavailable.');
             }
           };
         };
-        const [whenSaved, whenReported] = [awayOnce(), awayOnce()];
+        const [whenSaved, whenReported] = [failOnce(), failOnce()];
         setup.worker({
           store: Object.create(store, {
             saveSteps: {

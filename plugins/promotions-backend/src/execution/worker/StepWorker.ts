@@ -6,15 +6,15 @@ import {
   WorkRef,
 } from '../../database/Store';
 import { advance } from './advance';
-import { endedTask, withdrawEnded } from './endedTask';
+import { loadAbortedTask, withdrawAbortedTask } from './abortedTask';
 import { LeaseRenewer } from '../leases/LeaseRenewer';
 import { workOf } from '../../engine/work/work';
 import { sweepWorkDirs } from '../workDirs/WorkDirs';
-import { logOf, workHost, WorkSurroundings } from './workHost';
+import { createLogSink, workHost, WorkDependencies } from './workHost';
 
 /** Options of {@link StepWorker}. */
-export interface StepWorkerOptions extends WorkSurroundings {
-  store: WorkSurroundings['store'] &
+export interface StepWorkerOptions extends WorkDependencies {
+  store: WorkDependencies['store'] &
     Pick<Store, 'claimWork' | 'extendLease' | 'getTask' | 'releaseWork'>;
   /**
    * Lease duration. Other workers can take over once a lease expires. Defaults
@@ -29,7 +29,7 @@ export interface StepWorkerOptions extends WorkSurroundings {
 export const LEASE_MS = 20_000;
 
 /** A promotion or task that this worker is processing. */
-interface Look {
+interface ActiveRun {
   /** Set once the lease is acquired. */
   renewer?: LeaseRenewer;
   /** Whether it was woken during the run. */
@@ -43,7 +43,7 @@ interface Look {
  */
 export class StepWorker {
   readonly #id = randomUUID();
-  readonly #activeRuns = new Map<string, Look>();
+  readonly #activeRuns = new Map<string, ActiveRun>();
   #stopped = false;
   #idle: Array<() => void> = [];
 
@@ -76,10 +76,10 @@ export class StepWorker {
    * Signals a change, such as an abort, to work that this worker is running.
    */
   woken({ id }: Pick<WorkRef, 'id'>) {
-    const look = this.#activeRuns.get(id);
-    if (look) {
-      look.woken = true;
-      void look.renewer?.check();
+    const activeRun = this.#activeRuns.get(id);
+    if (activeRun) {
+      activeRun.woken = true;
+      void activeRun.renewer?.check();
     }
   }
 
@@ -96,11 +96,11 @@ export class StepWorker {
     if (this.#stopped || this.#activeRuns.has(work.id)) {
       return undefined;
     }
-    const look: Look = { woken: false };
-    this.#activeRuns.set(work.id, look);
+    const activeRun: ActiveRun = { woken: false };
+    this.#activeRuns.set(work.id, activeRun);
     try {
-      const wakeAt = await this.#claimAndAdvance(work, look);
-      return wakeAt && look.woken ? now().toISOString() : wakeAt;
+      const wakeAt = await this.#claimAndAdvance(work, activeRun);
+      return wakeAt && activeRun.woken ? now().toISOString() : wakeAt;
     } catch (error) {
       if (!(error instanceof LeaseLostError)) {
         throw error;
@@ -108,7 +108,7 @@ export class StepWorker {
       logger.info(
         `Lost the lease on ${work.kind} ${work.id}; another worker will continue`,
       );
-      await this.#cleanUp(work, look);
+      await this.#cleanUp(work, activeRun);
       return undefined;
     } finally {
       this.#activeRuns.delete(work.id);
@@ -120,19 +120,19 @@ export class StepWorker {
 
   async #claimAndAdvance(
     ref: WorkRef,
-    look: Look,
+    activeRun: ActiveRun,
   ): Promise<string | undefined> {
     const { store, now, leaseMs = LEASE_MS } = this.options;
     const reading = LeaseRenewer.read(now);
     const lease = await store.claimWork(ref, this.#id, now(), leaseMs);
     if (!lease) {
-      await this.#cleanUp(ref, look);
+      await this.#cleanUp(ref, activeRun);
       return undefined;
     }
-    const { work, renewer, log, host } = this.#createHost(lease, look);
+    const { work, renewer, log, host } = this.#createHost(lease, activeRun);
     renewer.start(reading);
     try {
-      if (look.woken) {
+      if (activeRun.woken) {
         await renewer.check();
       }
       const result = await advance(work, host);
@@ -148,20 +148,20 @@ export class StepWorker {
   }
 
   /** Work that cannot be leased may be an aborted task that needs cleanup. */
-  async #cleanUp({ kind, id }: WorkRef, look: Look): Promise<void> {
+  async #cleanUp({ kind, id }: WorkRef, activeRun: ActiveRun): Promise<void> {
     const ended =
       kind === 'task' &&
       !this.#stopped &&
-      (await endedTask(this.options.store, id));
+      (await loadAbortedTask(this.options.store, id));
     if (ended) {
-      const { work, renewer, host } = this.#createHost(ended, look);
+      const { work, renewer, host } = this.#createHost(ended, activeRun);
       // There is no lease to renew; the renewer only provides the halt signal.
       renewer.stop();
-      await withdrawEnded(work, host);
+      await withdrawAbortedTask(work, host);
     }
   }
 
-  #createHost(lease: WorkLease, look: Look) {
+  #createHost(lease: WorkLease, activeRun: ActiveRun) {
     const { options } = this;
     const { store, now, leaseMs = LEASE_MS, logger } = options;
     const { fence } = lease;
@@ -175,8 +175,8 @@ export class StepWorker {
       now,
       logger,
     });
-    const log = logOf(options, work);
-    look.renewer = renewer;
+    const log = createLogSink(options, work);
+    activeRun.renewer = renewer;
     const host = workHost(
       options,
       { work, lease, renewer, log },

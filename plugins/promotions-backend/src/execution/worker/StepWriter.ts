@@ -1,14 +1,14 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 
 /** Maximum delay before a deferred step is stored. */
-const LATEST_MS = 500;
+const MAX_DELAY_MS = 500;
 
 /**
  * Stores steps atomically.
  *
  * @throws LeaseLostError
  */
-type Store = (steps: StepRecord[]) => Promise<void>;
+type SaveSteps = (steps: StepRecord[]) => Promise<void>;
 
 /**
  * Batches the step writes of one pass. A step without side effects can be
@@ -21,7 +21,7 @@ export class StepWriter {
   #lastWrite: Promise<void> = Promise.resolve();
   #timer?: NodeJS.Timeout;
 
-  constructor(private readonly store: Store) {}
+  constructor(private readonly store: SaveSteps) {}
 
   /** @param canWait - whether the write may be deferred */
   async save(steps: StepRecord[], canWait = false): Promise<void> {
@@ -30,7 +30,7 @@ export class StepWriter {
       this.#timer ??= setTimeout(() => {
         // The next flush retries the write and reports any error.
         this.flush().catch(() => undefined);
-      }, LATEST_MS);
+      }, MAX_DELAY_MS);
     } else {
       await this.flush();
     }

@@ -1,6 +1,6 @@
 import {
   nextStep,
-  nextTurn,
+  nextAction,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { finish, PassResult } from './finish';
 import { haltOf, throwIfLost } from './halt';
@@ -8,8 +8,8 @@ import {
   cancelPointlessWaits,
   leaveRequestsOpen,
 } from '../pullRequests/openRequests';
-import { end, passOf, WorkPass, WorkHost } from './pass';
-import { performStep } from '../retries/performStep';
+import { end, createPass, WorkPass, WorkHost } from './pass';
+import { runOrRetryStep } from '../retries/runOrRetryStep';
 import { closeRequestsLeftOpen } from '../pullRequests/staleRequests';
 import { nameOf, Work } from '../../engine/work/work';
 
@@ -27,18 +27,18 @@ export type { WorkHost } from './pass';
  * @throws LeaseLostError if another worker owns the lease
  */
 export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
-  const pass = await passOf(work, host);
+  const pass = await createPass(work, host);
   const isStarting = work.steps.every(({ state }) => state === 'Pending');
   if (isStarting && !work.abortRequestedBy) {
     await closeRequestsLeftOpen(pass);
   }
-  const rests = await perform(pass);
-  await pass.written.flush();
-  return rests ?? finish(pass);
+  const waiting = await runSteps(pass);
+  await pass.writer.flush();
+  return waiting ?? finish(pass);
 }
 
 /** Returns undefined when all steps have ended. */
-async function perform(
+async function runSteps(
   pass: WorkPass,
 ): Promise<Extract<PassResult, { phase: 'Running' }> | undefined> {
   const { host } = pass;
@@ -47,8 +47,8 @@ async function perform(
     throwIfLost(host.halt);
     const first = nextStep(pass.steps);
     const now = host.now();
-    const turn = nextTurn(pass.steps, now, last);
-    if (first === undefined || !turn) {
+    const next = nextAction(pass.steps, now, last);
+    if (first === undefined || !next) {
       return undefined;
     }
     const halt = haltOf(host.halt);
@@ -62,13 +62,13 @@ async function perform(
     if (await cancelPointlessWaits(pass)) {
       continue;
     }
-    if ('wakeAt' in turn) {
+    if ('wakeAt' in next) {
       if (await leaveRequestsOpen(pass)) {
         continue;
       }
-      return { phase: 'Running', wakeAt: turn.wakeAt };
+      return { phase: 'Running', wakeAt: next.wakeAt };
     }
-    last = turn.index;
-    await performStep(pass, last);
+    last = next.index;
+    await runOrRetryStep(pass, last);
   }
 }

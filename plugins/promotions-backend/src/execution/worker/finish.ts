@@ -2,7 +2,7 @@ import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
   isPassedOver,
-  listed,
+  formatList,
   promotionPhase,
   supersededBy,
   targetPhases,
@@ -14,11 +14,19 @@ import { desiredStateAfter } from './desiredState';
 import { haltOf } from './halt';
 import { EndPhase, WorkPass, WorkEnd } from './pass';
 import { closeUnreplacedRequests } from '../pullRequests/staleRequests';
-import { promotionUrl, toWithdraw, withdraw } from '../pullRequests/withdraw';
-import { definitionOf, nameOf, saidBy } from '../../engine/work/work';
+import {
+  promotionUrl,
+  stepsToWithdraw,
+  withdraw,
+} from '../pullRequests/withdraw';
+import {
+  definitionOf,
+  nameOf,
+  stepFailureMessage,
+} from '../../engine/work/work';
 
 /** Maximum number of failed targets that the message explains. */
-const MOST_TOLD = 3;
+const MAX_REPORTED_TARGETS = 3;
 
 /** The result of a pass: the work has ended, or waits until `wakeAt`. */
 export type PassResult =
@@ -37,22 +45,25 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
     throw new Error(`Work cannot be ${phase} after all its steps have ended`);
   }
   const message = messageFor(pass, phase);
-  const open = toWithdraw(pass, phase);
-  const again = { phase: 'Running', wakeAt: host.now().toISOString() } as const;
+  const open = stepsToWithdraw(pass, phase);
+  const retryNow = {
+    phase: 'Running',
+    wakeAt: host.now().toISOString(),
+  } as const;
   if (open.length > 0) {
     if (haltOf(host.halt) && !pass.abortRequestedBy) {
       // The next pass loads who requested the abort.
-      return again;
+      return retryNow;
     }
     await withdraw(pass, open, withdrawalOf(pass));
     if (haltOf(host.halt)?.kind === 'stop') {
-      return again;
+      return retryNow;
     }
   }
   if (phase === 'Succeeded') {
     await closeUnreplacedRequests(pass, healthChecksOf(pass));
     if (haltOf(host.halt)?.kind === 'stop') {
-      return again;
+      return retryNow;
     }
   }
   await host.finish({
@@ -86,7 +97,7 @@ export function withdrawalOf(pass: WorkPass): Withdrawal {
   const { host, promotion } = pass;
   const page = supersededBy(pass) ?? promotion?.id;
   return {
-    message: whyAborted(pass) ?? `${nameOf(pass)} no longer needs this.`,
+    message: abortReason(pass) ?? `${nameOf(pass)} no longer needs this.`,
     ...(page && { url: promotionUrl(host, page) }),
   };
 }
@@ -103,7 +114,7 @@ function healthChecksOf({ steps }: WorkPass): WorkEnd['healthChecks'] {
 }
 
 /** Returns the abort reason, even if a target had already failed. */
-function whyAborted(pass: WorkPass): string | undefined {
+function abortReason(pass: WorkPass): string | undefined {
   const { abortRequestedBy: by, promotion } = pass;
   return supersededBy(pass) ? promotion?.message : by && abortedBy(by);
 }
@@ -114,11 +125,11 @@ function whyAborted(pass: WorkPass): string | undefined {
  */
 function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   if (phase === 'Aborted') {
-    return whyAborted(pass) ?? 'It was aborted.';
+    return abortReason(pass) ?? 'It was aborted.';
   }
   const targets = targetPhases(pass.plan.stage.promotion.steps, pass.steps);
   if (targets.length === 0) {
-    return phase === 'Succeeded' ? undefined : culprit(pass, phase);
+    return phase === 'Succeeded' ? undefined : failureMessage(pass, phase);
   }
   const leftOpen = targetsLeftOpen(pass.steps);
   const succeeded = targets.filter(
@@ -128,24 +139,24 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   if (failed.length === 0 && leftOpen.length === 0) {
     return undefined;
   }
-  const told = failed
-    .slice(0, MOST_TOLD)
-    .map(target => culprit(pass, target.phase, target.target));
-  const more = failed.length - told.length;
+  const reasons = failed
+    .slice(0, MAX_REPORTED_TARGETS)
+    .map(target => failureMessage(pass, target.phase, target.target));
+  const more = failed.length - reasons.length;
   return [
-    ...told,
+    ...reasons,
     ...(more > 0 ? [`${more} more targets did not succeed.`] : []),
     ...(succeeded.length > 0
       ? [`${succeeded.map(({ target }) => target).join(', ')} succeeded.`]
       : []),
     ...(leftOpen.length > 0
-      ? [`Did not wait for the merge in ${listed(leftOpen)}.`]
+      ? [`Did not wait for the merge in ${formatList(leftOpen)}.`]
       : []),
   ].join(' ');
 }
 
 /** Describes the first step that ended in this phase. */
-function culprit(
+function failureMessage(
   pass: WorkPass,
   phase: PromotionPhase,
   target?: string,
@@ -157,6 +168,6 @@ function culprit(
       !isPassedOver(definitionOf(pass, index)),
   );
   // Messages about a task already name it, so its only step needs no prefix.
-  const isAll = pass.ref.kind === 'task' && pass.steps.length === 1;
-  return step && ((isAll && step.message) || saidBy(step));
+  const isOnlyStep = pass.ref.kind === 'task' && pass.steps.length === 1;
+  return step && ((isOnlyStep && step.message) || stepFailureMessage(step));
 }

@@ -9,11 +9,11 @@ beforeEach(() => bench.clear());
 
 describe('aborting', () => {
   const slow =
-    (answer: (signal: AbortSignal) => unknown) => (host: () => MemoryHost) =>
+    (respond: (signal: AbortSignal) => unknown) => (host: () => MemoryHost) =>
       bench.runner('slow', async ({ signal }) => {
         setTimeout(() => host().halt('abort'), 10);
         await new Promise(resolve => signal.addEventListener('abort', resolve));
-        return answer(signal);
+        return respond(signal);
       });
 
   it.each<[string, (signal: AbortSignal) => unknown, string]>([
@@ -33,13 +33,13 @@ describe('aborting', () => {
       () => new Promise(() => {}),
       'Aborted Aborted',
     ],
-  ])('ends %s', async (_name, answer, states) => {
+  ])('ends %s', async (_name, respond, states) => {
     const host: MemoryHost = bench.host(
       [
         { uses: 'slow', retry: { errorThreshold: 5 } },
         { uses: 'succeed', if: 'always()' },
       ],
-      { runners: [slow(answer)(() => host)] },
+      { runners: [slow(respond)(() => host)] },
     );
     expect(await host.advance()).toEqual({ phase: 'Aborted' });
     expect(host.states).toBe(states);

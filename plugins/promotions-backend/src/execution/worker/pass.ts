@@ -19,7 +19,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { GrantedSecrets } from '../../outbound';
 import { LogLimits } from '../../database/promotions/stepLogs';
-import { Holder } from '../../engine/work/holder';
+import { LeaseRef } from '../../engine/work/leaseRef';
 import { LogSink } from '../logs/LogSink';
 import type { EarlierWork } from '../pullRequests/staleRequests';
 import { StepWriter } from './StepWriter';
@@ -83,7 +83,7 @@ export interface WorkHost {
    */
   beforeEffect(despiteAbort?: boolean): Promise<void>;
   /** The lease owner, for steps that write to the pipeline. */
-  holder?: Holder;
+  holder?: LeaseRef;
   /** Access to finished promotions of the stage, to close their pull requests. */
   earlierWork?: {
     find(
@@ -142,12 +142,15 @@ export interface WorkPass extends Work {
   host: WorkHost;
   facts: PromotionFacts;
   workDirs: WorkDirs;
-  written: StepWriter;
+  writer: StepWriter;
   /** Secret values to mask, even if their grant has since been revoked. */
   masked: Set<string>;
 }
 
-export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
+export async function createPass(
+  work: Work,
+  host: WorkHost,
+): Promise<WorkPass> {
   const facts = await host.facts();
   return {
     ...work,
@@ -155,13 +158,13 @@ export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
     host,
     facts,
     workDirs: new WorkDirs(host.workDirBase, work),
-    written: new StepWriter(steps => host.saveSteps(steps)),
+    writer: new StepWriter(steps => host.saveSteps(steps)),
     masked: new Set(),
   };
 }
 
 /** The fencing token of the first lease on a piece of work. */
-const FIRST = 1;
+const FIRST_FENCE = 1;
 
 /**
  * Stores a step and updates the pass. Writes of pure steps are deferred, but
@@ -171,9 +174,9 @@ const FIRST = 1;
  * @throws LeaseLostError
  */
 export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
-  const { host, steps, written } = pass;
+  const { host, steps, writer: written } = pass;
   const canWait =
-    host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST;
+    host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST_FENCE;
   await written.save([step], canWait);
   steps[step.index] = step;
 }
@@ -184,7 +187,7 @@ export async function saveAll(
   steps: StepRecord[],
 ): Promise<void> {
   if (steps.length > 0) {
-    await pass.written.save(steps);
+    await pass.writer.save(steps);
   }
   for (const step of steps) {
     pass.steps[step.index] = step;

@@ -12,7 +12,7 @@ import {
 import { formatIssues } from '../stepContext/json';
 
 /** The context for validating health checks. */
-export interface WatchSurroundings {
+export interface WatchContext {
   sources: ReadonlyMap<string, ConditionSource>;
   /** The addresses that are granted to the entity's pipelines. */
   reach: DocumentReach;
@@ -27,10 +27,10 @@ export interface WatchSurroundings {
  */
 export function watchesOf(
   checks: HealthCheck[],
-  surroundings: WatchSurroundings,
+  context: WatchContext,
 ): ConditionWatch[] {
   return checks.map(check => {
-    const problem = problemOf(check, surroundings);
+    const problem = problemOf(check, context);
     if (problem) {
       throw new TerminalError(`Invalid health check ${check.type}: ${problem}`);
     }
@@ -41,7 +41,7 @@ export function watchesOf(
 
 function problemOf(
   { uses, with: config = {}, target }: HealthCheck,
-  { sources, reach, stage }: WatchSurroundings,
+  { sources, reach, stage }: WatchContext,
 ): string | undefined {
   const source = sources.get(uses);
   if (!source) {
@@ -64,6 +64,6 @@ function problemOf(
   return [
     ...repositories.map(url => reach.repository(url)),
     ...urls.map(url => reach.url(url)),
-    ...clusters.map(place => reach.cluster?.(place)),
+    ...clusters.map(cluster => reach.cluster?.(cluster)),
   ].find(refusal => refusal !== undefined);
 }

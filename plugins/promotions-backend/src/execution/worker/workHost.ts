@@ -27,7 +27,7 @@ import { Work, workOf } from '../../engine/work/work';
 const warned = new LRUCache<string, true>({ max: 10_000 });
 
 /** The backend services that running work depends on. */
-export interface WorkSurroundings {
+export interface WorkDependencies {
   store: Pick<
     Store,
     'appendLog' | 'markWroteToEnvironment' | 'readWorkFacts' | 'saveSteps'
@@ -65,14 +65,14 @@ export interface WorkSurroundings {
 
 /** Creates the host for work whose lease this process owns. */
 export function workHost(
-  surroundings: WorkSurroundings,
+  dependencies: WorkDependencies,
   parts: { work: Work; lease: WorkLease; renewer: LeaseRenewer; log: LogSink },
   draining: () => boolean,
 ): WorkHost {
-  const { store, engine, registry, now, logger, traced } = surroundings;
+  const { store, engine, registry, now, logger, traced } = dependencies;
   const { work, lease, renewer, log } = parts;
   const holder = { ref: workOf(lease).ref, fence: lease.fence };
-  const held = { halt: renewer.signal, logger };
+  const retryOptions = { halt: renewer.signal, logger };
   // Grants apply to the entity as it is now, not as it was pinned.
   let current: PromotionFacts | undefined;
   let attemptedOwnedWrite = false;
@@ -86,7 +86,7 @@ export function workHost(
     },
     outbound: (facts, beforeEffect, readOnly) => {
       const { entity, pipeline } = current ?? facts;
-      return surroundings.outboundFor(entity, {
+      return dependencies.outboundFor(entity, {
         for: { pipeline, planned: work.plan.stage, readOnly, allowedSecrets },
         beforeEffect,
         onOwnedWrite: () => {
@@ -97,7 +97,7 @@ export function workHost(
     histories: registry.commitHistories,
     secrets: async readOnly => {
       const { entity, pipeline } = await readFacts(store, work);
-      return surroundings.secretsFor(entity, {
+      return dependencies.secretsFor(entity, {
         pipeline,
         planned: work.plan.stage,
         readOnly,
@@ -107,22 +107,22 @@ export function workHost(
     watches: (facts, checks) =>
       watchesOf(checks, {
         sources: registry.conditionSources,
-        reach: surroundings.reachFor((current ?? facts).entity),
+        reach: dependencies.reachFor((current ?? facts).entity),
         stage: work.plan.stage,
       }),
     saveSteps: async steps => {
       if (attemptedOwnedWrite && hasWritten(steps[0])) {
         await writeUntilStored(
           () => store.markWroteToEnvironment(work.ref.id),
-          held,
+          retryOptions,
         );
       }
       attemptedOwnedWrite = false;
       await writeUntilStored(
         () => store.saveSteps(work.ref, lease.fence, steps),
-        held,
+        retryOptions,
       );
-      surroundings.changed?.(work.pipelineId);
+      dependencies.changed?.(work.pipelineId);
     },
     report: async (step, conditions) => {
       const reporting = {
@@ -131,15 +131,15 @@ export function workHost(
         stage: work.plan.stage.name,
         freight: work.freight,
       };
-      const refused = await writeUntilStored(
+      const warnings = await writeUntilStored(
         () => engine.reportFromStep(reporting, step.uses, conditions),
-        held,
+        retryOptions,
       );
-      for (const sentence of refused) {
-        const key = `${work.ref.id} ${sentence}`;
+      for (const warning of warnings) {
+        const key = `${work.ref.id} ${warning}`;
         if (!warned.get(key)) {
           warned.set(key, true);
-          log.loggerFor(step, logger).warn(sentence);
+          log.loggerFor(step, logger).warn(warning);
         }
       }
     },
@@ -152,22 +152,26 @@ export function workHost(
         findEarlierWork(store, work, origins, isCandidate),
       hostFor: earlier =>
         workHost(
-          surroundings,
-          { ...parts, work: earlier, log: logOf(surroundings, earlier) },
+          dependencies,
+          {
+            ...parts,
+            work: earlier,
+            log: createLogSink(dependencies, earlier),
+          },
           draining,
         ),
     },
     ...(traced && {
       traced: (step, run) => traced(work, step, run),
     }),
-    limits: surroundings.limits,
+    limits: dependencies.limits,
     log,
     halt: renewer.signal,
     draining,
-    workDirBase: surroundings.workDirBase,
-    uiBaseUrl: surroundings.uiBaseUrl,
+    workDirBase: dependencies.workDirBase,
+    uiBaseUrl: dependencies.uiBaseUrl,
     logger,
-    graceMs: surroundings.graceMs,
+    graceMs: dependencies.graceMs,
   };
 }
 
@@ -180,8 +184,8 @@ function hasWritten({ state, left, consecutiveErrors }: StepRecord): boolean {
 }
 
 /** Creates the sink for the step logs of the work. */
-export function logOf(
-  { store, now, logger, limits }: WorkSurroundings,
+export function createLogSink(
+  { store, now, logger, limits }: WorkDependencies,
   { ref }: Work,
 ): LogSink {
   return new LogSink({
@@ -193,7 +197,7 @@ export function logOf(
 }
 
 async function finish(
-  engine: WorkSurroundings['engine'],
+  engine: WorkDependencies['engine'],
   lease: WorkLease,
   { phase, message, healthChecks, desiredState }: WorkEnd,
 ): Promise<void> {

@@ -18,13 +18,13 @@ import { pageOfVisible } from '../../permissions/visibility/paging';
 import { StoredPlace } from '../../database/versions/VersionStore';
 import { Fleet } from '../scope';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 /**
  * Maximum number of freight items shown per pipeline that are not currently in
  * any stage.
  */
-const NEWEST = 10;
+const MAX_INACTIVE_FREIGHT = 10;
 
 /**
  * Finds the stages where matching freight is running, has run or is waiting.
@@ -40,35 +40,36 @@ export async function findVersions(
   const entityRefs = await caller.readableEntities();
   const versions = await fleet.versions();
   const page = await pageOfVisible({
-    limit: query.limit ?? DEFAULT_PAGE,
+    limit: query.limit ?? DEFAULT_PAGE_SIZE,
     cursor: query.cursor,
     list: part => versions.pipelines(search, { ...part, entityRefs }),
     visible: items => caller.readable(items),
   });
-  const seen = await withSeenStages(store, caller, page.items);
+  const seen = await withVisibleStages(store, caller, page.items);
   const ids = page.items.map(({ id }) => id);
-  const found = await versions.found(search, ids);
+  const found = await versions.findFreight(search, ids);
   const present = await versions.places(ids);
   const details = await versions.details(
     seen.flatMap(({ pipeline, stages }) => {
-      const now = of(pipeline, present);
-      return of(pipeline, found).filter(
+      const now = forPipeline(pipeline, present);
+      return forPipeline(pipeline, found).filter(
         ({ freight }, index) =>
-          index < NEWEST || placesOf(freight, stages, now).length > 0,
+          index < MAX_INACTIVE_FREIGHT ||
+          placesOf(freight, stages, now).length > 0,
       );
     }),
   );
   const known = [...present, ...details.places];
   const items = seen.map(({ pipeline, stages }) => {
-    const shown = of(pipeline, details.freight);
+    const shown = forPipeline(pipeline, details.freight);
     const names = freightVersions(shown);
-    const places = of(pipeline, known);
-    const rejections = of(pipeline, details.rejections).filter(
+    const places = forPipeline(pipeline, known);
+    const rejections = forPipeline(pipeline, details.rejections).filter(
       ({ stage }) => !stage || stages.some(({ name }) => name === stage),
     );
     return {
       pipeline,
-      total: of(pipeline, found).length,
+      total: forPipeline(pipeline, found).length,
       freight: shown.map((freight, index) => ({
         id: freight.id,
         version: names[index],
@@ -83,7 +84,10 @@ export async function findVersions(
   return { ...page, items };
 }
 
-function of<T extends { pipelineId: string }>({ id }: PipelineName, all: T[]) {
+function forPipeline<T extends { pipelineId: string }>(
+  { id }: PipelineName,
+  all: T[],
+) {
   return all.filter(({ pipelineId }) => pipelineId === id);
 }
 
@@ -115,7 +119,7 @@ function placesOf(
   });
 }
 
-async function withSeenStages(
+async function withVisibleStages(
   store: Pick<Store, 'readDeclared'>,
   caller: Caller,
   pipelines: PipelineName[],

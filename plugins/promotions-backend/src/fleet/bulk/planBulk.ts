@@ -25,15 +25,15 @@ import { Fleet } from '../scope';
 import {
   nothing,
   Proposal,
-  toDecide,
-  toKeepOut,
-  toPromote,
-  toReject,
-  toRollBack,
+  proposeApprovals,
+  proposeStageRejection,
+  proposePromotion,
+  proposeRejection,
+  proposeRollback,
 } from './proposals';
-import { toTakeOut } from './toTakeOut';
+import { proposeRemoval } from './proposeRemoval';
 
-interface Asked extends Pick<BulkQuery, 'action' | 'environment'> {
+interface PlanContext extends Pick<BulkQuery, 'action' | 'environment'> {
   access: PipelineAccess;
   caller: Caller;
   search?: VersionSearch;
@@ -52,21 +52,21 @@ export async function planBulk(
   query: BulkQuery,
 ): Promise<BulkRow[]> {
   const { store } = access;
-  const asked = { ...query, access, caller, search: searchOf(query) };
+  const context = { ...query, access, caller, search: searchOf(query) };
   caller.prepare([
     promotionCreatePermission,
     gateApprovePermission,
     freightRejectPermission,
   ]);
-  const known = await Promise.all(
+  const summaries = await Promise.all(
     [...new Set(query.pipeline)].map(id => store.getPipeline(id)),
   );
-  const readable = await caller.readable(known.filter(it => !!it));
-  const found = asked.search
+  const readable = await caller.readable(summaries.filter(it => !!it));
+  const found = context.search
     ? await (
         await fleet.versions()
-      ).found(
-        asked.search,
+      ).findFreight(
+        context.search,
         readable.map(({ id }) => id),
       )
     : [];
@@ -77,7 +77,7 @@ export async function planBulk(
       ? summary
       : narrowSummary(summary);
     const proposals = await propose(
-      asked,
+      context,
       pipeline,
       found.filter(it => it.pipelineId === id).map(it => it.freight),
     );
@@ -86,8 +86,8 @@ export async function planBulk(
       const decision = proposal.decision && narrow.decision(proposal.decision);
       rows.push({
         pipeline: { id, entityRef, name, title },
-        ...explained({ ...proposal, decision }),
-        ...(await refusalOf(asked, pipeline, proposal)),
+        ...withDecisionMessage({ ...proposal, decision }),
+        ...(await checkPermission(context, pipeline, proposal)),
       });
     }
   }
@@ -111,7 +111,7 @@ function searchOf({ action, environment, search }: BulkQuery) {
  * snapshot by default
  */
 async function propose(
-  { access, caller, action, environment, search }: Asked,
+  { access, caller, action, environment, search }: PlanContext,
   pipeline: VisiblePipeline,
   freight: string[],
 ): Promise<Proposal[]> {
@@ -142,32 +142,34 @@ async function propose(
   const isBad = search?.taints(snapshot.freight);
   if (isBad && promotes) {
     return orNothing(
-      all.flatMap(here => toTakeOut(here, isBad)),
+      all.flatMap(target => proposeRemoval(target, isBad)),
       'Not running in any stage.',
     );
   }
   if (isBad) {
     const bad = snapshot.freight.filter(isBad);
     return orNothing(
-      environment ? names.flatMap(name => toReject(bad, name)) : toReject(bad),
+      environment
+        ? names.flatMap(name => proposeRejection(bad, name))
+        : proposeRejection(bad),
       'No matching version.',
     );
   }
   if (promotes) {
-    return all.map(action === 'promote' ? toPromote : toRollBack);
+    return all.map(action === 'promote' ? proposePromotion : proposeRollback);
   }
   const inbox =
     caller.actor.kind === 'service'
       ? []
       : inboxIn(snapshot, names, caller.actor, now);
-  return all.flatMap(here => {
-    const waiting = toDecide(here, inbox);
+  return all.flatMap(target => {
+    const waiting = proposeApprovals(target, inbox);
     if (waiting.length > 0) {
       return waiting;
     }
     return action === 'reject'
-      ? toKeepOut(here)
-      : nothing(here, 'Nothing is waiting for your approval.');
+      ? proposeStageRejection(target)
+      : nothing(target, 'Nothing is waiting for your approval.');
   });
 }
 
@@ -176,7 +178,7 @@ function orNothing(proposals: Proposal[], message: string): Proposal[] {
 }
 
 /** Pass a narrowed decision, or the message may name hidden stages. */
-function explained(proposal: Proposal): Proposal {
+function withDecisionMessage(proposal: Proposal): Proposal {
   const { offer, message, decision, freight } = proposal;
   return offer !== 'go' && !message && decision && freight
     ? { ...proposal, message: mayNotEnter(freight.version, decision) }
@@ -187,8 +189,8 @@ function explained(proposal: Proposal): Proposal {
  * Returns a refusal with the same permission error that executing the row would
  * give.
  */
-async function refusalOf(
-  { caller, action }: Asked,
+async function checkPermission(
+  { caller, action }: PlanContext,
   pipeline: VisiblePipeline,
   { offer, stage, gates }: Proposal,
 ): Promise<Proposal | undefined> {

@@ -17,14 +17,14 @@ import {
   suggestRollback,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { whyUnsettled } from '../../engine/commands/unseen';
+import { inFlightConflict } from '../../engine/commands/preconditions';
 import { openPromotion } from '../../engine/commands/promotions/existingPromotion';
 
 /** A bulk row before permissions are checked. */
 export type Proposal = Omit<BulkRow, 'pipeline'>;
 
 /** A stage, evaluated for one actor at one point in time. */
-export interface Situation {
+export interface StageContext {
   snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
@@ -38,13 +38,13 @@ const OFFERS = {
 } as const;
 
 /** Proposes the same freight as the stage's Promote button. */
-export function toPromote(here: Situation): Proposal {
-  const next = suggestFreight(here);
+export function proposePromotion(context: StageContext): Proposal {
+  const next = suggestFreight(context);
   if (!next || next.current) {
-    return nothing(here, 'No newer version is recommended.');
+    return nothing(context, 'No newer version is recommended.');
   }
-  const proposal = promotion(here, next.decision);
-  const failures = stageFailures(here.snapshot, here.stage);
+  const proposal = promotion(context, next.decision);
+  const failures = stageFailures(context.snapshot, context.stage);
   // Same rule as for policies: one new member may fix the others.
   const hasFailed = memberDecisions(next.decision).every(own =>
     failures.some(({ freight }) => freight === own.freight),
@@ -60,33 +60,36 @@ export function toPromote(here: Situation): Proposal {
 }
 
 /** Proposes the same rollback as the component's tab. */
-export function toRollBack(here: Situation): Proposal {
-  const back = suggestRollback(here);
+export function proposeRollback(context: StageContext): Proposal {
+  const back = suggestRollback(context);
   return back
-    ? promotion(here, back)
+    ? promotion(context, back)
     : {
-        stage: here.stage.name,
+        stage: context.stage.name,
         offer: 'refused',
         message: 'No earlier good version in this stage.',
       };
 }
 
 /** Proposes the stage's pending approvals from the inbox. */
-export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
+export function proposeApprovals(
+  context: StageContext,
+  inbox: InboxItem[],
+): Proposal[] {
   return inbox
-    .filter(({ stage }) => stage === here.stage.name)
+    .filter(({ stage }) => stage === context.stage.name)
     .map(item => ({
-      ...change(here, item.decision),
+      ...change(context, item.decision),
       offer: 'go',
       gates: item.gates,
-      ...(item.gates.some(isStepApprovalId) && wholeSet(item)),
+      ...(item.gates.some(isStepApprovalId) && setMembers(item)),
     }));
 }
 
 /**
  * An approval step is answered once, so its row covers all members of the set.
  */
-function wholeSet(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
+function setMembers(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
   const others = (item.with ?? []).map(({ freight }) => freight);
   return {
     with: others.map(({ id }) => id),
@@ -103,23 +106,23 @@ function wholeSet(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
  * Proposes rejecting the stage's pending freight, or else the freight that
  * would be promoted next.
  */
-export function toKeepOut(here: Situation): Proposal[] {
-  const { snapshot, stage } = here;
-  const pending = freightOfPromotions(here, 'Pending');
+export function proposeStageRejection(context: StageContext): Proposal[] {
+  const { snapshot, stage } = context;
+  const pending = freightOfPromotions(context, 'Pending');
   if (pending.length > 0) {
-    return toReject(
+    return proposeRejection(
       snapshot.freight.filter(({ id }) => pending.includes(id)),
       stage.name,
     );
   }
-  const next = suggestFreight(here);
+  const next = suggestFreight(context);
   return next && !next.current
-    ? toReject([next.freight], stage.name)
-    : [nothing(here, 'No newer version.')];
+    ? proposeRejection([next.freight], stage.name)
+    : [nothing(context, 'No newer version.')];
 }
 
 /** @param stage - Optional. Defaults to the whole pipeline. */
-export function toReject(
+export function proposeRejection(
   freight: FreightWithStatus[],
   stage?: string,
 ): Proposal[] {
@@ -134,7 +137,7 @@ export function toReject(
 }
 
 export function freightOfPromotions(
-  { snapshot, stage }: Situation,
+  { snapshot, stage }: StageContext,
   phase: 'Pending' | 'Running',
 ): string[] {
   return snapshot.promotions
@@ -142,26 +145,26 @@ export function freightOfPromotions(
     .flatMap(it => it.freight);
 }
 
-export function nothing({ stage }: Situation, message: string): Proposal {
+export function nothing({ stage }: StageContext, message: string): Proposal {
   return { stage: stage.name, offer: 'nothing', message };
 }
 
-export function promotion(here: Situation, decision: Decision): Proposal {
-  const message = whyUnsettled(
-    here.snapshot,
+export function promotion(context: StageContext, decision: Decision): Proposal {
+  const message = inFlightConflict(
+    context.snapshot,
     decision.stage,
     memberDecisions(decision).map(own => own.freight),
   );
   return {
-    ...change(here, decision),
-    ...(openPromotion(here.snapshot, decision)
-      ? nothing(here, 'A promotion is already pending or running.')
+    ...change(context, decision),
+    ...(openPromotion(context.snapshot, decision)
+      ? nothing(context, 'A promotion is already pending or running.')
       : { offer: message ? 'refused' : OFFERS[decision.verdict], message }),
   };
 }
 
 function change(
-  { snapshot }: Situation,
+  { snapshot }: StageContext,
   decision: Decision,
 ): Omit<Proposal, 'offer'> {
   const { stage, freight: id } = decision;

@@ -21,7 +21,7 @@ import { MonthRules } from './MonthRules';
 import { Reach } from './Reach';
 import { RuledPipelines } from './RuledPipelines';
 
-const PREVIEWED_PIPELINES = 100;
+const MAX_PREVIEW_PIPELINES = 100;
 
 /**
  * Release calendar: freezes, windows, and past and planned deployments that the
@@ -48,19 +48,19 @@ export class FleetCalendar {
     const range = { from: days[0].from, to: days[days.length - 1].to };
     const scope = await this.fleet.scope(caller, filter);
     const stored = await this.#store.rules(range.from);
-    const known = await this.fleet.environments.current();
+    const environments = await this.fleet.environments.current();
     const rules = new MonthRules(
       {
         policies: [...configured.policies, ...stored.policies].map(policy =>
-          ruleWithCurrentNames(known, policy),
+          ruleWithCurrentNames(environments, policy),
         ),
         freezes: [...configured.freezes, ...stored.freezes].map(freeze =>
-          ruleWithCurrentNames(known, freeze),
+          ruleWithCurrentNames(environments, freeze),
         ),
       },
       range,
     );
-    const releases = new MonthReleases(this.#store, days, known);
+    const releases = new MonthReleases(this.#store, days, environments);
     for await (const batch of this.#pipelines.within(scope)) {
       batch.forEach(pipeline => rules.add(pipeline));
       await releases.add(batch);
@@ -83,17 +83,17 @@ export class FleetCalendar {
     const filter =
       entityRefs && owners ? {} : { entityRef: entityRefs, owner: owners };
     const scope = await this.fleet.scope(caller, filter);
-    const reach = new Reach(PREVIEWED_PIPELINES);
-    const missed = new Set(entityRefs);
+    const reach = new Reach(MAX_PREVIEW_PIPELINES);
+    const unmatched = new Set(entityRefs);
     for await (const batch of this.#pipelines.within(scope)) {
       for (const pipeline of batch) {
         const stages = matchingStages(freeze, pipeline.entity, pipeline.stages);
         reach.add(pipeline, stages);
         if (stages.length > 0) {
-          missed.delete(pipeline.entityRef);
+          unmatched.delete(pipeline.entityRef);
         }
       }
     }
-    return { ...reach.result(), missed: [...missed] };
+    return { ...reach.result(), missed: [...unmatched] };
   }
 }

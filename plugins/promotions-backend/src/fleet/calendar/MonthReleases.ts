@@ -11,7 +11,7 @@ import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { toIso } from '../../database/sql/rows';
 import { ScopedPipeline } from '../scope';
 
-const PLANNED_A_DAY = 100;
+const MAX_PLANNED_PER_DAY = 100;
 
 type Pipelines = Map<string, ScopedPipeline>;
 
@@ -50,7 +50,7 @@ export class MonthReleases {
             a.at.localeCompare(b.at) ||
             a.promotionId.localeCompare(b.promotionId),
         )
-        .slice(0, PLANNED_A_DAY),
+        .slice(0, MAX_PLANNED_PER_DAY),
     }));
   }
 

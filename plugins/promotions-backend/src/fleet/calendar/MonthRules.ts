@@ -13,12 +13,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DatedFreeze } from '../../database/calendar/pastFreezes';
 import { toIso } from '../../database/sql/rows';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Reach } from './Reach';
 import { isWindow, RuledPipeline } from './RuledPipelines';
 
 const MAX_RULES = 200;
-const NAMED_PIPELINES = 20;
+const MAX_LISTED_PIPELINES = 20;
 
 type Times = Pick<CalendarRule, 'spans' | 'cutAt' | 'timeZones'>;
 
@@ -45,8 +45,8 @@ export class MonthRules {
     this.#freezes = rules.freezes
       .map(freeze => ({
         freeze,
-        times: timesOf(freeze.windows, [], inForce(freeze, month)),
-        reach: new Reach(NAMED_PIPELINES),
+        times: timesOf(freeze.windows, [], effectiveSpan(freeze, month)),
+        reach: new Reach(MAX_LISTED_PIPELINES),
       }))
       .filter(({ times }) => times.spans.length > 0);
   }
@@ -64,7 +64,9 @@ export class MonthRules {
         group.policies.add(policy);
       }
     }
-    gated.forEach((meant, { reach }) => reach.add(pipeline, [...meant]));
+    gated.forEach((gatedStages, { reach }) =>
+      reach.add(pipeline, [...gatedStages]),
+    );
   }
 
   async result(): Promise<Pick<Calendar, 'rules' | 'moreRules'>> {
@@ -82,14 +84,14 @@ export class MonthRules {
     const groups = [...this.#groups.values()].sort(
       (a, b) => b.reach.stages - a.reach.stages,
     );
-    const windows = await inTurns(
-      eachInTurn(groups.slice(0, MAX_RULES), group => this.#ruleOf(group)),
+    const windows = await runInSlices(
+      mapInSlices(groups.slice(0, MAX_RULES), group => this.#ruleOf(group)),
     );
     // Editing a freeze ends its previous version. Ended freezes must not
     // displace active rules.
-    const holding = [...freezes.filter(one => !one.endedAt), ...windows];
+    const active = [...freezes.filter(one => !one.endedAt), ...windows];
     const ended = freezes.filter(one => one.endedAt).reverse();
-    const shown = new Set([...holding, ...ended].slice(0, MAX_RULES));
+    const shown = new Set([...active, ...ended].slice(0, MAX_RULES));
     const rules = [...freezes, ...windows].filter(rule => shown.has(rule));
     return { rules, moreRules: freezes.length + groups.length - rules.length };
   }
@@ -122,7 +124,7 @@ export class MonthRules {
     const group = this.#groups.get(key) ?? {
       gate,
       policies: new Set<string>(),
-      reach: new Reach(NAMED_PIPELINES),
+      reach: new Reach(MAX_LISTED_PIPELINES),
     };
     this.#groups.set(key, group);
     return group;
@@ -147,7 +149,7 @@ function keyOf(window: TimeWindow): string {
  * A freeze only applies from its last update until it ends, regardless of its
  * windows.
  */
-function inForce(freeze: DatedFreeze, { from, to }: Span): Span {
+function effectiveSpan(freeze: DatedFreeze, { from, to }: Span): Span {
   const since = freeze.updatedAt ?? freeze.createdAt;
   return {
     from: since ? Math.max(from, Date.parse(since)) : from,

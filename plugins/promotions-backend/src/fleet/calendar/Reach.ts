@@ -15,7 +15,7 @@ export class Reach {
   readonly #environments = new Set<string>();
   readonly #items: RuleReach['items'] = [];
 
-  constructor(private readonly named: number) {}
+  constructor(private readonly maxItems: number) {}
 
   /** Call once per pipeline. */
   add({ id, entityRef, name }: ScopedPipeline, stages: RuledStage[]): void {
@@ -25,7 +25,7 @@ export class Reach {
     this.#pipelines++;
     this.stages += stages.length;
     stages.forEach(stage => this.#environments.add(fleetEnvironment(stage)));
-    if (this.#items.length < this.named) {
+    if (this.#items.length < this.maxItems) {
       this.#items.push({
         id,
         entityRef,

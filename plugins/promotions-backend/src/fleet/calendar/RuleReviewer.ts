@@ -48,14 +48,14 @@ export class RuleReviewer {
     stored: readonly T[],
     request?: unknown,
   ): Promise<T[]> {
-    const known = await this.fleet.environments.current();
-    const rules = stored.map(rule => ruleWithCurrentNames(known, rule));
+    const environments = await this.fleet.environments.current();
+    const rules = stored.map(rule => ruleWithCurrentNames(environments, rule));
     const active = rules.filter(rule => !this.#isOver(rule));
     const scan = await this.#scan(caller, active);
     return rules.map(rule => {
       const warnings = [
-        ...unknownEnvironmentWarnings(known, environmentsNamedBy(rule)),
-        ...scopeWarnings(rule, scan, known),
+        ...unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)),
+        ...scopeWarnings(rule, scan, environments),
         ...timeZoneWarnings([rule, request]),
       ];
       return active.includes(rule) && warnings.length > 0
@@ -100,7 +100,7 @@ export class RuleReviewer {
 function scopeWarnings(
   rule: Rule,
   { matched, stages, columns }: Scan,
-  known: Environments,
+  environments: Environments,
 ): string[] {
   // Nothing to compare with, as for a token that cannot read pipelines.
   if (stages.size === 0) {
@@ -114,13 +114,13 @@ function scopeWarnings(
       .map(
         pattern =>
           `Unknown stage \`${pattern}\`.${
-            known.find(pattern)
+            environments.find(pattern)
               ? ' To select the environment, use `environments`.'
               : didYouMean(pattern, names)
           }`,
       ),
     ...selected
-      .filter(name => !columns.has(name) && !known.find(name))
+      .filter(name => !columns.has(name) && !environments.find(name))
       .map(
         name =>
           `Unknown environment or stage \`${name}\`.${didYouMean(

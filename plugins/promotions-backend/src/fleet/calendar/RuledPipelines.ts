@@ -5,7 +5,7 @@ import {
 import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { FleetScope, ScopedPipeline } from '../scope';
 
-interface Declared {
+interface CachedDocument {
   declared: number;
   entity: Record<string, unknown>;
   /** Window gates of the document, including those of hidden stages. */
@@ -16,9 +16,9 @@ interface Declared {
  * A pipeline with the entity data that rules match on, and its own window
  * gates.
  */
-export type RuledPipeline = ScopedPipeline & Declared;
+export type RuledPipeline = ScopedPipeline & CachedDocument;
 
-const BATCH = 250;
+const BATCH_SIZE = 250;
 
 export function isWindow(gate: Gate): gate is WindowGate {
   return gate.kind === 'window';
@@ -29,7 +29,7 @@ export function isWindow(gate: Gate): gate is WindowGate {
  * when they change.
  */
 export class RuledPipelines {
-  readonly #known = new Map<string, Declared>();
+  readonly #cache = new Map<string, CachedDocument>();
 
   constructor(private readonly store: CalendarStore) {}
 
@@ -38,27 +38,27 @@ export class RuledPipelines {
    * between.
    */
   async *within(scope: FleetScope): AsyncGenerator<RuledPipeline[]> {
-    const left = await scope.all();
-    while (left.length > 0) {
-      const batch = left.splice(0, BATCH);
+    const remaining = await scope.all();
+    while (remaining.length > 0) {
+      const batch = remaining.splice(0, BATCH_SIZE);
       await this.#refresh(batch.map(({ id }) => id));
       yield batch.flatMap(pipeline => {
-        const known = this.#known.get(pipeline.id);
-        return known ? [{ ...pipeline, ...known }] : [];
+        const cache = this.#cache.get(pipeline.id);
+        return cache ? [{ ...pipeline, ...cache }] : [];
       });
     }
   }
 
   async #refresh(ids: string[]): Promise<void> {
     const stale = (await this.store.versions(ids))
-      .filter(({ id, declared }) => this.#known.get(id)?.declared !== declared)
+      .filter(({ id, declared }) => this.#cache.get(id)?.declared !== declared)
       .map(({ id }) => id);
     const read = stale.length > 0 ? await this.store.documents(stale) : [];
     for (const { id, declared, entity, pipeline } of read) {
       const windows = (pipeline?.stages ?? []).flatMap(({ name, gates }) =>
         gates.filter(isWindow).map(gate => ({ stage: name, gate })),
       );
-      this.#known.set(id, { declared, entity, windows });
+      this.#cache.set(id, { declared, entity, windows });
     }
   }
 }

@@ -29,7 +29,7 @@ import { Fleet, ScopedPipeline } from '../scope';
  * Multiple of the page size that is fetched, because some rows may be hidden
  * from the caller.
  */
-const GUESS = 5;
+const OVERFETCH_FACTOR = 5;
 
 /**
  * Lists the deployments that a caller may see and computes delivery metrics.
@@ -58,8 +58,8 @@ export class Delivery {
       : byId(await scope.all());
 
     const total = emptyTally();
-    const ofPeriod = periods.map(emptyTally);
-    const ofGroup = new Map<string | undefined, DeliveryTally>();
+    const byPeriod = periods.map(emptyTally);
+    const byGroup = new Map<string | undefined, DeliveryTally>();
     // Use small batches, because SQLite queries block the event loop.
     for (const ids of inBatches([...pipelines.keys()])) {
       const tallies = await this.#store.tally(
@@ -74,24 +74,24 @@ export class Delivery {
           continue;
         }
         addTally(total, tally);
-        addTally(ofPeriod[tally.period], tally);
+        addTally(byPeriod[tally.period], tally);
         const { owners: owner, systems: system } = pipeline;
         const keys = { environment: [environment], owner, system }[groupBy];
         for (const key of keys.length > 0 ? keys : [undefined]) {
-          ofGroup.set(key, addTally(ofGroup.get(key) ?? emptyTally(), tally));
+          byGroup.set(key, addTally(byGroup.get(key) ?? emptyTally(), tally));
         }
       }
     }
 
     const now = this.now();
     return {
-      ...written(range),
+      ...toIsoRange(range),
       total: deliveryFigures(total, range, now),
       periods: periods.map((period, n) => ({
-        ...written(period),
-        ...deliveryFigures(ofPeriod[n], period, now),
+        ...toIsoRange(period),
+        ...deliveryFigures(byPeriod[n], period, now),
       })),
-      groups: [...ofGroup]
+      groups: [...byGroup]
         .map(([key, tally]) => ({ key, ...deliveryFigures(tally, range, now) }))
         .sort(
           (a, b) =>
@@ -106,19 +106,26 @@ export class Delivery {
     query: DeploymentQuery,
   ): Promise<Page<Deployment>> {
     const { limit = 50 } = query;
-    const asked = { ...query, range: this.#rangeOf(query) };
+    const criteria = { ...query, range: this.#rangeOf(query) };
     const scope = await this.fleet.scope(caller, query);
-    const first = await this.#store.list(asked, scope, limit * GUESS);
+    const first = await this.#store.list(
+      criteria,
+      scope,
+      limit * OVERFETCH_FACTOR,
+    );
     const ids = new Set(first.map(({ pipelineId }) => pipelineId));
-    let rows = shownOf(first, await scope.visible([...ids]));
-    if (rows.length <= limit && first.length === limit * GUESS) {
+    let rows = visibleRows(first, await scope.visible([...ids]));
+    if (rows.length <= limit && first.length === limit * OVERFETCH_FACTOR) {
       // Most rows are hidden or filtered out. Query the visible stages directly
       // instead of paging through them.
       const all = byId(await scope.all());
       const places = (await this.#store.places([...all.keys()])).filter(place =>
         all.get(place.pipelineId)?.environmentOf(place.stage),
       );
-      rows = shownOf(await this.#store.list(asked, places, limit + 1), all);
+      rows = visibleRows(
+        await this.#store.list(criteria, places, limit + 1),
+        all,
+      );
     }
     return toPage({
       rows,
@@ -137,17 +144,17 @@ export class Delivery {
   }
 }
 
-function shownOf(
+function visibleRows(
   rows: ListedDeployment[],
   pipelines: ReadonlyMap<string, ScopedPipeline>,
 ) {
-  return rows.flatMap(({ key, origin, reached, latest, ...told }) => {
-    const pipeline = pipelines.get(told.pipelineId);
-    const environment = pipeline?.environmentOf(told.stage);
+  return rows.flatMap(({ key, origin, reached, latest, ...fields }) => {
+    const pipeline = pipelines.get(fields.pipelineId);
+    const environment = pipeline?.environmentOf(fields.stage);
     return pipeline && environment !== undefined
       ? {
           key,
-          deployment: { ...told, entityRef: pipeline.entityRef, environment },
+          deployment: { ...fields, entityRef: pipeline.entityRef, environment },
         }
       : [];
   });
@@ -157,6 +164,6 @@ function byId(pipelines: ScopedPipeline[]) {
   return new Map(pipelines.map(pipeline => [pipeline.id, pipeline]));
 }
 
-function written({ from, to }: DeliveryRange) {
+function toIsoRange({ from, to }: DeliveryRange) {
   return { from: toIso(from), to: toIso(to) };
 }

@@ -136,9 +136,9 @@ describeEachDatabase('delivery metrics', databases => {
       await pipeline.promote('prod', await pipeline.build());
     }
     expect(await world.deployments()).toHaveLength(3);
-    for (const ask of [world.metrics, world.deployments]) {
+    for (const query of [world.metrics, world.deployments]) {
       const cost = async (owner: string) =>
-        (await queriesOf(world.api.knex, () => ask({ owner }))).length;
+        (await queriesOf(world.api.knex, () => query({ owner }))).length;
       expect(await cost('group:b')).toBe(await cost('group:a'));
     }
   });
@@ -179,16 +179,16 @@ describeEachDatabase('delivery metrics', databases => {
     collector.install();
     try {
       await start(world);
-      let told = await collector.collected();
-      for (let tries = 0; told.size === 0 && tries < 200; tries++) {
+      let gauges = await collector.collected();
+      for (let tries = 0; gauges.size === 0 && tries < 200; tries++) {
         await sleep(25);
-        told = await collector.collected();
+        gauges = await collector.collected();
       }
 
       const inProd = (value: number) => [
         { attributes: { environment: 'prod' }, value },
       ];
-      expect(Object.fromEntries(told)).toEqual({
+      expect(Object.fromEntries(gauges)).toEqual({
         'promotions.delivery.frequency': inProd(0.1),
         'promotions.delivery.lead_time': inProd(3 * 3600),
         'promotions.delivery.failure_rate': inProd(1 / 3),

@@ -8,7 +8,7 @@ import { GAUGES, Telemetry } from '../../lib/telemetry';
  * Limits label cardinality: stages without an environment are labeled with
  * their own, arbitrary names.
  */
-const MOST_ENVIRONMENTS = 50;
+const MAX_ENVIRONMENTS = 50;
 
 /**
  * Registers gauges for the delivery metrics of each environment.
@@ -24,7 +24,7 @@ export function watchDelivery(
     valueOf: (figures: DeliveryFigures) => number | undefined,
   ) =>
     telemetry.watch(gauge, async observe => {
-      for (const group of latest()?.groups.slice(0, MOST_ENVIRONMENTS) ?? []) {
+      for (const group of latest()?.groups.slice(0, MAX_ENVIRONMENTS) ?? []) {
         const value = valueOf(group);
         if (value !== undefined && group.key !== undefined) {
           observe(value, { environment: group.key });

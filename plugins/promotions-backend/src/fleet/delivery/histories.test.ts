@@ -2,7 +2,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   DAY,
   deliveryWorld,
-  liveAtRandom,
+  generateHistory,
 } from './__testUtils__/deliveryWorld';
 import {
   NaiveDeployment,
@@ -33,7 +33,7 @@ describeEachDatabase('a random history that is later deleted', databases => {
     'has the metrics computed from its timeline (seed %i)',
     async seed => {
       const world = await deliveryWorld(await databases.create());
-      await liveAtRandom(world, seed, 45);
+      await generateHistory(world, seed, 45);
       const naive = await naiveDeployments(world);
       world.api.pass(400 * DAY);
       await world.archive();
@@ -75,32 +75,32 @@ describeEachDatabase('a random history that is later deleted', databases => {
         rollbacks,
       ]).not.toContain(0);
 
-      for (const [filter, meets] of FILTERS) {
-        const meant = naive.filter(meets);
+      for (const [filter, matches] of FILTERS) {
+        const selected = naive.filter(matches);
         for (const [groupBy, from, to] of VIEWS) {
-          const told = await world.metrics({ ...filter, groupBy, from, to });
-          expect(told.total).toEqual(naiveFigures(meant, { from, to }));
-          expect([...told.periods.map(one => one.from), to]).toEqual([
+          const metrics = await world.metrics({ ...filter, groupBy, from, to });
+          expect(metrics.total).toEqual(naiveFigures(selected, { from, to }));
+          expect([...metrics.periods.map(one => one.from), to]).toEqual([
             from,
-            ...told.periods.map(one => one.to),
+            ...metrics.periods.map(one => one.to),
           ]);
-          for (const period of told.periods) {
+          for (const period of metrics.periods) {
             const range = { from: period.from, to: period.to };
             expect(period).toEqual({
               ...range,
-              ...naiveFigures(meant, range),
+              ...naiveFigures(selected, range),
             });
           }
-          const groups = [...new Set(meant.map(one => one[groupBy]))]
+          const groups = [...new Set(selected.map(one => one[groupBy]))]
             .map(key => ({
               key,
               ...naiveFigures(
-                meant.filter(one => one[groupBy] === key),
-                told,
+                selected.filter(one => one[groupBy] === key),
+                metrics,
               ),
             }))
             .filter(group => group.deployments + group.rollbacks > 0);
-          expect(new Set(told.groups)).toEqual(new Set(groups));
+          expect(new Set(metrics.groups)).toEqual(new Set(groups));
         }
       }
 

@@ -8,7 +8,7 @@ import { Fleet } from '../scope';
 import { Delivery } from './Delivery';
 import { watchDelivery } from './gauges';
 
-const COUNT_EVERY_MS = 5 * 60_000;
+const REFRESH_INTERVAL_MS = 5 * 60_000;
 
 /**
  * Starts the background work for delivery metrics: the deployment backfill and
@@ -26,7 +26,7 @@ export async function startDelivery(options: {
   const { fleet, authorizer, auth, logger, now } = options;
   let metrics: DeliveryMetrics | undefined;
   let dueAt = 0;
-  const count = async () => {
+  const refresh = async () => {
     const caller = authorizer.for(await auth.getOwnServiceCredentials());
     metrics = await new Delivery(fleet, now).metrics(caller, {});
   };
@@ -34,8 +34,8 @@ export async function startDelivery(options: {
   // scrape does not wait.
   watchDelivery(options.telemetry, () => {
     if (now().getTime() >= dueAt) {
-      dueAt = now().getTime() + COUNT_EVERY_MS;
-      count().catch(error => {
+      dueAt = now().getTime() + REFRESH_INTERVAL_MS;
+      refresh().catch(error => {
         metrics = undefined;
         logger.warn('Failed to compute delivery metrics', error);
       });

@@ -11,17 +11,17 @@ export function columnsOf(
   pipelines: ScopedPipeline[],
   environments: Environments,
 ): MatrixColumn[] {
-  const places = new Map<string, { sum: number; count: number }>();
+  const positions = new Map<string, { sum: number; count: number }>();
   for (const { stages, visibleStages } of pipelines) {
     for (const stage of stages) {
       const name = fleetEnvironment(stage);
-      const { sum, count } = places.get(name) ?? { sum: 0, count: 0 };
+      const { sum, count } = positions.get(name) ?? { sum: 0, count: 0 };
       const place = (visibleStages.indexOf(stage) + 1) / visibleStages.length;
-      places.set(name, { sum: sum + place, count: count + 1 });
+      positions.set(name, { sum: sum + place, count: count + 1 });
     }
   }
-  const declared = environments.all.filter(({ name }) => places.has(name));
-  return [...places]
+  const declared = environments.all.filter(({ name }) => positions.has(name));
+  return [...positions]
     .map(([name, { sum, count }]) => ({ name, place: sum / count }))
     .sort((a, b) => a.place - b.place || a.name.localeCompare(b.name, 'en'))
     .map(({ name }) => {

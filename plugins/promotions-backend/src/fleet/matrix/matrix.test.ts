@@ -4,14 +4,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { pipeline } from '@promotions/testkit/fixtures';
-import { ADA, ALLOW, asking, declared } from '@promotions/testkit/api';
+import {
+  ADA,
+  ALLOW,
+  openApprovalGate,
+  declared,
+} from '@promotions/testkit/api';
 import {
   createPromotionsPipelineConditionalDecision,
   createPromotionsStageConditionalDecision,
   promotionsPipelineConditions,
   promotionsStageConditions,
 } from '../../permissions/rules';
-import { FEW } from '../../database/fleet/FleetStore';
+import { MAX_ID_LOOKUP } from '../../database/fleet/FleetStore';
 import { toCursor } from '../../database/sql/paging';
 import { queriesOf } from '../../database/__testUtils__/queries';
 import { ada, matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
@@ -206,7 +211,7 @@ describeEachDatabase('matrix', databases => {
         ...pipeline().origins[0],
         name,
       })),
-      stages: [declared('us', [], [asking('release')], live), eu],
+      stages: [declared('us', [], [openApprovalGate('release')], live), eu],
     });
     await api.promote(id, 'eu', '1.0');
     const freight = await api.push(id, '1.0');
@@ -257,7 +262,7 @@ describeEachDatabase('matrix', databases => {
   it('uses as many queries and permission checks for 1000 rows as for one', async () => {
     const api = await setUp();
     const docs = await api.knex('pipelines').where({ name: 'docs' }).first();
-    const copies = Array.from({ length: FEW }, (_, n) => ({
+    const copies = Array.from({ length: MAX_ID_LOOKUP }, (_, n) => ({
       ...docs,
       id: `copy-${n}`,
       ref: `copy-${n}`,

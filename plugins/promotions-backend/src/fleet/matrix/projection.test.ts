@@ -49,12 +49,18 @@ const report = (api: Api, status: string) =>
 async function deploy(
   api: Api,
   number: number,
-  said: Parameters<typeof pendingEvent>[2],
+  fields: Parameters<typeof pendingEvent>[2],
 ) {
   api.pass(1_000);
   const at = api.state.now.toISOString();
-  const event = { at, receivedAt: at, stage: 'prod', target: 'prod', ...said };
-  await api.store.takeEvents(
+  const event = {
+    at,
+    receivedAt: at,
+    stage: 'prod',
+    target: 'prod',
+    ...fields,
+  };
+  await api.store.insertEvents(
     [pendingEvent(api.id, number, event)],
     api.state.now,
   );
@@ -77,7 +83,7 @@ function stagesOn({ stages, freight }: Board) {
   }));
 }
 
-async function doAnything(
+async function applyRandomAction(
   api: Api,
   board: Board,
   random: Random,
@@ -124,7 +130,7 @@ describeEachDatabase('matrix rows', databases => {
       const { items } = await api.matrix(`state=${expected[step % 2].state}`);
       expect(items.flatMap(stagesOf)).toMatchObject(expected);
       expected.forEach(({ state }) => states.add(state));
-      await doAnything(api, body, random, step);
+      await applyRandomAction(api, body, random, step);
     }
     expect([...states]).toEqual(
       expect.arrayContaining([

@@ -5,7 +5,7 @@ import { Fleet, ScopedPipeline } from '../scope';
 import { facetsOf } from '../scope/facets';
 import { columnsOf } from './columns';
 
-const OFFERED: Facet[] = [
+const FILTER_FACETS: Facet[] = [
   'owner',
   'system',
   'domain',
@@ -22,12 +22,12 @@ export async function readChoices(
   fleet: Fleet,
   caller: Caller,
 ): Promise<FleetChoices> {
-  const seen = await examplesFor(fleet, caller);
+  const visible = await examplesFor(fleet, caller);
   const all = (values: (pipeline: ScopedPipeline) => string[]) =>
-    sorted(seen.flatMap(values));
+    sorted(visible.flatMap(values));
   const systems = all(one => one.systems);
   return {
-    environments: columnsOf(seen, await fleet.environments.current()),
+    environments: columnsOf(visible, await fleet.environments.current()),
     owners: all(one => one.owners),
     systems,
     domains: sorted([
@@ -51,33 +51,33 @@ async function examplesFor(
   const scope = await fleet.scope(caller, {});
   const missing = new Map<Facet, Set<string>>();
   const ids: string[][] = [];
-  for (const facet of OFFERED) {
+  for (const facet of FILTER_FACETS) {
     const examples = await fleet.store.examples(facet);
     missing.set(facet, new Set(examples.map(({ value }) => value)));
     ids.push(examples.map(({ id }) => id));
   }
-  const seen: ScopedPipeline[] = [];
-  const note = (pipeline: ScopedPipeline) => {
-    seen.push(pipeline);
+  const visible: ScopedPipeline[] = [];
+  const record = (pipeline: ScopedPipeline) => {
+    visible.push(pipeline);
     for (const [facet, value] of facetsOf(pipeline)) {
       missing.get(facet)?.delete(value);
     }
   };
-  const left = () => [...missing].filter(([, values]) => values.size > 0);
-  (await scope.visible(ids.flat())).forEach(note);
-  if (left().length > 0) {
+  const remaining = () => [...missing].filter(([, values]) => values.size > 0);
+  (await scope.visible(ids.flat())).forEach(record);
+  if (remaining().length > 0) {
     const wanted = Object.fromEntries(
-      left().map(([facet, values]) => [facet, [...values]]),
+      remaining().map(([facet, values]) => [facet, [...values]]),
     );
     const others = await fleet.storedScope(caller, {}, [wanted]);
     for await (const { pipeline } of others.walk({ expected: 50 })) {
-      note(pipeline);
-      if (left().length === 0) {
+      record(pipeline);
+      if (remaining().length === 0) {
         break;
       }
     }
   }
-  return seen;
+  return visible;
 }
 
 function sorted(values: string[]): string[] {

@@ -5,17 +5,17 @@ import {
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Caller } from '../../permissions/Caller';
-import { Wanted } from '../../database/fleet/FleetStore';
+import { FacetFilter } from '../../database/fleet/FleetStore';
 import { fromCursor, SortKey, toPage } from '../../database/sql/paging';
 import { Fleet, ScopedPipeline } from '../scope';
-import { cellValue, comparable, statesOf } from '../scope/facets';
+import { cellValue, normalizeText, statesOf } from '../scope/facets';
 import { columnsOf } from './columns';
 import { toRow } from './rows';
 
 const DEFAULT_ROWS = 50;
 
 /** How long a request waits for stale rows to be rebuilt. */
-const PATIENCE_MS = 2_000;
+const CATCH_UP_TIMEOUT_MS = 2_000;
 
 /**
  * Reads a page of the matrix. The sort order does not depend on deployed
@@ -28,11 +28,11 @@ export async function readMatrix(
 ): Promise<MatrixPage> {
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
-  const isCurrent = await fleet.projector.catchUpWithin(PATIENCE_MS);
+  const isCurrent = await fleet.projector.catchUpWithin(CATCH_UP_TIMEOUT_MS);
   const scope = await fleet.storedScope(caller, query, wantedStates(query), {
     isCurrent,
   });
-  const name = query.name && comparable(query.name);
+  const name = query.name && normalizeText(query.name);
   const found: Array<{
     pipeline: ScopedPipeline;
     key: SortKey;
@@ -69,8 +69,12 @@ export async function readMatrix(
 }
 
 function keyOf(cursor: string, order: string): SortKey {
-  const [madeFor, ...key] = fromCursor(cursor, ['string', 'string', 'string']);
-  if (madeFor !== order) {
+  const [cursorOrder, ...key] = fromCursor(cursor, [
+    'string',
+    'string',
+    'string',
+  ]);
+  if (cursorOrder !== order) {
     throw new InputError(
       'The cursor belongs to a different sort order. Request the first page again.',
     );
@@ -78,7 +82,7 @@ function keyOf(cursor: string, order: string): SortKey {
   return key;
 }
 
-function wantedStates({ state, environment }: MatrixQuery): Wanted[] {
+function wantedStates({ state, environment }: MatrixQuery): FacetFilter[] {
   if (!state) {
     return [];
   }

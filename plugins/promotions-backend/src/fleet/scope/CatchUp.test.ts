@@ -14,27 +14,27 @@ describe('CatchUp', () => {
 
   it('makes only the first reader wait for a long round', async () => {
     const { work, ends } = setUp();
-    const answers: boolean[] = [];
-    const ask = () => work.catchUpWithin(2000).then(it => answers.push(it));
-    ask();
+    const results: boolean[] = [];
+    const read = () => work.catchUpWithin(2000).then(it => results.push(it));
+    read();
     await jest.advanceTimersByTimeAsync(1999);
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     await jest.advanceTimersByTimeAsync(1);
-    ask();
-    ask();
+    read();
+    read();
     await jest.advanceTimersByTimeAsync(1);
-    expect(answers).toEqual([false, false, false]);
+    expect(results).toEqual([false, false, false]);
 
     for (const round of [0, 1]) {
       ends[round]();
       await jest.advanceTimersByTimeAsync(1);
     }
     expect(ends).toHaveLength(2);
-    ask();
+    read();
     await jest.advanceTimersByTimeAsync(1999);
     ends[2]();
     await jest.advanceTimersByTimeAsync(0);
-    expect(answers[3]).toBe(true);
+    expect(results[3]).toBe(true);
   });
 
   it('rejects a round that was stopped', async () => {

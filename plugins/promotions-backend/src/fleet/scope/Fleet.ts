@@ -3,19 +3,19 @@ import {
   SchedulerService,
 } from '@backstage/backend-plugin-api';
 import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
-import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
+import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { Caller } from '../../permissions/Caller';
 import { Database } from '../../database/database';
 import { listEnvironments } from '../../database/administration/environments';
-import { FleetStore, Wanted } from '../../database/fleet/FleetStore';
+import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
-import { indexOldFreight, makeRows, projectChanges } from './rounds';
-import { wantedBy } from './wanted';
+import { indexOldFreight, buildRows, projectChanges } from './rounds';
+import { toFacetFilters } from './facetFilters';
 
-const ROUND = { seconds: 10 };
+const CATCH_UP_INTERVAL = { seconds: 10 };
 
 /**
  * Read model of all pipelines that are not archived, for cross-pipeline views.
@@ -28,7 +28,7 @@ export class Fleet {
 
   constructor(
     readonly database: Database,
-    readonly environments: KnownEnvironments,
+    readonly environments: EnvironmentCache,
   ) {
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
@@ -42,14 +42,14 @@ export class Fleet {
   }
 
   /** Catches up in the background, so that requests rarely have to wait. */
-  keepUp(services: {
+  scheduleCatchUp(services: {
     lifecycle: LifecycleService;
     scheduler: SchedulerService;
   }): this {
     services.lifecycle.addStartupHook(() =>
       services.scheduler.scheduleTask({
         id: 'project-fleet',
-        frequency: ROUND,
+        frequency: CATCH_UP_INTERVAL,
         timeout: { minutes: 10 },
         scope: 'local',
         fn: async () => {
@@ -91,22 +91,22 @@ export class Fleet {
   async storedScope(
     caller: Caller,
     filter: FleetFilter,
-    more: Wanted[] = [],
+    more: FacetFilter[] = [],
     { isCurrent = true } = {},
   ): Promise<FleetScope> {
-    const wanted = [...(await wantedBy(caller, filter)), ...more];
+    const wanted = [...(await toFacetFilters(caller, filter)), ...more];
     const restrict = await this.store.restriction(wanted);
     return new FleetScope(
       this.store,
       caller,
       restrict,
       filter.environment,
-      isCurrent ? undefined : ids => this.#remake(ids),
+      isCurrent ? undefined : ids => this.#rebuild(ids),
     );
   }
 
-  async #remake(ids: string[]) {
-    const rows = await makeRows(
+  async #rebuild(ids: string[]) {
+    const rows = await buildRows(
       new ProjectionStore(this.database),
       ids,
       await this.environments.current(),

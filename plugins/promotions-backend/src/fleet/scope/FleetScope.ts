@@ -25,7 +25,7 @@ export interface ScopedPipeline extends FleetPipeline {
 }
 
 /** Number of pipelines per database query and catalog request. */
-const BATCH = 1_000;
+const BATCH_SIZE = 1_000;
 
 /**
  * The filtered part of the fleet that a caller may see. Scoped to one request.
@@ -41,7 +41,7 @@ export class FleetScope {
     readonly restrict: Restriction,
     private readonly environments: string[] | undefined,
     /** Set when the stored rows may be stale. */
-    private readonly remake?: (ids: string[]) => Promise<FleetPipeline[]>,
+    private readonly rebuild?: (ids: string[]) => Promise<FleetPipeline[]>,
   ) {}
 
   /**
@@ -49,10 +49,13 @@ export class FleetScope {
    * not call inside a transaction.
    */
   async visible(ids: Iterable<string>): Promise<Map<string, ScopedPipeline>> {
-    const left = [...new Set(ids)];
+    const remaining = [...new Set(ids)];
     const found = new Map<string, ScopedPipeline>();
-    while (left.length > 0) {
-      const read = await this.store.read(left.splice(0, BATCH), this.restrict);
+    while (remaining.length > 0) {
+      const read = await this.store.read(
+        remaining.splice(0, BATCH_SIZE),
+        this.restrict,
+      );
       (await this.#narrow(read)).forEach((one, id) => found.set(id, one));
     }
     return found;
@@ -79,7 +82,7 @@ export class FleetScope {
   }): AsyncGenerator<{ pipeline: ScopedPipeline; key: SortKey }> {
     const { order = 'name', name } = query;
     const { restrict } = this;
-    let { after, expected: limit = BATCH } = query;
+    let { after, expected: limit = BATCH_SIZE } = query;
     for (;;) {
       const rows = await this.store.list({
         restrict,
@@ -99,7 +102,7 @@ export class FleetScope {
         return;
       }
       after = rows[limit - 1].key;
-      limit = Math.min(limit * 4, BATCH);
+      limit = Math.min(limit * 4, BATCH_SIZE);
     }
   }
 
@@ -108,19 +111,22 @@ export class FleetScope {
    * never decide visibility.
    */
   async #readable(pipelines: FleetPipeline[]): Promise<FleetPipeline[]> {
-    const { caller, remake } = this;
+    const { caller, rebuild } = this;
     const readable = await caller.readable(pipelines);
-    if (!remake) {
+    if (!rebuild) {
       return readable;
     }
-    const whole: FleetPipeline[] = [];
-    const partly: FleetPipeline[] = [];
+    const fullyVisible: FleetPipeline[] = [];
+    const partlyVisible: FleetPipeline[] = [];
     for (const pipeline of readable) {
-      ((await caller.seesEverything(pipeline)) ? whole : partly).push(pipeline);
+      ((await caller.seesEverything(pipeline))
+        ? fullyVisible
+        : partlyVisible
+      ).push(pipeline);
     }
-    return partly.length > 0
-      ? [...whole, ...(await remake(partly.map(({ id }) => id)))]
-      : whole;
+    return partlyVisible.length > 0
+      ? [...fullyVisible, ...(await rebuild(partlyVisible.map(({ id }) => id)))]
+      : fullyVisible;
   }
 
   async #narrow(pipelines: FleetPipeline[]) {
@@ -132,8 +138,8 @@ export class FleetScope {
         const environment = fleetEnvironment(
           pipeline.stages.find(stage => stage.name === name) ?? { name },
         );
-        const isMeant = environments?.includes(environment) ?? true;
-        return isMeant && view.sees(name) ? environment : undefined;
+        const isSelected = environments?.includes(environment) ?? true;
+        return isSelected && view.sees(name) ? environment : undefined;
       };
       const visibleStages = pipeline.stages.filter(({ name }) =>
         view.sees(name),

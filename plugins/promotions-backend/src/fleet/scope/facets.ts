@@ -11,7 +11,7 @@ import {
  * Normalizes catalog text for comparison, and for storage in any supported
  * database.
  */
-export function comparable(text: string): string {
+export function normalizeText(text: string): string {
   return text
     .toLocaleLowerCase('en-US')
     .slice(0, apiLimits.reference)

@@ -9,7 +9,7 @@ import {
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
-import { wholesOf } from '../../permissions/CallerRelations';
+import { partOfRefs } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
 import { RowSource } from '../../database/fleet/sources';
 import {
@@ -17,13 +17,13 @@ import {
   FleetStage,
   Projected,
 } from '../../database/fleet/types';
-import { comparable, facetsOf } from './facets';
+import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or `stageState` change, to rebuild all rows. */
 export const PROJECTION_VERSION = 2;
 
 /** Sorts after every entity reference. */
-const NONE = '~';
+const SORT_LAST = '~';
 
 /** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
@@ -47,11 +47,11 @@ export function project(
     name: document?.name ?? entityName,
     title: document?.title,
     entityTitle: entity.metadata?.title,
-    owners: ownersOf(entity).map(comparable),
-    systems: wholesOf(entity, 'system').map(comparable),
-    domains: wholesOf(entity, 'domain').map(comparable),
-    type: typeof type === 'string' ? comparable(type) : undefined,
-    tags: (entity.metadata?.tags ?? []).map(comparable),
+    owners: ownersOf(entity).map(normalizeText),
+    systems: partOfRefs(entity, 'system').map(normalizeText),
+    domains: partOfRefs(entity, 'domain').map(normalizeText),
+    type: typeof type === 'string' ? normalizeText(type) : undefined,
+    tags: (entity.metadata?.tags ?? []).map(normalizeText),
     broken: source.state === 'Broken',
     stages: upstreamFirst(stages).map(stage => projectStage(source, stage)),
   };
@@ -61,7 +61,7 @@ export function project(
   } else if (entityRef.startsWith('domain:')) {
     pipeline.domains.unshift(entityRef);
   }
-  const name = comparable(`${entityName} ${pipeline.name}`);
+  const name = normalizeText(`${entityName} ${pipeline.name}`);
   return {
     id,
     revision,
@@ -69,11 +69,11 @@ export function project(
       pipeline,
       keys: {
         name,
-        owner: `${pipeline.owners[0] ?? NONE} ${name}`,
-        system: `${pipeline.systems[0] ?? NONE} ${name}`,
+        owner: `${pipeline.owners[0] ?? SORT_LAST} ${name}`,
+        system: `${pipeline.systems[0] ?? SORT_LAST} ${name}`,
       },
       names: [name, pipeline.title ?? '', pipeline.entityTitle ?? '']
-        .map(comparable)
+        .map(normalizeText)
         .join('\n'),
       facets: facetsOf(pipeline),
     },
@@ -82,15 +82,15 @@ export function project(
 
 function projectStage(source: RowSource, stage: Stage): FleetStage {
   const { name, labels, environment } = stage;
-  const here = <T extends { stage: string }>(items: T[]) =>
+  const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === name);
   const named = (ids: string[]) =>
     source.freight
       .filter(({ id }) => ids.includes(id))
       .sort((a, b) => a.newer - b.newer)
       .map(one => ({ freight: one.id, version: freightVersion(one) }));
-  const current = here(source.current);
-  const [promotion] = here(source.running);
+  const current = inStage(source.current);
+  const [promotion] = inStage(source.running);
   const [state] = stageState({
     controlFlow: isControlFlow(stage),
     healthy: healthTypes(
@@ -99,12 +99,12 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     ),
     current,
     promotion,
-    lastPromotion: here(source.ended)[0],
-    run: here(source.runs)[0],
-    conditions: here(source.conditions),
+    lastPromotion: inStage(source.ended)[0],
+    run: inStage(source.runs)[0],
+    conditions: inStage(source.conditions),
     targets: stage.targets.map(target => ({
       ...target,
-      state: here(source.targets).find(one => one.target === target.name),
+      state: inStage(source.targets).find(one => one.target === target.name),
     })),
   });
   return {
@@ -124,7 +124,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
         })),
     ),
     incoming: named(promotion?.freight ?? []),
-    waiting: named(here(source.asked).flatMap(({ freight }) => freight)),
+    waiting: named(inStage(source.asked).flatMap(({ freight }) => freight)),
   };
 }
 
@@ -132,10 +132,10 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
  * Sorts stages after their upstream stages, and otherwise keeps their order.
  */
 function upstreamFirst(stages: Stage[]): Stage[] {
-  const left = new Map(stages.map(stage => [stage.name, stage]));
+  const remaining = new Map(stages.map(stage => [stage.name, stage]));
   const take = (name: string): Stage[] => {
-    const stage = left.get(name);
-    left.delete(name);
+    const stage = remaining.get(name);
+    remaining.delete(name);
     return stage
       ? [
           ...stage.freight

@@ -3,7 +3,7 @@ import { Environments } from '../../outbound/environments/Environments';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
 import { VersionStore } from '../../database/versions/VersionStore';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { project, PROJECTION_VERSION } from './project';
 
 /**
@@ -21,18 +21,20 @@ export async function* projectChanges(
     .slice(0, 16);
   for await (const ids of store.stale(basis)) {
     yield;
-    await store.save(await makeRows(store, ids, environments), basis);
+    await store.save(await buildRows(store, ids, environments), basis);
   }
 }
 
 /** Builds rows from the current state of the pipelines without storing them. */
-export async function makeRows(
+export async function buildRows(
   store: ProjectionStore,
   ids: string[],
   environments: Environments,
 ): Promise<Projected[]> {
   const sources = await store.read(ids);
-  return inTurns(eachInTurn(sources, source => project(source, environments)));
+  return runInSlices(
+    mapInSlices(sources, source => project(source, environments)),
+  );
 }
 
 /**

@@ -4,7 +4,7 @@ import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
 import { Comparer } from './Comparer';
 
-const UNREAD = { message: 'Failed to read the commits. Try again later.' };
+const READ_FAILED = { message: 'Failed to read the commits. Try again later.' };
 
 /** Starts one more comparison than the concurrency limit allows. */
 async function compareFive() {
@@ -12,7 +12,7 @@ async function compareFive() {
   const compare: CommitHistory['compare'] = ({ signal }) =>
     new Promise(() => signals.push(signal));
   const comparer = new Comparer({
-    known: () => [{ held: async () => [], compare }],
+    histories: () => [{ held: async () => [], compare }],
     outboundFor: () => outboundTo(),
     timeoutMs: 1_000,
     logger: mockServices.logger.mock(),
@@ -23,14 +23,14 @@ async function compareFive() {
     entity: {},
     pipeline: pipeline(),
   };
-  const answers: unknown[] = [];
+  const results: unknown[] = [];
   for (const repository of 'abcde') {
     void comparer
       .compare({ snapshot, repository, from: '1', to: '2', limit: 1 })
-      .then(answer => answers.push(answer));
+      .then(answer => results.push(answer));
   }
   await jest.advanceTimersByTimeAsync(0);
-  return { comparer, signals, answers };
+  return { comparer, signals, answers: results };
 }
 
 describe('Comparer with a provider that ignores the abort signal', () => {
@@ -38,17 +38,17 @@ describe('Comparer with a provider that ignores the abort signal', () => {
   afterEach(() => jest.useRealTimers());
 
   it('frees the concurrency slot after the timeout', async () => {
-    const { signals, answers } = await compareFive();
+    const { signals, answers: results } = await compareFive();
     await jest.advanceTimersByTimeAsync(2_000);
-    expect(answers).toEqual(Array(5).fill(UNREAD));
+    expect(results).toEqual(Array(5).fill(READ_FAILED));
     expect(signals.filter(signal => signal.aborted)).toHaveLength(5);
   });
 
   it('stops waiting and starts no queued comparison after stop()', async () => {
-    const { comparer, signals, answers } = await compareFive();
+    const { comparer, signals, answers: results } = await compareFive();
     comparer.stop();
     await jest.advanceTimersByTimeAsync(0);
-    expect(answers).toEqual(Array(5).fill(UNREAD));
+    expect(results).toEqual(Array(5).fill(READ_FAILED));
     expect(signals.map(signal => signal.aborted)).toEqual(Array(4).fill(true));
   });
 });

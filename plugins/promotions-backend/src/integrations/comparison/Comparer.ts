@@ -6,19 +6,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { Outbounds, stagesOf } from '../../outbound';
-import { ifInTime, within } from '../../lib/inTime';
+import { resultWithin, withTimeout } from '../../lib/timeout';
 import { messageOf } from '../../lib/messageOf';
 
 /** Maximum number of repositories that are read concurrently. */
-const AT_ONCE = 4;
+const MAX_CONCURRENCY = 4;
 /**
  * Time to wait for a result. The read continues in the background afterwards.
  */
-const PATIENCE_MS = 20_000;
+const MAX_WAIT_MS = 20_000;
 
 export interface ComparerOptions {
   /** Returns the commit history providers that modules have registered. */
-  known(): readonly CommitHistory[];
+  histories(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
   /** Timeout for reading a repository. */
   timeoutMs: number;
@@ -27,7 +27,7 @@ export interface ComparerOptions {
 }
 
 /** Two commits of one repository, and the pipeline whose grants apply. */
-export interface Compared {
+export interface CompareRequest {
   snapshot: Parameters<typeof stagesOf>[0] & {
     entity: Record<string, unknown>;
   };
@@ -53,7 +53,7 @@ export type Comparison =
  * grants.
  */
 export class Comparer {
-  readonly #turn = pLimit(AT_ONCE);
+  readonly #limit = pLimit(MAX_CONCURRENCY);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: ComparerOptions) {}
@@ -63,26 +63,26 @@ export class Comparer {
   }
 
   /** Never throws. */
-  async compare(compared: Compared): Promise<Comparison> {
-    const { patienceMs = PATIENCE_MS } = this.options;
-    const found = this.#turn(() => this.#ask(compared));
+  async compare(request: CompareRequest): Promise<Comparison> {
+    const { patienceMs: maxWaitMs = MAX_WAIT_MS } = this.options;
+    const found = this.#limit(() => this.#query(request));
     return (
-      (await ifInTime(patienceMs, found)) ?? {
+      (await resultWithin(maxWaitMs, found)) ?? {
         message: 'The commits are still loading. Try again in a minute.',
         unfinished: true,
       }
     );
   }
 
-  async #ask({ snapshot, ...query }: Compared): Promise<Comparison> {
-    const { known, outboundFor, timeoutMs, logger } = this.options;
-    const able = known().filter(history => history.compare);
+  async #query({ snapshot, ...query }: CompareRequest): Promise<Comparison> {
+    const { histories, outboundFor, timeoutMs, logger } = this.options;
+    const providers = histories().filter(history => history.compare);
     try {
-      for (const history of able) {
+      for (const history of providers) {
         const outbound = outboundFor(snapshot.entity, {
           for: stagesOf(snapshot),
         });
-        const found = await within(
+        const found = await withTimeout(
           timeoutMs,
           signal => history.compare!({ ...query, outbound, signal, logger }),
           this.#stopped.signal,
@@ -103,7 +103,7 @@ export class Comparer {
     }
     return {
       message:
-        able.length > 0
+        providers.length > 0
           ? 'Cannot compare: the repository no longer has both commits.'
           : 'Commits are unavailable: the git module is not installed. Ask an administrator to install it.',
     };

@@ -136,11 +136,11 @@ export function withCommits(
       };
     }),
     more,
-    ...(lost > 0 && { message: lostSentence(lost) }),
+    ...(lost > 0 && { message: revertedMessage(lost) }),
   };
 }
 
-function lostSentence(lost: number): string {
+function revertedMessage(lost: number): string {
   return lost === 1
     ? 'The stage also has 1 commit that this version lacks. It will be reverted.'
     : `The stage also has ${lost} commits that this version lacks. They will be reverted.`;

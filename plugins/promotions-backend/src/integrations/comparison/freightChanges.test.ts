@@ -24,7 +24,7 @@ describeSqlite('freightChanges', databases => {
     api = await createTestApi(await databases.create());
   });
 
-  const make = async (
+  const createFreight = async (
     ...artifacts: Parameters<TestApi['engine']['createFreight']>[1]['artifacts']
   ): Promise<Freight> => {
     const { freight } = await api.engine.createFreight(
@@ -58,7 +58,7 @@ describeSqlite('freightChanges', databases => {
     );
     await api.finish(api.id, 'dev');
     const comparer = new Comparer({
-      known: () => [{ held: async () => [], compare }],
+      histories: () => [{ held: async () => [], compare }],
       outboundFor: () => outboundTo(),
       timeoutMs: 1_000,
       patienceMs: 100,
@@ -71,12 +71,15 @@ describeSqlite('freightChanges', databases => {
     );
   };
 
-  const between = async (...asked: Parameters<typeof answer>) =>
-    (await answer(...asked)).repositories;
+  const between = async (...args: Parameters<typeof answer>) =>
+    (await answer(...args)).repositories;
 
   it('returns versions and links if no module can compare commits', async () => {
     expect(
-      await between(await make(commit(OLD)), await make(commit(NEW))),
+      await between(
+        await createFreight(commit(OLD)),
+        await createFreight(commit(NEW)),
+      ),
     ).toEqual([
       {
         artifact: 'shop',
@@ -95,7 +98,10 @@ describeSqlite('freightChanges', databases => {
   });
 
   it('reports a missing commit only if the freight has none', async () => {
-    const alone = await between(await make(image('1')), await make(image('2')));
+    const alone = await between(
+      await createFreight(image('1')),
+      await createFreight(image('2')),
+    );
     expect(alone).toMatchObject([
       {
         from: '1',
@@ -105,8 +111,8 @@ describeSqlite('freightChanges', databases => {
     ]);
 
     const [, beside] = await between(
-      await make(commit(OLD), image('3')),
-      await make(commit(OLD), image('4')),
+      await createFreight(commit(OLD), image('3')),
+      await createFreight(commit(OLD), image('4')),
     );
     expect(beside).toEqual({
       artifact: 'web',
@@ -121,8 +127,8 @@ describeSqlite('freightChanges', databases => {
 
   it('reports the commits that will be reverted', async () => {
     const [changes] = await between(
-      await make(commit(OLD)),
-      await make(commit(NEW)),
+      await createFreight(commit(OLD)),
+      await createFreight(commit(NEW)),
       async () => ({ direction: 'diverged', commits: [], more: 0, lost: 2 }),
     );
 
@@ -136,8 +142,8 @@ describeSqlite('freightChanges', databases => {
   it('does not compare commits of different repositories', async () => {
     const other = 'https://github.com/example/other/shop.git';
     const [changes] = await between(
-      await make(commit(OLD, other)),
-      await make(commit(NEW)),
+      await createFreight(commit(OLD, other)),
+      await createFreight(commit(NEW)),
     );
 
     expect(changes.message).toMatch(/comes from another repository/);
@@ -169,8 +175,8 @@ describeSqlite('freightChanges', databases => {
     ],
   ])('returns a message if %s', async (_, compare, message, unfinished) => {
     const changes = await answer(
-      await make(commit(OLD)),
-      await make(commit(NEW)),
+      await createFreight(commit(OLD)),
+      await createFreight(commit(NEW)),
       compare,
     );
 

@@ -3,7 +3,7 @@ import {
   FreightChanges,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
-import { findFreight, findStage } from '../../engine/lookUp';
+import { findFreight, findStage } from '../../engine/lookup';
 import {
   changedArtifacts,
   ChangedArtifact,
@@ -16,7 +16,7 @@ import {
 import { Comparer } from './Comparer';
 
 /** Maximum number of commits returned per repository. */
-const MOST_COMMITS = 250;
+const MAX_COMMITS = 250;
 
 export interface ChangesAccess {
   access: PipelineAccess;
@@ -49,7 +49,7 @@ export async function freightChanges(
     each => each.stage === stage.name && each.origin === after.origin,
   );
   const before = snapshot.freight.find(({ id }) => id === current?.freight);
-  const stillRead = new Set<string>();
+  const stillLoading = new Set<string>();
   const changesOf = async (
     changed: ChangedArtifact,
   ): Promise<ArtifactChanges> => {
@@ -67,10 +67,10 @@ export async function freightChanges(
       repository: commits.to.repository,
       from: commits.from.commit,
       to: commits.to.commit,
-      limit: MOST_COMMITS,
+      limit: MAX_COMMITS,
     });
     if ('unfinished' in comparison) {
-      stillRead.add(commits.to.repository);
+      stillLoading.add(commits.to.repository);
     }
     return withCommits(versions, commits, comparison, forge);
   };
@@ -81,6 +81,6 @@ export async function freightChanges(
     ...(before && { from: before.id }),
     to: after.id,
     repositories,
-    ...(stillRead.size > 0 && { unfinished: true }),
+    ...(stillLoading.size > 0 && { unfinished: true }),
   };
 }

@@ -118,9 +118,9 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
 
 describeEachDatabase('freight discovery', databases => {
   it('starts with the newest artifact, then uses all new ones, and promotes the newest', async () => {
-    const { look, versions, promoted } = await setUp(databases);
-    await look({ images: { artifacts: [] } });
-    await look({
+    const { look: poll, versions, promoted } = await setUp(databases);
+    await poll({ images: { artifacts: [] } });
+    await poll({
       images: { artifacts: ['1.1.0', '1.2.0', '1.10.0'].map(t => image(t)) },
     });
     expect(await versions()).toEqual(['1.10.0', '1.2.0', '1.1.0']);
@@ -136,10 +136,10 @@ describeEachDatabase('freight discovery', databases => {
   });
 
   it('keeps the newer freight when an older build finishes later', async () => {
-    const { look, versions, promoted } = await setUp(databases);
+    const { look: poll, versions, promoted } = await setUp(databases);
     const newer = image('b', '2026-11-21T11:30:00Z');
-    await look({ images: { artifacts: [newer] } });
-    await look({
+    await poll({ images: { artifacts: [newer] } });
+    await poll({
       images: { artifacts: [image('a', '2026-11-21T11:00:00Z')] },
     });
     expect(await versions()).toEqual(['b', 'a']);
@@ -147,23 +147,26 @@ describeEachDatabase('freight discovery', databases => {
   });
 
   it('combines the versions of several subscriptions in creation order', async () => {
-    const { look, versions } = await setUp(databases, ['images', 'charts']);
+    const { look: poll, versions } = await setUp(databases, [
+      'images',
+      'charts',
+    ]);
     const at = (minute: number) => `2026-11-21T11:0${minute}:00Z`;
-    await look({
+    await poll({
       images: { artifacts: [image('1', at(0))] },
       charts: { artifacts: [chart('1', at(1))] },
     });
-    await look({
+    await poll({
       images: { artifacts: [image('2', at(2)), image('3', at(4))] },
       charts: { artifacts: [chart('2', at(3))] },
     });
     expect(await versions()).toEqual(['3 2', '2 2', '2 1', '1 1']);
     // A late older artifact does not become the newest.
-    await look({
+    await poll({
       images: { artifacts: [image('0', at(0)), image('3', at(4))] },
       charts: { artifacts: [] },
     });
-    await look({
+    await poll({
       images: { artifacts: [] },
       charts: { artifacts: [chart('3', at(5))] },
     });
@@ -171,23 +174,32 @@ describeEachDatabase('freight discovery', databases => {
   });
 
   it('records notes and limits a poll to 200 artifacts', async () => {
-    const { look, versions, told } = await setUp(databases);
-    await look({
+    const {
+      look: poll,
+      versions,
+      told: timelineNotes,
+    } = await setUp(databases);
+    await poll({
       images: { artifacts: [], notes: ['The tag v1 was moved.'] },
     });
-    expect(await told()).toEqual(['The tag v1 was moved.']);
+    expect(await timelineNotes()).toEqual(['The tag v1 was moved.']);
     const many = Array.from({ length: 203 }, (_, n) => image(`1.${n}.0`));
-    await look({ images: { artifacts: many } });
+    await poll({ images: { artifacts: many } });
     expect(await versions()).toHaveLength(200);
     expect((await versions()).at(-1)).toBe('1.3.0');
-    expect((await told())[0]).toBe(
+    expect((await timelineNotes())[0]).toBe(
       'Used the newest 200 artifacts and skipped 3 older ones.',
     );
   });
 
   it('masks credentials that a source or a history echoes', async () => {
-    const { context, look, notes, told } = await setUp(databases);
-    await look({ images: new Error(`Bad: ${SECRET}`) });
+    const {
+      context,
+      look: poll,
+      notes,
+      told: timelineNotes,
+    } = await setUp(databases);
+    await poll({ images: new Error(`Bad: ${SECRET}`) });
     expect(await notes()).toMatchObject([{ message: 'Bad: ***' }]);
 
     context.histories = [
@@ -200,29 +212,34 @@ describeEachDatabase('freight discovery', databases => {
       },
     ];
     const artifacts = [{ ...image('1.0.0'), builtFrom }];
-    await look({ images: { artifacts, message: SECRET, notes: [SECRET] } });
+    await poll({ images: { artifacts, message: SECRET, notes: [SECRET] } });
     expect(await notes()).toMatchObject([{ message: '***' }]);
-    expect((await told()).sort()).toEqual([
+    expect((await timelineNotes()).sort()).toEqual([
       '***',
       expect.stringContaining('lead time. ***'),
     ]);
   });
 
   it('times out a history or source that ignores its signal', async () => {
-    const { context, list, look, notes, told, versions } = await setUp(
-      databases,
-    );
+    const {
+      context,
+      list,
+      look: poll,
+      notes,
+      told: timelineNotes,
+      versions,
+    } = await setUp(databases);
     const never = jest.fn().mockReturnValue(new Promise(() => {}));
     context.timeoutMs = 10;
     context.histories = [{ held: never, describe: never }];
-    await look({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
+    await poll({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
     expect(await versions()).toHaveLength(1);
-    expect(await told()).toEqual([
+    expect(await timelineNotes()).toEqual([
       expect.stringContaining('Failed to read commit'),
     ]);
 
     list.discover = never;
-    await look({});
+    await poll({});
     expect(await notes()).toMatchObject([
       { failed: true, message: expect.stringContaining('discovery.timeout') },
     ]);
@@ -230,16 +247,16 @@ describeEachDatabase('freight discovery', databases => {
   });
 
   it('shows source messages and errors on the board', async () => {
-    const { look, notes } = await setUp(databases);
-    await look({ images: { artifacts: [], message: 'Found no tags.' } });
+    const { look: poll, notes } = await setUp(databases);
+    await poll({ images: { artifacts: [], message: 'Found no tags.' } });
     expect(await notes()).toEqual([
       { origin: 'app', message: 'Found no tags.', failed: false },
     ]);
-    await look({ images: new Error('No route to host.') });
+    await poll({ images: new Error('No route to host.') });
     expect(await notes()).toEqual([
       { origin: 'app', message: 'No route to host.', failed: true },
     ]);
-    await look({ images: { artifacts: [image('1.0.0')] } });
+    await poll({ images: { artifacts: [image('1.0.0')] } });
     expect(await notes()).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import {
 import {
   freightId,
   PipelineSnapshot,
-  withoutMarks,
+  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
@@ -17,7 +17,7 @@ import { PipelineAccess } from '../../engine/changePipeline';
 import { createAllFreight } from '../../engine/commands/freight/createFreight';
 import { Mask } from '../../execution/secrets/Mask';
 import { SubscriptionState } from '../../database/Store';
-import { inTime } from '../../lib/inTime';
+import { withTimeoutMessage } from '../../lib/timeout';
 import { masking } from '../watcher/masking';
 import { withSourceCommits } from '../probes/sourceCommits';
 
@@ -40,10 +40,10 @@ export interface DiscoveryContext {
  * Maximum number of artifacts per poll that become freight. The newest are
  * used.
  */
-const MAX_FOUND = 200;
+const MAX_NEW_ARTIFACTS = 200;
 
 /** The state of a subscription after a poll, and its new artifacts. */
-interface Look {
+interface PollResult {
   state: SubscriptionState;
   /** The newest artifact before the poll. */
   before?: Artifact;
@@ -67,7 +67,7 @@ export async function discoverOnce(
 ): Promise<boolean> {
   const { access } = context;
   const stored = await access.store.readSubscriptions(snapshot.pipelineId);
-  const looks: Look[] = [];
+  const results: PollResult[] = [];
   for (const [index, subscription] of origin.subscriptions.entries()) {
     const before: SubscriptionState = stored.find(
       s => s.origin === origin.name && s.index === index,
@@ -77,10 +77,12 @@ export async function discoverOnce(
       index,
       artifacts: [],
     };
-    looks.push(await look(context, snapshot, subscription, before));
+    results.push(
+      await pollSubscription(context, snapshot, subscription, before),
+    );
   }
   const { sets, unread } = await withSourceCommits(
-    origin.creation === 'Automatic' ? combine(looks) : [],
+    origin.creation === 'Automatic' ? combine(results) : [],
     {
       ...context,
       outbound: context.outboundFor(snapshot.entity, {
@@ -88,7 +90,7 @@ export async function discoverOnce(
       }),
     },
   );
-  const notes = [...looks.flatMap(each => each.notes), ...unread];
+  const notes = [...results.flatMap(each => each.notes), ...unread];
   if (sets.length > 0 || notes.length > 0) {
     const ref = `origin:${origin.name}`;
     await createAllFreight(
@@ -101,10 +103,10 @@ export async function discoverOnce(
   }
   // Saved after the freight, so that the artifacts are rediscovered after a
   // crash.
-  for (const { state } of looks) {
+  for (const { state } of results) {
     await access.store.saveSubscription(state);
   }
-  return looks.every(({ state }) => state.error === undefined);
+  return results.every(({ state }) => state.error === undefined);
 }
 
 /**
@@ -112,15 +114,18 @@ export async function discoverOnce(
  * subscription. Artifacts of different subscriptions are ordered by creation
  * time, if known.
  */
-function combine(looks: Look[]): Artifact[][] {
-  const newest = looks.map(({ before }) => before);
-  return looks
+function combine(results: PollResult[]): Artifact[][] {
+  const newest = results.map(({ before }) => before);
+  return results
     .flatMap(({ fresh }, index) => {
-      let madeAt = 0;
+      let createdAt = 0;
       return fresh.map(artifact => {
         // Preserve the order within a subscription.
-        madeAt = Math.max(madeAt, Date.parse(artifact.createdAt ?? '') || 0);
-        return { index, artifact, madeAt };
+        createdAt = Math.max(
+          createdAt,
+          Date.parse(artifact.createdAt ?? '') || 0,
+        );
+        return { index, artifact, madeAt: createdAt };
       });
     })
     .sort((a, b) => a.madeAt - b.madeAt)
@@ -130,15 +135,15 @@ function combine(looks: Look[]): Artifact[][] {
     });
 }
 
-async function look(
+async function pollSubscription(
   context: DiscoveryContext,
   snapshot: DiscoveringPipeline,
   subscription: Origin['subscriptions'][number],
   before: SubscriptionState,
-): Promise<Look> {
+): Promise<PollResult> {
   const checkedAt = context.access.now().toISOString();
   const known = knownArtifacts(before);
-  const failed = (error: string): Look => ({
+  const failed = (error: string): PollResult => ({
     state: { ...before, checkedAt, error },
     before: known[0],
     fresh: [],
@@ -151,12 +156,12 @@ async function look(
     );
   }
   const { timeoutMs } = context;
-  const late = `Discovery timed out after ${
+  const timeoutMessage = `Discovery timed out after ${
     timeoutMs / 1000
   } s. To allow more time, ask an administrator to raise promotions.discovery.timeout.`;
   const mask = new Mask([]);
   try {
-    const found = await inTime(timeoutMs, late, signal =>
+    const found = await withTimeoutMessage(timeoutMs, timeoutMessage, signal =>
       source.discover({
         config: subscription.config,
         cursor: before.cursor,
@@ -189,7 +194,7 @@ async function look(
       isFirst || !artifacts.some(isNew)
         ? newest.filter(isNew)
         : [...artifacts.slice(0, -1).filter(isNew), ...newest];
-    const left = Math.max(0, fresh.length - MAX_FOUND);
+    const skipped = Math.max(0, fresh.length - MAX_NEW_ARTIFACTS);
     return {
       state: {
         ...before,
@@ -197,20 +202,20 @@ async function look(
         artifacts: artifacts.length > 0 ? [...artifacts].reverse() : known,
         checkedAt,
         error: undefined,
-        message: message && withoutMarks(message),
+        message: message && withoutBackticks(message),
       },
       before: known[0],
-      fresh: fresh.slice(left),
+      fresh: fresh.slice(skipped),
       notes:
-        left > 0
+        skipped > 0
           ? [
               ...notes,
-              `Used the newest ${MAX_FOUND} artifacts and skipped ${left} older ones.`,
+              `Used the newest ${MAX_NEW_ARTIFACTS} artifacts and skipped ${skipped} older ones.`,
             ]
           : notes,
     };
   } catch (error) {
-    const message = withoutMarks(mask.error(error).message);
+    const message = withoutBackticks(mask.error(error).message);
     if (message !== before.error) {
       context.logger.warn(
         `Freight discovery failed for origin ${before.origin} of ${snapshot.entityRef}: ${message}`,

@@ -4,10 +4,10 @@ import { EventParams, EventsService } from '@backstage/plugin-events-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
 import { EventReceiver } from './EventReceiver';
-import { EventTopic, EventSenders, KnownSender } from './Sender';
+import { EventTopic, EventSenders, ConfiguredSender } from './Sender';
 
 /** Maximum number of attempts for an event that fails temporarily. */
-const MAX_TRIES = 5;
+const MAX_ATTEMPTS = 5;
 const RETRY_MS = 1000;
 
 export interface DeploymentTopicsOptions {
@@ -46,14 +46,19 @@ async function onEvent(
   { topic, eventPayload }: EventParams,
 ): Promise<void> {
   const { topics, senders, logger } = options;
-  const heard = topics.find(one => one.topic === topic);
-  const sender = heard && senders.get(heard.sender);
+  const topicConfig = topics.find(one => one.topic === topic);
+  const sender = topicConfig && senders.get(topicConfig.sender);
   if (!sender) {
     return;
   }
   const body = Buffer.from(JSON.stringify(eventPayload) ?? '');
   try {
-    const { message } = await receive(options, sender, body, heard.format);
+    const { message } = await receive(
+      options,
+      sender,
+      body,
+      topicConfig.format,
+    );
     logger.debug(`Deployment event on topic ${topic}: ${message}`);
   } catch (error) {
     logger.warn(
@@ -67,7 +72,7 @@ async function onEvent(
 
 async function receive(
   { receiver, retryMs = RETRY_MS }: DeploymentTopicsOptions,
-  sender: KnownSender,
+  sender: ConfiguredSender,
   body: Buffer,
   format: EventTopic['format'],
 ) {
@@ -80,7 +85,10 @@ async function receive(
       }
       return await receiver.receive(sender, body, format);
     } catch (error) {
-      if (attempt >= MAX_TRIES || !(error instanceof ServiceUnavailableError)) {
+      if (
+        attempt >= MAX_ATTEMPTS ||
+        !(error instanceof ServiceUnavailableError)
+      ) {
         throw error;
       }
       await sleep(retryMs * attempt);

@@ -13,12 +13,12 @@ import { EventOutcome, EventSender } from '../../engine/callers';
 import { Engine } from '../../engine/createEngine';
 import { audited } from '../../lib/audit';
 import { canonicalRef } from '../../lib/entityRef';
-import { refuseHostileJson } from '../../lib/http/hostileJson';
+import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
 import type { RevisionMatcher } from '../probes/RevisionMatcher';
 import { EventRefusedError } from './errors';
-import { CheckedReading, ReadEvent, readFormat, SentEvent } from './formats';
+import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../webhooks/RateLimit';
-import { EventFormat, KnownSender } from './Sender';
+import { EventFormat, ConfiguredSender } from './Sender';
 
 /** Limits on the rate, age and size of events. */
 export interface EventLimits {
@@ -59,14 +59,14 @@ export interface EventReceiverOptions {
  */
 export class EventReceiver {
   readonly #limits: EventLimits;
-  readonly #ofSender: RateLimit;
-  readonly #ofAll: RateLimit;
+  readonly #senderLimit: RateLimit;
+  readonly #totalLimit: RateLimit;
 
   constructor(private readonly options: EventReceiverOptions) {
     this.#limits = { ...DEFAULT_EVENT_LIMITS, ...options.limits };
     const { now } = options;
-    this.#ofSender = new RateLimit({ ...this.#limits.perSender, now });
-    this.#ofAll = new RateLimit({ ...this.#limits.total, now });
+    this.#senderLimit = new RateLimit({ ...this.#limits.perSender, now });
+    this.#totalLimit = new RateLimit({ ...this.#limits.total, now });
   }
 
   /** Maximum size of a body. */
@@ -84,8 +84,9 @@ export class EventReceiver {
    *
    * @returns seconds to wait before retrying, or 0 if the event is admitted
    */
-  admit(sender: KnownSender): number {
-    const wait = this.#ofSender.take(sender.name) || this.#ofAll.take('');
+  admit(sender: ConfiguredSender): number {
+    const wait =
+      this.#senderLimit.take(sender.name) || this.#totalLimit.take('');
     if (wait > 0) {
       this.refused();
     }
@@ -113,7 +114,7 @@ export class EventReceiver {
    * @throws ServiceUnavailableError if the sender should retry
    */
   async receive(
-    sender: KnownSender,
+    sender: ConfiguredSender,
     body: Buffer,
     format: EventFormat = sender.format,
   ): Promise<EventOutcome> {
@@ -125,7 +126,7 @@ export class EventReceiver {
       this.#assertRecent(sent);
       const event = 'event' in read && (await this.resolve(sender, read));
       return event
-        ? this.#take(sender, event)
+        ? this.#accept(sender, event)
         : { status: 202, message: 'No reported revision matches a promotion.' };
     });
   }
@@ -154,13 +155,13 @@ export class EventReceiver {
    * rules apply, except that the timestamp is our own and is not checked.
    */
   async observe(sender: EventSender, event: SentEvent): Promise<EventOutcome> {
-    return this.#audited(sender, { event }, () => this.#take(sender, event));
+    return this.#audited(sender, { event }, () => this.#accept(sender, event));
   }
 
   async #audited(
     sender: EventSender,
     read: { event: SentEvent } | { error: unknown },
-    take: (event: SentEvent) => Promise<EventOutcome>,
+    accept: (event: SentEvent) => Promise<EventOutcome>,
   ): Promise<EventOutcome> {
     return audited(
       this.options.auditor,
@@ -168,13 +169,13 @@ export class EventReceiver {
         eventId: 'receive-deployment-event',
         severityLevel: 'low',
         // The request is omitted: its headers are not Backstage credentials.
-        meta: { sender: sender.name, ...aboutOf(read) },
+        meta: { sender: sender.name, ...auditMetaOf(read) },
       },
       async () => {
         if ('error' in read) {
           throw read.error;
         }
-        return take(read.event);
+        return accept(read.event);
       },
     ).catch(error => {
       this.refused();
@@ -183,10 +184,10 @@ export class EventReceiver {
   }
 
   #read(
-    sender: KnownSender,
+    sender: ConfiguredSender,
     body: Buffer,
     format: EventFormat,
-  ): CheckedReading | { error: unknown } {
+  ): ValidatedBody | { error: unknown } {
     try {
       if (body.length > this.bodyBytes) {
         throw new EventRefusedError('The event is too large.', 413);
@@ -209,7 +210,7 @@ export class EventReceiver {
     }
   }
 
-  async #take(sender: EventSender, sent: SentEvent): Promise<EventOutcome> {
+  async #accept(sender: EventSender, sent: SentEvent): Promise<EventOutcome> {
     const { engine } = this.options;
     const { entityRef } = sent;
     const outcome = await engine.acceptEvent(
@@ -237,7 +238,7 @@ export class EventReceiver {
 function parseJson(body: Buffer): unknown {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(body);
-    return JSON.parse(text, refuseHostileJson);
+    return JSON.parse(text, rejectUnsafeJson);
   } catch (error) {
     throw error instanceof InputError
       ? error
@@ -245,7 +246,7 @@ function parseJson(body: Buffer): unknown {
   }
 }
 
-function aboutOf(
+function auditMetaOf(
   read: { event: SentEvent } | { error: unknown },
 ): Record<string, string> {
   if ('error' in read) {

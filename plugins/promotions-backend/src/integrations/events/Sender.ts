@@ -26,7 +26,7 @@ export interface EventMapping {
 /**
  * Settings for polling a sender's controller. Durations are in milliseconds.
  */
-export interface AskConfig {
+export interface PollConfig {
   url: string;
   /** Sent as `Authorization: Bearer …`. */
   token?: string;
@@ -43,7 +43,7 @@ export interface AskConfig {
 }
 
 /** A configured sender of deployment events. */
-export interface KnownSender extends EventSender {
+export interface ConfiguredSender extends EventSender {
   /** Two during rotation. Empty if the sender makes no HTTP requests. */
   secrets: string[];
   /** `hmac` signs the body; `token` sends the secret itself. */
@@ -51,12 +51,12 @@ export interface KnownSender extends EventSender {
   format: EventFormat;
   mappings: EventMapping[];
   /** Set if the sender's controller is also polled. */
-  ask?: AskConfig;
+  ask?: PollConfig;
 }
 
 /** Looks up senders by name. */
 export interface EventSenders {
-  get(name: string): KnownSender | undefined;
+  get(name: string): ConfiguredSender | undefined;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
-import { EventSenders, KnownSender } from './Sender';
+import { EventSenders, ConfiguredSender } from './Sender';
 
 export interface SenderConfig
   extends Pick<
-    KnownSender,
+    ConfiguredSender,
     'name' | 'secrets' | 'auth' | 'format' | 'mappings' | 'ask'
   > {
   entities: EntityFilter;
@@ -11,11 +11,11 @@ export interface SenderConfig
 
 export function configuredSenders(
   senders: SenderConfig[],
-): EventSenders & ReadonlyMap<string, KnownSender> {
+): EventSenders & ReadonlyMap<string, ConfiguredSender> {
   return new Map(
-    senders.map(({ entities, ...sender }): [string, KnownSender] => [
+    senders.map(({ entities, ...sender }): [string, ConfiguredSender] => [
       sender.name,
-      { ...sender, maySpeakFor: entities },
+      { ...sender, mayReportFor: entities },
     ]),
   );
 }

@@ -6,7 +6,7 @@ import { ReportOptions, ReportRound } from './ReportRound';
 import { reportsOf } from './reportsOf';
 
 /** Number of stages that one replica reports concurrently. */
-const LANES = 4;
+const CONCURRENCY = 4;
 /** Interval for polling for retries and for work left by other replicas. */
 const POLL_MS = 5_000;
 
@@ -15,7 +15,7 @@ const POLL_MS = 5_000;
  * due, so a promotion never waits for a forge.
  */
 export class DeploymentReporter {
-  readonly #scheduler = new KeyedScheduler(LANES);
+  readonly #scheduler = new KeyedScheduler(CONCURRENCY);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: ReportOptions) {}
@@ -28,8 +28,8 @@ export class DeploymentReporter {
   }
 
   start() {
-    for (let lane = 0; lane < LANES; lane++) {
-      this.#scheduler.set(`lane/${lane}`, async () => ({
+    for (let worker = 0; worker < CONCURRENCY; worker++) {
+      this.#scheduler.set(`lane/${worker}`, async () => ({
         nextInMs: (await this.reportNext()) ? 0 : POLL_MS,
       }));
     }
@@ -51,20 +51,20 @@ export class DeploymentReporter {
     const { store, logger } = this.options;
     const { signal } = this.#stopped;
     try {
-      const held = await store.claim();
-      if (held) {
-        const { snapshot, reports } = await store.read(held);
+      const lease = await store.claim();
+      if (lease) {
+        const { snapshot, reports } = await store.read(lease);
         const end = snapshot
           ? await new ReportRound(
               { ...this.options, signal },
-              held,
+              lease,
               snapshot,
               reports,
             ).run()
           : { failed: false, pauseMs: 0, finished: [] };
-        await store.release(held, end);
+        await store.release(lease, end);
       }
-      return held !== undefined;
+      return lease !== undefined;
     } catch (error) {
       logger.warn(
         'Failed to report deployments to a forge; will retry',

@@ -14,25 +14,30 @@ import {
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionLink } from '../notifications/links';
-import { within } from '../../lib/inTime';
+import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
 import {
-  HeldStage,
-  HOLD_MS,
+  LeasedStage,
+  REPORT_LEASE_MS,
   Report,
   ReportStore,
-  RoundEnd,
+  RoundResult,
 } from '../../database/forges/ReportStore';
 import { LeaseLostError, WatchedSnapshot } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
-import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
+import {
+  currentOf,
+  SUCCESS,
+  DesiredState,
+  desiredStateOf,
+} from './desiredState';
 
 const BACKOFF = { initialMs: 2_000, maxMs: 5 * 60_000 };
 /** Delay after a terminal error, since the credentials may be renewed. */
 const REFUSED_RETRY_MS = 15 * 60_000;
 const GIVE_UP_MS = 7 * 24 * 60 * 60_000;
 /** Expires well before another replica can take over the lease. */
-const CALL_MS = HOLD_MS / 2;
+const CALL_TIMEOUT_MS = REPORT_LEASE_MS / 2;
 
 export interface ReportOptions {
   store: ReportStore;
@@ -48,38 +53,38 @@ export interface ReportOptions {
  * promotions. The oldest goes first, because forges treat the newest as active.
  */
 export class ReportRound {
-  readonly #end: RoundEnd = { failed: false, pauseMs: 0, finished: [] };
+  readonly #end: RoundResult = { failed: false, pauseMs: 0, finished: [] };
   /** Repositories that failed with a transient error. */
-  readonly #away = new Set<string>();
+  readonly #unavailable = new Set<string>();
 
   constructor(
     private readonly options: ReportOptions & { signal: AbortSignal },
-    private readonly held: HeldStage,
+    private readonly lease: LeasedStage,
     private readonly snapshot: WatchedSnapshot,
     private readonly reports: Report[],
   ) {}
 
-  async run(): Promise<RoundEnd> {
+  async run(): Promise<RoundResult> {
     const current = currentOf(
       this.reports,
       this.snapshot.current
-        .filter(({ stage }) => stage === this.held.stage)
+        .filter(({ stage }) => stage === this.lease.stage)
         .map(({ freight }) => freight),
     );
     for (const report of this.reports) {
-      const wanted = this.#isDropped(report)
+      const desired = this.#isDropped(report)
         ? undefined
-        : wantedOf(report, current.has(report));
+        : desiredStateOf(report, current.has(report));
       if (
-        wanted &&
-        wanted.state !== report.progress.told &&
-        !this.#away.has(placeOf(report))
+        desired &&
+        desired.state !== report.progress.told &&
+        !this.#unavailable.has(repositoryKeyOf(report))
       ) {
-        await this.#tell(report, wanted).catch(error =>
+        await this.#sync(report, desired).catch(error =>
           this.#failed(report, error),
         );
       }
-      if (!wanted || (wanted.state !== 'running' && !current.has(report))) {
+      if (!desired || (desired.state !== 'running' && !current.has(report))) {
         this.#end.finished.push(report.subject.deployment.key);
       }
     }
@@ -92,7 +97,11 @@ export class ReportRound {
       !progress.id &&
       this.reports
         .slice(this.reports.indexOf(report) + 1)
-        .some(later => later.progress.id && placeOf(later) === placeOf(report));
+        .some(
+          later =>
+            later.progress.id &&
+            repositoryKeyOf(later) === repositoryKeyOf(report),
+        );
     return (
       progress.givenUp ||
       isOvertaken ||
@@ -104,7 +113,7 @@ export class ReportRound {
     );
   }
 
-  async #tell(report: Report, wanted: Wanted): Promise<void> {
+  async #sync(report: Report, desired: DesiredState): Promise<void> {
     const { subject, progress } = report;
     const forge = this.options.forges.find(one =>
       one.handles(subject.repository),
@@ -116,9 +125,9 @@ export class ReportRound {
     }
     // Report the success first if the forge missed it while unavailable.
     const states =
-      wanted.state === 'inactive' && progress.told !== 'success'
-        ? [SUCCESS, wanted]
-        : [wanted];
+      desired.state === 'inactive' && progress.told !== 'success'
+        ? [SUCCESS, desired]
+        : [desired];
     for (const state of states) {
       const deployment = this.#deploymentOf(report, state);
       if (!progress.id && progress.attempted) {
@@ -129,7 +138,8 @@ export class ReportRound {
           id =>
             !this.reports.some(
               other =>
-                other.progress.id === id && placeOf(other) === placeOf(report),
+                other.progress.id === id &&
+                repositoryKeyOf(other) === repositoryKeyOf(report),
             ),
         );
       }
@@ -150,7 +160,7 @@ export class ReportRound {
         }
       : undefined;
     delete progress.failingSince;
-    await this.options.store.save(this.held, report, note);
+    await this.options.store.save(this.lease, report, note);
   }
 
   /**
@@ -158,23 +168,23 @@ export class ReportRound {
    */
   async #call<T>(
     report: Report,
-    ask: (call: ForgeCall) => Promise<T>,
+    request: (call: ForgeCall) => Promise<T>,
   ): Promise<T> {
     const { store, outbounds } = this.options;
     const { repository: url, stageEnvironment } = report.subject;
     this.options.signal.throwIfAborted();
-    await store.save(this.held, report);
+    await store.save(this.lease, report);
     const outbound = outbounds.outboundFor(this.snapshot.entity, {
       for: {
         pipeline: stagesOf(this.snapshot).pipeline,
         belongsTo: async () => new Set([stageEnvironment]),
       },
     });
-    const over = new AbortController();
-    const signal = AbortSignal.any([this.options.signal, over.signal]);
-    return within(CALL_MS, async () =>
-      ask({ repository: await outbound.repository(url), outbound, signal }),
-    ).finally(() => over.abort());
+    const controller = new AbortController();
+    const signal = AbortSignal.any([this.options.signal, controller.signal]);
+    return withTimeout(CALL_TIMEOUT_MS, async () =>
+      request({ repository: await outbound.repository(url), outbound, signal }),
+    ).finally(() => controller.abort());
   }
 
   async #failed(report: Report, error: unknown): Promise<void> {
@@ -187,15 +197,15 @@ export class ReportRound {
     // A terminal error, such as an unknown commit, does not block later
     // reports.
     if (!isTerminal(error)) {
-      this.#away.add(placeOf(report));
+      this.#unavailable.add(repositoryKeyOf(report));
       end.pauseMs = Math.max(
         end.pauseMs,
         error instanceof ForgeBusyError
           ? error.retryAfterMs
-          : backoffDelay(this.held.failures, BACKOFF),
+          : backoffDelay(this.lease.failures, BACKOFF),
       );
     }
-    end.againInMs = this.#away.size > 0 ? end.pauseMs : REFUSED_RETRY_MS;
+    end.retryInMs = this.#unavailable.size > 0 ? end.pauseMs : REFUSED_RETRY_MS;
     if (signal.aborted) {
       return;
     }
@@ -208,8 +218,8 @@ export class ReportRound {
       const message = `${nameOf(report)} could not be reported${
         isFirst ? '; will retry' : ' for a week; giving up'
       }. ${messageOf(error).replaceAll('\0', '').slice(0, 1_000)}`;
-      logger.warn(`Pipeline ${this.held.pipelineId}: ${message}`);
-      await store.save(this.held, report, {
+      logger.warn(`Pipeline ${this.lease.pipelineId}: ${message}`);
+      await store.save(this.lease, report, {
         kind: 'forge.unreported',
         message,
       });
@@ -218,7 +228,7 @@ export class ReportRound {
 
   #deploymentOf(
     { subject }: Report,
-    { state, words }: Wanted,
+    { state, suffix: words }: DesiredState,
   ): ForgeDeployment {
     const version = escapeForgeText(subject.version, 'plain');
     return {
@@ -232,7 +242,7 @@ export class ReportRound {
   }
 }
 
-function placeOf({ subject }: Report): string {
+function repositoryKeyOf({ subject }: Report): string {
   return repositoryKey(subject.repository);
 }
 

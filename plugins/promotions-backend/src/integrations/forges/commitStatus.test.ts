@@ -1,6 +1,6 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { commitStatusSource, isAbout } from './commitStatus';
+import { commitStatusSource, concernsCommit } from './commitStatus';
 
 const GOOD = 'https://forge.test/acme/good';
 const BAD = 'https://forge.test/acme/bad';
@@ -79,10 +79,10 @@ describe('commit-status', () => {
 
   it('is invalidated only by statuses of its own commit', async () => {
     const { response } = await probe({}, ['https://forge.test/Acme/Good.git']);
-    expect(isAbout(response, 'forge.test/acme/good', commit)).toBe(true);
-    expect(isAbout(response, 'forge.test/acme/good', 'b'.repeat(40))).toBe(
-      false,
-    );
-    expect(isAbout(response, 'forge.test/acme/bad', commit)).toBe(false);
+    expect(concernsCommit(response, 'forge.test/acme/good', commit)).toBe(true);
+    expect(
+      concernsCommit(response, 'forge.test/acme/good', 'b'.repeat(40)),
+    ).toBe(false);
+    expect(concernsCommit(response, 'forge.test/acme/bad', commit)).toBe(false);
   });
 });

@@ -53,10 +53,10 @@ const schema = z
 
 type Context = SourceContext<z.infer<typeof schema>>;
 
-const askedSchema = z.object({ repository: z.string(), ref: z.string() });
-const responseSchema = z.object({ asked: z.array(askedSchema) });
+const querySchema = z.object({ repository: z.string(), ref: z.string() });
+const responseSchema = z.object({ asked: z.array(querySchema) });
 
-type Asked = z.infer<typeof askedSchema>;
+type StatusQuery = z.infer<typeof querySchema>;
 
 /** `commit-status`: whether the checks and pipelines of a commit have passed. */
 export function commitStatusSource(
@@ -70,9 +70,9 @@ export function commitStatusSource(
       repositories: repository ? [repository] : [],
     }),
     probe: async context => {
-      const asked = askedBy(context);
+      const asked = queriesOf(context);
       const reports = await Promise.all(
-        asked.map(one => ask(forges, context, one)),
+        asked.map(one => fetchVerdict(forges, context, one)),
       );
       const worst =
         reports.find(({ status }) => status === 'False') ??
@@ -103,7 +103,7 @@ export function commitStatusSource(
 /**
  * Whether a new status of the commit may invalidate a response of this source.
  */
-export function isAbout(
+export function concernsCommit(
   response: unknown,
   key: string,
   commit: string,
@@ -118,7 +118,7 @@ export function isAbout(
 /**
  * Whether a gate queries this source for a version that includes the commit.
  */
-export function asksAbout(
+export function queriesCommit(
   { check, freight }: CheckQuestion,
   commit: string,
 ): boolean {
@@ -128,7 +128,10 @@ export function asksAbout(
   );
 }
 
-function askedBy({ config: { repository, ref }, candidate }: Context): Asked[] {
+function queriesOf({
+  config: { repository, ref },
+  candidate,
+}: Context): StatusQuery[] {
   if (repository && ref) {
     return [{ repository, ref }];
   }
@@ -149,10 +152,10 @@ function askedBy({ config: { repository, ref }, candidate }: Context): Asked[] {
     }));
 }
 
-async function ask(
+async function fetchVerdict(
   forges: readonly ForgeProvider[],
   { outbound, signal, config }: Context,
-  { repository: url, ref }: Asked,
+  { repository: url, ref }: StatusQuery,
 ): Promise<ConditionReport> {
   const repository = await outbound.repository(url);
   const forge = forges.find(one => one.handles(repository.url));

@@ -1,4 +1,4 @@
-import { listed } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitStatus,
   CommitStatuses,
@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 
 /** Maximum number of checks named in a message. */
-const NAMED = 5;
+const MAX_NAMED_CHECKS = 5;
 
 const PENDING = { status: 'Unknown', reason: 'Pending', pending: true };
 
@@ -21,53 +21,62 @@ export function verdictOf(
   const counted = statuses.filter(({ name }) =>
     required ? required.includes(name) : !ignore.includes(name),
   );
-  const those = (state: CommitStatus['state']) =>
+  const withState = (state: CommitStatus['state']) =>
     counted.filter(one => one.state === state);
   const missing = (required ?? [])
     .filter(name => !counted.some(one => one.name === name))
     .map(name => ({ name }));
-  const passed = those('passed');
+  const passed = withState('passed');
   // A job may be skipped for one trigger, and run for another.
   const skipped = counted.filter(({ name }) =>
     counted.every(one => one.name !== name || one.state === 'skipped'),
   );
-  if (those('failed').length > 0) {
+  if (withState('failed').length > 0) {
     return {
       status: 'False',
       reason: 'Failed',
-      ...naming(those('failed'), 'failed'),
+      ...describeChecks(withState('failed'), 'failed'),
     };
   }
   if (required && skipped.length > 0) {
     return {
       status: 'False',
       reason: 'Skipped',
-      ...naming(skipped, 'ended without passing'),
+      ...describeChecks(skipped, 'ended without passing'),
     };
   }
   if (incomplete && (!required || missing.length > 0)) {
     return { status: 'Unknown', reason: 'Incomplete', message: incomplete };
   }
-  if (those('pending').length > 0) {
-    return { ...PENDING, ...naming(those('pending'), 'did not finish yet') };
+  if (withState('pending').length > 0) {
+    return {
+      ...PENDING,
+      ...describeChecks(withState('pending'), 'did not finish yet'),
+    };
   }
   if (missing.length > 0) {
-    return { ...PENDING, ...naming(missing, 'did not start yet') };
+    return { ...PENDING, ...describeChecks(missing, 'did not start yet') };
   }
   return passed.length > 0
-    ? { status: 'True', reason: 'Passed', ...naming(passed, 'passed') }
+    ? { status: 'True', reason: 'Passed', ...describeChecks(passed, 'passed') }
     : { ...PENDING, message: 'no check has run yet.' };
 }
 
-function naming(
-  about: Array<Pick<CommitStatus, 'name' | 'url'>>,
-  what: string,
+function describeChecks(
+  checks: Array<Pick<CommitStatus, 'name' | 'url'>>,
+  outcome: string,
 ): Pick<ConditionReport, 'message' | 'url'> {
-  const names = [...new Set(about.map(({ name }) => name))];
-  const more = names.length > NAMED ? [`${names.length - NAMED} more`] : [];
+  const names = [...new Set(checks.map(({ name }) => name))];
+  const more =
+    names.length > MAX_NAMED_CHECKS
+      ? [`${names.length - MAX_NAMED_CHECKS} more`]
+      : [];
   return {
-    message: `${listed([...names.slice(0, NAMED), ...more])} ${what}.`,
+    message: `${formatList([
+      ...names.slice(0, MAX_NAMED_CHECKS),
+      ...more,
+    ])} ${outcome}.`,
     // The link comes from the reporter of the status and is untrusted.
-    url: about.find(({ url }) => /^https?:\/\//.test(url ?? ''))?.url,
+    url: checks.find(({ url }) => /^https?:\/\//.test(url ?? ''))?.url,
   };
 }

@@ -2,7 +2,7 @@ import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { NotificationKind } from './kinds';
 
 /** The entity and environment that a message concerns. */
-export interface Place {
+export interface MessageContext {
   entity: Record<string, unknown>;
   environment?: string;
   /** Former names of the environment. */
@@ -15,7 +15,7 @@ export interface Audience {
   id: string;
   kinds: readonly NotificationKind[];
   /** Filters messages by entity and environment. Defaults to all. */
-  follows?(place: Place): boolean;
+  follows?(context: MessageContext): boolean;
   /** @throws if the delivery should be retried */
   send(message: NotificationSendOptions): Promise<void>;
 }

@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
-import { Answer, TestServer } from '@promotions/testkit/net';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { readConfig } from '../../service/config/readConfig';
 import { ChatChannel } from './ChatChannel';
 
@@ -14,7 +14,10 @@ afterEach(async () => {
   server = undefined;
 });
 
-async function chatThatAnswers(answer: Answer | undefined, timeoutMs = 30_000) {
+async function chatResponding(
+  answer: TestResponse | undefined,
+  timeoutMs = 30_000,
+) {
   server = await TestServer.start(() => answer);
   const logger = mockServices.logger.mock();
   const channel = new ChatChannel(read(`${server.url}/s3cret`), {
@@ -27,29 +30,29 @@ async function chatThatAnswers(answer: Answer | undefined, timeoutMs = 30_000) {
       recipients: { type: 'broadcast' },
       payload: { title: 'Hello', link: '/' },
     });
-  return { send, logger, asked: server.asked };
+  return { send, logger, asked: server.recorded };
 }
 
 describe('ChatChannel', () => {
-  it.each<[string, Answer]>([
+  it.each<[string, TestResponse]>([
     ['410 channel_is_archived', { status: 410, body: 'channel_is_archived' }],
     ['404', { status: 404, body: '<p>Cannot POST /s3cret</p>' }],
     ['302', { status: 302, headers: { location: '/login' } }],
   ])(
     'does not retry after %s, and does not log the URL',
-    async (said, answer) => {
-      const { send, logger } = await chatThatAnswers(answer);
+    async (detail, answer) => {
+      const { send, logger } = await chatResponding(answer);
       await send();
       expect(logger.error.mock.calls).toEqual([
         [
-          `The chat ops returned ${said}. The message was dropped. Check its url in promotions.chat.`,
+          `The chat ops returned ${detail}. The message was dropped. Check its url in promotions.chat.`,
         ],
       ]);
     },
   );
 
   it('pauses for the duration of Retry-After', async () => {
-    const { send, asked } = await chatThatAnswers({
+    const { send, asked } = await chatResponding({
       status: 429,
       headers: { 'retry-after': '600' },
     });
@@ -59,7 +62,7 @@ describe('ChatChannel', () => {
   });
 
   it('pauses after a timeout', async () => {
-    const { send } = await chatThatAnswers(undefined, 50);
+    const { send } = await chatResponding(undefined, 50);
     await expect(send()).rejects.toThrow('did not respond');
     await expect(send()).rejects.toThrow('is busy');
   });

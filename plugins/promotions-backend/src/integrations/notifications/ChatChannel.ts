@@ -3,8 +3,8 @@ import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shorten } from '../../lib/messageOf';
 import { NotificationKind } from './kinds';
-import { asChatText } from './asText';
-import { Audience, Place } from './Audience';
+import { asChatText } from './escape';
+import { Audience, MessageContext } from './Audience';
 
 export interface ChatChannelConfig {
   name: string;
@@ -18,8 +18,8 @@ export interface ChatChannelConfig {
  * Pause after a failed request, so that an unresponsive chat does not delay
  * other messages.
  */
-const SILENT_PAUSE_MS = 30_000;
-const LONGEST_PAUSE_MS = 3_600_000;
+const UNREACHABLE_PAUSE_MS = 30_000;
+const MAX_PAUSE_MS = 3_600_000;
 
 /** A Slack-compatible incoming webhook. Its URL is a secret. */
 export class ChatChannel implements Audience {
@@ -39,7 +39,11 @@ export class ChatChannel implements Audience {
     this.kinds = config.kinds;
   }
 
-  follows({ entity, environment = '', formerNames = [] }: Place): boolean {
+  follows({
+    entity,
+    environment = '',
+    formerNames = [],
+  }: MessageContext): boolean {
     const { entities, environments } = this.config;
     return (
       entities(entity) &&
@@ -63,13 +67,13 @@ export class ChatChannel implements Audience {
     // Slack responds with an error code. Other servers' error pages may echo
     // the secret URL.
     const code = /^[a-z_]{1,60}$/.test(body) ? ` ${body}` : '';
-    const answer = `The ${this.id} returned ${status}${code}.`;
+    const message = `The ${this.id} returned ${status}${code}.`;
     if (status === 408 || status === 429 || status >= 500) {
       this.#pause(1000 * Number(headers.get('retry-after')) || 0);
-      throw new Error(answer);
+      throw new Error(message);
     }
     this.options.logger.error(
-      `${answer} The message was dropped. Check its url in promotions.chat.`,
+      `${message} The message was dropped. Check its url in promotions.chat.`,
     );
   }
 
@@ -94,7 +98,7 @@ export class ChatChannel implements Audience {
         signal: AbortSignal.timeout(this.options.timeoutMs),
       });
     } catch (error) {
-      this.#pause(SILENT_PAUSE_MS);
+      this.#pause(UNREACHABLE_PAUSE_MS);
       const { name, cause } = error as Error & { cause?: { code?: string } };
       throw new Error(
         `The ${this.id} did not respond: ${cause?.code ?? name}.`,
@@ -105,7 +109,7 @@ export class ChatChannel implements Audience {
   #pause(ms: number) {
     this.#pausedUntil = Math.max(
       this.#pausedUntil,
-      performance.now() + Math.min(ms, LONGEST_PAUSE_MS),
+      performance.now() + Math.min(ms, MAX_PAUSE_MS),
     );
   }
 }

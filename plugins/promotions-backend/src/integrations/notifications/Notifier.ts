@@ -3,15 +3,18 @@ import {
   PipelineName,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
-import { AskedApproval } from '../../engine/approvals/askedApproval';
+import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
-import { Audience, Place } from './Audience';
+import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
 
 export interface NotifierOptions {
   audiences: Audience[];
-  placeOf(pipelineId: string, stage?: string): Promise<Place | undefined>;
+  placeOf(
+    pipelineId: string,
+    stage?: string,
+  ): Promise<MessageContext | undefined>;
   store: Pick<
     Store,
     'getPipeline' | 'getPromotion' | 'getFreight' | 'readFollowed'
@@ -20,7 +23,7 @@ export interface NotifierOptions {
     pipelineId: string,
     stage: string,
     freight: string,
-  ) => Promise<AskedApproval | undefined>;
+  ) => Promise<PendingApproval | undefined>;
 }
 
 /** Kinds that need the promotion to determine their recipients or freight. */
@@ -59,20 +62,20 @@ export class Notifier {
       kind,
       entry,
       pipeline,
-      ...(await this.#about(pipeline, kind, entry)),
+      ...(await this.#loadSubject(pipeline, kind, entry)),
     });
     if (!message) {
       return;
     }
-    const left = audiences.filter(
+    const remaining = audiences.filter(
       ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
     );
-    const place =
-      left.some(({ follows }) => follows) &&
+    const context =
+      remaining.some(({ follows }) => follows) &&
       (await placeOf(pipelineId, entry.stage));
-    const sending = left
+    const sending = remaining
       .filter(
-        audience => !audience.follows || (place && audience.follows(place)),
+        audience => !audience.follows || (context && audience.follows(context)),
       )
       .map(async audience => {
         await audience.send(message);
@@ -83,7 +86,7 @@ export class Notifier {
     await Promise.all(sending);
   }
 
-  async #about(
+  async #loadSubject(
     { id }: PipelineName,
     kind: NotificationKind,
     { stage, freight, promotionId, data }: TimelineEntry,
@@ -97,9 +100,9 @@ export class Notifier {
     const promotion = promoted?.promotion;
     const followed =
       kind === 'promotion-ended' && promotion
-        ? await store.readFollowed(id, [promotion])
+        ? await store.readPromotionOutcomes(id, [promotion])
         : undefined;
-    const wanted =
+    const approval =
       kind === 'approval-wanted' && stage && freight
         ? await asked(id, stage, freight)
         : undefined;
@@ -109,13 +112,13 @@ export class Notifier {
     const members =
       Array.isArray(ids) && ids.length > 1
         ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
-        : [found, ...(wanted?.with ?? [])];
+        : [found, ...(approval?.with ?? [])];
     return {
       members: members.flatMap(member => member || []),
       version: found ? freightVersion(found) : undefined,
       promotion,
       run: promotion && followed?.get(promotion.id)?.run,
-      asked: wanted,
+      asked: approval,
     };
   }
 }

@@ -13,9 +13,9 @@ export interface OptionalNotificationsOptions {
 }
 
 /** Grace period for a notifications plugin that is still starting. */
-const STARTING_MS = 60_000;
+const STARTUP_GRACE_MS = 60_000;
 /** Time to cache that the plugin is not installed. */
-const ABSENT_MS = 10 * 60_000;
+const ABSENT_TTL_MS = 10 * 60_000;
 
 /**
  * Sends Backstage notifications if that plugin is installed. Otherwise logs
@@ -24,19 +24,19 @@ const ABSENT_MS = 10 * 60_000;
  */
 export class OptionalNotifications implements NotificationService {
   readonly #monotonic: () => number;
-  readonly #begun: number;
+  readonly #startedAt: number;
   #absentSince?: number;
-  #said = false;
+  #hasLogged = false;
 
   constructor(private readonly options: OptionalNotificationsOptions) {
     this.#monotonic = options.monotonic ?? (() => performance.now());
-    this.#begun = this.#monotonic();
+    this.#startedAt = this.#monotonic();
   }
 
   async send(notification: NotificationSendOptions): Promise<void> {
     if (
       this.#absentSince !== undefined &&
-      this.#monotonic() - this.#absentSince < ABSENT_MS
+      this.#monotonic() - this.#absentSince < ABSENT_TTL_MS
     ) {
       return;
     }
@@ -45,12 +45,15 @@ export class OptionalNotifications implements NotificationService {
       this.#absentSince = undefined;
     } catch (error) {
       const now = this.#monotonic();
-      if (now - this.#begun < STARTING_MS || !(await this.#isAbsent(error))) {
+      if (
+        now - this.#startedAt < STARTUP_GRACE_MS ||
+        !(await this.#isAbsent(error))
+      ) {
         throw error;
       }
       this.#absentSince = now;
-      if (!this.#said) {
-        this.#said = true;
+      if (!this.#hasLogged) {
+        this.#hasLogged = true;
         this.options.logger.info(
           'The notifications plugin is not installed, so approvals and failures are only shown on the pages of Promotions.',
         );

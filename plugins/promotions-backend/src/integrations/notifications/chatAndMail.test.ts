@@ -53,7 +53,7 @@ let backend: RunningBackend;
 let decision: { pipeline: string; stage: string; freight: string };
 
 const posts = (channel: string): string[] =>
-  server.asked
+  server.recorded
     .filter(({ path }) => path === `/${channel}`)
     .map(({ body }) => JSON.parse(body).text);
 const link = () =>

@@ -57,14 +57,14 @@ const member = (origin: string, id = origin) =>
     artifacts: [{ kind: 'generic', name: origin, version: '1' }],
   } as Freight);
 
-function tell(
+function build(
   kind: NotificationKind,
-  told: TimelineEntry,
+  actual: TimelineEntry,
   options: Partial<Subject> = {},
 ) {
   return messageFor({
     kind,
-    entry: told,
+    entry: actual,
     pipeline,
     version: 'v1.4.2',
     ...options,
@@ -72,7 +72,7 @@ function tell(
 }
 
 const ended = (phase: Promotion['phase'], options: Partial<Promotion> = {}) =>
-  tell('promotion-ended', entry(`promotion.${phase.toLowerCase()}`), {
+  build('promotion-ended', entry(`promotion.${phase.toLowerCase()}`), {
     promotion: promotion({ phase, ...options }),
   });
 
@@ -91,7 +91,7 @@ describe('the requester of a promotion', () => {
     });
     expect(ended('Errored')?.payload.title).toContain('failed');
     const marked = entry('stage.failed', { message: 'Set `path`.' });
-    expect(tell('stage-failed', marked)?.payload.description).toBe(
+    expect(build('stage-failed', marked)?.payload.description).toBe(
       'Set path. Promote a working version, or roll back.',
     );
   });
@@ -121,23 +121,23 @@ describe('the requester of a promotion', () => {
       startedAt: '2026-11-21T00:00:00.000Z',
       finishedAt: '2026-11-21T00:10:00.000Z',
     };
-    const told = (kind: string, of: Partial<StageRun> = {}) =>
-      tell('promotion-ended', entry(kind), {
+    const actual = (kind: string, of: Partial<StageRun> = {}) =>
+      build('promotion-ended', entry(kind), {
         promotion: promotion({ phase: 'Succeeded' }),
         run: { ...run, ...of },
       })?.payload.title;
-    expect(told('promotion.succeeded')).toBeUndefined();
-    expect(told('release.succeeded')).toBe(
+    expect(actual('promotion.succeeded')).toBeUndefined();
+    expect(actual('release.succeeded')).toBe(
       'podinfo: v1.4.2 was promoted to prod.',
     );
     // It finished immediately, while the requester was still watching.
     const atOnce = { finishedAt: run.startedAt };
-    expect(told('release.succeeded', atOnce)).toBeUndefined();
+    expect(actual('release.succeeded', atOnce)).toBeUndefined();
   });
 
   it('is notified if another user aborts it', () => {
     const aborted = (actor: string) =>
-      tell('promotion-ended', entry('promotion.aborted', { actor }), {
+      build('promotion-ended', entry('promotion.aborted', { actor }), {
         promotion: promotion({ phase: 'Aborted' }),
       });
     expect(aborted('user:default/ada')).toBeUndefined();
@@ -160,7 +160,7 @@ describe('the requester of a promotion', () => {
     });
     const byEngine = entry('promotion.aborted', { actor: 'promotions' });
     expect(
-      tell('promotion-ended', byEngine, { promotion: superseded }),
+      build('promotion-ended', byEngine, { promotion: superseded }),
     ).toMatchObject({
       recipients: { entityRef: ['user:default/ada'] },
       payload: {
@@ -184,10 +184,10 @@ describe('the owners', () => {
   });
 
   it('are notified together with the requester if a stage fails', () => {
-    const told = tell('stage-failed', entry('stage.failed'), {
+    const actual = build('stage-failed', entry('stage.failed'), {
       promotion: promotion(),
     });
-    expect(told?.recipients).toEqual({
+    expect(actual?.recipients).toEqual({
       type: 'entity',
       entityRef: ['component:default/podinfo', 'user:default/ada'],
     });
@@ -220,9 +220,9 @@ describe('the owners', () => {
       'podinfo: v1.4.2 runs in prod, but was not promoted there.',
       'Promote the version that should run there.',
     ],
-  ])('are notified of %s', (kind, told, title, next) => {
-    expect(notificationKind(told)).toBe(kind);
-    expect(tell(kind, told)).toMatchObject({
+  ])('are notified of %s', (kind, actual, title, next) => {
+    expect(notificationKind(actual)).toBe(kind);
+    expect(build(kind, actual)).toMatchObject({
       recipients: { entityRef: ['component:default/podinfo'] },
       payload: {
         title,
@@ -236,15 +236,15 @@ describe('the owners', () => {
 
 describe('a notification from a step', () => {
   it("uses the step's recipients and severity, defaulting to the owners", () => {
-    const told = entry('step.notified', {
+    const actual = entry('step.notified', {
       data: { to: 'user:default/rita group:default/ops', severity: 'critical' },
     });
-    expect(tell('pipeline-message', told)).toMatchObject({
+    expect(build('pipeline-message', actual)).toMatchObject({
       recipients: { entityRef: ['user:default/rita', 'group:default/ops'] },
       payload: { description: 'It went like this.', severity: 'critical' },
     });
     expect(
-      tell('pipeline-message', entry('step.notified'))?.recipients,
+      build('pipeline-message', entry('step.notified'))?.recipients,
     ).toMatchObject({ entityRef: ['component:default/podinfo'] });
   });
 });
@@ -258,7 +258,7 @@ describe('an approval notification', () => {
     who,
   });
   const asked = (who: string[] | undefined, except: string[] = []) =>
-    tell('approval-wanted', entry('approval.asked'), {
+    build('approval-wanted', entry('approval.asked'), {
       asked: {
         requirements: [requirement(who)],
         promotion: promotion({ phase: 'Pending', reason: 'Fixes login.' }),
@@ -291,11 +291,11 @@ describe('an approval notification', () => {
   });
 
   it('names the set and explains that the gate applies to one member', () => {
-    const told = tell('approval-wanted', entry('approval.asked'), {
+    const actual = build('approval-wanted', entry('approval.asked'), {
       members: [member('app', 'f1'), member('chart')],
       asked: { requirements: [requirement()], except: [] },
     });
-    expect(told?.payload).toMatchObject({
+    expect(actual?.payload).toMatchObject({
       title: 'podinfo: app 1 (with chart 1) needs approval for prod.',
       description: expect.stringContaining('also counts with other versions'),
     });
@@ -309,7 +309,7 @@ describe('an approval notification', () => {
   });
 
   it('is skipped if nothing is pending or all approvers are excluded', () => {
-    expect(tell('approval-wanted', entry('approval.asked'))).toBeUndefined();
+    expect(build('approval-wanted', entry('approval.asked'))).toBeUndefined();
     expect(asked(['user:default/rita'], ['user:default/rita'])).toBeUndefined();
   });
 });
@@ -317,7 +317,7 @@ describe('an approval notification', () => {
 it('lists a set in the description if it is too long for the title', () => {
   const members = Array.from({ length: 20 }, (_, n) => member(`service-${n}`));
   expect(
-    tell('stage-failed', entry('stage.failed'), { members })?.payload,
+    build('stage-failed', entry('stage.failed'), { members })?.payload,
   ).toMatchObject({
     title: 'podinfo: service-0 1 and 19 more failed in prod.',
     description: expect.stringContaining('service-19 1'),

@@ -10,17 +10,17 @@ import {
   memberName,
   personName,
   setName,
-  withoutMarks,
+  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { AskedApproval } from '../../engine/approvals/askedApproval';
-import { withoutTags } from './asText';
+import { PendingApproval } from '../../engine/approvals/pendingApproval';
+import { withoutTags } from './escape';
 import { NotificationKind } from './kinds';
 import { decisionLink, promotionLink, stageLink } from './links';
 import {
   approvalText,
   bodyOf,
   driftText,
-  LONGEST_NAME,
+  MAX_NAME_LENGTH,
   notRolledBackText,
   promotionEndedText,
   rolledBackText,
@@ -43,12 +43,12 @@ export interface Subject {
   /** The stage run that followed the promotion. */
   run?: StageRun;
   /** The pending approval. */
-  asked?: AskedApproval;
+  asked?: PendingApproval;
 }
 
 const SEVERITIES = ['critical', 'high', 'normal', 'low'] as const;
 
-interface Told {
+interface Draft {
   to: string[];
   except?: string[];
   text: Text;
@@ -59,12 +59,17 @@ interface Told {
   scope: string[];
 }
 
-const SEVERITY_OF_END: Partial<Record<Promotion['phase'], Told['severity']>> = {
+const SEVERITY_BY_PHASE: Partial<
+  Record<Promotion['phase'], Draft['severity']>
+> = {
   Succeeded: 'low',
   Aborted: 'normal',
 };
 
-const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
+const DRAFT_BUILDERS: Record<
+  NotificationKind,
+  (subject: Subject) => Draft | undefined
+> = {
   'approval-wanted': approvalWanted,
   'promotion-ended': promotionEnded,
   'stage-failed': subject => ({
@@ -88,7 +93,7 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
     ),
     severity: 'high',
   }),
-  'pipeline-message': byStep,
+  'pipeline-message': stepMessage,
   drift: subject => ({
     ...toOwners(subject),
     text: textOf(driftText, subject),
@@ -100,11 +105,11 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
 export function messageFor(
   subject: Subject,
 ): NotificationSendOptions | undefined {
-  const told = TOLD[subject.kind](subject);
-  if (!told) {
+  const draft = DRAFT_BUILDERS[subject.kind](subject);
+  if (!draft) {
     return undefined;
   }
-  const { to, except = [], text, why, scope, ...payload } = told;
+  const { to, except = [], text, why, scope, ...payload } = draft;
   const recipients = [...new Set(to)].filter(ref => !except.includes(ref));
   return recipients.length === 0
     ? undefined
@@ -117,7 +122,7 @@ export function messageFor(
         payload: {
           ...payload,
           title: `${titleOf(subject.pipeline)}: ${text.title}`,
-          description: withoutTags(withoutMarks(bodyOf(text, why))),
+          description: withoutTags(withoutBackticks(bodyOf(text, why))),
           topic: subject.kind,
           // A notification with the same scope replaces the earlier one.
           scope: [subject.kind, ...scope].join(':'),
@@ -125,7 +130,7 @@ export function messageFor(
       };
 }
 
-function approvalWanted(subject: Subject): Told | undefined {
+function approvalWanted(subject: Subject): Draft | undefined {
   const { asked, entry, pipeline, members = [] } = subject;
   if (!asked || asked.requirements.length === 0) {
     return undefined;
@@ -159,7 +164,7 @@ function approvalWanted(subject: Subject): Told | undefined {
 }
 
 /** Builds a notification that a step of the pipeline requested. */
-function byStep(subject: Subject): Told {
+function stepMessage(subject: Subject): Draft {
   const { entry, pipeline } = subject;
   const { to, key, severity, set } = entry.data ?? {};
   return {
@@ -184,7 +189,7 @@ function requested({ requestedBy, reason }: Promotion): string {
  * Notifies the requester, or the owners if an automatic promotion failed.
  * Success is reported only after the stage run has also succeeded.
  */
-function promotionEnded(subject: Subject): Told | undefined {
+function promotionEnded(subject: Subject): Draft | undefined {
   const { promotion, entry, run } = subject;
   if (!promotion) {
     return undefined;
@@ -207,7 +212,7 @@ function promotionEnded(subject: Subject): Told | undefined {
     text: textOf(promotionEndedText(promotion), subject),
     why: promotion.message || entry.message,
     link: promotionLink(promotion.id),
-    severity: SEVERITY_OF_END[promotion.phase] ?? 'high',
+    severity: SEVERITY_BY_PHASE[promotion.phase] ?? 'high',
     scope: [promotion.id],
   };
 }
@@ -239,7 +244,7 @@ function textOf(
     return text(versionOf(subject), entry.stage);
   }
   const name = nameOf(members);
-  if (name.length <= LONGEST_NAME) {
+  if (name.length <= MAX_NAME_LENGTH) {
     return text(name, entry.stage);
   }
   const { title, next = '' } = text(

@@ -78,7 +78,7 @@ async function start(options: { installed: boolean }) {
   };
 }
 
-function told(title: string, except?: string): NotificationSendOptions {
+function notification(title: string, except?: string): NotificationSendOptions {
   return {
     recipients: {
       type: 'entity',
@@ -99,8 +99,8 @@ describe('OptionalNotifications', () => {
   it('notifies the owners of an entity once per scope', async () => {
     const { backend, send, of } = await start({ installed: true });
     try {
-      await send(told('v1 failed in prod.', 'user:default/ben'));
-      await send(told('v1 failed in prod again.', 'user:default/ben'));
+      await send(notification('v1 failed in prod.', 'user:default/ben'));
+      await send(notification('v1 failed in prod again.', 'user:default/ben'));
 
       expect(await of('user:default/ada')).toMatchObject([
         {
@@ -121,12 +121,12 @@ describe('OptionalNotifications', () => {
     const { backend, logger, send, later } = await start({ installed: false });
     try {
       // During startup, the plugin may not be available yet.
-      await expect(send(told('One.'))).rejects.toThrow('404');
+      await expect(send(notification('One.'))).rejects.toThrow('404');
 
       later(60_000);
-      await send(told('Two.'));
+      await send(notification('Two.'));
       later(60 * 60_000);
-      await send(told('Three.'));
+      await send(notification('Three.'));
 
       expect(logger.info).toHaveBeenCalledTimes(1);
       expect(logger.info).toHaveBeenCalledWith(
@@ -154,8 +154,8 @@ describe('OptionalNotifications', () => {
       })(),
     });
 
-    await expect(failing.send(told('One.'))).rejects.toThrow('503');
-    await expect(failing.send(told('One.'))).rejects.toThrow('503');
+    await expect(failing.send(notification('One.'))).rejects.toThrow('503');
+    await expect(failing.send(notification('One.'))).rejects.toThrow('503');
     expect(discovery.getBaseUrl).not.toHaveBeenCalled();
   });
 });

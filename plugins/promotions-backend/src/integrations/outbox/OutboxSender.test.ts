@@ -48,12 +48,12 @@ class Recorder implements Effects {
     this.#do(`notify ${kind}`);
   }
 
-  #do(what: string) {
-    if (this.failing.has(what)) {
-      this.failed.add(what);
-      throw new Error(`${what} fails.`);
+  #do(call: string) {
+    if (this.failing.has(call)) {
+      this.failed.add(call);
+      throw new Error(`${call} fails.`);
     }
-    this.done.push(what);
+    this.done.push(call);
   }
 }
 
@@ -67,7 +67,7 @@ function sender(
   effects: Effects,
   limits: Partial<OutboxLimits> = {},
 ) {
-  const made = new OutboxSender({
+  const created = new OutboxSender({
     store,
     effects,
     worker: 'w',
@@ -75,12 +75,12 @@ function sender(
     logger: mockServices.logger.mock(),
     limits: { ...LIMITS, ...limits },
   });
-  open.push(made);
-  return made;
+  open.push(created);
+  return created;
 }
 
 /** Creates a store with one pipeline and an empty outbox. */
-async function quiet(databases: TestDatabases) {
+async function setUp(databases: TestDatabases) {
   const setup = await storeWithPipeline(databases);
   await empty(setup.store);
   const rows = async (): Promise<Array<{ kind: string; attempts: number }>> =>
@@ -95,7 +95,7 @@ async function empty(store: Store) {
 
 describeEachDatabase('OutboxSender', databases => {
   it('sends entries after a write, events in order, and deletes them', async () => {
-    const { store, id, change, rows } = await quiet(databases);
+    const { store, id, change, rows } = await setUp(databases);
     const effects = new Recorder();
     const sending = sender(store, effects, { pollMs: 60_000 });
     sending.start();
@@ -104,7 +104,7 @@ describeEachDatabase('OutboxSender', databases => {
     sending.wake();
     await until(async () => (await rows()).length === 0);
 
-    expect(effects.done.filter(what => what.startsWith('publish'))).toEqual([
+    expect(effects.done.filter(call => call.startsWith('publish'))).toEqual([
       'publish a',
       'publish people',
       'publish c',
@@ -115,7 +115,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('finds entries without a wake-up, such as after a restart', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     await change({ timeline: [entry('a')] });
     const effects = new Recorder();
 
@@ -126,7 +126,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('coalesces the signals of several changes', async () => {
-    const { store, id, change, rows } = await quiet(databases);
+    const { store, id, change, rows } = await setUp(databases);
     for (let n = 0; n < 5; n++) {
       await change({ wakeAt: at(n) });
     }
@@ -139,7 +139,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('retries a failed event before later events of the pipeline', async () => {
-    const { store, id, change, rows } = await quiet(databases);
+    const { store, id, change, rows } = await setUp(databases);
     const effects = new Recorder();
     effects.failing.add('publish b');
     await change({ timeline: [entry('a'), entry('b'), entry('c')] });
@@ -163,13 +163,13 @@ describeEachDatabase('OutboxSender', databases => {
     await until(async () => (await rows()).length === 0);
     expect(
       effects.done.filter(
-        what => what.startsWith('publish') && !what.includes('document'),
+        call => call.startsWith('publish') && !call.includes('document'),
       ),
     ).toEqual(['publish a', 'publish b', 'publish c', 'publish d']);
   });
 
   it('does not republish an event if its notification fails', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     effects.failing.add('notify people');
     await change({ timeline: [entry('people'), entry('b')] });
@@ -181,7 +181,7 @@ describeEachDatabase('OutboxSender', databases => {
     effects.failing.clear();
     await until(async () => (await rows()).length === 0);
 
-    expect(effects.done.filter(what => !what.startsWith('signal'))).toEqual([
+    expect(effects.done.filter(call => !call.startsWith('signal'))).toEqual([
       'publish people',
       'publish b',
       'notify people',
@@ -189,7 +189,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('resends an entry after a crash between sending and deleting', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     await change({ timeline: [entry('a')] });
     // Simulates a process that sends the entry but cannot record it.
@@ -213,11 +213,11 @@ describeEachDatabase('OutboxSender', databases => {
     sender(store, effects).start();
     await until(async () => (await rows()).length === 0);
 
-    expect(effects.done.filter(what => what === 'publish a')).toHaveLength(2);
+    expect(effects.done.filter(call => call === 'publish a')).toHaveLength(2);
   });
 
   it('drops an expired entry, so that it does not block later ones', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     effects.failing.add('publish a');
     await change({ timeline: [entry('a'), entry('b')] });
@@ -229,7 +229,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('times out a slow delivery', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     effects.publish = () => new Promise<void>(() => {});
     await change({ timeline: [entry('a')] });
@@ -246,7 +246,7 @@ describeEachDatabase('OutboxSender', databases => {
   });
 
   it('releases unsent entries on stop', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     let release = () => {};
     const held = new Promise<void>(resolve => {
@@ -265,20 +265,20 @@ describeEachDatabase('OutboxSender', databases => {
     const stopped = stopping.stop();
     release();
     await stopped;
-    expect(effects.done.filter(what => what.includes('publish'))).toEqual([
+    expect(effects.done.filter(call => call.includes('publish'))).toEqual([
       'publish a',
     ]);
 
     sender(store, effects).start();
     await until(async () => (await rows()).length === 0);
-    expect(effects.done.filter(what => what.includes('publish'))).toEqual([
+    expect(effects.done.filter(call => call.includes('publish'))).toEqual([
       'publish a',
       'publish b',
     ]);
   });
 
   it('sends more entries than fit into one batch', async () => {
-    const { store, change, rows } = await quiet(databases);
+    const { store, change, rows } = await setUp(databases);
     const effects = new Recorder();
     const kinds = Array.from({ length: 450 }, (_, n) => `n${n}`);
     await change({ timeline: kinds.map(entry) });
@@ -286,7 +286,7 @@ describeEachDatabase('OutboxSender', databases => {
     sender(store, effects, { pollMs: 60_000 }).start();
     await until(async () => (await rows()).length === 0);
 
-    expect(effects.done.filter(what => what.includes('publish'))).toEqual(
+    expect(effects.done.filter(call => call.includes('publish'))).toEqual(
       kinds.map(kind => `publish ${kind}`),
     );
   });

@@ -5,8 +5,14 @@ import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
-import { Claim, Failure, idsOf, Settlements, toldOf } from './outboxParts';
-import { within } from '../../lib/inTime';
+import {
+  Claim,
+  Failure,
+  idsOf,
+  Settlements,
+  timelineEntryOf,
+} from './outboxParts';
+import { withTimeout } from '../../lib/timeout';
 
 /** Side effects of committed changes. Each may run more than once. */
 export interface Effects {
@@ -65,7 +71,7 @@ export type SendOutcome = 'sent' | 'failed' | 'given-up';
 
 const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
 /** Batches entries that are written in quick succession. */
-const BETWEEN_CLAIMS_MS = 100;
+const CLAIM_INTERVAL_MS = 100;
 const POLL_KEY = 'poll';
 
 /**
@@ -82,9 +88,9 @@ export class OutboxSender {
   readonly #settlements;
   readonly #pipelines;
   readonly #notifications;
-  #underWay = 0;
+  #inFlight = 0;
   /** Set if entries may be waiting for those in flight. */
-  #left = false;
+  #hasBacklog = false;
   #stopped = false;
 
   constructor(private readonly options: OutboxSenderOptions) {
@@ -113,10 +119,10 @@ export class OutboxSender {
 
   async #poll() {
     const { batch, pollMs } = this.options.limits;
-    this.#left ||= this.#underWay > 0;
-    if (this.#underWay < batch) {
-      await this.#claim(batch - this.#underWay);
-      await sleep(BETWEEN_CLAIMS_MS);
+    this.#hasBacklog ||= this.#inFlight > 0;
+    if (this.#inFlight < batch) {
+      await this.#claim(batch - this.#inFlight);
+      await sleep(CLAIM_INTERVAL_MS);
     }
     return { nextInMs: pollMs };
   }
@@ -147,8 +153,11 @@ export class OutboxSender {
       if (entry.kind === 'notification') {
         this.#notify(entry, claim);
       } else {
-        const of = entry.kind === 'signal' ? signals : events;
-        of.set(entry.pipelineId, [...(of.get(entry.pipelineId) ?? []), entry]);
+        const groups = entry.kind === 'signal' ? signals : events;
+        groups.set(entry.pipelineId, [
+          ...(groups.get(entry.pipelineId) ?? []),
+          entry,
+        ]);
       }
     }
     for (const group of signals.values()) {
@@ -162,7 +171,7 @@ export class OutboxSender {
   }
 
   #run(count: number, work: () => Promise<void>) {
-    this.#underWay += count;
+    this.#inFlight += count;
     const { logger } = this.options;
     const running = work()
       .catch(error =>
@@ -171,9 +180,9 @@ export class OutboxSender {
       )
       .finally(() => {
         this.#running.delete(running);
-        this.#underWay -= count;
-        if (this.#left) {
-          this.#left = false;
+        this.#inFlight -= count;
+        if (this.#hasBacklog) {
+          this.#hasBacklog = false;
           this.wake();
         }
       });
@@ -187,7 +196,7 @@ export class OutboxSender {
       effects.signal(first.pipelineId),
     );
     await (failed
-      ? this.#later(group, failed)
+      ? this.#defer(group, failed)
       : this.#settlements.add(idsOf(group)));
   }
 
@@ -196,7 +205,11 @@ export class OutboxSender {
     let failed: Failure | undefined;
     for (const entry of group) {
       failed = await this.#attempt(entry, claim, effects =>
-        effects.publish(entry.pipelineId, toldOf(entry), entry.entityRef),
+        effects.publish(
+          entry.pipelineId,
+          timelineEntryOf(entry),
+          entry.entityRef,
+        ),
       );
       if (failed) {
         break;
@@ -204,13 +217,15 @@ export class OutboxSender {
       sent.push(entry);
     }
     const { effects } = this.options;
-    const told = sent.filter(entry => effects.concernsPeople(toldOf(entry)));
-    await this.#tell(told);
+    const notifiable = sent.filter(entry =>
+      effects.concernsPeople(timelineEntryOf(entry)),
+    );
+    await this.#startNotifications(notifiable);
     await this.#settlements.add(
-      idsOf(sent.filter(entry => !told.includes(entry))),
+      idsOf(sent.filter(entry => !notifiable.includes(entry))),
     );
     if (failed) {
-      await this.#later(group.slice(sent.length), failed);
+      await this.#defer(group.slice(sent.length), failed);
     }
   }
 
@@ -218,7 +233,7 @@ export class OutboxSender {
    * Converts published entries to notifications, which block nothing and are
    * not published again.
    */
-  async #tell(entries: OutboxEntry[]) {
+  async #startNotifications(entries: OutboxEntry[]) {
     if (entries.length === 0) {
       return;
     }
@@ -236,13 +251,13 @@ export class OutboxSender {
       this.#notifications(async () => {
         const reached = new Set(entry.reached);
         const failed = await this.#attempt(entry, claim, effects =>
-          effects.notify(entry.pipelineId, toldOf(entry), reached),
+          effects.notify(entry.pipelineId, timelineEntryOf(entry), reached),
         );
         if (failed && reached.size > 0) {
-          await this.options.store.noteReached(entry.id, [...reached]);
+          await this.options.store.saveReachedAudiences(entry.id, [...reached]);
         }
         await (failed
-          ? this.#later([entry], failed)
+          ? this.#defer([entry], failed)
           : this.#settlements.add([entry.id]));
       }),
     );
@@ -253,17 +268,17 @@ export class OutboxSender {
     claim: Claim,
     send: (effects: Effects) => Promise<void>,
   ): Promise<Failure | undefined> {
-    if (this.#stopped || claim.isOver()) {
+    if (this.#stopped || claim.isExpired()) {
       return { delayMs: 0 };
     }
     const { effects, limits, sent, logger, now } = this.options;
     try {
-      await within(limits.timeoutMs, () => send(effects));
+      await withTimeout(limits.timeoutMs, () => send(effects));
       sent?.(kind, 'sent');
       return undefined;
     } catch (error) {
-      const what = [kind, entry?.kind].filter(Boolean).join(' ');
-      const message = `Failed to send ${what} of pipeline ${pipelineId}`;
+      const label = [kind, entry?.kind].filter(Boolean).join(' ');
+      const message = `Failed to send ${label} of pipeline ${pipelineId}`;
       if (this.#stopped) {
         // Expected during shutdown, since the target service stops too.
         logger.debug(message, error as Error);
@@ -286,7 +301,7 @@ export class OutboxSender {
   }
 
   /** The first entry failed; the rest were not attempted. */
-  async #later(entries: OutboxEntry[], { givenUp, delayMs }: Failure) {
+  async #defer(entries: OutboxEntry[], { givenUp, delayMs }: Failure) {
     const { store, now } = this.options;
     const [failed, ...rest] = idsOf(entries);
     if (!givenUp) {
@@ -296,7 +311,7 @@ export class OutboxSender {
     await this.#settlements.add([failed]);
     if (rest.length > 0) {
       await store.deferOutbox(rest, now(), 0);
-      this.#left = true;
+      this.#hasBacklog = true;
     }
   }
 }

@@ -4,7 +4,7 @@ import { NotificationService } from '@backstage/plugin-notifications-node';
 import { SignalsService } from '@backstage/plugin-signals-node';
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
-import { askedApproval } from '../../engine/approvals/askedApproval';
+import { pendingApproval } from '../../engine/approvals/pendingApproval';
 import {
   PipelineAccess,
   readSnapshotIfDeclared,
@@ -70,7 +70,7 @@ export function createOutboxSender(options: {
       return snapshot && { entity: snapshot.entity, environment, formerNames };
     },
     store,
-    asked: (...args) => askedApproval(access, ...args),
+    asked: (...args) => pendingApproval(access, ...args),
   });
   return new OutboxSender({
     store,

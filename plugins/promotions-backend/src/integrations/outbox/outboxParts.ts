@@ -11,17 +11,17 @@ export interface Failure {
 
 /** The lease on a batch of entries. */
 export class Claim {
-  readonly #begun = performance.now();
+  readonly #startedAt = performance.now();
 
   constructor(private readonly leaseMs: number) {}
 
   /** Expires after half of the lease, leaving the rest for sends in flight. */
-  isOver(): boolean {
-    return performance.now() - this.#begun > this.leaseMs / 2;
+  isExpired(): boolean {
+    return performance.now() - this.#startedAt > this.leaseMs / 2;
   }
 }
 
-const TOGETHER_MS = 10;
+const BATCH_DELAY_MS = 10;
 
 /** Deletes sent entries from the outbox in batches. */
 export class Settlements {
@@ -40,7 +40,7 @@ export class Settlements {
   }
 
   async #flush() {
-    await sleep(TOGETHER_MS);
+    await sleep(BATCH_DELAY_MS);
     this.#next = undefined;
     await this.store.settleOutbox(this.#ids.splice(0));
   }
@@ -50,7 +50,7 @@ export function idsOf(entries: OutboxEntry[]): string[] {
   return entries.map(({ id }) => id);
 }
 
-export function toldOf({ id, entry }: OutboxEntry): TimelineEntry {
+export function timelineEntryOf({ id, entry }: OutboxEntry): TimelineEntry {
   if (!entry) {
     throw new Error(`Outbox entry ${id} has no message.`);
   }

@@ -17,12 +17,12 @@ import {
 } from '../../outbound/environments/Environments';
 import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
-import { Asker } from '../watcher/askSource';
+import { Requester } from '../watcher/querySource';
 import { currentWatches, StageWatch } from './healthChecks';
 
 /** What a probe needs to call its source. */
 export interface ProbeInput {
-  asker: Asker;
+  asker: Requester;
   /** Whether the configuration has `${{ }}` to render. */
   isTemplate: boolean;
   /** ID of the version that the result is about. */

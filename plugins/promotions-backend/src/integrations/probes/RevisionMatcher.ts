@@ -1,6 +1,6 @@
 import {
   HistoryQuestion,
-  meaningOf,
+  resolveRevision,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -14,11 +14,11 @@ import {
   readSnapshotIfDeclared,
 } from '../../engine/changePipeline';
 import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
-import { judge } from '../../engine/events/judge';
+import { validateEvent } from '../../engine/events/validateEvent';
 import type { SentEvent } from '../events/formats';
-import type { Reported } from '../../database/Store';
-import { failedAmong } from './failedAmong';
-import type { Histories } from './Histories';
+import type { LatestReport } from '../../database/Store';
+import { findFailedRevision } from './findFailedRevision';
+import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
 
 export type SeenRevisions = Omit<SeenDeployment, 'place'>;
@@ -59,7 +59,8 @@ export class RevisionMatcher {
     if (phase === 'Failed' && suspects?.length) {
       const snapshot = await this.options.snapshotOf(place.pipelineId);
       const failed =
-        snapshot && failedAmong(snapshot, place, suspects, this.options.now());
+        snapshot &&
+        findFailedRevision(snapshot, place, suspects, this.options.now());
       return failed ? [failed] : [];
     }
     if (!sources?.length) {
@@ -84,7 +85,7 @@ export class RevisionMatcher {
     seen: SeenRevisions,
   ): Promise<SentEvent | undefined> {
     const [found] = await this.options.pipelines.find([event]);
-    const judged = judge(event, sender, found);
+    const judged = validateEvent(event, sender, found);
     if (judged.refused) {
       // The event receiver rejects it and gives the reason.
       return event;
@@ -117,7 +118,7 @@ export class RevisionMatcher {
       const { snapshot, at } = read;
       const revisions = sources.map(({ revision }) => revision);
       for (const one of promotedSources(snapshot, at, { sources, revisions })) {
-        const meaning = meaningOf(snapshot, at, one);
+        const meaning = resolveRevision(snapshot, at, one);
         if (meaning.kind === 'open') {
           this.options.searchHistory(place.pipelineId, meaning.question);
           return undefined;
@@ -136,7 +137,7 @@ export class RevisionMatcher {
   }
 
   /** Whether the target's last sender has stayed silent about the latest promotion. */
-  async isOverdue(place: Place, last: Reported): Promise<boolean> {
+  async isOverdue(place: Place, last: LatestReport): Promise<boolean> {
     const isOverdue = await this.#cached(
       [place, last],
       SOURCES_TTL_MS,
@@ -188,7 +189,7 @@ export class RevisionMatcher {
 
 export function createRevisionMatcher(
   access: PipelineAccess,
-  histories?: Pick<Histories, 'ask'>,
+  histories?: Pick<HistorySearch, 'ask'>,
 ): RevisionMatcher {
   return new RevisionMatcher({
     snapshotOf: id => readSnapshotIfDeclared(access, id, { withLeft: true }),

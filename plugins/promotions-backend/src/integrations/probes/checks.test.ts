@@ -16,19 +16,19 @@ import {
   TestEngine,
 } from '@promotions/testkit/engine';
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
-import { Answer, TestServer } from '@promotions/testkit/net';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { REF } from '@promotions/testkit/fixtures';
 import { builtInConditionSources } from '../../execution/sources';
-import { askCheck } from './checks';
+import { runCheck } from './checks';
 import { Watcher } from '../watcher/Watcher';
 
-const calendar = (open: boolean): Answer => ({
+const calendar = (open: boolean): TestResponse => ({
   headers: { 'content-type': 'application/json', 'set-cookie': 'sid=secret' },
   body: JSON.stringify({ open }),
 });
 
 let server: TestServer;
-let answer: (path: string) => Answer | undefined;
+let answer: (path: string) => TestResponse | undefined;
 
 beforeAll(async () => {
   server = await TestServer.start(({ path }) => answer(path));
@@ -37,7 +37,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
   answer = () => calendar(true);
 });
 
@@ -60,7 +60,7 @@ interface Checked extends TestEngine {
   asks: CheckAsk[];
   /** Runs all pending checks, as the watcher does. */
   askAll(): Promise<void>;
-  context: Parameters<typeof askCheck>[0];
+  context: Parameters<typeof runCheck>[0];
 }
 
 async function checked(
@@ -86,7 +86,7 @@ async function checked(
     context,
     askAll: async () => {
       for (const ask of asks.splice(0)) {
-        await askCheck(context, setup.id, ask);
+        await runCheck(context, setup.id, ask);
       }
       await setup.settle();
     },
@@ -102,7 +102,7 @@ async function request({ engine, id }: Checked, freight: string) {
   return promotion!;
 }
 
-const kept = async ({ store, id }: Checked) =>
+const storedChecks = async ({ store, id }: Checked) =>
   (await store.readSnapshot(id))!.checks;
 
 const decisionOf = async ({ engine, id }: Checked, freight: string) => {
@@ -118,11 +118,11 @@ describeSqlite('a check gate', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
     expect(setup.asks).toHaveLength(1);
     await setup.askAll();
-    expect(server.asked.map(({ path }) => path)).toEqual([
+    expect(server.recorded.map(({ path }) => path)).toEqual([
       '/changes?of=podinfo&version=1.0.0',
     ]);
     expect(await setup.promotions()).toMatchObject([{ id, phase: 'Running' }]);
-    expect(await kept(setup)).toEqual([
+    expect(await storedChecks(setup)).toEqual([
       expect.objectContaining({
         failures: 0,
         answer: expect.objectContaining({
@@ -165,7 +165,7 @@ describeSqlite('a check gate', databases => {
     setup.asks.length = 0;
     await decisionOf(setup, freight);
     expect(setup.asks).toEqual([]);
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('waits for approvals before it runs', async () => {
@@ -182,7 +182,7 @@ describeSqlite('a check gate', databases => {
     expect(setup.asks).toHaveLength(1);
   });
 
-  it.each<[string, Partial<CheckGate>, Answer | undefined, RegExp]>([
+  it.each<[string, Partial<CheckGate>, TestResponse | undefined, RegExp]>([
     [
       'the request times out',
       { timeout: 50 },
@@ -226,7 +226,7 @@ describeSqlite('a check gate', databases => {
       answer = () => given;
       const freight = await setup.freight('1.0.0');
       await setup.askAll();
-      expect(await kept(setup)).toMatchObject([
+      expect(await storedChecks(setup)).toMatchObject([
         { failures: 1, error: expect.stringMatching(error) },
       ]);
       expect(await decisionOf(setup, freight)).toMatchObject({
@@ -258,8 +258,8 @@ describeSqlite('a check gate', databases => {
     await setup.freight('1.0.0');
     const [ask] = setup.asks;
     await setup.askAll();
-    await askCheck(setup.context, setup.id, ask);
-    expect(server.asked).toHaveLength(1);
+    await runCheck(setup.context, setup.id, ask);
+    expect(server.recorded).toHaveLength(1);
   });
 
   it('is skipped if it cannot finish before the retry time', async () => {
@@ -267,7 +267,7 @@ describeSqlite('a check gate', databases => {
     await setup.freight('1.0.0');
     setup.advanceSeconds(31);
     await setup.askAll();
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('discards the result if the gate has changed', async () => {
@@ -297,9 +297,9 @@ describeSqlite('a check gate', databases => {
       return calendar(true);
     };
     const [ask] = setup.asks;
-    await askCheck(setup.context, id, ask);
+    await runCheck(setup.context, id, ask);
     await saved;
-    expect((await kept(setup))[0]).not.toHaveProperty('answer');
+    expect((await storedChecks(setup))[0]).not.toHaveProperty('answer');
   });
 
   it('deduplicates concurrent requests', async () => {
@@ -315,12 +315,12 @@ describeSqlite('a check gate', databases => {
       discoveryIntervalMs: 60_000,
       concurrency: 4,
     });
-    watcher.ask(setup.id, setup.asks);
-    watcher.ask(setup.id, setup.asks);
-    while (!(await kept(setup))[0].answer) {
+    watcher.runCheck(setup.id, setup.asks);
+    watcher.runCheck(setup.id, setup.asks);
+    while (!(await storedChecks(setup))[0].answer) {
       await sleep(5);
     }
     await watcher.stop();
-    expect(server.asked).toHaveLength(1);
+    expect(server.recorded).toHaveLength(1);
   });
 });

@@ -10,7 +10,7 @@ import {
   templateSecrets,
   unansweredCheck,
   withChecks,
-  withoutMarks,
+  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
@@ -20,21 +20,21 @@ import {
 } from '../../engine/changePipeline';
 import { stagesOf } from '../../outbound';
 import { messageOf } from '../../lib/messageOf';
-import { AskContext, askSource } from '../watcher/askSource';
+import { QueryContext, querySource } from '../watcher/querySource';
 
-export interface CheckContext extends AskContext {
+export interface CheckContext extends QueryContext {
   access: PipelineAccess;
 }
 
 /** Maximum size of a stored response, in characters of JSON. */
-const MAX_RESPONSE = 64 * 1024;
+const MAX_RESPONSE_LENGTH = 64 * 1024;
 
 /**
  * Queries the source of a `check` gate, and stores the response or the error.
  * Skips a check that has since been answered or requested again, and discards
  * the response if the gate has changed.
  */
-export async function askCheck(
+export async function runCheck(
   context: CheckContext,
   pipelineId: string,
   ask: CheckAsk,
@@ -50,21 +50,21 @@ export async function askCheck(
     // finishes.
     return;
   }
-  const heard = await hear(context, snapshot, question);
+  const outcome = await queryCheck(context, snapshot, question);
   await changePipeline(access, pipelineId, (fresh, now) => {
-    const still = findQuestion(fresh, ask);
-    if (!still) {
+    const pending = findQuestion(fresh, ask);
+    if (!pending) {
       return { result: undefined };
     }
     const check: CheckAnswer =
-      'error' in heard
-        ? unansweredCheck(still, heard.error, now)
-        : answeredCheck(still, heard.reply, now);
+      'error' in outcome
+        ? unansweredCheck(pending, outcome.error, now)
+        : answeredCheck(pending, outcome.reply, now);
     return { next: withChecks(fresh, [check]), result: undefined };
   });
 }
 
-async function hear(
+async function queryCheck(
   context: CheckContext,
   snapshot: PipelineSnapshot,
   { stage, freight, check }: CheckQuestion,
@@ -74,7 +74,7 @@ async function hear(
   try {
     const all = stagesOf(snapshot);
     const { name, description, labels, targets } = stage;
-    const asked = await askSource(context, {
+    const result = await querySource(context, {
       uses,
       config,
       timeout,
@@ -90,9 +90,9 @@ async function hear(
         candidate: freight,
       },
     });
-    return 'error' in asked ? asked : { reply: replyOf(asked.report) };
+    return 'error' in result ? result : { reply: replyOf(result.report) };
   } catch (error) {
-    return { error: withoutMarks(messageOf(error)) };
+    return { error: withoutBackticks(messageOf(error)) };
   }
 }
 
@@ -101,18 +101,18 @@ function replyOf({
   response,
   deployment: _deployment,
   provisional: _provisional,
-  ...words
+  ...fields
 }: ConditionReport): CheckReply {
   if (response === undefined) {
-    return words;
+    return fields;
   }
   const json = JSON.stringify(response);
-  if (json.length > MAX_RESPONSE) {
+  if (json.length > MAX_RESPONSE_LENGTH) {
     throw new Error(
       `The response exceeds the limit of ${
-        MAX_RESPONSE / 1024
+        MAX_RESPONSE_LENGTH / 1024
       } KiB. Request less data.`,
     );
   }
-  return { ...words, response: JSON.parse(json) };
+  return { ...fields, response: JSON.parse(json) };
 }

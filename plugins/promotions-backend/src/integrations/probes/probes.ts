@@ -14,10 +14,10 @@ import {
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Observation } from '../../database/Store';
-import { AskContext, askSource } from '../watcher/askSource';
+import { QueryContext, querySource } from '../watcher/querySource';
 import { StageWatch } from './healthChecks';
 import { ProbeInput } from './ProbeInputs';
-import { SeenDeployments } from './SeenDeployments';
+import { ObservedDeployments } from './ObservedDeployments';
 import { WriteContext, writeResult } from './writeResult';
 
 export interface Probe extends StageWatch {
@@ -31,10 +31,10 @@ export interface Probe extends StageWatch {
   couldReportFor?: string[];
 }
 
-export interface ProbeContext extends AskContext, WriteContext {
-  deployments?: SeenDeployments;
+export interface ProbeContext extends QueryContext, WriteContext {
+  deployments?: ObservedDeployments;
   /** Runs a request within the concurrency limit. */
-  inTurn<T>(ask: () => Promise<T>): Promise<T>;
+  withConcurrencyLimit<T>(ask: () => Promise<T>): Promise<T>;
   /**
    * Extends the stored condition without an engine pass, and returns whether it
    * did. See `Store.extendConditions`.
@@ -72,7 +72,7 @@ export async function probeOnce(
   const { left } = asked.report;
   if (left?.length) {
     // Save this first, so that the engine pass below can match earlier reports.
-    await context.access.store.saveLeftOutside({
+    await context.access.store.saveOutsideRevisions({
       pipelineId,
       stage,
       watch,
@@ -103,7 +103,7 @@ async function request(
   probe: Probe,
   { asker, isTemplate }: ProbeInput,
   watched: WatchedCondition | undefined,
-): Promise<{ askedAt: Date; asked: Awaited<ReturnType<typeof askSource>> }> {
+): Promise<{ askedAt: Date; asked: Awaited<ReturnType<typeof querySource>> }> {
   const { stage, watch, askedBy } = probe;
   const { now } = context.access;
   const isEmpty = !asker.freight?.length;
@@ -118,18 +118,18 @@ async function request(
       }
     : undefined;
   const ask = (fresh: boolean) =>
-    context.inTurn(async () => ({
+    context.withConcurrencyLimit(async () => ({
       // Use the request time: the response may not reflect a deployment that
       // happens in between.
       askedAt: now(),
-      asked: await askSource(context, {
+      asked: await querySource(context, {
         ...watch,
         variables,
         asker,
         watch: watched && { ...watched, fresh },
       }),
     }));
-  return context.deployments?.take(probe, ask) ?? ask(false);
+  return context.deployments?.observe(probe, ask) ?? ask(false);
 }
 
 function conditionOf(

@@ -6,8 +6,8 @@ import {
 import {
   commitOf,
   freightMatchesRevision,
-  leftFor,
-  meaningOf,
+  promotedRevisionsFor,
+  resolveRevision,
   outsideLikeness,
   PipelineSnapshot,
   PromotedRevision,
@@ -27,7 +27,7 @@ export function promotedSources(
   place: { stage: Stage; target: string },
   { sources = [], revisions }: Pick<SeenDeployment, 'sources' | 'revisions'>,
 ): string[] {
-  const left = leftFor(snapshot, place);
+  const left = promotedRevisionsFor(snapshot, place);
   const exact = ({ revision }: PromotedRevision) =>
     sources.find(one => outsideLikeness(revision, one.revision) > 0);
   if (revisions.length === 0) {
@@ -47,7 +47,9 @@ export function promotedSources(
     return [...new Set(written.map(({ revision }) => revision))];
   }
   const meaning = (kind: string) =>
-    sources.find(one => meaningOf(snapshot, place, one.revision).kind === kind);
+    sources.find(
+      one => resolveRevision(snapshot, place, one.revision).kind === kind,
+    );
   // Older notifications name no repository, and no revision is recorded before
   // the first push.
   const pushes = place.stage.promotion.steps.some(

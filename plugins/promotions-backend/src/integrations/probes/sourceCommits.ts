@@ -3,7 +3,7 @@ import {
   Artifact,
   CommitArtifact,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   DiscoveredArtifact,
@@ -36,12 +36,12 @@ export async function withSourceCommits(
   const mask = new Mask([]);
   const tools = masking(mask, context.outbound, context.logger);
   const unread: string[] = [];
-  const known = new Map<string, Details>();
+  const cache = new Map<string, Details>();
   let signal: AbortSignal | undefined;
 
   async function read(source: Source): Promise<Details> {
     signal ??= AbortSignal.timeout(timeoutMs);
-    let why = 'Install the git module.';
+    let reason = 'Install the git module.';
     for (const history of histories) {
       try {
         signal.throwIfAborted();
@@ -56,16 +56,16 @@ export async function withSourceCommits(
             createdAt: commit.at,
           };
         }
-        why = 'Commit not found in the repository.';
+        reason = 'Commit not found in the repository.';
       } catch (error) {
-        why = withoutMarks(mask.error(error).message);
+        reason = withoutBackticks(mask.error(error).message);
       }
     }
     unread.push(
       `Failed to read commit ${source.commit.slice(
         0,
         8,
-      )}, so it is excluded from the lead time. ${why}`,
+      )}, so it is excluded from the lead time. ${reason}`,
     );
     return {};
   }
@@ -77,11 +77,11 @@ export async function withSourceCommits(
       const { builtFrom } = artifact;
       if (builtFrom) {
         const key = JSON.stringify(builtFrom);
-        const details = known.get(key) ?? (await read(builtFrom));
-        known.set(key, details);
+        const details = cache.get(key) ?? (await read(builtFrom));
+        cache.set(key, details);
         set.push({
           kind: 'commit',
-          name: freeName(artifact, set),
+          name: uniqueName(artifact, set),
           ...builtFrom,
           ...details,
         });
@@ -92,11 +92,11 @@ export async function withSourceCommits(
   return { sets, unread };
 }
 
-function freeName(
+function uniqueName(
   { name, kind }: Pick<Artifact, 'name' | 'kind'>,
   set: Artifact[],
 ): string {
   return set.some(other => other.kind === 'commit' && other.name === name)
-    ? freeName({ name: `${name}-${kind}`, kind }, set)
+    ? uniqueName({ name: `${name}-${kind}`, kind }, set)
     : name;
 }

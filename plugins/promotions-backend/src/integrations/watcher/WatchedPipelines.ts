@@ -6,8 +6,8 @@ import DataLoader from 'dataloader';
 import { StageHealthChecks, Store } from '../../database/Store';
 import { Watcher } from './Watcher';
 
-const PAGE = 500;
-const TOGETHER_MS = 100;
+const PAGE_SIZE = 500;
+const BATCH_WINDOW_MS = 100;
 
 interface Watched {
   /** When the pipeline's document took effect. */
@@ -30,7 +30,7 @@ export class WatchedPipelines {
     },
     {
       cache: false,
-      batchScheduleFn: read => setTimeout(read, TOGETHER_MS),
+      batchScheduleFn: read => setTimeout(read, BATCH_WINDOW_MS),
     },
   );
 
@@ -57,7 +57,7 @@ export class WatchedPipelines {
     const seen = new Set<string>();
     let cursor: string | undefined;
     do {
-      const page = await this.store.listPipelines({ limit: PAGE, cursor });
+      const page = await this.store.listPipelines({ limit: PAGE_SIZE, cursor });
       for (const summary of page.items) {
         if (summary.state !== 'Archived') {
           seen.add(summary.id);
@@ -100,11 +100,11 @@ export class WatchedPipelines {
 
   async #follow(
     { id, document: { inForceSince: inForce } }: PipelineSummary,
-    asked: StageHealthChecks[],
+    healthChecks: StageHealthChecks[],
     written?: Pipeline,
   ): Promise<void> {
     const known = this.#watched.get(id);
-    const checks = JSON.stringify(asked);
+    const checks = JSON.stringify(healthChecks);
     if (
       inForce === undefined ||
       (known?.inForce === inForce && known.checks === checks)
@@ -116,7 +116,7 @@ export class WatchedPipelines {
     if (!pipeline) {
       return;
     }
-    this.watcher.watch(id, pipeline, asked);
+    this.watcher.watch(id, pipeline, healthChecks);
     this.#watched.set(id, { inForce, checks });
     if (!known && new Date(inForce) <= this.startedAt) {
       this.wake(id);
@@ -136,7 +136,7 @@ export class WatchedPipelines {
     do {
       const page = await this.store.listHealthChecks({
         pipelineIds,
-        limit: PAGE,
+        limit: PAGE_SIZE,
         cursor,
       });
       for (const checks of page.items) {

@@ -6,25 +6,25 @@ import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine'
 import DataLoader from 'dataloader';
 import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
-import { askCheck, CheckContext } from '../probes/checks';
-import { Gathering } from './Gathering';
+import { runCheck, CheckContext } from '../probes/checks';
+import { WriteBatcher } from './WriteBatcher';
 import { stageWatches } from '../probes/healthChecks';
 import { ProbeInputs } from '../probes/ProbeInputs';
 import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';
-import { withReporters } from '../probes/SeenDeployments';
-import { SharedLooks } from '../probes/SharedLooks';
+import { withReporters } from '../probes/ObservedDeployments';
+import { PollCoordinator } from '../probes/PollCoordinator';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
-import { Turns } from './Turns';
+import { RequestLimiter } from './RequestLimiter';
 
 /**
  * Added to the request timeout, for the reads before and the writes after it.
  */
-const SPARE_MS = 15_000;
+const LEASE_MARGIN_MS = 15_000;
 /**
  * Up to this interval, a lease lasts until the next poll. Above it, the lease
  * only covers the request.
  */
-const LONGEST_HOLD_MS = 60_000;
+const MAX_LEASED_INTERVAL_MS = 60_000;
 
 /**
  * Polls the conditions of stages and the subscriptions of origins. Every
@@ -33,8 +33,8 @@ const LONGEST_HOLD_MS = 60_000;
 export class Watcher {
   readonly #origins = new Map<string, Origin[]>();
   readonly #scheduler: KeyedScheduler;
-  readonly #shared: SharedLooks;
-  readonly #turns: Turns;
+  readonly #coordinator: PollCoordinator;
+  readonly #limiter: RequestLimiter;
   readonly #inputs: ProbeInputs;
   readonly #probes: ProbeContext;
 
@@ -49,10 +49,10 @@ export class Watcher {
   ) {
     const { probes, concurrency } = options;
     const { store } = probes.access;
-    const gathering = new Gathering();
+    const gathering = new WriteBatcher();
     this.#scheduler = new KeyedScheduler(concurrency);
-    this.#shared = new SharedLooks({ ...probes, gathering });
-    this.#turns = new Turns(concurrency, gathering);
+    this.#coordinator = new PollCoordinator({ ...probes, gathering });
+    this.#limiter = new RequestLimiter(concurrency, gathering);
     this.#inputs = new ProbeInputs(store);
     const extended = new DataLoader<Observation, boolean>(
       found => store.extendConditions([...found]),
@@ -60,7 +60,7 @@ export class Watcher {
     );
     this.#probes = {
       ...probes,
-      inTurn: ask => this.#inTurn(ask),
+      withConcurrencyLimit: ask => this.#withConcurrencyLimit(ask),
       extend: found => extended.load(found),
       forgetInput: pipelineId => this.#inputs.forget(pipelineId),
     };
@@ -77,8 +77,8 @@ export class Watcher {
   ) {
     const keys = new Set<string>();
     const watches = stageWatches(pipeline, checks);
-    for (const asked of withReporters(pipeline, watches, this.#probes)) {
-      const probe: Probe = { pipelineId, ...asked };
+    for (const stageWatch of withReporters(pipeline, watches, this.#probes)) {
+      const probe: Probe = { pipelineId, ...stageWatch };
       const key = probeKey(probe);
       keys.add(key);
       this.#scheduler.set(key, () => this.#probe(key, probe));
@@ -107,7 +107,7 @@ export class Watcher {
     const prefix = `${pipelineId}/stage/${stage}/`;
     // All replicas have the same watches, so skip the write if there are none.
     if (this.#scheduler.has(prefix)) {
-      await this.#shared.wake(pipelineId, stage);
+      await this.#coordinator.wake(pipelineId, stage);
       this.#scheduler.kick(prefix);
     }
   }
@@ -115,7 +115,7 @@ export class Watcher {
   /**
    * Runs checks, without duplicates. The next engine pass retries a lost check.
    */
-  ask(pipelineId: string, asks: readonly CheckAsk[]) {
+  runCheck(pipelineId: string, asks: readonly CheckAsk[]) {
     for (const ask of asks) {
       const key = JSON.stringify([
         'check',
@@ -124,7 +124,7 @@ export class Watcher {
         ask.freight,
         ask.gate,
       ]);
-      this.#scheduler.set(key, () => this.#ask(pipelineId, ask));
+      this.#scheduler.set(key, () => this.#runCheck(pipelineId, ask));
     }
   }
 
@@ -141,7 +141,7 @@ export class Watcher {
 
   /** Polls all origins of a pipeline immediately. */
   async discover(pipelineId: string): Promise<void> {
-    await this.#shared.wake(pipelineId, '');
+    await this.#coordinator.wake(pipelineId, '');
     this.#scheduler.kick(`${pipelineId}/origin/`);
   }
 
@@ -153,11 +153,11 @@ export class Watcher {
    * Adapts the batch size to the request duration, so that claimed polls start
    * soon.
    */
-  async #inTurn<T>(ask: () => Promise<T>): Promise<T> {
-    const result = await this.#turns.take(ask);
-    const { soon } = this.#turns;
-    this.#scheduler.places = this.options.concurrency + soon;
-    this.#scheduler.atOnce = Math.max(1, Math.floor(soon / 2));
+  async #withConcurrencyLimit<T>(ask: () => Promise<T>): Promise<T> {
+    const result = await this.#limiter.run(ask);
+    const { batchSize: soon } = this.#limiter;
+    this.#scheduler.concurrency = this.options.concurrency + soon;
+    this.#scheduler.minBatchSize = Math.max(1, Math.floor(soon / 2));
     return result;
   }
 
@@ -168,20 +168,22 @@ export class Watcher {
     const { pipelineId, stage, watch } = probe;
     const nextMs = nextProbeIn(watch, 0);
     const watched = { key, changed: () => this.probeStage(pipelineId, stage) };
-    const answerMs = watch.timeout + SPARE_MS;
-    return this.#shared.look(
+    const minLeaseMs = watch.timeout + LEASE_MARGIN_MS;
+    return this.#coordinator.poll(
       {
         pipelineId,
         stage,
         key,
         asks: probe,
         holdMs:
-          nextMs > LONGEST_HOLD_MS ? answerMs : Math.max(nextMs, answerMs),
+          nextMs > MAX_LEASED_INTERVAL_MS
+            ? minLeaseMs
+            : Math.max(nextMs, minLeaseMs),
       },
-      async taken => {
-        let failures = taken.failures + 1;
+      async claim => {
+        let failures = claim.failures + 1;
         try {
-          const input = await this.#inputs.find(probe, taken.watchRevision);
+          const input = await this.#inputs.find(probe, claim.watchRevision);
           if (input === 'over') {
             return undefined;
           }
@@ -199,10 +201,10 @@ export class Watcher {
     );
   }
 
-  async #ask(pipelineId: string, ask: CheckAsk): Promise<undefined> {
+  async #runCheck(pipelineId: string, ask: CheckAsk): Promise<undefined> {
     const { probes } = this.options;
     try {
-      await this.#inTurn(() => askCheck(probes, pipelineId, ask));
+      await this.#withConcurrencyLimit(() => runCheck(probes, pipelineId, ask));
     } catch (error) {
       probes.logger.warn(
         `Failed to run check ${ask.gate} of stage ${ask.stage}`,
@@ -216,13 +218,14 @@ export class Watcher {
     origin: Origin,
   ): Promise<{ nextInMs: number } | undefined> {
     const { discovery, discoveryIntervalMs } = this.options;
-    return this.#shared.look(
+    return this.#coordinator.poll(
       {
         pipelineId,
         stage: '',
         key: `${pipelineId}/origin/${origin.name}`,
         asks: origin,
-        holdMs: discovery.timeoutMs * origin.subscriptions.length + SPARE_MS,
+        holdMs:
+          discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS,
       },
       async () => {
         try {
@@ -232,7 +235,9 @@ export class Watcher {
             ({ name }) => name === origin.name,
           );
           if (snapshot && fresh) {
-            await this.#inTurn(() => discoverOnce(discovery, snapshot, fresh));
+            await this.#withConcurrencyLimit(() =>
+              discoverOnce(discovery, snapshot, fresh),
+            );
           }
         } catch (error) {
           discovery.logger.warn(

@@ -16,11 +16,11 @@ import {
   goodDocument,
   pipeline,
   stage,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { httpConditionSource } from '../../execution/sources/http/http';
 import { queriesOf } from '../../database/__testUtils__/queries';
-import { SharedLooks } from '../probes/SharedLooks';
+import { PollCoordinator } from '../probes/PollCoordinator';
 import { Watcher } from './Watcher';
 
 const PIPELINES = 20;
@@ -78,7 +78,7 @@ async function setUp(databases: TestDatabases) {
   });
   // A write that loses a race sleeps before its retry.
   Object.assign(timers, { setTimeout: realSleep });
-  const looks = jest.spyOn(SharedLooks.prototype, 'look');
+  const polls = jest.spyOn(PollCoordinator.prototype, 'look');
   const watcher = new Watcher({
     probes: {
       ...shared,
@@ -101,7 +101,7 @@ async function setUp(databases: TestDatabases) {
     const entered = [
       { stage: 'dev', origin: 'app', freight: current.id, since },
     ];
-    await write(
+    await writeChanges(
       store,
       id,
       revision,
@@ -112,9 +112,9 @@ async function setUp(databases: TestDatabases) {
     watcher.watch(id, document, []);
   }
   const settled = async (count: number) => {
-    await until(() => server.asked.length >= count);
+    await until(() => server.recorded.length >= count);
     // Wait for the last results to be written.
-    await Promise.all(looks.mock.results.map(({ value }) => value));
+    await Promise.all(polls.mock.results.map(({ value }) => value));
   };
   return {
     ids,
@@ -123,7 +123,7 @@ async function setUp(databases: TestDatabases) {
     watcher,
     /** Makes all probes due again. */
     again: async () => {
-      server.asked.length = 0;
+      server.recorded.length = 0;
       await knex('probes').update({ due_at: 0 });
       return queriesOf(knex, async () => {
         ids.forEach(id => watcher.watch(id, document, []));
@@ -136,16 +136,16 @@ async function setUp(databases: TestDatabases) {
 
 describeEachDatabase('unchanged conditions', databases => {
   it('are probed with two statements in total, without reading a pipeline', async () => {
-    server.asked.length = 0;
+    server.recorded.length = 0;
     const { again, settled, watcher, store, ids } = await setUp(databases);
     await settled(ALL);
     // Warm up the average duration and the input cache.
     await again();
     const before = await store.getPipeline(ids[0]);
-    const begun = Date.now();
+    const startedAt = Date.now();
     const statements = (await again()).map(({ sql }) => sql);
     await watcher.stop();
-    expect(server.asked).toHaveLength(ALL);
+    expect(server.recorded).toHaveLength(ALL);
     expect(statements).toHaveLength(2);
     expect(
       statements.filter(
@@ -156,7 +156,7 @@ describeEachDatabase('unchanged conditions', databases => {
     expect(await store.getPipeline(ids[0])).toEqual(before);
     const snapshot = await store.readSnapshot(ids[0]);
     for (const { observedAt } of snapshot!.conditions) {
-      expect(Date.parse(observedAt)).toBeGreaterThanOrEqual(begun);
+      expect(Date.parse(observedAt)).toBeGreaterThanOrEqual(startedAt);
     }
   });
 });

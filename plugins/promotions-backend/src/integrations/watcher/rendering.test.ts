@@ -8,7 +8,7 @@ import {
   TOKEN,
   versionedStage,
 } from './__testUtils__/versionedStage';
-import { askCheck } from '../probes/checks';
+import { runCheck } from '../probes/checks';
 
 let server: TestServer;
 beforeAll(async () => {
@@ -18,10 +18,10 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
 });
 
-const paths = () => server.asked.map(({ path }) => path);
+const paths = () => server.recorded.map(({ path }) => path);
 
 describeSqlite('expressions in a watched condition', databases => {
   async function probed(config: ConditionWatch['config'], version = '1.0.0') {
@@ -95,7 +95,7 @@ describeSqlite('expressions in a watched condition', databases => {
     const freight = await here.enter('1.0.0');
     await here.knex('stays').update({ health_checks: JSON.stringify([watch]) });
     expect(await here.probe(watch, 'step')).toMatchObject({ freight });
-    expect(server.asked).toMatchObject([{ headers: { note } }]);
+    expect(server.recorded).toMatchObject([{ headers: { note } }]);
   });
 });
 
@@ -112,7 +112,7 @@ describeSqlite('expressions in a check gate', databases => {
     const request = { stage: 'dev', freight, request: true };
     await here.engine.createPromotion(here.id, request, ADA);
     await here.settle();
-    await askCheck(here.context, here.id, asks[0]);
+    await runCheck(here.context, here.id, asks[0]);
     return (await here.snapshot()).checks[0];
   }
 

@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
   running = '1.0.0';
   status = 200;
 });
@@ -60,7 +60,7 @@ describeSqlite('the version of a watched condition', databases => {
       reason: 'NothingDeployed',
     });
     expect(result?.freight).toBeUndefined();
-    expect(server.asked).toEqual([]);
+    expect(server.recorded).toEqual([]);
   });
 
   it('is the desired one if it refers to freight', async () => {

@@ -17,7 +17,7 @@ import {
   goodDocument,
   pipeline,
   stage,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { changePipeline, readSnapshot } from '../../engine/changePipeline';
 import { runProbe } from './__testUtils__/runProbe';
@@ -210,7 +210,7 @@ describeSqlite('a watched condition', databases => {
 
     const one = aFreight(1);
     const { revision } = (await store.readSnapshot(id))!;
-    await write(
+    await writeChanges(
       store,
       id,
       revision,

@@ -14,13 +14,13 @@ import {
 import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
 import { WaitingStore } from '../../database/forges/WaitingStore';
 import { Watcher } from '../watcher/Watcher';
-import { Bursts } from '../forges/Bursts';
-import { asksAbout, isAbout } from '../forges/commitStatus';
+import { KeyedThrottle } from '../forges/KeyedThrottle';
+import { queriesCommit, concernsCommit } from '../forges/commitStatus';
 import { HASH } from '../forges/repositories';
 import { WatchedRepositories } from '../forges/WatchedRepositories';
 
 /** A build reports many checks in a row, and each poll costs requests. */
-const REST_MS = 5_000;
+const COOLDOWN_MS = 5_000;
 
 const MERGING = ['git-merge-pr'];
 const WAITING = ['git-wait-for-pr', ...MERGING];
@@ -30,7 +30,7 @@ const WAITING = ['git-wait-for-pr', ...MERGING];
  * trusted, and a lost webhook only causes a delay.
  */
 export class ForgeWebhooks {
-  readonly #bursts: Bursts;
+  readonly #throttle: KeyedThrottle;
 
   constructor(
     private readonly options: {
@@ -41,7 +41,7 @@ export class ForgeWebhooks {
       logger: LoggerService;
     },
   ) {
-    this.#bursts = new Bursts(REST_MS, error =>
+    this.#throttle = new KeyedThrottle(COOLDOWN_MS, error =>
       options.logger.warn(
         'Failed to process a forge webhook; the next poll will detect the change',
         error,
@@ -56,8 +56,8 @@ export class ForgeWebhooks {
           id: `promotions-forge-${name}`,
           topics: webhooks.topics,
           onEvent: async params => {
-            const news = webhooks.read(params);
-            await (news && this.hear(news));
+            const event = webhooks.read(params);
+            await (event && this.handle(event));
           },
         });
       }
@@ -65,21 +65,21 @@ export class ForgeWebhooks {
   }
 
   stop() {
-    this.#bursts.stop();
+    this.#throttle.stop();
   }
 
-  async hear(news: ForgeNews): Promise<void> {
-    const key = repositoryKey(news.repository);
-    await this.#bursts.run(`${news.kind} ${key}`, () =>
-      this.#wakeWatches(key, news),
+  async handle(event: ForgeNews): Promise<void> {
+    const key = repositoryKey(event.repository);
+    await this.#throttle.run(`${event.kind} ${key}`, () =>
+      this.#wakeWatches(key, event),
     );
-    if (news.kind === 'request') {
-      await this.#bursts.run(`${key} #${news.number}`, () =>
-        this.#wakeRequest(key, news.number),
+    if (event.kind === 'request') {
+      await this.#throttle.run(`${key} #${event.number}`, () =>
+        this.#wakeRequest(key, event.number),
       );
-    } else if (news.kind === 'status' && HASH.test(news.commit)) {
-      await this.#bursts.run(`${key} @${news.commit}`, () =>
-        this.#wakeCommit(key, news.commit),
+    } else if (event.kind === 'status' && HASH.test(event.commit)) {
+      await this.#throttle.run(`${key} @${event.commit}`, () =>
+        this.#wakeCommit(key, event.commit),
       );
     }
   }
@@ -114,14 +114,14 @@ export class ForgeWebhooks {
       await waiting.wakeSteps(pipelineId, MERGING);
     }
     const isOutdated = ({ answer }: CheckAnswer) =>
-      isAbout(answer?.response, key, commit);
+      concernsCommit(answer?.response, key, commit);
     // A first response that is still in flight may predate the webhook.
     const isOvertaken = (snapshot: PipelineSnapshot, check: CheckAnswer) => {
       const question = !check.answer && findQuestion(snapshot, check);
-      return question && asksAbout(question, commit);
+      return question && queriesCommit(question, commit);
     };
     // Query in this order to also find a response that arrives in between.
-    const asking = await waiting.askingFirst(access.now());
+    const asking = await waiting.awaitingFirstAnswer(access.now());
     const answers = await waiting.answersWith(key, access.now());
     for (const pipelineId of new Set([
       ...asking,

@@ -11,7 +11,7 @@ const ALGORITHMS = ['sha256', 'sha384', 'sha512'];
  * Used for unknown senders, so that timing does not reveal whether a sender
  * exists.
  */
-const nobodysSecret = randomBytes(32).toString('hex');
+const dummySecret = randomBytes(32).toString('hex');
 
 /**
  * Whether the header (`sha256=<hex>`) is the HMAC of the raw body with one of
@@ -31,14 +31,12 @@ export function isSignedWith(
     return false;
   }
   const given = Buffer.from(hex, 'hex');
-  const matches = (secrets.length > 0 ? secrets : [nobodysSecret]).map(
-    secret => {
-      const expected = createHmac(algorithm, secret).update(body).digest();
-      return (
-        hex.length === expected.length * 2 && timingSafeEqual(given, expected)
-      );
-    },
-  );
+  const matches = (secrets.length > 0 ? secrets : [dummySecret]).map(secret => {
+    const expected = createHmac(algorithm, secret).update(body).digest();
+    return (
+      hex.length === expected.length * 2 && timingSafeEqual(given, expected)
+    );
+  });
   return secrets.length > 0 && matches.includes(true);
 }
 

@@ -56,39 +56,41 @@ export function parseAs<S extends z.ZodType>(
     return parsed.data;
   }
   const { issues } = parsed.error;
-  const told = issues.slice(0, MAX_ISSUES).map(describe);
-  const untold = issues.length - told.length;
+  const shown = issues.slice(0, MAX_ISSUES).map(describe);
+  const omitted = issues.length - shown.length;
   throw new InputError(
-    `The request is not valid: ${told.join('; ')}${
-      untold > 0 ? `; and ${untold} more` : ''
+    `The request is not valid: ${shown.join('; ')}${
+      omitted > 0 ? `; and ${omitted} more` : ''
     }`,
   );
 }
 
 function describe(issue: z.core.$ZodIssue): string {
-  const { path, message } = likeliest(issue);
-  const place = path
+  const { path, message } = bestIssue(issue);
+  const field = path
     .map(part =>
       typeof part === 'number' ? `[${part}]` : `.${String(part).slice(0, 64)}`,
     )
     .join('')
     .replace(/^\./, '');
-  return `${place}: ${message.slice(0, 200)}`;
+  return `${field}: ${message.slice(0, 200)}`;
 }
 
 /** For a union, returns the issue of the alternative that fits best. */
-function likeliest(
+function bestIssue(
   issue: z.core.$ZodIssue,
 ): Pick<z.core.$ZodIssue, 'path' | 'message'> {
   if (issue.code !== 'invalid_union' || issue.errors.length === 0) {
     return issue;
   }
-  const [best] = [...issue.errors].sort((a, b) => misfit(a) - misfit(b));
-  const { path, message } = likeliest(best[0]);
+  const [best] = [...issue.errors].sort(
+    (a, b) => mismatchScore(a) - mismatchScore(b),
+  );
+  const { path, message } = bestIssue(best[0]);
   return { path: [...issue.path, ...path], message };
 }
 
-function misfit(issues: z.core.$ZodIssue[]): number {
+function mismatchScore(issues: z.core.$ZodIssue[]): number {
   return issues.reduce(
     (sum, issue) =>
       sum + (issue.code === 'unrecognized_keys' ? issue.keys.length + 1 : 1),

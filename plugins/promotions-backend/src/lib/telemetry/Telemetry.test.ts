@@ -62,7 +62,7 @@ describe.each(Object.entries(SERVICES))('Telemetry with %s', (_, services) => {
 
   describe('with an exporter', () => {
     beforeAll(() => collector.install());
-    beforeEach(() => collector.forgetSpans());
+    beforeEach(() => collector.resetSpans());
     afterAll(() => collector.uninstall());
 
     it('adds a promotion to the trace of its request', async () => {
@@ -261,7 +261,7 @@ describe.each(Object.entries(SERVICES))('Telemetry with %s', (_, services) => {
       const handed = await subject.attempt(
         { ...work, plan },
         step,
-        async handedOn => handedOn,
+        async propagated => propagated,
       );
       expect(handed).toEqual(found);
       expect(withinTrace(found, currentTrace)).toBeUndefined();

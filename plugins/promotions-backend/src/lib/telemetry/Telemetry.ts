@@ -17,7 +17,7 @@ import {
 type Attributes = Record<string, string>;
 
 /** Histogram buckets in seconds, up to steps that take half an hour. */
-const BOUNDARIES = [
+const BUCKET_BOUNDARIES = [
   0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 1800,
 ];
 /** The two queue gauges share one read within this time. */
@@ -45,7 +45,7 @@ export class Telemetry {
       metrics.createHistogram(name, {
         unit,
         description,
-        advice: { explicitBucketBoundaries: BOUNDARIES },
+        advice: { explicitBucketBoundaries: BUCKET_BOUNDARIES },
       }),
     );
   }
@@ -70,10 +70,10 @@ export class Telemetry {
     work: () => Promise<T>,
     outcome: (result: { value: T } | { error: unknown }) => Attributes,
   ): Promise<T> {
-    const begun = performance.now();
+    const start = performance.now();
     const record = (attributes: Attributes) =>
       this.#histograms[histogram].record(
-        (performance.now() - begun) / 1_000,
+        (performance.now() - start) / 1_000,
         attributes,
       );
     try {
@@ -174,9 +174,10 @@ export class Telemetry {
   ): Promise<TraceContext> {
     // An automatic promotion is not part of the request that triggered the
     // pass.
-    const asked = promotion.trigger === 'policy' ? undefined : currentTrace();
+    const callerTrace =
+      promotion.trigger === 'policy' ? undefined : currentTrace();
     return (
-      asked ??
+      callerTrace ??
       (await withoutTrace(() =>
         this.services.tracing.startActiveSpan(
           'promotions.promotion',
@@ -245,17 +246,17 @@ function outcomeOf(result: { value: unknown } | { error: unknown }): string {
   if ('error' in result) {
     return 'Errored';
   }
-  const answer = result.value as
+  const stepResult = result.value as
     | { status?: string; result?: { status?: string } }
     | undefined;
-  return answer?.status ?? answer?.result?.status ?? 'Unknown';
+  return stepResult?.status ?? stepResult?.result?.status ?? 'Unknown';
 }
 
 function mapOf<K extends string, T>(
   metrics: Record<K, Metric>,
-  make: (metric: Metric, key: K) => T,
+  create: (metric: Metric, key: K) => T,
 ): Record<K, T> {
   return Object.fromEntries(
-    (Object.keys(metrics) as K[]).map(key => [key, make(metrics[key], key)]),
+    (Object.keys(metrics) as K[]).map(key => [key, create(metrics[key], key)]),
   ) as Record<K, T>;
 }

@@ -8,7 +8,6 @@ export interface Metric {
   description: string;
 }
 
-/** @internal */
 export const COUNTERS = {
   conflicts: {
     name: 'promotions.conflicts',
@@ -55,11 +54,7 @@ export const COUNTERS = {
   },
 } satisfies Record<string, Metric>;
 
-/**
- * Duration histograms.
- *
- * @internal
- */
+/** Duration histograms. */
 export const HISTOGRAMS = {
   pass: {
     name: 'promotions.pass.duration',
@@ -81,11 +76,7 @@ export const HISTOGRAMS = {
   },
 } satisfies Record<string, Metric>;
 
-/**
- * Observable gauges, read at collection time.
- *
- * @internal
- */
+/** Observable gauges, read at collection time. */
 export const GAUGES = {
   open: {
     name: 'promotions.open',

@@ -26,7 +26,7 @@ export interface Tracing {
 /** The instrumentation scope that Backstage's services use. */
 const SCOPE = 'backstage-plugin-promotions';
 
-const ownTracing: Tracing = {
+const fallbackTracing: Tracing = {
   startActiveSpan: (name, options, fn) =>
     trace.getTracer(SCOPE).startActiveSpan(name, options, async span => {
       const fail = (message?: string) =>
@@ -49,10 +49,10 @@ const ownTracing: Tracing = {
 /** Fallbacks for Backstage versions without these services. */
 export const openTelemetry = {
   metrics: (): MetricsService => metrics.getMeter(SCOPE),
-  tracing: () => ownTracing,
+  tracing: () => fallbackTracing,
 };
 
-function orOwn<T extends object>(
+function withFallback<T extends object>(
   ref: ServiceRef<T, 'plugin', 'singleton'> | undefined,
   id: string,
   factory: () => T,
@@ -68,14 +68,14 @@ function orOwn<T extends object>(
 }
 
 /** Backstage's service since 1.49, otherwise the fallback. */
-export const metricsRef = orOwn(
+export const metricsRef = withFallback(
   metricsServiceRef,
   'promotions.metrics',
   openTelemetry.metrics,
 );
 
 /** Backstage's service since 1.51, otherwise the fallback. */
-export const tracingRef = orOwn<Tracing>(
+export const tracingRef = withFallback<Tracing>(
   tracingServiceRef,
   'promotions.tracing',
   openTelemetry.tracing,

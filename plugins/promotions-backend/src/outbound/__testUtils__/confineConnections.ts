@@ -1,9 +1,9 @@
 import http from 'node:http';
 import https from 'node:https';
 import net, { LookupFunction } from 'node:net';
-import { pinned } from '../lookup';
+import { pinnedLookup } from '../lookup';
 
-const loopback = pinned([{ address: '127.0.0.1', family: 4 }]);
+const loopback = pinnedLookup([{ address: '127.0.0.1', family: 4 }]);
 
 /**
  * Routes every HTTP connection of the enclosing tests to the given local server

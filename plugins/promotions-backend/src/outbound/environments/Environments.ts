@@ -8,10 +8,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   entityName,
-  listed,
+  formatList,
   placesNamed,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { shownPlace } from '../clusters';
+import { describeClusterResource } from '../clusters';
 import { stageIn } from './currentNames';
 import {
   ownsAnythingOn,
@@ -20,7 +20,7 @@ import {
   ownsRepository,
   ownsTopic,
   ownsUrl,
-  placeNamed,
+  findReferencedResource,
 } from './ownership';
 
 /** The pipeline of a stage, as expressions see it. */
@@ -75,7 +75,7 @@ export class Environments {
    * rarely change.
    */
   /** Bounded by `maxSize`, because `max` preallocates for every instance. */
-  readonly #found = new LRUCache<string, { membership?: Membership }>({
+  readonly #cache = new LRUCache<string, { membership?: Membership }>({
     maxSize: MAX_CACHED_STAGES,
     sizeCalculation: () => 1,
   });
@@ -130,18 +130,18 @@ export class Environments {
     const key = createHash('sha256')
       .update(JSON.stringify([stage, pipeline]))
       .digest('base64');
-    const found = this.#found.get(key) ?? {
+    const cache = this.#cache.get(key) ?? {
       membership: this.#find(stage, pipeline),
     };
-    this.#found.set(key, found);
-    return found.membership;
+    this.#cache.set(key, cache);
+    return cache.membership;
   }
 
   #find(stage: Stage, pipeline: PipelineIdentity): Membership | undefined {
     const named = placesNamed(stage, pipeline);
     const declared = this.find(stage.environment);
     for (const environment of this.#strictestFirst) {
-      const place = placeNamed(environment, named);
+      const place = findReferencedResource(environment, named);
       if (place !== undefined) {
         const reason = `${place}, which belongs to ${titleOf(environment)}.`;
         return { environment, reason };
@@ -223,7 +223,9 @@ export class Environments {
       topic: topic =>
         refuse(`The topic ${topic}`, each => ownsTopic(each, topic)),
       cluster: place =>
-        refuse(`The ${shownPlace(place)}`, each => ownsCluster(each, place)),
+        refuse(`The ${describeClusterResource(place)}`, each =>
+          ownsCluster(each, place),
+        ),
     };
   }
 }
@@ -232,8 +234,8 @@ export const NO_ENVIRONMENTS = new Environments([]);
 export const noEnvironments = async () => NO_ENVIRONMENTS;
 
 /** Describes a stage's environment and its owners. */
-export function membershipOf(environment: Environment): string {
-  const owners = listed(environment.owners.map(entityName));
+export function describeMembership(environment: Environment): string {
+  const owners = formatList(environment.owners.map(entityName));
   return `The stage belongs to the environment ${titleOf(environment)}.${
     owners && ` Its owners are ${owners}.`
   }`;

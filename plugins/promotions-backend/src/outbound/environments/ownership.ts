@@ -11,7 +11,7 @@ import {
   resolvedPath,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { minimatch } from 'minimatch';
-import { shownPlace, touchesCluster } from '../clusters';
+import { describeClusterResource, touchesCluster } from '../clusters';
 import { coversHost, mayCoverRepository } from '../patterns';
 import { coversTopic } from '../topics';
 
@@ -28,7 +28,7 @@ export interface RepositoryPart {
  * Describes a resource of the environment that the stage references, if any.
  * Resources that steps resolve at run time are checked then.
  */
-export function placeNamed(
+export function findReferencedResource(
   { owns }: Owner,
   named: NamedPlaces,
 ): string | undefined {
@@ -44,7 +44,7 @@ export function placeNamed(
   }
   const place = named.clusters?.find(each => ownsCluster({ owns }, each));
   if (place) {
-    return `It reaches the ${shownPlace(place)}`;
+    return `It reaches the ${describeClusterResource(place)}`;
   }
   const texts = [...named.addresses];
   const topic = texts.find(text => ownsTopic({ owns }, text));
@@ -58,7 +58,7 @@ export function placeNamed(
   }
   for (const repository of owns.repositories) {
     const url = urls.find(each => isOfRepository(repository, each));
-    const part = url && partNamed(repository, named);
+    const part = url && findReferencedPart(repository, named);
     if (part !== undefined) {
       return `It works on ${part || 'the repository'} in ${url?.href}`;
     }
@@ -126,7 +126,7 @@ export function ownsAnythingOn(
  * The owned path or branch that a stage references. Empty for the whole
  * repository.
  */
-function partNamed(
+function findReferencedPart(
   owned: OwnedRepository,
   { paths, branches }: NamedPlaces,
 ): string | undefined {
@@ -141,13 +141,13 @@ function partNamed(
   // Paths may start with the clone directory, which is also among the paths.
   const folders = new Set([...paths].map(resolvedPath));
   return [...paths].find(text =>
-    [...below(resolvedPath(text), folders)].some(path =>
+    [...relativePaths(resolvedPath(text), folders)].some(path =>
       owned.paths?.some(pattern => coversPath(pattern, path)),
     ),
   );
 }
 
-function* below(path: string, folders: Set<string>) {
+function* relativePaths(path: string, folders: Set<string>) {
   yield path;
   for (let at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) {
     if (folders.has(path.slice(0, at))) {
@@ -179,12 +179,12 @@ function coversUrlPath(pattern: string, url: URL): boolean {
 
 /** A directory covers its contents, and `/` covers everything. */
 function coversPath(pattern: string, path: string): boolean {
-  const [owned, asked] = [resolvedPath(pattern), resolvedPath(path)];
+  const [owned, actual] = [resolvedPath(pattern), resolvedPath(path)];
   const options = { dot: true, nocase: true };
   return (
     owned === '' ||
-    minimatch(asked, owned, options) ||
-    minimatch(asked, `${owned}/**`, options)
+    minimatch(actual, owned, options) ||
+    minimatch(actual, `${owned}/**`, options)
   );
 }
 

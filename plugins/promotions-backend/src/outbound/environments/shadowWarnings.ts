@@ -1,5 +1,5 @@
 import { Environment } from '@promotions/backstage-plugin-promotions-common';
-import { ownsPart, placeNamed } from './ownership';
+import { ownsPart, findReferencedResource } from './ownership';
 
 /**
  * Warns if a configured environment shadows the names or resources of an
@@ -17,7 +17,7 @@ export function shadowWarnings(
           `The name \`${other.name}\` refers to a configured environment. Rules that use it do not apply to this one.`,
         ]
       : []),
-    ...(sharesPlace(environment, other)
+    ...(sharesResource(environment, other)
       ? [
           `Overlaps with \`${other.name}\`. Configured environments take precedence, so the shared resources belong to \`${other.name}\`.`,
         ]
@@ -25,11 +25,11 @@ export function shadowWarnings(
   ]);
 }
 
-function sharesPlace({ owns }: Environment, other: Environment): boolean {
+function sharesResource({ owns }: Environment, other: Environment): boolean {
   const urls = owns.hosts.flatMap(({ host, paths = [''] }) =>
     paths.map(path => `https://${host}/${path}`),
   );
-  const named = placeNamed(other, {
+  const named = findReferencedResource(other, {
     targets: owns.targets,
     secrets: new Set(owns.secrets),
     addresses: new Set([...owns.topics, ...urls]),

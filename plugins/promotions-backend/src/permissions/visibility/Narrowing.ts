@@ -89,7 +89,7 @@ export class Narrowing {
 
   /** Narrows an archived record of any kind. */
   archived(archived: ArchivedRecord): ArchivedRecord {
-    return { ...archived, record: this.#within(archived.record) };
+    return { ...archived, record: this.#narrowDecisionsIn(archived.record) };
   }
 
   response(response: CreatePromotionResponse): CreatePromotionResponse {
@@ -110,7 +110,7 @@ export class Narrowing {
 
   entry(entry: TimelineEntry): TimelineEntry {
     const { data } = entry;
-    return data ? { ...entry, data: this.#within(data) } : entry;
+    return data ? { ...entry, data: this.#narrowDecisionsIn(data) } : entry;
   }
 
   inboxItem(item: InboxItem): InboxItem {
@@ -121,7 +121,7 @@ export class Narrowing {
     };
   }
 
-  #within<T>(value: T): T {
+  #narrowDecisionsIn<T>(value: T): T {
     return this.isHidden
       ? mapDecisions(value, decision => this.decision(decision))
       : value;

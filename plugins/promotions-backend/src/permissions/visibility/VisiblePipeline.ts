@@ -12,11 +12,11 @@ import {
 import { Caller } from '../Caller';
 import { StageView } from '../StageView';
 import { Store } from '../../database/Store';
-import { inTurns } from '../../lib/inTurns';
+import { runInSlices } from '../../lib/timeSlices';
 import { decisionsIn } from './decisions';
 import { Narrowing } from './Narrowing';
 
-type StageElsewhere = Required<NamedStage>;
+type ExternalStage = Required<NamedStage>;
 
 /** The store methods that visibility checks need. */
 export type VisibilityStore = Pick<
@@ -49,7 +49,7 @@ export class VisiblePipeline {
     caller: Caller,
     id: string,
   ): Promise<VisiblePipeline> {
-    const opened = await store.openPipeline(id);
+    const opened = await store.getPipelineWithDocument(id);
     const summary = await caller.assertReadable(opened?.summary);
     return VisiblePipeline.#of(store, caller, summary, opened?.pipeline);
   }
@@ -103,7 +103,7 @@ export class VisiblePipeline {
    *
    * @throws NotFoundError
    */
-  addressedStage(name: string): Stage {
+  stageFromPath(name: string): Stage {
     const stage = this.#find(name);
     if (!stage) {
       throw new NotFoundError(
@@ -117,7 +117,7 @@ export class VisiblePipeline {
    * Stage names to restrict list queries to. Undefined if the caller may see
    * all past and present stages.
    */
-  get listed(): string[] | undefined {
+  get stageFilter(): string[] | undefined {
     return this.view.everything ? undefined : this.view.visible;
   }
 
@@ -126,17 +126,17 @@ export class VisiblePipeline {
    *
    * @param answer - must contain every decision that will be narrowed
    */
-  async narrowing(answer: unknown): Promise<Narrowing> {
-    const [hidden, hiddenElsewhere] = await Promise.all([
+  async narrowing(response: unknown): Promise<Narrowing> {
+    const [hidden, hiddenExternalStages] = await Promise.all([
       this.hiddenNames(),
-      this.#hiddenElsewhere(answer),
+      this.#hiddenExternalStages(response),
     ]);
     return new Narrowing(
       this.view,
-      hidden.size + hiddenElsewhere.size > 0
+      hidden.size + hiddenExternalStages.size > 0
         ? named =>
-            isElsewhere(named)
-              ? hiddenElsewhere.has(keyOf(named))
+            isExternal(named)
+              ? hiddenExternalStages.has(keyOf(named))
               : hidden.has(named.stage)
         : undefined,
     );
@@ -168,24 +168,24 @@ export class VisiblePipeline {
     return this.stages.find(candidate => candidate.name === name);
   }
 
-  async #hiddenElsewhere(answer: unknown): Promise<Set<string>> {
-    const named = await inTurns(stagesElsewhere(answer));
+  async #hiddenExternalStages(response: unknown): Promise<Set<string>> {
+    const named = await runInSlices(externalStagesIn(response));
     const others = new Map<string, Promise<VisiblePipeline | undefined>>();
-    const seen = await Promise.all(
+    const visible = await Promise.all(
       [...named.values()].map(async ({ pipelineId, stage }) => {
         if (pipelineId === this.id) {
           return this.view.sees(stage);
         }
-        const other = others.get(pipelineId) ?? this.#other(pipelineId);
-        others.set(pipelineId, other);
-        return (await other)?.view.sees(stage) ?? false;
+        const openOther = others.get(pipelineId) ?? this.#openOther(pipelineId);
+        others.set(pipelineId, openOther);
+        return (await openOther)?.view.sees(stage) ?? false;
       }),
     );
-    return new Set([...named.keys()].filter((_, index) => !seen[index]));
+    return new Set([...named.keys()].filter((_, index) => !visible[index]));
   }
 
   /** Returns another pipeline, or undefined if the caller may not see it. */
-  async #other(id: string): Promise<VisiblePipeline | undefined> {
+  async #openOther(id: string): Promise<VisiblePipeline | undefined> {
     const summary = await this.store.getPipeline(id);
     const [readable] = await this.caller.readable(summary ? [summary] : []);
     return readable && VisiblePipeline.of(this.store, this.caller, readable);
@@ -193,13 +193,13 @@ export class VisiblePipeline {
 }
 
 /** Collects the distinct stages of other pipelines that decisions reference. */
-function* stagesElsewhere(
-  answer: unknown,
-): Generator<void, Map<string, StageElsewhere>> {
-  const named = new Map<string, StageElsewhere>();
-  for (const { requirements } of decisionsIn(answer)) {
+function* externalStagesIn(
+  response: unknown,
+): Generator<void, Map<string, ExternalStage>> {
+  const named = new Map<string, ExternalStage>();
+  for (const { requirements } of decisionsIn(response)) {
     for (const stage of requirements.flatMap(stagesOfRequirement)) {
-      if (isElsewhere(stage)) {
+      if (isExternal(stage)) {
         named.set(keyOf(stage), stage);
       }
     }
@@ -208,10 +208,10 @@ function* stagesElsewhere(
   return named;
 }
 
-function isElsewhere(stage: NamedStage): stage is StageElsewhere {
+function isExternal(stage: NamedStage): stage is ExternalStage {
   return stage.pipelineId !== undefined;
 }
 
-function keyOf({ pipelineId, stage }: StageElsewhere): string {
+function keyOf({ pipelineId, stage }: ExternalStage): string {
   return `${pipelineId}/${stage}`;
 }

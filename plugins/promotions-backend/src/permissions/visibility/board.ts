@@ -24,7 +24,7 @@ interface NarrowBoardOptions {
  * Returns the parts of a board that can contain decisions, to avoid traversing
  * the rest.
  */
-export function toldOnBoard({ stages }: Board) {
+export function boardDecisions({ stages }: Board) {
   return stages.map(
     ({ suggestion, rollback, asks, promotion, queue, lastPromotion }) => [
       suggestion,

@@ -20,20 +20,20 @@ export function mapDecisions<T>(
   value: T,
   map: (decision: Decision) => Decision,
 ): T {
-  const within = (part: unknown): unknown => {
+  const visit = (part: unknown): unknown => {
     if (typeof part !== 'object' || part === null) {
       return part;
     }
     if (Array.isArray(part)) {
-      return part.map(within);
+      return part.map(visit);
     }
     return isDecision(part)
       ? map(part)
       : Object.fromEntries(
-          Object.entries(part).map(([key, item]) => [key, within(item)]),
+          Object.entries(part).map(([key, item]) => [key, visit(item)]),
         );
   };
-  return within(value) as T;
+  return visit(value) as T;
 }
 
 function isDecision(value: object): value is Decision {

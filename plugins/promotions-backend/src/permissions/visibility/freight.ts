@@ -13,19 +13,19 @@ export function narrowFreight<F extends FreightWithStatus>(
     Object.fromEntries(
       Object.entries(byStage).filter(([stage]) => sees(stage)),
     );
-  const isSeen = ({ stage }: { stage?: string }) =>
+  const isVisible = ({ stage }: { stage?: string }) =>
     stage === undefined || sees(stage);
   const narrowed: FreightStatus = {
     currentlyIn: keep(status.currentlyIn),
     verifiedIn: keep(status.verifiedIn),
     clearedFor: keep(status.clearedFor),
-    rejections: status.rejections.filter(isSeen),
+    rejections: status.rejections.filter(isVisible),
     ...(status.rolledBackFrom && {
       rolledBackFrom: keep(status.rolledBackFrom),
     }),
-    ...(status.approvals && { approvals: status.approvals.filter(isSeen) }),
+    ...(status.approvals && { approvals: status.approvals.filter(isVisible) }),
     ...(status.liftedRejections && {
-      liftedRejections: status.liftedRejections.filter(isSeen),
+      liftedRejections: status.liftedRejections.filter(isVisible),
     }),
   };
   return { ...freight, status: narrowed };

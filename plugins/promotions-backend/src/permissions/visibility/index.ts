@@ -1,3 +1,3 @@
 export { Narrowing } from './Narrowing';
 export { VisiblePipeline } from './VisiblePipeline';
-export { toldOnBoard } from './board';
+export { boardDecisions } from './board';

@@ -1,7 +1,7 @@
 import { Page } from '@promotions/backstage-plugin-promotions-common';
 
 /** Page size of follow-up queries after hidden items were filtered out. */
-const CHUNK = 100;
+const REFILL_SIZE = 100;
 
 /**
  * Returns a page of visible items, reading until the page is full or no items
@@ -28,7 +28,7 @@ export async function pageOfVisible<T>(options: {
         return { items };
       }
       cursor = page.nextCursor;
-      limit = CHUNK;
+      limit = REFILL_SIZE;
     } else {
       const last = page.items.indexOf(shown[missing - 1]);
       items.push(...shown.slice(0, missing));

@@ -1,6 +1,6 @@
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 
-const UNTOLD = {
+const REDACTED_ERROR = {
   path: '',
   line: 0,
   column: 0,
@@ -23,7 +23,7 @@ export function narrowSummary(pipeline: PipelineSummary): PipelineSummary {
     document: {
       ...rest,
       ref: '',
-      errors: errors.length > 0 ? [UNTOLD] : [],
+      errors: errors.length > 0 ? [REDACTED_ERROR] : [],
     },
   };
 }

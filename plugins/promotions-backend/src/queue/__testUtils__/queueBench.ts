@@ -15,12 +15,12 @@ export interface Run {
 }
 
 /** The body of the bench's handlers. */
-export type Look = (
+export type HandlerBody = (
   ref: WakeRef & { replica: number },
 ) => Promise<string | undefined | void>;
 
 /** How long to wait before asserting that nothing else happens. */
-export const A_WHILE = 300;
+export const SETTLE_MS = 300;
 
 /** Queue replicas on one database, with a table of due work. */
 export class QueueBench {
@@ -29,7 +29,7 @@ export class QueueBench {
   readonly queues: WorkQueue[] = [];
   readonly logger = mockServices.logger.mock();
   /** Runs for each item of work, which is then no longer due. */
-  look: Look = async () => undefined;
+  onRun: HandlerBody = async () => undefined;
   readonly #running = new Map<string, number>();
   /** How often something ran twice at once. */
   overlaps = 0;
@@ -122,7 +122,7 @@ export class QueueBench {
     const opened = new Promise<void>(resolve => {
       open = resolve;
     });
-    this.look = async ref =>
+    this.onRun = async ref =>
       kind === undefined || ref.kind === kind ? opened : undefined;
     return { open };
   }
@@ -146,7 +146,7 @@ export class QueueBench {
         this.runs.push({ replica, kind, id, at: Date.now() });
         try {
           const began = Date.now();
-          const next = await this.look({ replica, kind, id });
+          const next = await this.onRun({ replica, kind, id });
           await knex('due_things')
             .where({ kind, id })
             .where('at', '<=', began)

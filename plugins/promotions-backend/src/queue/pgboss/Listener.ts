@@ -8,15 +8,15 @@ export interface ListenConnection {
   query(sql: string, values?: unknown[]): Promise<unknown>;
   on(
     event: 'notification',
-    heard: (message: { channel: string; payload?: string }) => void,
+    onNotification: (message: { channel: string; payload?: string }) => void,
   ): unknown;
-  on(event: 'error' | 'end', gone: (error?: Error) => void): unknown;
+  on(event: 'error' | 'end', onClose: (error?: Error) => void): unknown;
   end(): Promise<void>;
 }
 
 interface Subscription {
   channel: string;
-  heard(payload: string): void;
+  onNotification(payload: string): void;
   /**
    * Called after each connect, because earlier notifications may have been
    * missed.
@@ -25,7 +25,7 @@ interface Subscription {
 }
 
 /** Reconnect delays. The last one repeats. */
-const RETRY_MS = [500, 1_000, 2_000, 5_000, 15_000, 30_000];
+const RETRY_DELAYS_MS = [500, 1_000, 2_000, 5_000, 15_000, 30_000];
 
 /**
  * Receives NOTIFY messages on a dedicated connection, and reconnects when it
@@ -36,7 +36,7 @@ export class Listener {
   readonly #subscriptions = new Set<Subscription>();
   readonly #probe = `promotions_probe_${randomUUID().replaceAll('-', '')}`;
   #listening = false;
-  #told = false;
+  #warned = false;
   #probed?: () => void;
   #running?: Promise<void>;
   readonly #stop = new AbortController();
@@ -77,13 +77,14 @@ export class Listener {
     const { signal } = this.#stop;
     for (let failures = 0; !signal.aborted; ) {
       try {
-        await this.#hold(() => {
+        await this.#listen(() => {
           failures = 0;
         });
       } catch (error) {
         if (!signal.aborted) {
-          this.#tell(error as Error);
-          const wait = RETRY_MS[Math.min(failures, RETRY_MS.length - 1)];
+          this.#warnOnce(error as Error);
+          const wait =
+            RETRY_DELAYS_MS[Math.min(failures, RETRY_DELAYS_MS.length - 1)];
           failures += 1;
           await sleep(wait, undefined, { signal }).catch(() => undefined);
         }
@@ -92,7 +93,7 @@ export class Listener {
   }
 
   /** Listens until stopped. Throws if the connection breaks. */
-  async #hold(established: () => void) {
+  async #listen(established: () => void) {
     const { heartbeatMs = 10_000 } = this.options;
     const { signal } = this.#stop;
     const connection = await this.#connect();
@@ -101,23 +102,26 @@ export class Listener {
       broken.abort(error ?? new Error('Connection closed.'));
     connection.on('error', gone);
     connection.on('end', () => gone());
-    connection.on('notification', message => this.#hear(message));
+    connection.on('notification', message => this.#dispatch(message));
     const either = AbortSignal.any([signal, broken.signal]);
     try {
       for (const channel of [
         this.#probe,
         ...[...this.#subscriptions].map(s => s.channel),
       ]) {
-        await this.#inTime(connection.query(`listen "${channel}"`), either);
+        await this.#withTimeout(
+          connection.query(`listen "${channel}"`),
+          either,
+        );
       }
-      await this.#beat(either);
+      await this.#heartbeat(either);
       established();
-      this.#told = false;
+      this.#warned = false;
       this.#listening = true;
       this.#subscriptions.forEach(({ connected }) => connected());
       while (!either.aborted) {
         await sleep(heartbeatMs, undefined, { signal: either });
-        await this.#beat(either);
+        await this.#heartbeat(either);
       }
     } catch (error) {
       throw broken.signal.aborted ? broken.signal.reason : error;
@@ -132,7 +136,7 @@ export class Listener {
   async #connect(): Promise<ListenConnection> {
     const connecting = this.options.connect();
     try {
-      return await this.#inTime(connecting, this.#stop.signal);
+      return await this.#withTimeout(connecting, this.#stop.signal);
     } catch (error) {
       // Close the connection if it is established after the timeout.
       connecting.then(late => late.end()).catch(() => undefined);
@@ -140,27 +144,27 @@ export class Listener {
     }
   }
 
-  #hear({ channel, payload }: { channel: string; payload?: string }) {
+  #dispatch({ channel, payload }: { channel: string; payload?: string }) {
     if (channel === this.#probe) {
       this.#probed?.();
       return;
     }
     for (const subscription of this.#subscriptions) {
       if (subscription.channel === channel) {
-        subscription.heard(payload ?? '');
+        subscription.onNotification(payload ?? '');
       }
     }
   }
 
-  async #beat(signal: AbortSignal) {
+  async #heartbeat(signal: AbortSignal) {
     const heard = new Promise<void>(resolve => {
       this.#probed = resolve;
     });
     const sent = this.options.notify(this.#probe);
-    await this.#inTime(Promise.all([sent, heard]), signal);
+    await this.#withTimeout(Promise.all([sent, heard]), signal);
   }
 
-  async #inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  async #withTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
     const { timeoutMs = 5_000 } = this.options;
     const over = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
     work.catch(() => undefined);
@@ -169,9 +173,9 @@ export class Listener {
   }
 
   /** Logs once per outage. */
-  #tell(error: Error) {
-    if (!this.#told) {
-      this.#told = true;
+  #warnOnce(error: Error) {
+    if (!this.#warned) {
+      this.#warned = true;
       this.options.logger.warn(
         'LISTEN is not receiving notifications from other replicas; polling the queue until it recovers',
         error,

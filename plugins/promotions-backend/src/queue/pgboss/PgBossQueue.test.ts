@@ -1,7 +1,7 @@
 import { describePostgres, TestDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { A_WHILE, QueueBench } from '../__testUtils__/queueBench';
+import { SETTLE_MS, QueueBench } from '../__testUtils__/queueBench';
 import { createQueue } from '../createQueue';
 import { QUEUES } from './boss';
 
@@ -47,7 +47,7 @@ describePostgres('PgBossQueue', databases => {
   it('distributes work without concurrent duplicates', async () => {
     const first = await bench.started();
     await bench.started();
-    bench.look = async () => sleep(20);
+    bench.onRun = async () => sleep(20);
     const ids = Array.from({ length: 40 }, (_, n) => `p${n}`);
     const rounds = [...ids, ...ids, ...ids];
     await Promise.all(
@@ -84,7 +84,7 @@ describePostgres('PgBossQueue', databases => {
     await until(() => bench.runs.length >= 1);
     await bench.enqueue(queue, promotion('slow'));
     await sleep(50);
-    bench.look = async () => undefined;
+    bench.onRun = async () => undefined;
     await bench.enqueue(queue, promotion('quick'), promotion('other'));
     await until(() => bench.runs.length >= 3);
     expect(bench.ids().sort()).toEqual(['other', 'quick', 'slow']);
@@ -123,7 +123,7 @@ describePostgres('PgBossQueue', databases => {
     ]);
     gate.open();
     await until(() => new Set(bench.ids()).size === 3);
-    await sleep(A_WHILE);
+    await sleep(SETTLE_MS);
     await bench.enqueue(queue, pipeline('d'));
     await until(() => bench.ids().includes('d'));
     expect(new Set(bench.ids())).toEqual(new Set(['a', 'b', 'c', 'd']));
@@ -140,7 +140,7 @@ describePostgres('PgBossQueue', databases => {
         handlers: NEVER,
       });
       await bench.started({ listen, scanIntervalMs });
-      await sleep(A_WHILE);
+      await sleep(SETTLE_MS);
       const at = Date.now() + 700;
       await bench.due(pipeline('a'), at);
       writer.schedule(new Date(at).toISOString());
@@ -170,7 +170,7 @@ describePostgres('PgBossQueue', databases => {
   it('notifies the running replica when another one wakes the work', async () => {
     const { queue: another } = await bench.replica();
     await bench.started();
-    bench.look = async () => {
+    bench.onRun = async () => {
       await until(() => bench.woken.length > 0);
     };
     await bench.enqueue(another, promotion('p'));
@@ -189,7 +189,7 @@ describePostgres('PgBossQueue', databases => {
     await bench.started({ concurrency: 4 });
     await until(() => bench.ids().includes('q'));
     // The released work is due immediately.
-    bench.look = async () => undefined;
+    bench.onRun = async () => undefined;
     const stopped = leaving.stop();
     gate.open();
     await stopped;
@@ -203,7 +203,7 @@ describePostgres('PgBossQueue', databases => {
     const opened = new Promise<void>(resolve => {
       open = resolve;
     });
-    bench.look = async ({ replica }) => {
+    bench.onRun = async ({ replica }) => {
       if (replica > 0) {
         return undefined;
       }
@@ -230,7 +230,7 @@ describePostgres('PgBossQueue', databases => {
     const since = Date.now();
     // Cut the replica off from the database.
     await replica.knex.destroy();
-    bench.look = async () => undefined;
+    bench.onRun = async () => undefined;
     await bench.started({ scanIntervalMs: 5_000 });
     await bench.enqueue(bench.queues[1], pipeline('a'));
     await until(() => bench.runs.length >= 2);

@@ -1,22 +1,22 @@
 import { Knex } from 'knex';
 import { PgBoss } from 'pg-boss';
 import { WakeRef, WorkRef } from '../../database/Store';
-import { Agenda } from '../Agenda';
+import { DueWorkScanner } from '../DueWorkScanner';
 import { QueueOptions } from '../QueueOptions';
 import { DueWork, WorkHandlers, WorkQueue } from '../WorkQueue';
 import { ensureQueues, QUEUES, startBoss } from './boss';
 import { Broadcast, Message } from './Broadcast';
 import { Jobs } from './Jobs';
-import { Lane } from './Lane';
+import { WorkerPool } from './WorkerPool';
 import { Listener } from './Listener';
 
 const HEARTBEAT_MS = 3_000;
 /** Maximum jitter for replicas that did not write the due time themselves. */
-const SPREAD_MS = 50;
+const MAX_JITTER_MS = 50;
 /**
  * Above this many items, trigger a scan instead of inserting jobs one by one.
  */
-const MANY = 100;
+const MAX_ENQUEUE_SIZE = 100;
 
 /**
  * A queue shared between replicas, backed by pg-boss in the plugin's database.
@@ -25,11 +25,11 @@ const MANY = 100;
  * next scan recovers due work from the store.
  */
 export class PgBossQueue implements WorkQueue {
-  readonly #agenda: Agenda;
+  readonly #scanner: DueWorkScanner;
   readonly #broadcast: Broadcast;
   readonly #jobs: Jobs;
   readonly #woken = new Map<string, WakeRef>();
-  #lanes?: Record<WakeRef['kind'], Lane>;
+  #pools?: Record<WakeRef['kind'], WorkerPool>;
   #timers: NodeJS.Timeout[] = [];
 
   private constructor(
@@ -44,10 +44,10 @@ export class PgBossQueue implements WorkQueue {
     const { boss, channel, listener } = options;
     this.#jobs = new Jobs(boss);
     this.#broadcast = new Broadcast(options);
-    this.#agenda = new Agenda({
+    this.#scanner = new DueWorkScanner({
       ...options,
       intervalMs: options.scanIntervalMs,
-      spreadMs: SPREAD_MS,
+      spreadMs: MAX_JITTER_MS,
       found: async work => {
         await this.#jobs.insert(work);
         this.#pull();
@@ -55,13 +55,13 @@ export class PgBossQueue implements WorkQueue {
     });
     listener?.subscribe({
       channel,
-      heard: queue => this.#pull(queue),
+      onNotification: queue => this.#pull(queue),
       connected: () => this.#pull(),
     });
     listener?.subscribe({
       channel: this.#broadcast.channel,
-      heard: payload => this.#heard(this.#broadcast.read(payload)),
-      connected: () => this.lookAround(),
+      onNotification: payload => this.#onMessage(this.#broadcast.read(payload)),
+      connected: () => this.scanNow(),
     });
   }
 
@@ -85,7 +85,7 @@ export class PgBossQueue implements WorkQueue {
   }
 
   readonly enqueue = async (tx: Knex.Transaction, due: WakeRef[]) => {
-    const many = due.length > MANY;
+    const many = due.length > MAX_ENQUEUE_SIZE;
     let again: WakeRef[] = [];
     if (many) {
       await this.#broadcast.send({ look: true }, tx);
@@ -98,10 +98,10 @@ export class PgBossQueue implements WorkQueue {
     }
     tx.executionPromise.then(
       () => {
-        work.forEach(ref => this.#lanes?.[ref.kind].woken(ref.id));
-        again.forEach(ref => this.#putIn(ref));
+        work.forEach(ref => this.#pools?.[ref.kind].woken(ref.id));
+        again.forEach(ref => this.#insertSoon(ref));
         if (many) {
-          this.lookAround();
+          this.scanNow();
         } else if (!this.options.listener?.listening) {
           this.#pull();
         }
@@ -113,40 +113,46 @@ export class PgBossQueue implements WorkQueue {
 
   start({ due, handlers }: { due: DueWork; handlers: WorkHandlers }) {
     const { logger, pollIntervalMs } = this.options;
-    const lane = (kind: WakeRef['kind']) =>
-      new Lane({
+    const pool = (kind: WakeRef['kind']) =>
+      new WorkerPool({
         boss: this.options.boss,
         queue: QUEUES[kind],
         kind,
         handler: handlers[kind],
         logger,
-        rests: at => this.schedule(at),
-        handedOver: (work, at) => this.#handOver(work, at),
-        drained: () => this.#agenda.drained(),
+        onReschedule: at => this.schedule(at),
+        onHandOver: (work, at) => this.#handOver(work, at),
+        drained: () => this.#scanner.drained(),
       });
-    this.#lanes = {
-      pipeline: lane('pipeline'),
-      promotion: lane('promotion'),
-      task: lane('task'),
+    this.#pools = {
+      pipeline: pool('pipeline'),
+      promotion: pool('promotion'),
+      task: pool('task'),
     };
-    const lanes = Object.values(this.#lanes);
-    lanes.forEach(each => each.start());
+    const pools = Object.values(this.#pools);
+    pools.forEach(each => each.start());
     this.options.listener?.start();
-    this.#agenda.start(due);
+    this.#scanner.start(due);
     this.#timers = [
       setInterval(
         () => !this.options.listener?.listening && this.#pull(),
         pollIntervalMs,
       ),
-      setInterval(() => void this.#upkeep(), this.options.scanIntervalMs),
-      setInterval(() => lanes.forEach(each => void each.beat()), HEARTBEAT_MS),
+      setInterval(() => void this.#maintain(), this.options.scanIntervalMs),
+      setInterval(
+        () => pools.forEach(each => void each.heartbeat()),
+        HEARTBEAT_MS,
+      ),
     ];
   }
 
   async stop() {
     const { logger } = this.options;
-    const lanes = Object.values(this.#lanes ?? {});
-    await Promise.all([this.#agenda.stop(), ...lanes.map(lane => lane.stop())]);
+    const pools = Object.values(this.#pools ?? {});
+    await Promise.all([
+      this.#scanner.stop(),
+      ...pools.map(pool => pool.stop()),
+    ]);
     this.#timers.forEach(timer => clearInterval(timer));
     try {
       // Jobs that were blocked by work on this replica can run now.
@@ -160,12 +166,12 @@ export class PgBossQueue implements WorkQueue {
 
   wake(work: WakeRef) {
     if (isWork(work)) {
-      this.#lanes?.[work.kind].woken(work.id);
+      this.#pools?.[work.kind].woken(work.id);
     }
-    this.#putIn(work);
+    this.#insertSoon(work);
   }
 
-  #putIn(work: WakeRef) {
+  #insertSoon(work: WakeRef) {
     if (this.#woken.size === 0) {
       setImmediate(() => void this.#flush());
     }
@@ -174,30 +180,30 @@ export class PgBossQueue implements WorkQueue {
 
   schedule(at: string) {
     // Other replicas may have later timers, and this process may exit first.
-    if (this.#agenda.schedule(at)) {
-      void this.#tell({ at });
+    if (this.#scanner.schedule(at)) {
+      void this.#notify({ at });
     }
   }
 
-  lookAround() {
-    this.#agenda.lookAround();
+  scanNow() {
+    this.#scanner.scanNow();
   }
 
-  #heard(message: Message | undefined) {
+  #onMessage(message: Message | undefined) {
     if (message?.at !== undefined) {
-      this.#agenda.scheduledElsewhere(message.at);
+      this.#scanner.scheduledElsewhere(message.at);
     }
     if (message?.look) {
-      this.lookAround();
+      this.scanNow();
     }
     if (message?.pull) {
       this.#pull();
     }
-    message?.woken?.forEach(({ kind, id }) => this.#lanes?.[kind]?.woken(id));
+    message?.woken?.forEach(({ kind, id }) => this.#pools?.[kind]?.woken(id));
   }
 
   /** Never throws. */
-  async #upkeep() {
+  async #maintain() {
     try {
       // The tables may have been emptied.
       await ensureQueues(this.options.boss);
@@ -210,9 +216,9 @@ export class PgBossQueue implements WorkQueue {
 
   /** Fetches jobs from the given pg-boss queue, or from all of them. */
   #pull(queue?: string) {
-    for (const [kind, lane] of Object.entries(this.#lanes ?? {})) {
+    for (const [kind, pool] of Object.entries(this.#pools ?? {})) {
       if (queue === undefined || queue === QUEUES[kind as WakeRef['kind']]) {
-        lane.pull();
+        pool.pull();
       }
     }
   }
@@ -233,13 +239,13 @@ export class PgBossQueue implements WorkQueue {
       );
     }
     const work = woken.filter(isWork);
-    if (work.length > 0 && work.length <= MANY) {
-      await this.#tell({ woken: work });
+    if (work.length > 0 && work.length <= MAX_ENQUEUE_SIZE) {
+      await this.#notify({ woken: work });
     }
   }
 
   /** Never throws: notifications are only an optimization. */
-  async #tell(message: Message) {
+  async #notify(message: Message) {
     try {
       await this.#broadcast.send(message);
     } catch (error) {
@@ -254,7 +260,7 @@ export class PgBossQueue implements WorkQueue {
     if (Date.parse(at) <= this.options.now().getTime()) {
       await this.#jobs.insert([work]);
     } else {
-      await this.#tell({ at });
+      await this.#notify({ at });
     }
   }
 }

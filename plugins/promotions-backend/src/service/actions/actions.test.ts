@@ -11,7 +11,7 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
-  asking,
+  openApprovalGate,
   BEN,
   createTestApi,
   declared,
@@ -46,7 +46,7 @@ describeSqlite('actions', databases => {
         origins: [{ name: 'app', subscriptions: [], creation: 'Automatic' }],
         stages: [
           declared('dev', []),
-          declared('prod', [], [asking('release')]),
+          declared('prod', [], [openApprovalGate('release')]),
         ],
       },
     });
@@ -142,18 +142,18 @@ describeSqlite('actions', databases => {
 
   it('promote and approve like the API and audit the actor', async () => {
     const { api, act, pipeline, freight } = await setUp();
-    const wanted = { pipeline, stage: 'prod', freight: freight.alias };
+    const target = { pipeline, stage: 'prod', freight: freight.alias };
 
-    const refused = await act('promote', wanted).catch(error => error);
-    const kept = await act('promote', { ...wanted, request: true });
+    const refused = await act('promote', target).catch(error => error);
+    const pending = await act('promote', { ...target, request: true });
     const approved = await act(
       'approve',
-      { ...wanted, gate: 'release', decision: 'approve', comment: 'Fine.' },
+      { ...target, gate: 'release', decision: 'approve', comment: 'Fine.' },
       BEN,
     );
 
     expect(refused).toBeInstanceOf(PromotionRefusedError);
-    expect([kept.outcome, kept.promotion.phase]).toEqual([
+    expect([pending.outcome, pending.promotion.phase]).toEqual([
       'created',
       'Pending',
     ]);
@@ -185,15 +185,15 @@ describeSqlite('actions', databases => {
 
   it('create one promotion per idempotency key', async () => {
     const { act, pipeline, freight } = await setUp();
-    const wanted = {
+    const target = {
       pipeline,
       stage: 'dev',
       freight: freight.id,
       idempotencyKey: 'key-1',
     };
 
-    const first = await act('promote', wanted);
-    const again = await act('promote', wanted);
+    const first = await act('promote', target);
+    const again = await act('promote', target);
 
     expect([first.outcome, again.outcome]).toEqual(['created', 'existing']);
     expect(again.promotion.id).toBe(first.promotion.id);
@@ -201,8 +201,8 @@ describeSqlite('actions', databases => {
 
   it('check the permissions of the invoker', async () => {
     const { api, act, pipeline, freight } = await setUp();
-    const wanted = { pipeline, stage: 'prod', freight: freight.id };
-    const approval = { ...wanted, gate: 'release', decision: 'approve' };
+    const target = { pipeline, stage: 'prod', freight: freight.id };
+    const approval = { ...target, gate: 'release', decision: 'approve' };
     const built = {
       pipeline,
       artifacts: [{ kind: 'generic', version: '2.0.0' }],
@@ -217,7 +217,7 @@ describeSqlite('actions', databases => {
 
     for (const [action, input] of [
       ['create-freight', built],
-      ['promote', { ...wanted, request: true }],
+      ['promote', { ...target, request: true }],
       ['approve', approval],
     ] as const) {
       await expect(act(action, input, BEN)).rejects.toMatchObject({
@@ -229,29 +229,29 @@ describeSqlite('actions', databases => {
     });
     api.state.policy = () => DENY;
     expect(await act('list-pipelines', {})).toEqual({ items: [] });
-    await expect(act('explain-decision', wanted)).rejects.toMatchObject({
+    await expect(act('explain-decision', target)).rejects.toMatchObject({
       name: 'NotFoundError',
     });
   });
 
   it('validate input like the API', async () => {
     const { act, pipeline, freight } = await setUp();
-    const wanted = { pipeline, stage: 'dev', freight: freight.id };
+    const target = { pipeline, stage: 'dev', freight: freight.id };
 
     for (const [action, input] of [
       ['list-pipelines', { cursor: 'a'.repeat(100_000) }],
       ['explain-decision', { pipeline }],
-      ['explain-decision', { ...wanted, pipeline: '../x' }],
+      ['explain-decision', { ...target, pipeline: '../x' }],
       ['create-freight', { pipeline, artifacts: [] }],
       ['create-freight', { pipeline, artifacts: [{ kind: 'image' }] }],
       [
         'create-freight',
         { pipeline, artifacts: [{ kind: 'generic', version: '1', size: 2 }] },
       ],
-      ['promote', { ...wanted, stage: 'DEV!' }],
-      ['promote', { ...wanted, reason: 'a'.repeat(100_000) }],
-      ['promote', { ...wanted, idempotencyKey: 'two words' }],
-      ['approve', { ...wanted, gate: '', decision: 'approve' }],
+      ['promote', { ...target, stage: 'DEV!' }],
+      ['promote', { ...target, reason: 'a'.repeat(100_000) }],
+      ['promote', { ...target, idempotencyKey: 'two words' }],
+      ['approve', { ...target, gate: '', decision: 'approve' }],
     ] as const) {
       await expect(act(action, input)).rejects.toMatchObject({
         name: 'InputError',
@@ -264,23 +264,28 @@ describeSqlite('actions', databases => {
     const { act } = registered(world.api);
     const { id: pipeline, young, secrets } = world;
     const texts: string[] = [];
-    const ask = async (action: string, input: object) => {
-      const told = await act(action, input, BEN).catch(error => ({
+    const invoke = async (action: string, input: object) => {
+      const result = await act(action, input, BEN).catch(error => ({
         message: error.message,
         decision: error.decision,
       }));
-      texts.push(JSON.stringify(told));
+      texts.push(JSON.stringify(result));
     };
 
-    await ask('list-pipelines', {});
+    await invoke('list-pipelines', {});
     for (const { name: stage } of (await world.api.store.getPipelineDocument(
       pipeline,
     ))!.pipeline!.stages.filter(({ name }) => name !== 'vault')) {
-      await ask('explain-decision', { pipeline, stage });
-      await ask('promote', { pipeline, stage, freight: young, dryRun: true });
-      await ask('promote', { pipeline, stage, freight: young });
+      await invoke('explain-decision', { pipeline, stage });
+      await invoke('promote', {
+        pipeline,
+        stage,
+        freight: young,
+        dryRun: true,
+      });
+      await invoke('promote', { pipeline, stage, freight: young });
     }
-    await ask('approve', {
+    await invoke('approve', {
       pipeline,
       stage: 'sign',
       freight: young,

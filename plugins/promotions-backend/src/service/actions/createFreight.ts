@@ -57,7 +57,7 @@ export function registerCreateFreight(
         output: await context.audited(
           'create-freight',
           caller,
-          { id, ...auditedOf(request) },
+          { id, ...auditFields(request) },
           () => createFreight(context, caller, id, request),
         ),
       };
@@ -69,7 +69,7 @@ export function registerCreateFreight(
  * As in the REST API, artifacts and metadata are not audited: they may be large
  * or contain secrets.
  */
-function auditedOf(request: CreateFreightRequest): JsonObject {
+function auditFields(request: CreateFreightRequest): JsonObject {
   const { origin, alias, labels } = request;
   return {
     ...(origin && { origin }),

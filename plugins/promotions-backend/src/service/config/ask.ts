@@ -3,7 +3,7 @@ import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { DAY, MINUTE, SECOND } from './numbers';
-import { AskConfig } from '../../integrations/events/Sender';
+import { PollConfig } from '../../integrations/events/Sender';
 
 const file = z
   .string()
@@ -50,7 +50,7 @@ export const ask = z
  * A duration in any format that the configuration supports: a string, or an
  * object such as `{ minutes: 5 }`.
  */
-function duration(shortest: number, longest: number) {
+function duration(min: number, max: number) {
   return z
     .unknown()
     .transform((value, context) => {
@@ -65,9 +65,9 @@ function duration(shortest: number, longest: number) {
         return z.NEVER;
       }
     })
-    .refine(ms => ms >= shortest && ms <= longest, {
-      message: `must be between ${formatDuration(
-        shortest,
-      )} and ${formatDuration(longest)}`,
+    .refine(ms => ms >= min && ms <= max, {
+      message: `must be between ${formatDuration(min)} and ${formatDuration(
+        max,
+      )}`,
     });
 }

@@ -8,7 +8,7 @@ import { createRegistry } from '../../engine/registry';
 import { readTemplates } from '../../catalog/templates/config';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';
-import { warnOfSuspiciousKeys } from './suspiciousKeys';
+import { suspiciousKeyWarnings } from './suspiciousKeys';
 
 const declared = fs.readFileSync(
   path.join(__dirname, '../../../config.d.ts'),
@@ -73,15 +73,15 @@ describe('declared configuration', () => {
 
   it('causes no warnings, including for module keys', () => {
     const all = [...keys, 'promotions.git.cache', 'promotions.spinnaker.url'];
-    expect(all.flatMap(key => warnOfSuspiciousKeys(withValue(key, 1)))).toEqual(
-      [],
-    );
+    expect(
+      all.flatMap(key => suspiciousKeyWarnings(withValue(key, 1))),
+    ).toEqual([]);
   });
 
   it.each(keys.filter(key => key.split('.').length <= 3))(
     'is suggested for a misspelling: %s',
     key => {
-      expect(warnOfSuspiciousKeys(withValue(`${key}x`, 1))).toEqual([
+      expect(suspiciousKeyWarnings(withValue(`${key}x`, 1))).toEqual([
         `Unknown configuration key \`${key}x\` is ignored. Did you mean \`${key
           .split('.')
           .pop()}\`?`,
@@ -92,7 +92,7 @@ describe('declared configuration', () => {
   it('is checked for ambiguous time zones', () => {
     const freezes = [{ windows: [{ from: '2026-12-24', timeZone: 'BST' }] }];
     expect(
-      warnOfSuspiciousKeys(withValue('promotions.freezes', freezes)),
+      suspiciousKeyWarnings(withValue('promotions.freezes', freezes)),
     ).toEqual([expect.stringMatching(/^promotions.freezes: .*Europe\/London/)]);
   });
 

@@ -1,5 +1,5 @@
-export { warnOfPolicies, warnOfUnknownEnvironments } from './rules';
+export { policyWarnings, environmentWarnings } from './rules';
 export { readConfig } from './readConfig';
 export type { PromotionsConfig } from './readConfig';
-export { namingUnsetVariables } from './unsetVariables';
-export { warnOfSuspiciousKeys } from './suspiciousKeys';
+export { withUnsetVariableHints } from './unsetVariables';
+export { suspiciousKeyWarnings } from './suspiciousKeys';

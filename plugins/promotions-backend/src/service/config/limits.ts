@@ -8,8 +8,8 @@ import {
   readNumbers,
   SECOND,
   sectionOf,
-  time,
-  wrong,
+  duration,
+  configError,
 } from './numbers';
 import {
   DEFAULT_NOTIFICATION_KINDS,
@@ -21,26 +21,26 @@ import { OutboxLimits } from '../../integrations/outbox/OutboxSender';
 const KIB = 1024;
 const MIB = 1024 * KIB;
 
-const atATime = (standard: number) => number(standard, 1, 1_000);
+const concurrency = (defaultValue: number) => number(defaultValue, 1, 1_000);
 
 /** Settings of `promotions.limits`. Each applies per process. */
 export const LIMITS = {
-  passes: atATime(4),
-  promotions: atATime(4),
-  tasks: atATime(4),
-  probes: atATime(8),
-  documents: atATime(8),
-  callsPerHost: atATime(8),
-  lease: time(20 * SECOND, SECOND, 10 * MINUTE),
-  drain: time(5 * SECOND, 0, 5 * MINUTE),
-  poll: time(5 * SECOND, 200, MINUTE),
+  passes: concurrency(4),
+  promotions: concurrency(4),
+  tasks: concurrency(4),
+  probes: concurrency(8),
+  documents: concurrency(8),
+  callsPerHost: concurrency(8),
+  lease: duration(20 * SECOND, SECOND, 10 * MINUTE),
+  drain: duration(5 * SECOND, 0, 5 * MINUTE),
+  poll: duration(5 * SECOND, 200, MINUTE),
   freight: number(5_000, 100, 100_000),
   requestBytes: number(256 * KIB, 4 * KIB, 10 * MIB),
   stepOutputBytes: number(64 * KIB, KIB, MIB),
   logLines: number(10_000, 100, 1_000_000),
   logLineLength: number(8_000, 100, 100_000),
   conditionsPerStage: number(200, 1, 10_000),
-  callTimeout: time(10 * SECOND, 100, 10 * MINUTE),
+  callTimeout: duration(10 * SECOND, 100, 10 * MINUTE),
   callBytes: number(MIB, KIB, 100 * MIB),
 } satisfies Record<string, NumberSetting>;
 
@@ -50,23 +50,23 @@ export const LIMITS = {
  */
 export const OUTBOX = {
   batch: number(100, 1, 1_000),
-  concurrency: atATime(4),
-  lease: time(MINUTE, SECOND, HOUR),
-  poll: time(2 * SECOND, 100, MINUTE),
-  timeout: time(10 * SECOND, 100, 4 * MINUTE),
-  giveUpAfter: time(DAY, MINUTE, 30 * DAY),
+  concurrency: concurrency(4),
+  lease: duration(MINUTE, SECOND, HOUR),
+  poll: duration(2 * SECOND, 100, MINUTE),
+  timeout: duration(10 * SECOND, 100, 4 * MINUTE),
+  giveUpAfter: duration(DAY, MINUTE, 30 * DAY),
 } satisfies Record<string, NumberSetting>;
 
 /** Retention settings of `promotions.history`. */
 export const HISTORY = {
   keep: number(100, 1, 100_000),
-  for: time(90 * DAY, DAY, 3650 * DAY),
-  interval: time(HOUR, 10 * SECOND, DAY),
+  for: duration(90 * DAY, DAY, 3650 * DAY),
+  interval: duration(HOUR, 10 * SECOND, DAY),
   batch: number(500, 1, 10_000),
 } satisfies Record<string, NumberSetting>;
 
 /** Optional. If it is not set, archived records are never deleted. */
-const ARCHIVE_FOR = { archiveFor: time(365 * DAY, DAY, 3650 * DAY) };
+const ARCHIVE_FOR = { archiveFor: duration(365 * DAY, DAY, 3650 * DAY) };
 
 /** Configurable limits. Durations are in milliseconds. */
 export interface LimitsConfig {
@@ -83,7 +83,7 @@ export interface LimitsConfig {
 export function readLimits(config: Config | undefined): LimitsConfig {
   const outbox = readNumbers(config, 'outbox', OUTBOX);
   if (outbox.timeout > outbox.lease / 2) {
-    throw wrong(
+    throw configError(
       'promotions.outbox.timeout',
       'must be at most half of promotions.outbox.lease',
     );
@@ -93,7 +93,7 @@ export function readLimits(config: Config | undefined): LimitsConfig {
     ? readNumbers(config, 'history', ARCHIVE_FOR, Object.keys(HISTORY))
     : { archiveFor: undefined };
   if (archiveFor !== undefined && archiveFor < history.for) {
-    throw wrong(
+    throw configError(
       'promotions.history.archiveFor',
       'must be at least as long as promotions.history.for',
     );
@@ -120,7 +120,7 @@ function notificationKinds(
   const section = sectionOf(config, 'notifications');
   for (const key of section?.keys() ?? []) {
     if (key !== 'enabled' && key !== 'kinds') {
-      throw wrong(
+      throw configError(
         `${path}.${key}`,
         'not a valid setting. Valid settings: enabled, kinds',
       );
@@ -128,12 +128,12 @@ function notificationKinds(
   }
   const enabled = section?.getOptional('enabled') ?? true;
   if (typeof enabled !== 'boolean') {
-    throw wrong(`${path}.enabled`, 'must be true or false');
+    throw configError(`${path}.enabled`, 'must be true or false');
   }
   const kinds: unknown =
     section?.getOptional('kinds') ?? DEFAULT_NOTIFICATION_KINDS;
   if (!Array.isArray(kinds) || !kinds.every(isKind)) {
-    throw wrong(
+    throw configError(
       `${path}.kinds`,
       `must be a list. Valid entries: ${NOTIFICATION_KINDS.join(', ')}`,
     );

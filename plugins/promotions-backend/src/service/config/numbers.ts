@@ -5,7 +5,7 @@ import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 /** A configurable number, or a duration in milliseconds. */
 export interface NumberSetting {
   kind: 'number' | 'time';
-  standard: number;
+  defaultValue: number;
   min: number;
   max: number;
 }
@@ -16,19 +16,19 @@ export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
 export function number(
-  standard: number,
+  defaultValue: number,
   min: number,
   max: number,
 ): NumberSetting {
-  return { kind: 'number', standard, min, max };
+  return { kind: 'number', defaultValue, min, max };
 }
 
-export function time(
-  standard: number,
+export function duration(
+  defaultValue: number,
   min: number,
   max: number,
 ): NumberSetting {
-  return { kind: 'time', standard, min, max };
+  return { kind: 'time', defaultValue, min, max };
 }
 
 /**
@@ -42,25 +42,25 @@ export function readNumbers<Key extends string>(
   config: Config | undefined,
   section: string,
   settings: Readonly<Record<Key, NumberSetting>>,
-  others: readonly string[] = [],
+  otherKeys: readonly string[] = [],
 ): Record<Key, number> {
   const path = `promotions.${section}`;
   const values = sectionOf(config, section);
-  const known = Object.keys(settings) as Key[];
+  const keys = Object.keys(settings) as Key[];
   for (const key of values?.keys() ?? []) {
-    if (!Object.hasOwn(settings, key) && !others.includes(key)) {
-      throw wrong(
+    if (!Object.hasOwn(settings, key) && !otherKeys.includes(key)) {
+      throw configError(
         `${path}.${key}`,
-        `not a valid setting. Valid settings: ${[...known, ...others].join(
+        `not a valid setting. Valid settings: ${[...keys, ...otherKeys].join(
           ', ',
         )}`,
       );
     }
   }
   return Object.fromEntries(
-    known.map(key => [
+    keys.map(key => [
       key,
-      readOne(values, `${path}.${key}`, key, settings[key]),
+      readSetting(values, `${path}.${key}`, key, settings[key]),
     ]),
   ) as Record<Key, number>;
 }
@@ -73,27 +73,30 @@ export function sectionOf(
   try {
     return config?.getOptionalConfig(section);
   } catch {
-    throw wrong(`promotions.${section}`, 'must be an object');
+    throw configError(`promotions.${section}`, 'must be an object');
   }
 }
 
-function readOne(
+function readSetting(
   section: Config | undefined,
   path: string,
   key: string,
-  { kind, standard, min, max }: NumberSetting,
+  { kind, defaultValue, min, max }: NumberSetting,
 ): number {
   if (!section?.has(key)) {
-    return standard;
+    return defaultValue;
   }
   const value =
     kind === 'time' ? readTime(section, path, key) : readNumber(section, key);
   if (typeof value !== 'number' || !Number.isInteger(value)) {
-    throw wrong(path, 'must be an integer');
+    throw configError(path, 'must be an integer');
   }
   if (value < min || value > max) {
-    const told = kind === 'time' ? tellTime : String;
-    throw wrong(path, `must be between ${told(min)} and ${told(max)}`);
+    const format = kind === 'time' ? formatTime : String;
+    throw configError(
+      path,
+      `must be between ${format(min)} and ${format(max)}`,
+    );
   }
   return value;
 }
@@ -112,14 +115,14 @@ function readTime(section: Config, path: string, key: string): number {
   try {
     return readDuration(section, key);
   } catch {
-    throw wrong(
+    throw configError(
       path,
       "must be a duration such as '30s', 'P90D' or { minutes: 5 }",
     );
   }
 }
 
-function tellTime(ms: number): string {
+function formatTime(ms: number): string {
   const [unit, name] = (
     [
       [DAY, 'd'],
@@ -131,6 +134,6 @@ function tellTime(ms: number): string {
   return `${ms / unit} ${name}`;
 }
 
-export function wrong(path: string, why: string): InputError {
-  return new InputError(`Invalid configuration: ${path}: ${why}`);
+export function configError(path: string, reason: string): InputError {
+  return new InputError(`Invalid configuration: ${path}: ${reason}`);
 }

@@ -6,17 +6,17 @@ import {
   readNumbers,
   SECOND,
   sectionOf,
-  time,
-  wrong,
+  duration,
+  configError,
 } from './numbers';
 
 /** Numeric settings of `promotions.queue`. */
 const QUEUE = {
-  poll: time(500, 100, MINUTE),
+  poll: duration(500, 100, MINUTE),
 } satisfies Record<string, NumberSetting>;
 
 const HEALTH = {
-  behindAfter: time(MINUTE, SECOND, DAY),
+  behindAfter: duration(MINUTE, SECOND, DAY),
 } satisfies Record<string, NumberSetting>;
 
 /**
@@ -41,13 +41,13 @@ export function readQueue(config: Config | undefined): QueueConfig {
     schema !== undefined &&
     !(typeof schema === 'string' && /^[a-zA-Z_][\w-]{0,49}$/.test(schema))
   ) {
-    throw wrong(
+    throw configError(
       'promotions.queue.schema',
       'must be at most 50 letters, digits, dashes and underscores, and start with a letter or an underscore',
     );
   }
   if (typeof listen !== 'boolean') {
-    throw wrong('promotions.queue.listen', 'must be true or false');
+    throw configError('promotions.queue.listen', 'must be true or false');
   }
   return {
     queue: { ...(schema !== undefined && { schema }), listen, pollMs: poll },

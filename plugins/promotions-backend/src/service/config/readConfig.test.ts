@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { rulesFor } from '@promotions/backstage-plugin-promotions-common/engine';
-import { warnOfPolicies } from './rules';
+import { policyWarnings } from './rules';
 import { readConfig } from './readConfig';
 
 const read = (promotions: object) =>
@@ -372,7 +372,7 @@ it('warns about policies that enable automation by stage name or label', () => {
       },
     }),
   );
-  expect(warnOfPolicies(policies)).toEqual([
+  expect(policyWarnings(policies)).toEqual([
     expect.stringMatching(/^Policy by-label .* `environments`\.$/),
     expect.stringMatching(/^Policy by-name /),
   ]);

@@ -17,12 +17,12 @@ import { ChatChannelConfig } from '../../integrations/notifications/ChatChannel'
 import { chatChannels } from './chat';
 import { LimitsConfig, readLimits } from './limits';
 import { QueueConfig, readQueue } from './queue';
-import { PacesConfig, readPaces } from './paces';
+import { IntervalsConfig, readIntervals } from './intervals';
 import {
   configuredEnvironments,
   configuredFreezes,
   configuredPolicies,
-  refuseFormerKey,
+  rejectLegacyKey,
 } from './rules';
 import {
   secretName,
@@ -31,15 +31,15 @@ import {
   withOwnedSecrets,
 } from './secrets';
 import {
-  assertHeard,
+  validateSenderTopics,
   EventsConfig,
   readEvents,
   senders,
   topics,
-  withOwnSecrets,
+  withUniqueSecrets,
 } from './senders';
 import { grantedCluster } from '../../outbound/clusters';
-import { GRANTED_TOPIC_PATTERN, isOwnTopic } from '../../outbound/topics';
+import { GRANTED_TOPIC_PATTERN, isReservedTopic } from '../../outbound/topics';
 import { SenderConfig } from '../../integrations/events/configuredSenders';
 import { GrantOptions } from '../../outbound/grants';
 import { builtInConditionSources } from '../../execution/sources';
@@ -52,8 +52,8 @@ export interface PromotionsConfig
   extends GrantOptions,
     LimitsConfig,
     QueueConfig,
-    PacesConfig {
-  documents: PacesConfig['documents'] & {
+    IntervalsConfig {
+  documents: IntervalsConfig['documents'] & {
     /** Events service topics that report repository pushes. */
     pushTopics: string[];
   };
@@ -124,7 +124,7 @@ const grants = z.array(
             GRANTED_TOPIC_PATTERN,
             'must be a topic such as `deployments`, or `deployments.*` for all of its subtopics',
           )
-          .refine(topic => !isOwnTopic(topic), {
+          .refine(topic => !isReservedTopic(topic), {
             message:
               'must not be `promotions` or start with `promotions.`, which are reserved for this plugin',
           }),
@@ -156,37 +156,39 @@ export function readConfig(
   registry: ParseGatesOptions['registry'] = builtIn,
 ): PromotionsConfig {
   const config = rootConfig.getOptionalConfig('promotions');
-  refuseFormerKey(config?.getOptional('autoPromotion'));
+  rejectLegacyKey(config?.getOptional('autoPromotion'));
   const read = <T>(key: string, schema: z.ZodType<T>, fallback: unknown): T =>
     check(`promotions.${key}`, schema, config?.getOptional(key) ?? fallback);
-  const values = new Map(Object.entries(read('secrets', secrets, {})));
-  const known = withOwnSecrets(unique('senders', read('senders', senders, [])));
-  const heard = read('events.topics', topics, []);
-  assertHeard(known, heard);
-  const paces = readPaces(config);
+  const secretValues = new Map(Object.entries(read('secrets', secrets, {})));
+  const senderConfigs = withUniqueSecrets(
+    unique('senders', read('senders', senders, [])),
+  );
+  const eventTopics = read('events.topics', topics, []);
+  validateSenderTopics(senderConfigs, eventTopics);
+  const intervals = readIntervals(config);
   return {
-    ...paces,
+    ...intervals,
     documents: {
-      ...paces.documents,
+      ...intervals.documents,
       pushTopics: read('documents.pushTopics', pushTopics, PUSH_TOPICS),
     },
     grants: withKnownSecrets(
       unique('grants', read('grants', grants, [])),
-      values,
+      secretValues,
     ).map(grant => ({ ...grant, entities: toEntityFilter(grant.entities) })),
-    secrets: values,
-    senders: known.map(sender => ({
+    secrets: secretValues,
+    senders: senderConfigs.map(sender => ({
       ...sender,
       entities: toEntityFilter(sender.entities),
     })),
-    events: readEvents(config, heard),
+    events: readEvents(config, eventTopics),
     chat: unique('chat', read('chat', chatChannels, [])),
     environments: withOwnedSecrets(
       unique(
         'environments',
         configuredEnvironments(read('environments', rules, [])),
       ),
-      values,
+      secretValues,
     ),
     policies: unique(
       'policies',

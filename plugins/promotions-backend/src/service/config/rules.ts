@@ -13,7 +13,7 @@ import {
   Parsed,
   parsePolicy,
   PolicyFields,
-  sentenceOf,
+  formatError,
 } from '../../engine/administration/schemas';
 import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
@@ -50,7 +50,7 @@ export function configuredFreezes(values: unknown[]): Freeze[] {
  * Warns about policies that enable automatic changes by stage name or label,
  * which document authors control.
  */
-export function warnOfPolicies(policies: readonly Policy[]): string[] {
+export function policyWarnings(policies: readonly Policy[]): string[] {
   return policies
     .filter(
       ({ autoPromotion, autoRollback, environments, stages, labels }) =>
@@ -65,16 +65,16 @@ export function warnOfPolicies(policies: readonly Policy[]): string[] {
 }
 
 /** Warns about configured rules that reference an unknown environment. */
-export function warnOfUnknownEnvironments(
+export function environmentWarnings(
   config: Record<
     'policies' | 'freezes' | 'grants' | 'chat',
     ReadonlyArray<{ name: string; environments?: string[] }>
   >,
-  known: Environments,
+  environments: Environments,
 ): string[] {
   return (['policies', 'freezes', 'grants', 'chat'] as const).flatMap(key =>
     config[key].flatMap(rule =>
-      unknownEnvironmentWarnings(known, environmentsNamedBy(rule)).map(
+      unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)).map(
         warning => `promotions.${key}: ${rule.name}: ${warning}`,
       ),
     ),
@@ -93,8 +93,8 @@ export function configuredEnvironments(values: unknown[]): Environment[] {
 }
 
 /** @throws InputError if the removed `promotions.autoPromotion` key is set */
-export function refuseFormerKey(formerPolicies: unknown): void {
-  if (formerPolicies !== undefined) {
+export function rejectLegacyKey(legacyPolicies: unknown): void {
+  if (legacyPolicies !== undefined) {
     throw new InputError(
       'Invalid configuration: promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true` or `autoPromotion: false`',
     );
@@ -111,7 +111,7 @@ function configured(value: unknown): Pick<Policy, 'id' | 'source'> {
 function orThrow<T>({ value, problems }: Parsed<T>): T {
   if (problems) {
     throw new InputError(
-      `Invalid configuration: ${problems.map(sentenceOf).join('; ')}`,
+      `Invalid configuration: ${problems.map(formatError).join('; ')}`,
     );
   }
   return value;

@@ -2,14 +2,14 @@ import { InputError } from '@backstage/errors';
 import { z } from 'zod';
 
 /** Names must be usable in an expression as `secrets.<name>`. */
-const NAME = /^[A-Za-z][A-Za-z0-9_]*$/;
-const SHORTEST = 8;
+const NAME_PATTERN = /^[A-Za-z][A-Za-z0-9_]*$/;
+const MIN_LENGTH = 8;
 
 export const secretName = z
   .string()
   .max(100)
   .regex(
-    NAME,
+    NAME_PATTERN,
     'must contain only letters, digits and `_`, and start with a letter',
   );
 
@@ -19,7 +19,8 @@ export const secrets = z
   .superRefine((values, context) => {
     for (const [name, value] of Object.entries(values)) {
       const message =
-        secretName.safeParse(name).error?.issues[0].message ?? problemOf(value);
+        secretName.safeParse(name).error?.issues[0].message ??
+        validateValue(value);
       if (message) {
         context.addIssue({ code: 'custom', path: [name], message });
       }
@@ -27,9 +28,9 @@ export const secrets = z
   });
 
 /** Values are masked wherever they appear, so they must be unambiguous. */
-function problemOf(value: string): string | undefined {
-  if (value.length < SHORTEST) {
-    return `must be at least ${SHORTEST} characters long`;
+function validateValue(value: string): string | undefined {
+  if (value.length < MIN_LENGTH) {
+    return `must be at least ${MIN_LENGTH} characters long`;
   }
   if (value.trim() !== value) {
     return 'must not start or end with whitespace';
@@ -68,12 +69,12 @@ export function withOwnedSecrets<T extends { owns: { secrets: string[] } }>(
 function assertKnown(
   names: string[],
   configured: ReadonlyMap<string, string>,
-  place: string,
+  path: string,
 ) {
   const position = names.findIndex(name => !configured.has(name));
   if (position >= 0) {
     throw new InputError(
-      `Invalid configuration: ${place}[${position}]: secret ${names[position]} not found in promotions.secrets`,
+      `Invalid configuration: ${path}[${position}]: secret ${names[position]} not found in promotions.secrets`,
     );
   }
 }

@@ -12,7 +12,7 @@ import {
   NumberSetting,
   readNumbers,
   SECOND,
-  time,
+  duration,
 } from './numbers';
 import { DEFAULT_INTAKE, IntakeLimits } from '../../engine/events/EventIntake';
 import {
@@ -20,7 +20,7 @@ import {
   EventLimits,
 } from '../../integrations/events/EventReceiver';
 import {
-  AskConfig,
+  PollConfig,
   EVENT_FORMATS,
   EventTopic,
 } from '../../integrations/events/Sender';
@@ -32,7 +32,7 @@ const { perSender, total, failures } = DEFAULT_EVENT_LIMITS;
 /** Settings of `promotions.events`: rate limits and batching. */
 export const EVENTS = {
   bodyBytes: number(DEFAULT_EVENT_LIMITS.bodyBytes, KIB, 1024 * KIB),
-  skew: time(DEFAULT_EVENT_LIMITS.skewMs, SECOND, HOUR),
+  skew: duration(DEFAULT_EVENT_LIMITS.skewMs, SECOND, HOUR),
   senderPerSecond: number(perSender.perSecond, 1, 100_000),
   senderBurst: number(perSender.burst, 1, 1_000_000),
   totalPerSecond: number(total.perSecond, 1, 100_000),
@@ -40,9 +40,9 @@ export const EVENTS = {
   failuresPerSecond: number(failures.perSecond, 1, 1_000),
   failureBurst: number(failures.burst, 1, 10_000),
   batch: number(DEFAULT_INTAKE.batch, 1, 5_000),
-  batchDelay: time(DEFAULT_INTAKE.delayMs, 0, SECOND),
+  batchDelay: duration(DEFAULT_INTAKE.delayMs, 0, SECOND),
   waiting: number(DEFAULT_INTAKE.waiting, 1, 100_000),
-  timeout: time(DEFAULT_INTAKE.timeoutMs, 100, MINUTE),
+  timeout: duration(DEFAULT_INTAKE.timeoutMs, 100, MINUTE),
 } satisfies Record<string, NumberSetting>;
 
 /** Deployment event settings. Durations are in milliseconds. */
@@ -53,7 +53,7 @@ export interface EventsConfig {
 }
 
 /** A string that may contain wildcard references such as `$1`. */
-const filled = (pattern: RegExp, message: string) =>
+const substitutable = (pattern: RegExp, message: string) =>
   z
     .string()
     .min(1)
@@ -75,7 +75,10 @@ const mapping = z
           'must be an entity reference, such as component:default/podinfo',
       })
       .optional(),
-    pipeline: filled(/^[A-Za-z0-9][\w-]*$/, 'must be a name or ID').optional(),
+    pipeline: substitutable(
+      /^[A-Za-z0-9][\w-]*$/,
+      'must be a name or ID',
+    ).optional(),
     stage: glob.optional(),
     target: glob.optional(),
     revisionFrom: z.string().min(1).max(apiLimits.reference).optional(),
@@ -90,17 +93,17 @@ const mapping = z
         'must set at least one of entityRef, pipeline, stage, target and revisionFrom',
     },
   )
-  .superRefine(({ kind, namespace, name, ...said }, context) => {
-    const stars = [kind, namespace, name].join('').split('*').length - 1;
+  .superRefine(({ kind, namespace, name, ...outputs }, context) => {
+    const wildcards = [kind, namespace, name].join('').split('*').length - 1;
     for (const key of ['entityRef', 'pipeline', 'stage', 'target'] as const) {
-      const unfilled = Array.from(said[key]?.matchAll(/\$([1-9])/g) ?? []).find(
-        ([, place]) => Number(place) > stars,
-      );
-      if (unfilled) {
+      const unmatched = Array.from(
+        outputs[key]?.matchAll(/\$([1-9])/g) ?? [],
+      ).find(([, group]) => Number(group) > wildcards);
+      if (unmatched) {
         context.addIssue({
           code: 'custom',
           path: [key],
-          message: `${unfilled[0]} has no wildcard to refer to. Wildcards (*) in kind, namespace and name: ${stars}`,
+          message: `${unmatched[0]} has no wildcard to refer to. Wildcards (*) in kind, namespace and name: ${wildcards}`,
         });
       }
     }
@@ -158,7 +161,7 @@ export const topics = z.array(
  */
 export function readEvents(
   config: Config | undefined,
-  heard: EventTopic[],
+  eventTopics: EventTopic[],
 ): EventsConfig {
   const { bodyBytes, skew, waiting, timeout, batch, ...rates } = readNumbers(
     config,
@@ -186,7 +189,7 @@ export function readEvents(
       waiting,
       timeoutMs: timeout,
     },
-    topics: heard,
+    topics: eventTopics,
   };
 }
 
@@ -194,13 +197,13 @@ export function readEvents(
  * @throws InputError if a topic is duplicated or has an unknown sender, or a
  * sender has no way to report
  */
-export function assertHeard(
-  all: Array<{ name: string; secrets: string[]; ask?: AskConfig }>,
-  heard: EventTopic[],
+export function validateSenderTopics(
+  all: Array<{ name: string; secrets: string[]; ask?: PollConfig }>,
+  eventTopics: EventTopic[],
 ): void {
   const names = new Set(all.map(({ name }) => name));
   const seen = new Set<string>();
-  for (const [index, { topic, sender }] of heard.entries()) {
+  for (const [index, { topic, sender }] of eventTopics.entries()) {
     const path = `Invalid configuration: promotions.events.topics[${index}]`;
     if (!names.has(sender)) {
       throw new InputError(
@@ -214,15 +217,15 @@ export function assertHeard(
     }
     seen.add(topic);
   }
-  const mute = all.findIndex(
-    ({ name, secrets, ask: asked }) =>
+  const unusable = all.findIndex(
+    ({ name, secrets, ask: polling }) =>
       secrets.length === 0 &&
-      !asked &&
-      !heard.some(({ sender }) => sender === name),
+      !polling &&
+      !eventTopics.some(({ sender }) => sender === name),
   );
-  if (mute >= 0) {
+  if (unusable >= 0) {
     throw new InputError(
-      `Invalid configuration: promotions.senders[${mute}].secrets: ${all[mute].name} needs a secret, a topic in promotions.events.topics, or ask`,
+      `Invalid configuration: promotions.senders[${unusable}].secrets: ${all[unusable].name} needs a secret, a topic in promotions.events.topics, or ask`,
     );
   }
 }
@@ -233,9 +236,9 @@ export function assertHeard(
  *
  * @throws InputError
  */
-export function withOwnSecrets<T extends { name: string; secrets: string[] }>(
-  items: T[],
-): T[] {
+export function withUniqueSecrets<
+  T extends { name: string; secrets: string[] },
+>(items: T[]): T[] {
   const owners = new Map<string, string>();
   for (const [index, item] of items.entries()) {
     for (const secret of item.secrets) {

@@ -42,7 +42,7 @@ const TOP_LEVEL = [
  * Warns about unknown keys and ambiguous time zones under `promotions`. Any
  * module may add a top-level key, so only a near miss is reported there.
  */
-export function warnOfSuspiciousKeys(rootConfig: Config): string[] {
+export function suspiciousKeyWarnings(rootConfig: Config): string[] {
   const config = rootConfig.getOptionalConfig('promotions');
   const misspelled = (config?.keys() ?? []).filter(
     key => !TOP_LEVEL.includes(key) && didYouMean(key, TOP_LEVEL),

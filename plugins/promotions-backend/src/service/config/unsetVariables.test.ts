@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readLimits } from './limits';
 import { senders } from './senders';
-import { namingUnsetVariables } from './unsetVariables';
+import { withUnsetVariableHints } from './unsetVariables';
 
 describe('a configuration error', () => {
   let folder: string;
@@ -22,7 +22,7 @@ describe('a configuration error', () => {
     );
     config.close();
     const promotions = config.getOptionalConfig('promotions');
-    return namingUnsetVariables(
+    return withUnsetVariableHints(
       config,
       () => {
         readLimits(promotions);

@@ -4,7 +4,7 @@ import { JsonObject, JsonValue } from '@backstage/types';
 import { InputError } from '@backstage/errors';
 
 /** Cannot occur in the name or value of an environment variable. */
-const MARK = '\0';
+const MARKER = '\0';
 
 /**
  * Runs `read`, and adds the names of unset environment variables to its error.
@@ -15,7 +15,7 @@ const MARK = '\0';
  * @param argv - process arguments, which may name configuration files
  * @throws InputError that also names the unset variables
  */
-export async function namingUnsetVariables<T>(
+export async function withUnsetVariableHints<T>(
   config: Config,
   read: () => T,
   argv: string[] = process.argv,
@@ -48,7 +48,7 @@ async function unsetVariables(
       argv,
       watch: false,
       substitutionFunc: async name =>
-        process.env[name] || `${MARK}${name}${MARK}`,
+        process.env[name] || `${MARKER}${name}${MARKER}`,
     }),
   );
   try {
@@ -73,20 +73,24 @@ function* unsetIn(
   read: JsonValue | undefined,
 ): Generator<string> {
   if (typeof marked === 'string') {
-    const [, name] = marked.split(MARK);
+    const [, name] = marked.split(MARKER);
     if (name && read === undefined) {
       yield `${name} (${path})`;
     }
   } else if (Array.isArray(marked)) {
     // Missing items are dropped from arrays, which shifts the indexes.
-    const all = Array.isArray(read) && read.length === marked.length;
+    const sameLength = Array.isArray(read) && read.length === marked.length;
     for (const [index, item] of marked.entries()) {
-      yield* unsetIn(`${path}[${index}]`, item, all ? read[index] : undefined);
+      yield* unsetIn(
+        `${path}[${index}]`,
+        item,
+        sameLength ? read[index] : undefined,
+      );
     }
   } else if (marked && typeof marked === 'object') {
-    const known = isObject(read) ? read : {};
+    const resolved = isObject(read) ? read : {};
     for (const [key, item] of Object.entries(marked)) {
-      yield* unsetIn(`${path}.${key}`, item, known[key]);
+      yield* unsetIn(`${path}.${key}`, item, resolved[key]);
     }
   }
 }

@@ -23,9 +23,9 @@ import {
 import { Engine } from '../../engine/createEngine';
 import { Caller } from '../../permissions/Caller';
 import { Previewer } from '../../execution/preview/Previewer';
-import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { canonicalRef } from '../../lib/entityRef';
-import { RouterStore } from './lookUp';
+import { RouterStore } from './store';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { VisiblePipeline } from '../../permissions/visibility';
 
@@ -39,7 +39,7 @@ export interface CallSources {
   store: RouterStore;
 }
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 /**
  * Lists the pipelines that the caller may see.
@@ -56,7 +56,7 @@ export async function listPipelines(
     cursor?: string;
   },
 ): Promise<Page<PipelineSummary>> {
-  const { state, limit = DEFAULT_PAGE, cursor } = query;
+  const { state, limit = DEFAULT_PAGE_SIZE, cursor } = query;
   const entityRef =
     query.entityRef && canonicalRef(query.entityRef, 'query.entityRef');
   // One entity has few pipelines. Otherwise, restrict the query to readable
@@ -70,12 +70,12 @@ export async function listPipelines(
     visible: items => caller.readable(items),
   });
   const items = await Promise.all(
-    page.items.map(pipeline => toldOf(store, caller, pipeline)),
+    page.items.map(pipeline => narrowedSummary(store, caller, pipeline)),
   );
   return { ...page, items };
 }
 
-async function toldOf(
+async function narrowedSummary(
   store: RouterStore,
   caller: Caller,
   summary: PipelineSummary,
@@ -97,17 +97,17 @@ export async function getDecisions(
 ): Promise<{ at: string; items: Decision[] }> {
   const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
   if (query.stage !== undefined) {
-    pipeline.addressedStage(query.stage);
+    pipeline.stageFromPath(query.stage);
   }
   const { at, items } = await engine.decisions(
     pipeline.id,
     query,
     caller.actor,
   );
-  const told = items.filter(({ stage }) => pipeline.view.sees(stage));
-  const narrow = await pipeline.narrowing(told);
-  const narrowed = await inTurns(
-    eachInTurn(told, each => narrow.decision(each)),
+  const visible = items.filter(({ stage }) => pipeline.view.sees(stage));
+  const narrow = await pipeline.narrowing(visible);
+  const narrowed = await runInSlices(
+    mapInSlices(visible, each => narrow.decision(each)),
   );
   return { at, items: narrowed };
 }
@@ -120,7 +120,7 @@ export async function getChanges(
   query: { stage: string; freight: string },
 ): Promise<FreightChanges> {
   const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
-  pipeline.addressedStage(query.stage);
+  pipeline.stageFromPath(query.stage);
   return freightChanges(changes, pipeline.id, query);
 }
 
@@ -198,16 +198,16 @@ export async function previewPromotion(
   const inbox = onlyApproves
     ? await engine.inboxOf(id, [stage.name], caller.actor)
     : [];
-  const asked = inbox.find(({ freight }) =>
+  const inboxItem = inbox.find(({ freight }) =>
     [freight.id, freight.alias].includes(request.freight),
   );
-  if (!asked) {
+  if (!inboxItem) {
     await caller.assertInStage(promotionCreatePermission, summary, stage);
   }
-  const freight = asked?.freight.id ?? request.freight;
+  const freight = inboxItem?.freight.id ?? request.freight;
   // An approver can only preview the set that was requested.
-  const others = asked
-    ? asked.promotion?.freight.filter(one => one !== freight)
+  const others = inboxItem
+    ? inboxItem.promotion?.freight.filter(one => one !== freight)
     : request.with;
   return previewer.preview(
     id,

@@ -8,7 +8,7 @@ import { isUnreachable } from '../../lib/lostConnections';
  * Responds to a refused promotion with 409 and the decision, in Backstage's
  * standard error format.
  */
-export function answerRefusedPromotions(): ErrorRequestHandler {
+export function handleRefusedPromotions(): ErrorRequestHandler {
   return (error, request, response, next) => {
     if (!(error instanceof PromotionRefusedError)) {
       next(error);
@@ -26,7 +26,7 @@ export function answerRefusedPromotions(): ErrorRequestHandler {
 /**
  * Reports invalid JSON without echoing the body, as the parser's error would.
  */
-export function tellUnreadableBodies(): ErrorRequestHandler {
+export function handleInvalidJson(): ErrorRequestHandler {
   return (error, _request, _response, next) => {
     next(
       error?.type === 'entity.parse.failed'
@@ -42,7 +42,7 @@ export function tellUnreadableBodies(): ErrorRequestHandler {
  * Responds with 503 if another Backstage service, such as the catalog, is
  * unreachable, without revealing its address.
  */
-export function tellLostConnections(
+export function handleConnectionErrors(
   logger?: Pick<LoggerService, 'warn'>,
 ): ErrorRequestHandler {
   return (error, { method, path }, _response, next) => {

@@ -30,7 +30,7 @@ export type Call<O extends Operation> = Omit<OperationTypes<O>, 'result'> & {
 };
 
 /** The status and optional body of a response. */
-export interface Answer<O extends Operation> {
+export interface RouteResponse<O extends Operation> {
   status: number;
   body?: OperationTypes<O>['result'];
 }
@@ -40,7 +40,7 @@ export function addRoute<O extends Operation>(
   router: Router,
   context: RouteContext,
   operation: O,
-  handler: (call: Call<O>) => Promise<Answer<O>>,
+  handler: (call: Call<O>) => Promise<RouteResponse<O>>,
 ): void {
   router[operation.method](
     expressPath(operation),
@@ -48,11 +48,11 @@ export function addRoute<O extends Operation>(
       const credentials = await context.httpAuth.credentials(request, {
         allow: ['user', 'service'],
       });
-      const input = await understand(context, operation, request);
+      const input = await parseAndAudit(context, operation, request);
       const caller = context.authorizer.for(credentials);
       caller.prepare(permissionsOf(operation));
       const work = () => handler({ ...input, caller });
-      const answer = isWrite(operation)
+      const result = isWrite(operation)
         ? await audited(
             context.auditor,
             auditEvent(operation, request),
@@ -60,11 +60,11 @@ export function addRoute<O extends Operation>(
             created,
           )
         : await work();
-      response.status(answer.status);
-      if (answer.body === undefined) {
+      response.status(result.status);
+      if (result.body === undefined) {
         response.end();
       } else {
-        await sendJson(response, answer.body as object);
+        await sendJson(response, result.body as object);
       }
     },
   );
@@ -74,7 +74,7 @@ export function addRoute<O extends Operation>(
  * Parses a request. An invalid write request is audited too, but without its
  * unvalidated content.
  */
-async function understand<O extends Operation>(
+async function parseAndAudit<O extends Operation>(
   { auditor }: RouteContext,
   operation: O,
   request: Request,
@@ -83,7 +83,7 @@ async function understand<O extends Operation>(
     return parseRequest(operation, request);
   } catch (error) {
     return isWrite(operation)
-      ? audited(auditor, unreadEvent(operation, request), async () => {
+      ? audited(auditor, baseAuditEvent(operation, request), async () => {
           throw error;
         })
       : Promise.reject(error);
@@ -118,13 +118,16 @@ function permissionsOf({ permission }: Operation): PromotionsPermission[] {
  * Audits the ID of a created object, because later updates and deletions only
  * record that ID.
  */
-function created({ status, body }: Answer<Operation>): JsonObject | undefined {
+function created({
+  status,
+  body,
+}: RouteResponse<Operation>): JsonObject | undefined {
   const { id, promotion } = (body ?? {}) as {
     id?: string;
     promotion?: { id: string };
   };
-  const made = id ?? promotion?.id;
-  return status === 201 && made ? { created: made } : undefined;
+  const createdId = id ?? promotion?.id;
+  return status === 201 && createdId ? { created: createdId } : undefined;
 }
 
 /** Request fields to audit. Artifacts and documents are stored elsewhere. */
@@ -167,7 +170,7 @@ function auditEvent(operation: Operation, request: Request) {
     ...request.body,
     ...request.query,
   };
-  const event = unreadEvent(operation, request);
+  const event = baseAuditEvent(operation, request);
   const { meta } = event;
   for (const field of AUDITED_FIELDS) {
     const value = fields[field];
@@ -176,14 +179,14 @@ function auditEvent(operation: Operation, request: Request) {
       meta[field] = value as JsonValue;
     }
   }
-  const gates = namesOf(fields.gates);
+  const gates = gateNames(fields.gates);
   if (gates.length > 0) {
     meta.gates = gates;
   }
   return event;
 }
 
-function unreadEvent(operation: Operation, request: Request) {
+function baseAuditEvent(operation: Operation, request: Request) {
   const meta: JsonObject = { ...request.params };
   return {
     eventId: operation.id.replace(/[A-Z]/g, c => `-${c.toLowerCase()}`),
@@ -194,7 +197,7 @@ function unreadEvent(operation: Operation, request: Request) {
 }
 
 /** Returns gate IDs (in overrides) or gate names (in policies). */
-function namesOf(gates: unknown): string[] {
+function gateNames(gates: unknown): string[] {
   return Array.isArray(gates)
     ? gates
         .map(gate => (typeof gate === 'string' ? gate : gate?.name))

@@ -22,16 +22,16 @@ import { addBulkRoutes } from './routes/bulk';
 import { addDeliveryRoutes } from './routes/delivery';
 import { addCalendarRoutes } from './routes/calendar';
 import {
-  answerRefusedPromotions,
-  tellLostConnections,
-  tellUnreadableBodies,
+  handleRefusedPromotions,
+  handleConnectionErrors,
+  handleInvalidJson,
 } from './errors';
 import { createEventRouter, EventRouterOptions } from './routes/events';
 import { addFreightRoutes } from './routes/freight';
 import { addIdentityRoutes } from './routes/identity';
 import { addLogRoutes } from './routes/logs';
-import { refuseHostileJson } from '../../lib/http/hostileJson';
-import { RouterStore } from './lookUp';
+import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
+import { RouterStore } from './store';
 import { addMatrixRoutes } from './routes/matrix';
 import { addPipelineRoutes } from './routes/pipelines';
 import { addPromotionRoutes } from './routes/promotions';
@@ -76,10 +76,10 @@ export function createRouter(options: RouterOptions): Router {
   router.use(
     express.json({
       limit: options.maxBodyBytes ?? '256kb',
-      reviver: refuseHostileJson,
+      reviver: rejectUnsafeJson,
     }),
   );
-  router.use(tellUnreadableBodies());
+  router.use(handleInvalidJson());
   addServiceRoutes(router, options);
   addPipelineRoutes(router, options);
   addIdentityRoutes(router, {
@@ -98,8 +98,8 @@ export function createRouter(options: RouterOptions): Router {
   addTemplateRoutes(router, options);
   addCalendarRoutes(router, options);
   addAdministrationRoutes(router, options);
-  router.use(answerRefusedPromotions());
-  router.use(tellLostConnections(options.logger));
+  router.use(handleRefusedPromotions());
+  router.use(handleConnectionErrors(options.logger));
   return router;
 }
 

@@ -3,9 +3,13 @@ import { openApiDocument } from '@promotions/backstage-plugin-promotions-common'
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import request from 'supertest';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { ADA, automatic, createTestApi } from '@promotions/testkit/api';
+import {
+  ADA,
+  autoPromotionPolicy,
+  createTestApi,
+} from '@promotions/testkit/api';
 import { upsertSteps } from '../../database/promotions/steps';
-import { expectAnswer } from './__testUtils__/expectAnswer';
+import { expectResponse } from './__testUtils__/expectResponse';
 
 const artifact = { kind: 'generic', name: 'app', version: '1.0.0' };
 
@@ -20,8 +24,8 @@ describeEachDatabase('REST API', databases => {
     const list = await call('get', '/pipelines');
     const one = await call('get', `/pipelines/${id}`);
 
-    expectAnswer(list, operations.listPipelines, 200);
-    expectAnswer(one, operations.getPipeline, 200);
+    expectResponse(list, operations.listPipelines, 200);
+    expectResponse(one, operations.getPipeline, 200);
     expect(list.body.items).toEqual([one.body]);
     expect(one.body).toMatchObject({ id, name: 'podinfo', state: 'Active' });
   });
@@ -45,8 +49,8 @@ describeEachDatabase('REST API', databases => {
     const first = await call('post', `/pipelines/${id}/freight`).send(body);
     const again = await call('post', `/pipelines/${id}/freight`).send(body);
 
-    expectAnswer(first, operations.createFreight, 201);
-    expectAnswer(again, operations.createFreight, 200);
+    expectResponse(first, operations.createFreight, 201);
+    expectResponse(again, operations.createFreight, 200);
     expect(again.body).toEqual(first.body);
     expect(first.body.createdBy).toBe(ADA);
   });
@@ -64,9 +68,9 @@ describeEachDatabase('REST API', databases => {
       `/pipelines/${id}/freight?limit=1&cursor=${first.body.nextCursor}`,
     );
 
-    expectAnswer(byId, operations.getFreight, 200);
+    expectResponse(byId, operations.getFreight, 200);
     expect(byAlias.body).toEqual(byId.body);
-    expectAnswer(first, operations.listFreight, 200);
+    expectResponse(first, operations.listFreight, 200);
     expect([first, rest].map(({ body }) => body.items[0].id).sort()).toEqual(
       [old.id, made.id].sort(),
     );
@@ -86,7 +90,7 @@ describeEachDatabase('REST API', databases => {
     expect((await change(other.alias)).status).toBe(409);
     const changed = await change('brave-otter');
 
-    expectAnswer(changed, operations.updateFreight, 200);
+    expectResponse(changed, operations.updateFreight, 200);
     expect(changed.body).toMatchObject({ id: made.id, alias: 'brave-otter' });
   });
 
@@ -105,19 +109,19 @@ describeEachDatabase('REST API', databases => {
     );
     const list = await call('get', `/pipelines/${id}/promotions?stage=dev`);
 
-    expectAnswer(created, operations.createPromotion, 201);
-    expectAnswer(again, operations.createPromotion, 200);
+    expectResponse(created, operations.createPromotion, 201);
+    expectResponse(again, operations.createPromotion, 200);
     expect(again.body).toMatchObject({
       outcome: 'existing',
       promotion: { id: created.body.promotion.id },
     });
-    expectAnswer(details, operations.getPromotion, 200);
+    expectResponse(details, operations.getPromotion, 200);
     expect(details.body).toMatchObject({
       requestedBy: ADA,
       reason: 'Try it.',
       permissions: { abort: true },
     });
-    expectAnswer(list, operations.listPromotions, 200);
+    expectResponse(list, operations.listPromotions, 200);
     expect(list.body.items).toHaveLength(1);
   });
 
@@ -160,7 +164,7 @@ describeEachDatabase('REST API', databases => {
 
     const list = await call('get', path);
 
-    expectAnswer(list, operations.listPromotions, 200);
+    expectResponse(list, operations.listPromotions, 200);
     const [first, second] = [promoted, other].map(wanted =>
       list.body.items.find((item: { id: string }) => item.id === wanted),
     );
@@ -200,7 +204,7 @@ describeEachDatabase('REST API', databases => {
     });
     const list = await call('get', `/pipelines/${id}/promotions`);
 
-    expectAnswer(dry, operations.createPromotion, 200);
+    expectResponse(dry, operations.createPromotion, 200);
     expect(dry.body).toMatchObject({
       outcome: 'dryRun',
       decision: { verdict: 'Blocked' },
@@ -253,7 +257,7 @@ describeEachDatabase('REST API', databases => {
 
     const aborted = await call('post', `/promotions/${queued}/abort`);
 
-    expectAnswer(aborted, operations.abortPromotion, 200);
+    expectResponse(aborted, operations.abortPromotion, 200);
     expect(aborted.body).toMatchObject({
       phase: 'Aborted',
       abortRequestedBy: ADA,
@@ -273,7 +277,7 @@ describeEachDatabase('REST API', databases => {
 
     const both = await decisions(`stage=dev&freight=${made.alias}`);
 
-    expectAnswer(both, operations.getDecisions, 200);
+    expectResponse(both, operations.getDecisions, 200);
     expect(both.body.items).toMatchObject([
       { stage: 'dev', freight: made.id, verdict: 'Eligible' },
     ]);
@@ -298,28 +302,28 @@ describeEachDatabase('REST API', databases => {
       freight: made.alias,
       reason: 'Urgent fix.',
     });
-    expectAnswer(cleared, operations.clearFreight, 204);
+    expectResponse(cleared, operations.clearFreight, 204);
     expect(await verdict()).toBe('Eligible');
 
     const rejected = await call('post', `/pipelines/${id}/rejections`).send({
       freight: made.id,
       reason: 'It loses orders.',
     });
-    expectAnswer(rejected, operations.rejectFreight, 204);
+    expectResponse(rejected, operations.rejectFreight, 204);
     expect(await verdict()).toBe('Blocked');
 
     const lifted = await call(
       'delete',
       `/pipelines/${id}/rejections?freight=${made.id}`,
     );
-    expectAnswer(lifted, operations.liftRejection, 204);
+    expectResponse(lifted, operations.liftRejection, 204);
     expect(await verdict()).toBe('Eligible');
 
     const timeline = await call(
       'get',
       `/pipelines/${id}/timeline?freight=${made.alias}`,
     );
-    expectAnswer(timeline, operations.listTimeline, 200);
+    expectResponse(timeline, operations.listTimeline, 200);
     expect(
       timeline.body.items.map((entry: { kind: string }) => entry.kind),
     ).toEqual([
@@ -335,7 +339,7 @@ describeEachDatabase('REST API', databases => {
     const old = await freight('1.0.0');
     pass(1000);
     await freight('1.1.0');
-    state.configured.policies = [automatic('ours')];
+    state.configured.policies = [autoPromotionPolicy('ours')];
     await call('post', `/pipelines/${id}/promotions`).send({
       stage: 'dev',
       freight: old.id,
@@ -347,7 +351,7 @@ describeEachDatabase('REST API', databases => {
 
     const lifted = await call('delete', path);
 
-    expectAnswer(lifted, operations.liftHold, 204);
+    expectResponse(lifted, operations.liftHold, 204);
     expect(await holds()).toEqual([]);
     expect((await call('delete', path)).status).toBe(404);
   });
@@ -358,7 +362,7 @@ describeEachDatabase('REST API', databases => {
 
     const board = await call('get', `/pipelines/${id}/board?freightLimit=10`);
 
-    expectAnswer(board, operations.getBoard, 200);
+    expectResponse(board, operations.getBoard, 200);
     expect(board.body).toMatchObject({
       pipeline: { id },
       permissions: { createFreight: true, refresh: true },
@@ -372,7 +376,7 @@ describeEachDatabase('REST API', databases => {
 
     const refreshed = await call('post', `/pipelines/${id}/refresh`);
 
-    expectAnswer(refreshed, operations.refreshPipeline, 200);
+    expectResponse(refreshed, operations.refreshPipeline, 200);
     expect(state.refreshed).toEqual([id]);
   });
 

@@ -2,7 +2,7 @@ import express from 'express';
 import request, { Response } from 'supertest';
 import { sendJson } from './sendJson';
 
-async function answerTo(body: object) {
+async function respondWith(body: object) {
   const app = express();
   app.get('/', (_, response) => sendJson(response, body));
   return request(app).get('/').buffer(true).parse(text);
@@ -34,15 +34,15 @@ describe('sendJson', () => {
     ['long', 5_000],
   ])('sends a %s body as JSON', async (_, count) => {
     const body = { at: 'now', gone: undefined, items: items(count), last: [] };
-    const { body: written, headers } = await answerTo(body);
+    const { body: written, headers } = await respondWith(body);
     expect(written).toBe(JSON.stringify(body));
     expect(headers['content-type']).toBe('application/json; charset=utf-8');
   });
 
   it('streams a long body in chunks', async () => {
-    const { headers } = await answerTo({ items: items(5_000) });
+    const { headers } = await respondWith({ items: items(5_000) });
     expect(headers['transfer-encoding']).toBe('chunked');
-    const short = await answerTo({ items: items(3) });
+    const short = await respondWith({ items: items(3) });
     expect(short.headers).toHaveProperty('content-length');
   });
 });

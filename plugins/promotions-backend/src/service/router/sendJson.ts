@@ -4,10 +4,10 @@ import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 
 /** Arrays with more items than this are streamed. */
-const LONG = 200;
+const STREAMING_THRESHOLD = 200;
 
 /** Number of characters per chunk. */
-const PART = 64 * 1024;
+const CHUNK_SIZE = 64 * 1024;
 
 /**
  * Sends a JSON response. Long arrays are streamed, so that serializing them
@@ -23,7 +23,7 @@ export async function sendJson(
   }
   response.type('json');
   try {
-    await pipeline(Readable.from(parts(texts(body))), response);
+    await pipeline(Readable.from(toChunks(serialize(body))), response);
   } catch (error) {
     // The client has disconnected, or learns from the closed connection that
     // the response is incomplete.
@@ -34,18 +34,18 @@ export async function sendJson(
 }
 
 function isLong(value: unknown): value is unknown[] {
-  return Array.isArray(value) && value.length > LONG;
+  return Array.isArray(value) && value.length > STREAMING_THRESHOLD;
 }
 
 /** Yields fragments that concatenate to `JSON.stringify(body)`. */
-function* texts(body: object): Generator<string> {
-  let before = '{';
+function* serialize(body: object): Generator<string> {
+  let prefix = '{';
   for (const [name, value] of Object.entries(body)) {
     if (value !== undefined) {
-      yield `${before}${JSON.stringify(name)}:`;
-      before = ',';
+      yield `${prefix}${JSON.stringify(name)}:`;
+      prefix = ',';
       if (isLong(value)) {
-        yield* itemsOf(value);
+        yield* serializeArray(value);
       } else {
         yield JSON.stringify(value);
       }
@@ -54,24 +54,24 @@ function* texts(body: object): Generator<string> {
   yield '}';
 }
 
-function* itemsOf(list: unknown[]): Generator<string> {
-  let before = '[';
+function* serializeArray(list: unknown[]): Generator<string> {
+  let prefix = '[';
   for (const item of list) {
-    yield `${before}${JSON.stringify(item)}`;
-    before = ',';
+    yield `${prefix}${JSON.stringify(item)}`;
+    prefix = ',';
   }
   yield ']';
 }
 
-async function* parts(all: Iterable<string>): AsyncGenerator<string> {
-  let part = '';
+async function* toChunks(all: Iterable<string>): AsyncGenerator<string> {
+  let chunk = '';
   for (const text of all) {
-    part += text;
-    if (part.length >= PART) {
-      yield part;
-      part = '';
+    chunk += text;
+    if (chunk.length >= CHUNK_SIZE) {
+      yield chunk;
+      chunk = '';
       await setImmediate();
     }
   }
-  yield part;
+  yield chunk;
 }

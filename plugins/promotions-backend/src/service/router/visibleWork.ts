@@ -6,7 +6,7 @@ import {
   StageTask,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Caller } from '../../permissions/Caller';
-import { RouterStore } from './lookUp';
+import { RouterStore } from './store';
 import { VisiblePipeline } from '../../permissions/visibility';
 
 /*

@@ -3,17 +3,17 @@ import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-
 import { CatalogPeople } from '../../catalog/people';
 import { Comparer } from '../../integrations/comparison/Comparer';
 import {
-  namingUnsetVariables,
+  withUnsetVariableHints,
   readConfig,
-  warnOfPolicies,
-  warnOfSuspiciousKeys,
-  warnOfUnknownEnvironments,
+  policyWarnings,
+  suspiciousKeyWarnings,
+  environmentWarnings,
 } from '../config';
 import { bindStoredApprovals } from '../../engine/approvals/bindStoredApprovals';
 import { bindStoredTasks } from '../../engine/approvals/bindStoredTasks';
 import { PipelineAccess } from '../../engine/changePipeline';
-import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
-import { readHealth, unaskedFor } from '../../engine/queries/health';
+import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
+import { readHealth, failingSenders } from '../../engine/queries/health';
 import { createEngine, EngineHooks } from '../../engine/createEngine';
 import { createRegistry } from '../../engine/registry';
 import { Fleet } from '../../fleet/scope';
@@ -27,7 +27,7 @@ import { engineSteps } from '../../execution/steps/engineSteps';
 import { Store } from '../../database/Store';
 import { withCauses } from '../../lib/withCauses';
 import { Telemetry } from '../../lib/telemetry';
-import { Histories } from '../../integrations/probes/Histories';
+import { HistorySearch } from '../../integrations/probes/HistorySearch';
 import { Services } from './services';
 
 /** Callbacks through which the engine notifies the rest of the backend. */
@@ -45,12 +45,12 @@ export async function createCore(
   const { auth, catalog } = services;
   const logger = withCauses(services.logger);
   registry.addConditionSource(...serviceConditionSources(services));
-  const config = await namingUnsetVariables(services.config, () =>
+  const config = await withUnsetVariableHints(services.config, () =>
     readConfig(services.config, registry),
   );
   [
-    ...warnOfSuspiciousKeys(services.config),
-    ...warnOfPolicies(config.policies),
+    ...suspiciousKeyWarnings(services.config),
+    ...policyWarnings(config.policies),
   ].forEach(text => logger.warn(text));
   await ensurePrivateDirectory(config.workingDirectory);
   const now = () => new Date();
@@ -64,7 +64,7 @@ export async function createCore(
     pollIntervalMs: config.queue.pollMs,
     scanIntervalMs: config.limits.poll,
   });
-  const known = new KnownEnvironments(
+  const known = new EnvironmentCache(
     () => config.environments,
     () => store.listEnvironments(),
   );
@@ -75,21 +75,25 @@ export async function createCore(
     enqueue: queue.enqueue,
     limits: config.limits,
   });
-  const fleet = new Fleet(store.database, known).keepUp(services);
-  warnOfUnknownEnvironments(config, await environments()).forEach(text =>
+  const fleet = new Fleet(store.database, known).scheduleCatchUp(services);
+  environmentWarnings(config, await environments()).forEach(text =>
     logger.warn(text),
   );
-  const asked = config.senders.flatMap(({ ask, name }) => (ask ? [name] : []));
+  const polledSenders = config.senders.flatMap(({ ask, name }) =>
+    ask ? [name] : [],
+  );
   const health = () =>
-    readHealth(store, now(), config.health.behindAfterMs, asked);
+    readHealth(store, now(), config.health.behindAfterMs, polledSenders);
   telemetry.watchQueues(health);
-  telemetry.watchSenders(asked, () => unaskedFor(store, asked, now()));
+  telemetry.watchSenders(polledSenders, () =>
+    failingSenders(store, polledSenders, now()),
+  );
   telemetry.watchPromotions(() => store.countOpenPromotions());
   const integrations = ScmIntegrations.fromConfig(services.config);
   const outbounds = createOutbounds({
     config,
     integrations,
-    environments: known.whenRead,
+    environments: known.currentWithRetry,
     cachedEnvironments: known.cached,
     lookup: loggedLookup(logger),
   });
@@ -103,7 +107,7 @@ export async function createCore(
     now,
     logger,
   });
-  const histories = new Histories({
+  const histories = new HistorySearch({
     store,
     known: () => registry.commitHistories,
     outboundFor: outbounds.outboundFor,
@@ -112,7 +116,7 @@ export async function createCore(
     logger,
   });
   const comparer = new Comparer({
-    known: () => registry.commitHistories,
+    histories: () => registry.commitHistories,
     outboundFor: outbounds.outboundFor,
     timeoutMs: config.discovery.timeoutMs,
     logger,

@@ -24,7 +24,7 @@ export function createEngineListener(
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
       }
-      watcher.ask(pipelineId, asks);
+      watcher.runCheck(pipelineId, asks);
       for (const stage of stagesToProbe) {
         void watcher.probeStage(pipelineId, stage);
       }

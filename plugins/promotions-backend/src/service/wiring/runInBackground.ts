@@ -1,7 +1,7 @@
 import { startDelivery } from '../../fleet/delivery/startDelivery';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';
-import { SenderAsker } from '../../integrations/events/polling/SenderAsker';
+import { SenderPoller } from '../../integrations/events/polling/SenderPoller';
 import { listenForDeployments } from '../../integrations/events/DeploymentTopics';
 import { Core } from './core';
 import { Documents } from './documents';
@@ -15,11 +15,18 @@ export function runInBackground(
 ) {
   const { services, config, logger, now, telemetry, queue } = parts;
   const { environments, store, fleet, histories, comparer, engine } = parts;
-  const { worker, previewer, outbox, historian, receiver, watcher } = parts;
+  const {
+    worker,
+    previewer,
+    outbox,
+    historian: archiver,
+    receiver,
+    watcher,
+  } = parts;
   const { forges, watched, templates, pipelines, pushes, authorizer } = parts;
   const { senders } = parts;
   const { auth, lifecycle, scheduler } = services;
-  const asker = new SenderAsker({
+  const senderPoller = new SenderPoller({
     store,
     environments,
     receiver,
@@ -44,7 +51,7 @@ export function runInBackground(
     });
     await pushes.listen(services.events, config.documents.pushTopics);
     const { jobs } = parts;
-    await asker.schedule(jobs, senders.values());
+    await senderPoller.schedule(jobs, senders.values());
     await jobs.schedule({
       id: 'read-documents',
       frequency: refresh,
@@ -59,8 +66,8 @@ export function runInBackground(
       scope: 'local',
       fn: async () => {
         await watched.sync();
-        await store.forgetProbes(now());
-        await store.placeFreight();
+        await store.deleteStaleProbes(now());
+        await store.backfillSortKeys();
       },
     });
     await jobs.schedule({
@@ -68,7 +75,7 @@ export function runInBackground(
       frequency: { milliseconds: config.history.interval },
       initialDelay: { milliseconds: config.history.interval },
       timeout: { hours: 1 },
-      fn: signal => historian.run(signal),
+      fn: signal => archiver.run(signal),
     });
     await startDelivery({
       fleet,
@@ -84,7 +91,7 @@ export function runInBackground(
   lifecycle.addShutdownHook(async () => {
     // Stop the outbox first, because the services it sends through are stopping
     // too. Other replicas or the next start deliver the rest.
-    const sent = outbox.stop();
+    const outboxStopped = outbox.stop();
     histories.stop();
     comparer.stop();
     previewer.stop();
@@ -93,6 +100,6 @@ export function runInBackground(
     // Stop concurrently: the queue waits for jobs that the worker has to end
     // and release.
     await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);
-    await sent;
+    await outboxStopped;
   });
 }

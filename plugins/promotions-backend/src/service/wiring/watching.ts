@@ -1,7 +1,7 @@
 import { createForges } from '../../integrations/forges/createForges';
 import { EventReceiver } from '../../integrations/events/EventReceiver';
 import { createRevisionMatcher } from '../../integrations/probes/RevisionMatcher';
-import { SeenDeployments } from '../../integrations/probes/SeenDeployments';
+import { ObservedDeployments } from '../../integrations/probes/ObservedDeployments';
 import { Watcher } from '../../integrations/watcher/Watcher';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
 import { Core } from './core';
@@ -22,19 +22,23 @@ export function createWatching(parts: Core) {
     limits: config.events.limits,
     refused: () => telemetry.count('events', { outcome: 'refused' }),
   });
-  const outside = { access, outboundFor: outbounds.outboundFor, logger };
+  const outboundOptions = {
+    access,
+    outboundFor: outbounds.outboundFor,
+    logger,
+  };
   const watcher = new Watcher({
     probes: {
-      ...outside,
+      ...outboundOptions,
       secretsFor: outbounds.secretsFor,
-      deployments: new SeenDeployments(store, receiver, matcher),
+      deployments: new ObservedDeployments(store, receiver, matcher),
       source: uses => {
         const source = registry.conditionSources.get(uses);
         return source && telemetry.measured(source);
       },
     },
     discovery: {
-      ...outside,
+      ...outboundOptions,
       source: uses => registry.freightSources.get(uses),
       histories: registry.commitHistories,
       timeoutMs: config.discovery.timeoutMs,

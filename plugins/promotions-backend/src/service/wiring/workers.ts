@@ -1,5 +1,5 @@
 import { createOutboxSender } from '../../integrations/outbox/createOutboxSender';
-import { Historian } from '../../integrations/outbox/Historian';
+import { HistoryArchiver } from '../../integrations/outbox/HistoryArchiver';
 import { announce } from '../../integrations/outbox/signals';
 import { StepWorker } from '../../execution/worker/StepWorker';
 import { Previewer } from '../../execution/preview/Previewer';
@@ -9,7 +9,7 @@ import { Core } from './core';
 export function createWorkers(parts: Core) {
   const { services, registry, config, logger, now, telemetry, store } = parts;
   const { outbounds, access, engine, uiBaseUrl } = parts;
-  const surroundings = {
+  const stepOptions = {
     store,
     registry,
     outboundFor: outbounds.outboundFor,
@@ -21,7 +21,7 @@ export function createWorkers(parts: Core) {
     limits: config.limits,
   };
   const worker = new StepWorker({
-    ...surroundings,
+    ...stepOptions,
     engine,
     reachFor: outbounds.reachFor,
     traced: (work, step, run) => telemetry.attempt(work, step, run),
@@ -29,7 +29,7 @@ export function createWorkers(parts: Core) {
     leaseMs: config.limits.lease,
     drainMs: config.limits.drain,
   });
-  const previewer = new Previewer({ ...surroundings, access });
+  const previewer = new Previewer({ ...stepOptions, access });
   const outbox = createOutboxSender({
     services,
     access,
@@ -37,14 +37,14 @@ export function createWorkers(parts: Core) {
     appUrl: uiBaseUrl,
     sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
   });
-  const historian = new Historian({
+  const archiver = new HistoryArchiver({
     store,
     limits: config.history,
     now,
     logger,
     done: (outcome, count) => telemetry.count('history', { outcome }, count),
   });
-  return { worker, previewer, outbox, historian };
+  return { worker, previewer, outbox, historian: archiver };
 }
 
 export type Workers = ReturnType<typeof createWorkers>;

@@ -20,7 +20,7 @@ const tag = 'administration';
 const invalid =
   'Invalid request. The message lists the invalid fields, and `error.errors` gives their paths.';
 
-const taken = 'The name is already in use.';
+const nameInUse = 'The name is already in use.';
 
 const configured =
   'It is defined in the configuration and is read-only, or the name is already in use.';
@@ -60,7 +60,7 @@ export const administrationOperations = {
     body: freezeRequestSchema,
     result: freezeSchema,
     success: { 201: 'The freeze.' },
-    refusals: { 400: invalid, 409: taken },
+    refusals: { 400: invalid, 409: nameInUse },
   }),
   updateFreeze: operation({
     id: 'updateFreeze',
@@ -110,7 +110,7 @@ export const administrationOperations = {
     body: policyRequestSchema,
     result: policySchema,
     success: { 201: 'The policy.' },
-    refusals: { 400: invalid, 409: taken },
+    refusals: { 400: invalid, 409: nameInUse },
   }),
   updatePolicy: operation({
     id: 'updatePolicy',
@@ -160,7 +160,7 @@ export const administrationOperations = {
     body: environmentRequestSchema,
     result: environmentSchema,
     success: { 201: 'The environment.' },
-    refusals: { 400: invalid, 409: taken },
+    refusals: { 400: invalid, 409: nameInUse },
   }),
   updateEnvironment: operation({
     id: 'updateEnvironment',

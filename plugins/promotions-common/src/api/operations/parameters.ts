@@ -5,7 +5,7 @@ import {
   conditionType,
   freightRef,
   id,
-  keptConditionType,
+  storedConditionType,
   name,
 } from '../schemas/text';
 
@@ -34,7 +34,7 @@ export const overrideParams = z.strictObject({ id, overrideId: id });
 export const conditionParams = z.strictObject({
   id,
   stage: name,
-  type: keptConditionType,
+  type: storedConditionType,
 });
 
 /**

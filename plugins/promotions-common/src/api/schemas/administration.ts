@@ -5,7 +5,14 @@ import { FreezeSelection } from '../../model/administration';
 import { OwnedPlaces } from '../../model/environment';
 import { Fields, flag, Schema } from '../../model/fields';
 import { jsonOf, labels } from './metadata';
-import { apiLimits, entityRef, line, name, prose, why } from './text';
+import {
+  apiLimits,
+  entityRef,
+  line,
+  name,
+  prose,
+  requiredReason,
+} from './text';
 
 /** Only the size is limited here; the engine validates the content. */
 const scopeInput = {
@@ -141,11 +148,11 @@ const fullRef = entityRef.transform((ref, context) => {
 });
 
 /** Rejects an empty list, which could mean either all or none. */
-const chosen = (value: z.ZodType<string, string>, most: number) =>
+const selectionList = (value: z.ZodType<string, string>, max: number) =>
   z
     .array(value)
     .min(1, 'must not be empty. Omit it instead')
-    .max(most, `must have at most ${most} entries. Create several freezes`)
+    .max(max, `must have at most ${max} entries. Create several freezes`)
     .optional();
 
 /**
@@ -155,9 +162,9 @@ const chosen = (value: z.ZodType<string, string>, most: number) =>
  */
 export const freezeSelectionInputSchema: Schema<FreezeSelection> =
   z.strictObject({
-    entityRefs: chosen(fullRef, apiLimits.freezeEntities),
-    owners: chosen(fullRef, apiLimits.scope),
-    environments: chosen(name, apiLimits.scope),
+    entityRefs: selectionList(fullRef, apiLimits.freezeEntities),
+    owners: selectionList(fullRef, apiLimits.scope),
+    environments: selectionList(name, apiLimits.scope),
   });
 
 /** @public */
@@ -184,7 +191,7 @@ export const freezeScopeRequestSchema: Schema<FreezeScopeRequest> =
 /** @public */
 export const freezeRequestFields = {
   name,
-  reason: why,
+  reason: requiredReason,
   ...freezeScopeRequestFields,
   windows: z.array(anyWindow).min(1).max(apiLimits.windows),
 };

@@ -37,7 +37,7 @@ export const versionPlaceFields = {
  */
 export type VersionPlace = Fields<typeof versionPlaceFields>;
 
-const named = { id: text, version: text };
+const freightSummaryFields = { id: text, version: text };
 
 /** @public */
 export const versionHitFields = {
@@ -45,7 +45,7 @@ export const versionHitFields = {
   freight: z
     .array(
       z.object({
-        ...named,
+        ...freightSummaryFields,
         artifacts: z
           .array(artifactSchema)
           .describe('The artifacts that match the search.'),
@@ -101,11 +101,11 @@ export const bulkRowFields = {
     ),
   message: text.optional().describe('Human-readable reason.'),
   freight: z
-    .object(named)
+    .object(freightSummaryFields)
     .optional()
     .describe('The freight to promote, approve, reject or roll back to.'),
   replaces: z
-    .object(named)
+    .object(freightSummaryFields)
     .optional()
     .describe("The stage's current freight from the same origin."),
   seen: z

@@ -16,7 +16,7 @@ import {
   name,
   prose,
   reviewedPlan,
-  why,
+  requiredReason,
 } from './text';
 
 /** @public */
@@ -51,7 +51,7 @@ export const overrideRequestFields = {
     .min(1)
     .max(apiLimits.gates)
     .describe('Requirement ids of the gates and freezes.'),
-  reason: why,
+  reason: requiredReason,
   expiresAt: instant.describe(
     'Expiry time, within the configured maximum duration.',
   ),

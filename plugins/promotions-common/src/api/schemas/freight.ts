@@ -9,7 +9,7 @@ import {
   link,
   name,
   prose,
-  why,
+  requiredReason,
 } from './text';
 
 const artifactName = z
@@ -20,10 +20,13 @@ const artifactName = z
       'must consist of letters, digits and . _ -, and start and end with a letter or digit',
   });
 
-const named = { name: artifactName.optional(), createdAt: instant.optional() };
+const commonFields = {
+  name: artifactName.optional(),
+  createdAt: instant.optional(),
+};
 
 const imageInput = z.strictObject({
-  ...named,
+  ...commonFields,
   kind: z.literal('image'),
   repository: line(512),
   tag: line(128).optional(),
@@ -38,14 +41,14 @@ const imageInput = z.strictObject({
 });
 
 const chartInput = z.strictObject({
-  ...named,
+  ...commonFields,
   kind: z.literal('chart'),
   repository: line(512),
   version: line(128),
 });
 
 const commitInput = z.strictObject({
-  ...named,
+  ...commonFields,
   kind: z.literal('commit'),
   repository: line(512),
   commit: z.string().regex(/^([0-9a-f]{40}|[0-9a-f]{64})$/, {
@@ -62,7 +65,7 @@ const commitInput = z.strictObject({
 });
 
 const genericInput = z.strictObject({
-  ...named,
+  ...commonFields,
   kind: z.literal('generic'),
   version: line(255),
   url: link.optional(),
@@ -143,7 +146,7 @@ export const clearFreightSchema: Schema<ClearFreightRequest> =
 export const rejectFreightFields = {
   stage: name.optional().describe('Defaults to the whole pipeline.'),
   freight: freightRef,
-  reason: why,
+  reason: requiredReason,
 };
 
 /** @public */

@@ -10,7 +10,7 @@ import { gateSchema } from './gates';
 
 const huge = 'a'.repeat(100_000);
 
-function problems(
+function errorPaths(
   schema: { safeParse(value: unknown): any },
   value: unknown,
 ): string[] {
@@ -37,7 +37,7 @@ describe('approveSchema', () => {
 
   it('accepts document gates, policy gates and freezes', () => {
     for (const gate of ['release', 'careful/four-eyes', 'freeze/holidays']) {
-      expect(problems(approveSchema, { ...approval, gate })).toEqual([]);
+      expect(errorPaths(approveSchema, { ...approval, gate })).toEqual([]);
     }
   });
 
@@ -49,9 +49,9 @@ describe('approveSchema', () => {
     [{ comment: 'a\u0000' }, 'comment'],
     [{ decision: 'Approve' }, 'decision'],
     [{ by: 'user:default/ada' }, ''],
-  ])('rejects invalid request %#', (change, place) => {
-    expect(problems(approveSchema, { ...approval, ...change })).toEqual([
-      place,
+  ])('rejects invalid request %#', (change, path) => {
+    expect(errorPaths(approveSchema, { ...approval, ...change })).toEqual([
+      path,
     ]);
   });
 });
@@ -76,16 +76,16 @@ describe('overrideRequestSchema', () => {
     [{ expiresAt: '2026-12-01T12:00:00' }, ['expiresAt']],
     [{ expiresAt: '2026-02-30T12:00:00Z' }, ['expiresAt']],
     [{ expiresAt: `2026-12-01T12:00:00.${'0'.repeat(99)}Z` }, ['expiresAt']],
-  ])('validates %j with errors at %j', (change, places) => {
-    expect(problems(overrideRequestSchema, { ...override, ...change })).toEqual(
-      places,
-    );
+  ])('validates %j with errors at %j', (change, paths) => {
+    expect(
+      errorPaths(overrideRequestSchema, { ...override, ...change }),
+    ).toEqual(paths);
   });
 });
 
 describe('reportConditionSchema', () => {
   it.each(['10m', '1h30m', 'PT5M'])('accepts the ttl %s', ttl => {
-    expect(problems(reportConditionSchema, { status: 'True', ttl })).toEqual(
+    expect(errorPaths(reportConditionSchema, { status: 'True', ttl })).toEqual(
       [],
     );
     expect(parseDuration(ttl)).toBeGreaterThan(0);
@@ -94,9 +94,9 @@ describe('reportConditionSchema', () => {
   it.each(['', '0s', '-1h', '10', 'soon', `${'9'.repeat(60)}s`])(
     'rejects the ttl %j',
     ttl => {
-      expect(problems(reportConditionSchema, { status: 'True', ttl })).toEqual([
-        'ttl',
-      ]);
+      expect(
+        errorPaths(reportConditionSchema, { status: 'True', ttl }),
+      ).toEqual(['ttl']);
     },
   );
 });
@@ -119,21 +119,23 @@ describe('policy and freeze requests', () => {
     [{ gates: Array(51).fill({}) }, ['gates']],
     [{ position: 1e9 }, ['position']],
     [{ source: 'configuration' }, ['']],
-  ])('rejects invalid policy %#: %j', (change, places) => {
-    expect(problems(policyRequestSchema, { ...policy, ...change })).toEqual(
-      places,
+  ])('rejects invalid policy %#: %j', (change, paths) => {
+    expect(errorPaths(policyRequestSchema, { ...policy, ...change })).toEqual(
+      paths,
     );
   });
 
   it('requires a reason and a bounded list of windows for a freeze', () => {
-    const wrong = (change: object) =>
-      problems(freezeRequestSchema, { ...freeze, ...change });
+    const errorsWith = (change: object) =>
+      errorPaths(freezeRequestSchema, { ...freeze, ...change });
 
-    expect(wrong({})).toEqual([]);
-    expect(wrong({ windows: [] })).toEqual(['windows']);
-    expect(wrong({ windows: Array(51).fill({}) })).toEqual(['windows']);
-    expect(wrong({ windows: [{ schedule: huge }] })).toEqual(['windows.0']);
-    expect(wrong({ reason: '' })).toEqual(['reason']);
+    expect(errorsWith({})).toEqual([]);
+    expect(errorsWith({ windows: [] })).toEqual(['windows']);
+    expect(errorsWith({ windows: Array(51).fill({}) })).toEqual(['windows']);
+    expect(errorsWith({ windows: [{ schedule: huge }] })).toEqual([
+      'windows.0',
+    ]);
+    expect(errorsWith({ reason: '' })).toEqual(['reason']);
   });
 });
 

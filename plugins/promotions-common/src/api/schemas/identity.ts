@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Fields, Schema, text } from '../../model/fields';
 import { pipelineNameSchema } from './pipeline';
-import { why } from './text';
+import { requiredReason } from './text';
 
 /** @public */
 export const pipelineIdentityFields = {
@@ -53,5 +53,5 @@ export const confirmPipelineSchema = z.strictObject({
     .describe(
       'Id of the pipeline to continue, or null to confirm this one as new.',
     ),
-  reason: why.optional(),
+  reason: requiredReason.optional(),
 }) satisfies z.ZodType<ConfirmPipelineRequest>;

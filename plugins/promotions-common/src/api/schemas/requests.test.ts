@@ -21,7 +21,7 @@ function nested(depth: number): object {
   return depth === 1 ? {} : { a: nested(depth - 1) };
 }
 
-function problems(
+function errorPaths(
   schema: { safeParse(value: unknown): any },
   value: unknown,
 ): string[] {
@@ -49,7 +49,7 @@ describe('createFreightSchema', () => {
       { kind: 'generic', version: '1', url: 'https://example.com/1' },
     ];
 
-    expect(problems(createFreightSchema, { artifacts })).toEqual([]);
+    expect(errorPaths(createFreightSchema, { artifacts })).toEqual([]);
   });
 
   it.each([
@@ -115,8 +115,8 @@ describe('createFreightSchema', () => {
     ],
     ['deeply nested metadata', freight({ metadata: nested(17) }), 'metadata'],
     ['metadata that is a list', freight({ metadata: [] }), 'metadata'],
-  ])('rejects %s', (_, request, place) => {
-    expect(problems(createFreightSchema, request)).toEqual([place]);
+  ])('rejects %s', (_, request, path) => {
+    expect(errorPaths(createFreightSchema, request)).toEqual([path]);
   });
 
   it('accepts metadata and labels up to the limits', () => {
@@ -126,28 +126,30 @@ describe('createFreightSchema', () => {
       metadata: { risk: 2, nested: nested(15), notes: ['a\nb'] },
     });
 
-    expect(problems(createFreightSchema, request)).toEqual([]);
+    expect(errorPaths(createFreightSchema, request)).toEqual([]);
   });
 
   it('does not overflow the stack on deeply nested metadata', () => {
     const deep = JSON.parse(`${'{"a":'.repeat(50_000)}1${'}'.repeat(50_000)}`);
 
-    expect(problems(createFreightSchema, freight({ metadata: deep }))).toEqual([
-      'metadata',
-    ]);
+    expect(
+      errorPaths(createFreightSchema, freight({ metadata: deep })),
+    ).toEqual(['metadata']);
   });
 });
 
 describe('other request schemas', () => {
   it('rejects an empty freight update', () => {
-    expect(problems(updateFreightSchema, { alias: 'brave-otter' })).toEqual([]);
-    expect(problems(updateFreightSchema, {})).toEqual(['']);
-    expect(problems(updateFreightSchema, { artifacts: [] })).not.toEqual([]);
+    expect(errorPaths(updateFreightSchema, { alias: 'brave-otter' })).toEqual(
+      [],
+    );
+    expect(errorPaths(updateFreightSchema, {})).toEqual(['']);
+    expect(errorPaths(updateFreightSchema, { artifacts: [] })).not.toEqual([]);
   });
 
   it('accepts freight by id or alias', () => {
     const of = (name: string) =>
-      problems(createPromotionSchema, { stage: 'prod', freight: name });
+      errorPaths(createPromotionSchema, { stage: 'prod', freight: name });
 
     expect(of('brave-otter')).toEqual([]);
     expect(of('0'.repeat(64))).toEqual([]);
@@ -156,20 +158,22 @@ describe('other request schemas', () => {
   });
 
   it('limits reasons to 1000 characters without control characters', () => {
-    const because = (reason: string) =>
-      problems(clearFreightSchema, { stage: 'a', freight: 'b', reason });
+    const errorsForReason = (reason: string) =>
+      errorPaths(clearFreightSchema, { stage: 'a', freight: 'b', reason });
 
-    expect(because('Approved by phone.\nSee ticket 7 🚀')).toEqual([]);
-    expect(because('a'.repeat(1001))).toEqual(['reason']);
-    expect(because('a\u0000b')).toEqual(['reason']);
-    expect(because('\ud800')).toEqual(['reason']);
+    expect(errorsForReason('Approved by phone.\nSee ticket 7 🚀')).toEqual([]);
+    expect(errorsForReason('a'.repeat(1001))).toEqual(['reason']);
+    expect(errorsForReason('a\u0000b')).toEqual(['reason']);
+    expect(errorsForReason('\ud800')).toEqual(['reason']);
   });
 
   it('requires a reason for a rejection', () => {
     expect(
-      problems(rejectFreightSchema, { freight: 'a', reason: ' ' }),
+      errorPaths(rejectFreightSchema, { freight: 'a', reason: ' ' }),
     ).toEqual(['reason']);
-    expect(problems(rejectFreightSchema, { freight: 'a' })).toEqual(['reason']);
+    expect(errorPaths(rejectFreightSchema, { freight: 'a' })).toEqual([
+      'reason',
+    ]);
   });
 });
 
@@ -187,19 +191,19 @@ describe('deploymentEventSchema', () => {
   it('accepts a missing revision, which the engine rejects', () => {
     const { revision, ...without } = event;
 
-    expect(problems(deploymentEventSchema, event)).toEqual([]);
-    expect(problems(deploymentEventSchema, without)).toEqual([]);
-    expect(problems(deploymentEventSchema, { ...event, revision: '' })).toEqual(
-      [],
-    );
+    expect(errorPaths(deploymentEventSchema, event)).toEqual([]);
+    expect(errorPaths(deploymentEventSchema, without)).toEqual([]);
+    expect(
+      errorPaths(deploymentEventSchema, { ...event, revision: '' }),
+    ).toEqual([]);
   });
 
   it('requires an entity or a pipeline id', () => {
     const { entityRef, ...without } = event;
 
-    expect(problems(deploymentEventSchema, without)).toEqual(['']);
+    expect(errorPaths(deploymentEventSchema, without)).toEqual(['']);
     expect(
-      problems(deploymentEventSchema, { ...without, pipeline: '01ABC' }),
+      errorPaths(deploymentEventSchema, { ...without, pipeline: '01ABC' }),
     ).toEqual([]);
   });
 
@@ -209,9 +213,9 @@ describe('deploymentEventSchema', () => {
     [{ url: 'file:///etc/passwd' }, 'url'],
     [{ id: '' }, 'id'],
     [{ extra: 1 }, ''],
-  ])('rejects %j', (change, place) => {
-    expect(problems(deploymentEventSchema, { ...event, ...change })).toEqual([
-      place,
+  ])('rejects %j', (change, path) => {
+    expect(errorPaths(deploymentEventSchema, { ...event, ...change })).toEqual([
+      path,
     ]);
   });
 });

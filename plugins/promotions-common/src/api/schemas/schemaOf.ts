@@ -5,7 +5,7 @@ import { z } from 'zod';
  * same keys, including optional ones. Otherwise `never`, which causes a compile
  * error.
  */
-type Describing<T, S extends z.ZodType> = [T, z.output<S>] extends [
+type ExactSchema<T, S extends z.ZodType> = [T, z.output<S>] extends [
   z.output<S>,
   T,
 ]
@@ -25,5 +25,5 @@ type Describing<T, S extends z.ZodType> = [T, z.output<S>] extends [
  * @internal
  */
 export function schemaOf<T>() {
-  return <S extends z.ZodType>(schema: S & Describing<T, S>): S => schema;
+  return <S extends z.ZodType>(schema: S & ExactSchema<T, S>): S => schema;
 }

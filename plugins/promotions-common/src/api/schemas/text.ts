@@ -12,10 +12,10 @@ import { parseDuration } from '../../time';
  * Rejects control characters and lone surrogates, which break databases, logs
  * and terminals. Optionally allows line breaks and tabs.
  */
-function isPlain(value: string, lines: boolean): boolean {
-  return !(lines ? /(?![\n\r\t])[\p{Cc}\p{Cs}]/u : /[\p{Cc}\p{Cs}]/u).test(
-    value,
-  );
+function isPlain(value: string, allowLineBreaks: boolean): boolean {
+  return !(
+    allowLineBreaks ? /(?![\n\r\t])[\p{Cc}\p{Cs}]/u : /[\p{Cc}\p{Cs}]/u
+  ).test(value);
 }
 
 /**
@@ -142,9 +142,12 @@ function isDuration(value: string): boolean {
 }
 
 /** @internal */
-export const why = prose(apiLimits.reason).refine(text => text.trim() !== '', {
-  message: 'must not be blank',
-});
+export const requiredReason = prose(apiLimits.reason).refine(
+  text => text.trim() !== '',
+  {
+    message: 'must not be blank',
+  },
+);
 
 /**
  * Id of a requirement: a gate, `<policy>/<gate>` or `freeze/<name>`.
@@ -167,11 +170,13 @@ export const conditionType = z
  *
  * @internal
  */
-export const keptConditionType = z
+export const storedConditionType = z
   .string()
   .regex(
     new RegExp(
-      `^${inner(CONDITION_TYPE_PATTERN)}(?::${inner(NAME_PATTERN)})?$`,
+      `^${unanchored(CONDITION_TYPE_PATTERN)}(?::${unanchored(
+        NAME_PATTERN,
+      )})?$`,
     ),
     { message: CONDITION_TYPE_HELP },
   )
@@ -180,7 +185,7 @@ export const keptConditionType = z
   });
 
 /** Strips the anchors, so that the pattern can be embedded in another. */
-function inner({ source }: RegExp): string {
+function unanchored({ source }: RegExp): string {
   return source.replace(/^\^|\$$/g, '');
 }
 
@@ -207,11 +212,11 @@ export const link = z
   });
 
 /** Limited so that the ids of a set fit in one database index entry. */
-export const MAX_TOGETHER = 20;
+export const MAX_SET_SIZE = 20;
 
 export const companions = z
   .array(freightRef)
-  .max(MAX_TOGETHER - 1)
+  .max(MAX_SET_SIZE - 1)
   .optional()
   .describe(
     'Freight from other origins, at most one per origin, to promote atomically with it.',

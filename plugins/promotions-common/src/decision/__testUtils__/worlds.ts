@@ -42,7 +42,7 @@ const future = fc
   .map(ahead => minutesAgo(-ahead));
 const around = fc.integer({ min: -SPAN, max: SPAN }).map(minutesAgo);
 const duration = fc.integer({ min: 0, max: SPAN }).map(m => m * MINUTE);
-const spell = fc.integer({ min: 1, max: SPAN }).map(m => m * MINUTE);
+const positiveDuration = fc.integer({ min: 1, max: SPAN }).map(m => m * MINUTE);
 const some = <T>(value: fc.Arbitrary<T>) =>
   fc.option(value, { nil: undefined });
 const few = <T>(value: fc.Arbitrary<T>, maxLength = 3) =>
@@ -70,7 +70,7 @@ const windows: fc.Arbitrary<TimeWindow> = fc.oneof(
       '0 13 * * 6',
       '45 11 10 1 *',
     ),
-    duration: spell,
+    duration: positiveDuration,
     timeZone: fc.constantFrom('UTC', 'Europe/Berlin', 'Asia/Kolkata'),
   }),
 );
@@ -109,7 +109,7 @@ const gates: fc.Arbitrary<Unnamed<Gate>> = fc.oneof(
       ['group:default/gone'],
     ),
     preventSelfApproval: fc.boolean(),
-    expiresAfter: some(spell),
+    expiresAfter: some(positiveDuration),
   }),
   fc.record({
     kind: fc.constant('window' as const),
@@ -137,9 +137,9 @@ const gates: fc.Arbitrary<Unnamed<Gate>> = fc.oneof(
         "status == 'True' && conditions.b.Ready.status == 'True'",
       ),
     ),
-    ttl: spell,
+    ttl: positiveDuration,
     timeout: fc.constant(1000),
-    giveUpAfter: spell,
+    giveUpAfter: positiveDuration,
   }),
   fc.record({ kind: fc.constant('noUpstreamFailure' as const) }),
 );
@@ -263,7 +263,7 @@ const runs: fc.Arbitrary<StageRun[]> = few(
 );
 
 /** Decisions at one gate, at most one per user. */
-const said = fc.uniqueArray(
+const decisions = fc.uniqueArray(
   fc.record({
     by: fc.constantFrom(...PEOPLE),
     decision: fc.constantFrom('approve', 'approve', 'approve', 'reject'),
@@ -273,8 +273,8 @@ const said = fc.uniqueArray(
 ) as fc.Arbitrary<Array<Pick<Approval, 'by' | 'decision' | 'at'>>>;
 
 /** State that can accompany a gate. */
-const about = fc.record({
-  said,
+const gateState = fc.record({
+  said: decisions,
   override: fc.option(future, { nil: undefined, freq: 3 }),
   changed: fc.constantFrom(false, false, false, true),
   answer: some(
@@ -310,7 +310,7 @@ export const worlds: fc.Arbitrary<World> = fc
     }),
     own: few(gates, 5),
     mandatory: few(gates, 2),
-    about: fc.array(about, { minLength: 9, maxLength: 9 }),
+    about: fc.array(gateState, { minLength: 9, maxLength: 9 }),
     freezes: fc.oneof(fc.constant<Freeze[]>([]), freezes),
     conditions,
     status: statuses,

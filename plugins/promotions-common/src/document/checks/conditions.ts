@@ -6,11 +6,11 @@ import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
 import {
   checkExpressions,
-  checkFilledIn,
+  checkKnownValues,
   checkLiteralConfiguration,
   hasTemplate,
 } from './configuration';
-import { lookUp } from './lookUp';
+import { resolveKind } from './resolveKind';
 
 /**
  * Checks that the source of a condition exists and accepts its configuration.
@@ -27,7 +27,7 @@ export function checkConditionSource(
   },
 ): Record<string, unknown> | undefined {
   const { registry, reach, report } = options;
-  const source = lookUp(watch.get('uses'), registry.conditionSources, {
+  const source = resolveKind(watch.get('uses'), registry.conditionSources, {
     what: 'condition source',
     report,
   });
@@ -40,8 +40,8 @@ export function checkConditionSource(
   if (!hasTemplate(config.value)) {
     return checkLiteralConfiguration(check);
   }
-  checkExpressions(config, scopeOf(watch, reach), report);
-  checkFilledIn({
+  checkExpressions(config, conditionScope(watch, reach), report);
+  checkKnownValues({
     ...check,
     secretFields: source.secretFields,
     known: staticVariables(stage, watch),
@@ -49,7 +49,7 @@ export function checkConditionSource(
   return undefined;
 }
 
-function scopeOf(watch: Cursor, reach?: DocumentReach): ExpressionScope {
+function conditionScope(watch: Cursor, reach?: DocumentReach): ExpressionScope {
   const target = watch.get('target').exists ? ['target'] : [];
   return {
     variables: ['freight', 'stage', ...target, 'pipeline', 'entity', SECRETS],

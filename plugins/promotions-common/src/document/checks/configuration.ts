@@ -77,7 +77,7 @@ export function checkTemplatedConfiguration(
     return;
   }
   checkExpressions(config, scope, report);
-  checkFilledIn({ ...check, known: { vars: vars ?? {} } });
+  checkKnownValues({ ...check, known: { vars: vars ?? {} } });
 }
 
 /**
@@ -86,7 +86,7 @@ export function checkTemplatedConfiguration(
  * @param check - `known` holds the known variables; `place` maps a
  * configuration path to the document path to report errors at
  */
-export function checkFilledIn(
+export function checkKnownValues(
   check: ConfigurationCheck & {
     known: Record<string, unknown>;
     place?(path: Path): Path;
@@ -97,20 +97,20 @@ export function checkFilledIn(
     return;
   }
   checkSecretFields(check);
-  const value = fillIn(config.value ?? {}, check.known);
+  const value = renderKnown(config.value ?? {}, check.known);
   const checked = checkSchema(schema, value);
   if (!checked.issues) {
     checkNeeds(check, checked.data, value);
     for (const { path, message } of check.problems?.(checked.data) ?? []) {
       if (path.length === 0 || !hasTemplate(valueAt(value, path))) {
-        report.add(placed(check, path), message);
+        report.add(errorPath(check, path), message);
       }
     }
     return;
   }
   for (const { path, message, at } of checked.issues) {
     if (at === 'key' || !hasTemplate(valueAt(value, path))) {
-      report.add(placed(check, path), message, at);
+      report.add(errorPath(check, path), message, at);
     }
   }
 }
@@ -126,7 +126,7 @@ function checkSecretFields(
     for (const field of fields) {
       const refusal = secretFieldRefusal(check, field);
       if (refusal !== undefined) {
-        report.add(placed(check, [field]), refusal);
+        report.add(errorPath(check, [field]), refusal);
       }
     }
   } catch (error) {
@@ -166,11 +166,14 @@ function checkNeeds(
     clusters = [],
   } = needs(data);
   const refusals = [
-    ...repositories.map(url => ({ url, message: ask(url, reach.repository) })),
-    ...urls.map(url => ({ url, message: ask(url, reach.url) })),
+    ...repositories.map(url => ({
+      url,
+      message: checkGrant(url, reach.repository),
+    })),
+    ...urls.map(url => ({ url, message: checkGrant(url, reach.url) })),
     ...topics.map(url => ({
       url,
-      message: reach.topic && ask(url, reach.topic),
+      message: reach.topic && checkGrant(url, reach.topic),
     })),
     ...clusters.map(place => ({
       url: place.namespace,
@@ -179,28 +182,28 @@ function checkNeeds(
   ];
   for (const { url, message } of refusals) {
     if (message !== undefined) {
-      report.add(placed(check, findText(value, url) ?? []), message);
+      report.add(errorPath(check, findText(value, url) ?? []), message);
     }
   }
 }
 
-function placed(
+function errorPath(
   { config, place }: ConfigurationCheck & { place?(path: Path): Path },
   path: Path,
 ): Path {
   return place ? place(path) : [...config.path, ...path];
 }
 
-function ask(
+function checkGrant(
   url: string,
-  answer: (url: string) => string | undefined,
+  check: (url: string) => string | undefined,
 ): string | undefined {
   charge(10);
-  return hasTemplate(url) ? undefined : answer(url);
+  return hasTemplate(url) ? undefined : check(url);
 }
 
 /** Renders every string that uses only known variables, and keeps the rest. */
-export function fillIn(
+export function renderKnown(
   value: unknown,
   known: Record<string, unknown>,
 ): unknown {
@@ -220,11 +223,14 @@ export function fillIn(
     }
   }
   if (Array.isArray(value)) {
-    return value.map(item => fillIn(item, known));
+    return value.map(item => renderKnown(item, known));
   }
   if (typeof value === 'object' && value !== null) {
     return Object.fromEntries(
-      Object.entries(value).map(([key, item]) => [key, fillIn(item, known)]),
+      Object.entries(value).map(([key, item]) => [
+        key,
+        renderKnown(item, known),
+      ]),
     );
   }
   return value;

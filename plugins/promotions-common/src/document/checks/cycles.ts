@@ -18,7 +18,7 @@ export function checkCycles(spec: Cursor, report: Report) {
   for (const cycle of findCycles(order, readEdges(spec))) {
     report.add(
       cycle[0].path,
-      `The stages form a cycle: ${wayAlong(
+      `The stages form a cycle: ${formatCycle(
         cycle,
       )}. Remove one of these requests.`,
     );
@@ -30,23 +30,25 @@ export function findCycles(
   order: string[],
   edges: ReadonlyMap<string, Edge[]>,
 ): Edge[][] {
-  const done = new Set<string>();
+  const visited = new Set<string>();
   return order.flatMap(start => {
-    const found = done.has(start) ? undefined : findCycle(start, edges, done);
-    return found ? [fromFirst(found, order)] : [];
+    const found = visited.has(start)
+      ? undefined
+      : findCycle(start, edges, visited);
+    return found ? [rotateToFirst(found, order)] : [];
   });
 }
 
 /** Formats a cycle as `a → b → a`. */
-export function wayAlong(cycle: Edge[]): string {
+export function formatCycle(cycle: Edge[]): string {
   const names = cycle.map(edge => edge.from);
   return [...names, names[0]].join(' → ');
 }
 
 /** Rotates a cycle to start at the node that comes first in `order`. */
-function fromFirst(cycle: Edge[], order: string[]): Edge[] {
-  const places = cycle.map(edge => order.indexOf(edge.from));
-  const first = places.indexOf(Math.min(...places));
+function rotateToFirst(cycle: Edge[], order: string[]): Edge[] {
+  const indexes = cycle.map(edge => order.indexOf(edge.from));
+  const first = indexes.indexOf(Math.min(...indexes));
   return [...cycle.slice(first), ...cycle.slice(0, first)];
 }
 
@@ -59,9 +61,9 @@ function readEdges(spec: Cursor): Map<string, Edge[]> {
       for (const upstream of request.get('sources').get('stages').items()) {
         const from = upstream.text;
         if (from !== undefined && to !== undefined && from !== to) {
-          const leaving = edges.get(from) ?? [];
-          leaving.push({ from, to, path: upstream.path });
-          edges.set(from, leaving);
+          const outgoing = edges.get(from) ?? [];
+          outgoing.push({ from, to, path: upstream.path });
+          edges.set(from, outgoing);
         }
       }
     }
@@ -73,26 +75,28 @@ function readEdges(spec: Cursor): Map<string, Edge[]> {
 function findCycle(
   start: string,
   edges: ReadonlyMap<string, Edge[]>,
-  done: Set<string>,
+  visited: Set<string>,
 ): Edge[] | undefined {
-  const way: Array<{ name: string; next: number }> = [{ name: start, next: 0 }];
-  const taken: Edge[] = [];
+  const stack: Array<{ name: string; next: number }> = [
+    { name: start, next: 0 },
+  ];
+  const pathEdges: Edge[] = [];
   let found: Edge[] | undefined;
-  while (way.length > 0) {
-    const top = way[way.length - 1];
+  while (stack.length > 0) {
+    const top = stack[stack.length - 1];
     const edge = edges.get(top.name)?.[top.next++];
     if (!edge) {
-      done.add(top.name);
-      way.pop();
-      taken.pop();
+      visited.add(top.name);
+      stack.pop();
+      pathEdges.pop();
       continue;
     }
-    const at = way.findIndex(step => step.name === edge.to);
+    const at = stack.findIndex(step => step.name === edge.to);
     if (at >= 0) {
-      found = found ?? [...taken.slice(at), edge];
-    } else if (!done.has(edge.to)) {
-      way.push({ name: edge.to, next: 0 });
-      taken.push(edge);
+      found = found ?? [...pathEdges.slice(at), edge];
+    } else if (!visited.has(edge.to)) {
+      stack.push({ name: edge.to, next: 0 });
+      pathEdges.push(edge);
     }
   }
   return found;

@@ -1,29 +1,32 @@
 import { Cursor } from '../Cursor';
 import { defaultStepId } from '../normalizeSteps';
 import { Report } from '../Report';
-import { shown } from '../suggest';
-import { unique, uniqueTexts } from './unique';
+import { formatValue } from '../suggest';
+import { checkUnique, checkUniqueStrings } from './unique';
 
 /** Checks that names are unique. `checkGates` covers gate names. */
 export function checkDuplicates(spec: Cursor, report: Report) {
-  unique(spec.get('origins').items(), report, {
-    what: 'origin',
+  checkUnique(spec.get('origins').items(), report, {
+    noun: 'origin',
     key: 'name',
   });
-  unique(spec.get('stages').items(), report, { what: 'stage', key: 'name' });
+  checkUnique(spec.get('stages').items(), report, {
+    noun: 'stage',
+    key: 'name',
+  });
   for (const stage of spec.get('stages').items()) {
-    unique(stage.get('targets').items(), report, {
-      what: 'target',
+    checkUnique(stage.get('targets').items(), report, {
+      noun: 'target',
       key: 'name',
     });
-    unique(stage.get('promotion').get('steps').items(), report, {
-      what: 'step',
+    checkUnique(stage.get('promotion').get('steps').items(), report, {
+      noun: 'step',
       key: 'id',
-      otherwise: (_, index) => defaultStepId(index),
+      defaultName: (_, index) => defaultStepId(index),
     });
     checkRequests(stage, report);
     checkWatches(stage, report);
-    uniqueTexts(stage.get('healthy').items(), report);
+    checkUniqueStrings(stage.get('healthy').items(), report);
   }
 }
 
@@ -34,13 +37,13 @@ function checkRequests(stage: Cursor, report: Report) {
     if (origin.text !== undefined && seen.has(origin.text)) {
       report.add(
         origin.path,
-        `The stage already requests origin ${shown(
+        `The stage already requests origin ${formatValue(
           origin.text,
         )}. Combine its sources into one request.`,
       );
     }
     seen.add(origin.text ?? '');
-    uniqueTexts(request.get('sources').get('stages').items(), report);
+    checkUniqueStrings(request.get('sources').get('stages').items(), report);
   }
 }
 
@@ -51,10 +54,12 @@ function checkWatches(stage: Cursor, report: Report) {
     const target = watch.get('target').text;
     const key = `${type.text}\n${target ?? ''}`;
     if (type.text !== undefined && seen.has(key)) {
-      const whose = target ? ` for target ${shown(target)}` : '';
+      const targetSuffix = target ? ` for target ${formatValue(target)}` : '';
       report.add(
         type.path,
-        `Duplicate condition ${shown(type.text)}${whose}. Use another type.`,
+        `Duplicate condition ${formatValue(
+          type.text,
+        )}${targetSuffix}. Use another type.`,
       );
     }
     seen.add(key);

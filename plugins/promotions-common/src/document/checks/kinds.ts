@@ -3,10 +3,10 @@ import { Cursor } from '../Cursor';
 import { formatPath } from '../path';
 import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
-import { listed } from '../suggest';
+import { formatList } from '../suggest';
 import { checkConditionSource } from './conditions';
 import { checkLiteralConfiguration } from './configuration';
-import { unknownKind } from './lookUp';
+import { unknownKind } from './resolveKind';
 import { checkAllSteps } from './steps/all';
 
 /** Parsed configurations with defaults applied, keyed by path. */
@@ -24,7 +24,7 @@ export function* checkKinds(
   report: Report,
 ): Work<CheckedConfigurations> {
   const checked: CheckedConfigurations = new Map();
-  const keep = (at: Cursor, config?: Record<string, unknown>) => {
+  const store = (at: Cursor, config?: Record<string, unknown>) => {
     if (config) {
       checked.set(formatPath(at.path), config);
     }
@@ -32,13 +32,13 @@ export function* checkKinds(
   for (const origin of spec.get('origins').items()) {
     for (const subscription of origin.get('subscriptions').items()) {
       yield { path: subscription.path };
-      checkSubscription(subscription, { registry, reach, report, keep });
+      checkSubscription(subscription, { registry, reach, report, store });
     }
   }
   for (const stage of spec.get('stages').items()) {
     for (const watch of stage.get('conditions').items()) {
       yield { path: watch.path };
-      keep(
+      store(
         watch.get('with'),
         checkConditionSource(stage, watch, { registry, reach, report }),
       );
@@ -48,7 +48,7 @@ export function* checkKinds(
   return checked;
 }
 
-interface Surroundings {
+interface CheckContext {
   registry: DocumentRegistry;
   reach: DocumentReach | undefined;
   report: Report;
@@ -56,17 +56,17 @@ interface Surroundings {
 
 function checkSubscription(
   subscription: Cursor,
-  surroundings: Surroundings & {
-    keep(at: Cursor, config?: Record<string, unknown>): void;
+  context: CheckContext & {
+    store(at: Cursor, config?: Record<string, unknown>): void;
   },
 ) {
-  const { registry, reach, report, keep } = surroundings;
+  const { registry, reach, report, store } = context;
   const entries = subscription.entries();
   if (subscription.isMap && entries.length !== 1) {
     report.add(
       subscription.path,
       entries.length === 0
-        ? `The subscription is empty. Configure one of ${listed(
+        ? `The subscription is empty. Configure one of ${formatList(
             registry.freightSources.keys(),
           )}.`
         : 'A subscription can have only one source. Split it into several subscriptions.',
@@ -84,7 +84,7 @@ function checkSubscription(
     }
     const needs = source.needs?.bind(source);
     const { schema } = source;
-    keep(
+    store(
       config,
       checkLiteralConfiguration({ config, schema, needs, reach, report }),
     );

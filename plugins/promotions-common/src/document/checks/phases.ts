@@ -1,7 +1,7 @@
 import { Cursor } from '../Cursor';
 import { defaultTaskId } from '../normalizeTasks';
 import { Report } from '../Report';
-import { unique } from './unique';
+import { checkUnique } from './unique';
 
 /** The tasks of each phase of a stage. */
 export function phasesOf(
@@ -21,12 +21,12 @@ export function phasesOf(
  */
 export function checkPhases(stage: Cursor, report: Report) {
   for (const { key, tasks } of phasesOf(stage)) {
-    unique(tasks, report, {
-      what: 'task',
+    checkUnique(tasks, report, {
+      noun: 'task',
       key: 'id',
-      otherwise: (_, index) => defaultTaskId(index),
+      defaultName: (_, index) => defaultTaskId(index),
     });
-    if (key.exists && isPassedThrough(stage)) {
+    if (key.exists && isControlFlowStage(stage)) {
       report.add(
         key.path,
         `The stage has no steps or targets, so its tasks would never run. Add steps or targets, or remove \`${key.path.at(
@@ -38,7 +38,7 @@ export function checkPhases(stage: Cursor, report: Report) {
   }
 }
 
-function isPassedThrough(stage: Cursor): boolean {
+function isControlFlowStage(stage: Cursor): boolean {
   const promotion = stage.get('promotion');
   return (
     stage.get('targets').items().length === 0 &&

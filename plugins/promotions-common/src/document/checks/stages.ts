@@ -1,4 +1,4 @@
-import { MAX_TOGETHER } from '../../api/schemas/text';
+import { MAX_SET_SIZE } from '../../api/schemas/text';
 import { checkGates } from '../../gates/checkGates';
 import { Work } from '../../support/budget';
 import { formatDuration } from '../../time';
@@ -8,8 +8,8 @@ import { REPORTED_CONDITIONS } from '../names';
 import { DEFAULT_EVERY } from '../normalize';
 import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
-import { listed } from '../../support/sentences';
-import { didYouMean, shown } from '../suggest';
+import { formatList } from '../../support/sentences';
+import { didYouMean, formatValue } from '../suggest';
 import { checkPhases } from './phases';
 import { checkTarget, targetNames } from './targets';
 
@@ -72,9 +72,11 @@ function checkEnvironment(
   if (text !== undefined && known && !known.has(text)) {
     report.add(
       path,
-      `Unknown environment ${shown(text)}.${didYouMean(text, known)} ${
+      `Unknown environment ${formatValue(text)}.${didYouMean(text, known)} ${
         known.size > 0
-          ? `Available environments: ${listed([...known].map(shown))}.`
+          ? `Available environments: ${formatList(
+              [...known].map(formatValue),
+            )}.`
           : 'No environments are defined.'
       }`,
     );
@@ -100,10 +102,10 @@ function checkTogether(spec: Cursor, stage: Cursor, report: Report) {
   const together = stage.get('promotion').get('together');
   const requests = stage.get('freight');
   const { length } = (requests.exists ? requests : spec.get('origins')).items();
-  if (together.value === true && length > MAX_TOGETHER) {
+  if (together.value === true && length > MAX_SET_SIZE) {
     report.add(
       together.path,
-      `The stage takes ${length} origins, but at most ${MAX_TOGETHER} can be promoted together. List fewer in its \`freight\`.`,
+      `The stage takes ${length} origins, but at most ${MAX_SET_SIZE} can be promoted together. List fewer in its \`freight\`.`,
     );
   }
 }
@@ -115,7 +117,7 @@ function checkConditions(stage: Cursor, report: Report) {
     if (type.text !== undefined && REPORTED_CONDITIONS.includes(type.text)) {
       report.add(
         type.path,
-        `The condition type ${shown(
+        `The condition type ${formatValue(
           type.text,
         )} is reserved by Promotions. Use another type.`,
       );
@@ -132,7 +134,7 @@ function checkLifetime(watch: Cursor, report: Report) {
   if (ttl.exists && durationAt(ttl, 0) < durationAt(every, DEFAULT_EVERY)) {
     report.add(
       ttl.path,
-      `The condition would expire before it is checked again. Set \`ttl\` to at least the value of \`every\` (${shown(
+      `The condition would expire before it is checked again. Set \`ttl\` to at least the value of \`every\` (${formatValue(
         every.text ?? formatDuration(DEFAULT_EVERY),
       )}).`,
     );
@@ -153,9 +155,12 @@ function checkHealthy(stage: Cursor, report: Report) {
     if (type.text === undefined || known.has(type.text)) {
       continue;
     }
-    const meant = didYouMean(type.text, known);
-    if (meant) {
-      report.add(type.path, `Unknown condition ${shown(type.text)}.${meant}`);
+    const suggestion = didYouMean(type.text, known);
+    if (suggestion) {
+      report.add(
+        type.path,
+        `Unknown condition ${formatValue(type.text)}.${suggestion}`,
+      );
     }
   }
 }

@@ -1,6 +1,6 @@
 import { Cursor } from '../Cursor';
 import { Report } from '../Report';
-import { noSuch } from '../suggest';
+import { unknownNameMessage } from '../suggest';
 
 export function targetNames(stage: Cursor): string[] {
   return stage
@@ -14,7 +14,12 @@ export function checkTarget(target: Cursor, targets: string[], report: Report) {
   if (target.text !== undefined && !targets.includes(target.text)) {
     report.add(
       target.path,
-      noSuch('target', target.text, targets, 'Add it to the stage.'),
+      unknownNameMessage(
+        'target',
+        target.text,
+        targets,
+        'Add it to the stage.',
+      ),
     );
   }
 }

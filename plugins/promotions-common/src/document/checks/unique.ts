@@ -1,30 +1,30 @@
 import { Cursor } from '../Cursor';
 import { Report } from '../Report';
-import { shown } from '../suggest';
+import { formatValue } from '../suggest';
 
 /** Checks that the names of the items are unique. */
-export function unique(
+export function checkUnique(
   items: Cursor[],
   report: Report,
   options: {
     /** Noun for the items in error messages. */
-    what: string;
+    noun: string;
     key: string;
     /** Returns the default name of an item. */
-    otherwise?: (item: Cursor, index: number) => string | undefined;
+    defaultName?: (item: Cursor, index: number) => string | undefined;
   },
 ) {
   const seen = new Set<string>();
   items.forEach((item, index) => {
     const name = item.get(options.key);
-    const value = name.text ?? options.otherwise?.(item, index);
+    const value = name.text ?? options.defaultName?.(item, index);
     if (value === undefined) {
       return;
     }
     if (seen.has(value)) {
       report.add(
         name.exists ? name.path : item.path,
-        `Duplicate ${options.what} ${shown(value)}. Use another ${
+        `Duplicate ${options.noun} ${formatValue(value)}. Use another ${
           options.key
         }.`,
       );
@@ -34,11 +34,14 @@ export function unique(
 }
 
 /** Checks that a list has no duplicate strings. */
-export function uniqueTexts(items: Cursor[], report: Report) {
+export function checkUniqueStrings(items: Cursor[], report: Report) {
   const seen = new Set<string>();
   for (const item of items) {
     if (item.text !== undefined && seen.has(item.text)) {
-      report.add(item.path, `Duplicate entry ${shown(item.text)}. Remove it.`);
+      report.add(
+        item.path,
+        `Duplicate entry ${formatValue(item.text)}. Remove it.`,
+      );
     }
     seen.add(item.text ?? '');
   }

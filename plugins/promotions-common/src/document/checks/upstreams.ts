@@ -1,7 +1,7 @@
 import { Cursor } from '../Cursor';
 import { DEFAULT_ORIGIN } from '../../freight';
 import { Report } from '../Report';
-import { noSuch, shown } from '../suggest';
+import { unknownNameMessage, formatValue } from '../suggest';
 
 /** The names that the document defines, and the origins that stages request. */
 interface Names {
@@ -51,9 +51,9 @@ function readNames(spec: Cursor): Names {
     requested: new Map(
       stages.flatMap(stage => {
         const name = stage.get('name').text;
-        const asked = requestedOrigins(stage);
-        return name !== undefined && asked
-          ? [[name, new Set(asked)] as const]
+        const requestedNames = requestedOrigins(stage);
+        return name !== undefined && requestedNames
+          ? [[name, new Set(requestedNames)] as const]
           : [];
       }),
     ),
@@ -64,7 +64,12 @@ function checkOrigin(origin: Cursor, { origins }: Names, report: Report) {
   if (origin.text !== undefined && !origins.has(origin.text)) {
     report.add(
       origin.path,
-      noSuch('origin', origin.text, origins, 'Add it to `spec.origins`.'),
+      unknownNameMessage(
+        'origin',
+        origin.text,
+        origins,
+        'Add it to `spec.origins`.',
+      ),
     );
   }
 }
@@ -84,13 +89,15 @@ function checkUpstreams(
     if (name === stage) {
       report.add(
         upstream.path,
-        `Stage ${shown(name)} takes freight from itself. Use another stage.`,
+        `Stage ${formatValue(
+          name,
+        )} takes freight from itself. Use another stage.`,
       );
     } else if (!names.stages.has(name)) {
       const others = [...names.stages].filter(other => other !== stage);
       report.add(
         upstream.path,
-        noSuch('stage', name, others, 'Add it to `spec.stages`.'),
+        unknownNameMessage('stage', name, others, 'Add it to `spec.stages`.'),
       );
     } else if (
       origin !== undefined &&
@@ -99,7 +106,7 @@ function checkUpstreams(
     ) {
       report.add(
         upstream.path,
-        `Stage ${shown(name)} does not request origin ${shown(
+        `Stage ${formatValue(name)} does not request origin ${formatValue(
           origin,
         )}, so it never has that freight. Request the origin there, or remove the stage from this list.`,
       );
@@ -120,11 +127,11 @@ function checkSources(sources: Cursor, report: Report) {
     return;
   }
   if (count === 0 && !direct) {
-    const asked = strategy.text ?? 'Any';
+    const requestedNames = strategy.text ?? 'Any';
     report.add(
       strategy.exists ? strategy.path : sources.path,
-      `${shown(
-        asked,
+      `${formatValue(
+        requestedNames,
       )} can never be met without upstream stages. List them in \`stages\`, or set \`direct: true\`.`,
       strategy.exists ? 'value' : 'key',
     );

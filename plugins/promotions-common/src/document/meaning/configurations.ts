@@ -42,7 +42,7 @@ export function configurationsOf(
       schema: registry.steps.get(step.get('uses').text ?? '')?.schema.config,
     }));
   return [
-    ...present([...subscriptions, ...steps]),
+    ...withSchemas([...subscriptions, ...steps]),
     ...sourcesIn(
       stages.flatMap(stage => stage.get('conditions').items()),
       registry,
@@ -66,18 +66,18 @@ export function gateConfigurations(
 }
 
 function sourcesIn(
-  places: Cursor[],
+  cursors: Cursor[],
   { conditionSources }: Pick<DocumentRegistry, 'conditionSources'>,
 ): Configuration[] {
-  return present(
-    places.map(place => ({
-      config: place.get('with'),
-      schema: conditionSources.get(place.get('uses').text ?? '')?.schema,
+  return withSchemas(
+    cursors.map(cursor => ({
+      config: cursor.get('with'),
+      schema: conditionSources.get(cursor.get('uses').text ?? '')?.schema,
     })),
   );
 }
 
-function present(
+function withSchemas(
   configurations: Array<{ config: Cursor; schema?: z.ZodType }>,
 ): Configuration[] {
   return configurations.flatMap(({ config, schema }) =>

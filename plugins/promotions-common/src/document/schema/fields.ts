@@ -19,7 +19,7 @@ import {
   STEP_ID_HELP,
   STEP_ID_PATTERN,
 } from '../names';
-import { shown } from '../suggest';
+import { formatValue } from '../suggest';
 import { checkedField, messageOf } from './checkedField';
 
 /** Field schemas shared across the document. */
@@ -27,37 +27,38 @@ import { checkedField, messageOf } from './checkedField';
 /** Maximum length of a version range. */
 const MAX_CONSTRAINT = 256;
 
-function named(what: string, pattern: RegExp, help: string) {
+function patternedName(what: string, pattern: RegExp, help: string) {
   return (description: string) =>
     z
       .string()
       .regex(pattern, {
-        error: issue => `${shown(`${issue.input}`)} is not ${what}. ${help}`,
+        error: issue =>
+          `${formatValue(`${issue.input}`)} is not ${what}. ${help}`,
       })
       .refine(value => !isInherited(value), {
         error: issue =>
-          `${shown(`${issue.input}`)} is reserved. Use another name.`,
+          `${formatValue(`${issue.input}`)} is reserved. Use another name.`,
       })
       .describe(description);
 }
 
-export const nameField = named('a valid name', NAME_PATTERN, NAME_HELP);
-export const stepIdField = named(
+export const nameField = patternedName('a valid name', NAME_PATTERN, NAME_HELP);
+export const stepIdField = patternedName(
   'a valid step id',
   STEP_ID_PATTERN,
   STEP_ID_HELP,
 );
-export const parameterNameField = named(
+export const parameterNameField = patternedName(
   'a valid parameter name',
   PARAMETER_PATTERN,
   PARAMETER_HELP,
 );
-export const conditionTypeField = named(
+export const conditionTypeField = patternedName(
   'a valid condition type',
   CONDITION_TYPE_PATTERN,
   CONDITION_TYPE_HELP,
 );
-export const relationField = named(
+export const relationField = patternedName(
   'a valid relation type',
   RELATION_PATTERN,
   RELATION_HELP,
@@ -89,7 +90,7 @@ export function durationField(description: string, minimum = 0) {
 function durationProblem(value: string, minimum: number): string | undefined {
   try {
     return parseDuration(value) < minimum
-      ? `${shown(value)} is too short. The minimum is ${minimum / 1000}s.`
+      ? `${formatValue(value)} is too short. The minimum is ${minimum / 1000}s.`
       : undefined;
   } catch (error) {
     return messageOf(error);
@@ -116,7 +117,7 @@ export const patternField = checkedField(value => {
 export const constraintField = checkedField(value => {
   if (value.length > MAX_CONSTRAINT || readVersionRange(value) === null) {
     throw new Error(
-      `${shown(
+      `${formatValue(
         value,
       )} is not a semantic version range. Use a range such as \`^2.1.0\`, \`2.x\` or \`>=2.1.0 <3.0.0\`.`,
     );

@@ -11,7 +11,7 @@ import {
 const MAX_STEPS = 100;
 
 /** The available variables depend on the step's position; see `checkSteps`. */
-const anywhere: ExpressionScope = {
+const baseScope: ExpressionScope = {
   functions: ['always', 'success', 'failure', 'status'],
 };
 
@@ -31,7 +31,7 @@ export const stepSchema = z
     ).optional(),
     if: expressionField(
       'CEL expression. The step runs only if it is true. Default: `success()`.',
-      anywhere,
+      baseScope,
     ).optional(),
     continueOnError: z
       .boolean()

@@ -47,7 +47,7 @@ export const strategyFields = {
 export type StrategyField = keyof typeof strategyFields;
 
 /** The required and optional fields of each strategy. */
-export const FIELDS_OF: Record<
+export const STRATEGY_KEYS: Record<
   Strategy,
   { needs: StrategyField[]; takes: StrategyField[] }
 > = {
@@ -68,26 +68,26 @@ export const strategyConditions = {
         properties: { strategy: { const: strategy } },
       },
       then: {
-        required: FIELDS_OF[strategy].needs,
-        properties: without(strategy),
+        required: STRATEGY_KEYS[strategy].needs,
+        properties: forbiddenFields(strategy),
       },
     })),
     {
       if: { required: ['strategy'] },
       then: { properties: { steps: false } },
-      else: { properties: without() },
+      else: { properties: forbiddenFields() },
     },
   ],
 };
 
 /** Forbids the fields of other strategies, or all fields without a strategy. */
-function without(strategy?: Strategy): Record<string, false> {
-  const own: string[] = strategy
-    ? [...FIELDS_OF[strategy].needs, ...FIELDS_OF[strategy].takes]
+function forbiddenFields(strategy?: Strategy): Record<string, false> {
+  const allowed: string[] = strategy
+    ? [...STRATEGY_KEYS[strategy].needs, ...STRATEGY_KEYS[strategy].takes]
     : [];
   return Object.fromEntries(
     Object.keys(strategyFields)
-      .filter(field => !own.includes(field))
+      .filter(field => !allowed.includes(field))
       .map(field => [field, false]),
   );
 }

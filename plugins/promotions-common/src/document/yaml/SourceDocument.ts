@@ -1,6 +1,6 @@
 import { Document, isAlias, isMap, isScalar, isSeq, LineCounter } from 'yaml';
 import { Path } from '../path';
-import { Anchors, findPair, offsetOf, resolved, writtenText } from './nodes';
+import { Anchors, findPair, offsetOf, resolved, sourceText } from './nodes';
 
 /** 1-based line and column. */
 export interface Position {
@@ -33,11 +33,11 @@ export class SourceDocument {
    * nearest existing ancestor.
    */
   positionOf(path: Path, at: 'key' | 'value' = 'value'): Position {
-    const way = this.#follow(path);
-    const { key, node } = way.at(-1)!;
-    const keyWanted = at === 'key' && way.length > path.length;
+    const trail = this.#follow(path);
+    const { key, node } = trail.at(-1)!;
+    const keyWanted = at === 'key' && trail.length > path.length;
     const place = keyWanted || isEmpty(node) ? key ?? node : node;
-    const offset = [place, ...way.map(step => step.node).reverse()]
+    const offset = [place, ...trail.map(step => step.node).reverse()]
       .map(offsetOf)
       .find(known => known !== undefined);
     return positionAt(this.lines, offset ?? this.document.range[0]);
@@ -45,9 +45,9 @@ export class SourceDocument {
 
   /** Returns the source text of the number or boolean at the path. */
   textAt(path: Path): string | undefined {
-    const way = this.#follow(path);
-    const node = resolved(way.at(-1)?.node, this.anchors);
-    return way.length > path.length ? writtenText(node) : undefined;
+    const trail = this.#follow(path);
+    const node = resolved(trail.at(-1)?.node, this.anchors);
+    return trail.length > path.length ? sourceText(node) : undefined;
   }
 
   /**
@@ -55,27 +55,27 @@ export class SourceDocument {
    * shorthand for a list of one also counts as its first item.
    */
   #follow(path: Path): Array<{ key?: unknown; node: unknown }> {
-    const way: Array<{ key?: unknown; node: unknown }> = [
+    const trail: Array<{ key?: unknown; node: unknown }> = [
       { node: this.document.contents },
     ];
     for (const part of path) {
-      const last = way.at(-1)!;
-      const holder = resolved(last.node, this.anchors);
-      if (typeof part === 'string' && isMap(holder)) {
-        const pair = findPair(holder, part, this.anchors);
+      const last = trail.at(-1)!;
+      const parent = resolved(last.node, this.anchors);
+      if (typeof part === 'string' && isMap(parent)) {
+        const pair = findPair(parent, part, this.anchors);
         if (!pair) {
           break;
         }
-        way.push({ key: pair.key, node: pair.value });
-      } else if (typeof part === 'number' && isSeq(holder)) {
-        way.push({ node: holder.items[part] });
+        trail.push({ key: pair.key, node: pair.value });
+      } else if (typeof part === 'number' && isSeq(parent)) {
+        trail.push({ node: parent.items[part] });
       } else if (part === 0) {
-        way.push(last);
+        trail.push(last);
       } else {
         break;
       }
     }
-    return way;
+    return trail;
   }
 }
 

@@ -1,4 +1,9 @@
-import { ODD_STRUCTURE, ODD_BLANK, quoted, tellOddBlank } from './characters';
+import {
+  INVISIBLE_IN_SYNTAX,
+  INVISIBLE_CHARACTER,
+  quoted,
+  invisibleCharacterMessage,
+} from './characters';
 
 /** A likely cause of a syntax error, and its position in the line. */
 export interface Cause {
@@ -8,11 +13,11 @@ export interface Cause {
 }
 
 /** Matches where a value can start: after a key or a list item's dash. */
-const BEGINNING =
+const VALUE_START =
   /(?:[\w.$/-]+|'[^']*'|"[^"]*"):[ ]+|(?:^|(?<=[ ]))-[ ]+|[[,][ ]*/g;
 
 /** YAML indicator characters. */
-const SIGN = /^(?!!!)[>|*&!@`%]/;
+const INDICATOR = /^(?!!!)[>|*&!@`%]/;
 
 /**
  * Explains a syntax error if it is a common mistake, usually missing quotes.
@@ -20,8 +25,11 @@ const SIGN = /^(?!!!)[>|*&!@`%]/;
  * @param at - zero-based column of the error
  */
 export function causeOf(line: string, at: number): Cause | undefined {
-  if (ODD_STRUCTURE.test(line)) {
-    return { index: line.search(ODD_BLANK), message: tellOddBlank(line) };
+  if (INVISIBLE_IN_SYNTAX.test(line)) {
+    return {
+      index: line.search(INVISIBLE_CHARACTER),
+      message: invisibleCharacterMessage(line),
+    };
   }
   if (line.startsWith('```')) {
     const message = 'This line is a Markdown code fence. Remove it.';
@@ -33,22 +41,22 @@ export function causeOf(line: string, at: number): Cause | undefined {
   }
   const start = startOf(line, at);
   if (start === undefined) {
-    return gluedKey(line);
+    return missingSpaceCause(line);
   }
-  const isInside = /[{[]/.test(
+  const inFlow = /[{[]/.test(
     line.slice(0, start).replace(/\$\{\{.*?\}\}/g, ''),
   );
-  const text = textFrom(line.slice(start), isInside);
-  const why = text && whyQuotes(text, isInside);
-  return why
-    ? { index: start, message: `${why} Use \`${quoted(unquoted(text))}\`.` }
+  const text = textFrom(line.slice(start), inFlow);
+  const reason = text && quotingReason(text, inFlow);
+  return reason
+    ? { index: start, message: `${reason} Use \`${quoted(unquoted(text))}\`.` }
     : undefined;
 }
 
 /**
  * Detects a missing space after the colon, which turns the line into a string.
  */
-export function gluedKey(line: string): Cause | undefined {
+export function missingSpaceCause(line: string): Cause | undefined {
   const [, key, value] = /^\s*(?:- +)*([\w.-]+):([^\s:/].*)$/.exec(line) ?? [];
   return key
     ? {
@@ -58,13 +66,13 @@ export function gluedKey(line: string): Cause | undefined {
     : undefined;
 }
 
-function whyQuotes(text: string, isInside: boolean): string | undefined {
-  if (isInside && text.includes('${{')) {
+function quotingReason(text: string, inFlow: boolean): string | undefined {
+  if (inFlow && text.includes('${{')) {
     return 'Inside `{ }` and `[ ]`, text with `${{ }}` must be in quotes.';
   }
-  if (SIGN.test(text)) {
-    const sign = text.startsWith('`') ? 'a backtick' : `\`${text[0]}\``;
-    return `Text that starts with ${sign} must be in quotes.`;
+  if (INDICATOR.test(text)) {
+    const indicator = text.startsWith('`') ? 'a backtick' : `\`${text[0]}\``;
+    return `Text that starts with ${indicator} must be in quotes.`;
   }
   if (/^(?:'[^']*'|"[^"]*")\s*\S/.test(text)) {
     return 'The text continues after the closing quote.';
@@ -84,7 +92,7 @@ function unquoted(text: string): string {
 /** Returns the start of the last value before the error. */
 function startOf(line: string, at: number): number | undefined {
   let start: number | undefined;
-  for (const match of line.matchAll(BEGINNING)) {
+  for (const match of line.matchAll(VALUE_START)) {
     const end = match.index + match[0].length;
     // The parser sometimes reports errors one character early.
     if (end <= at + 1) {
@@ -95,8 +103,8 @@ function startOf(line: string, at: number): number | undefined {
 }
 
 /** Extracts the intended text from the rest of the line. */
-function textFrom(rest: string, isInside: boolean): string {
-  const text = isInside
+function textFrom(rest: string, inFlow: boolean): string {
+  const text = inFlow
     ? /^(?:\$\{\{.*?\}\}|'[^']*'|"[^"]*"|\([^)]*\)|[^,}\]])*/.exec(rest)?.[0] ??
       ''
     : rest.replace(/\s#.*$/, '');

@@ -1,16 +1,16 @@
 import { charge } from '../../support/budget';
 
 /** Unicode spaces and zero-width characters that YAML treats as text. */
-const ODD =
+const INVISIBLE =
   '\\u00a0\\u00ad\\u1680\\u2000-\\u200f\\u2028\\u2029\\u202f\\u205f\\u2060\\u3000\\ufeff';
-const BLANK = new RegExp(`[\\s${ODD}]`);
-const BEFORE = new RegExp(`^${BLANK.source}+`);
+const BLANK = new RegExp(`[\\s${INVISIBLE}]`);
+const LEADING_BLANKS = new RegExp(`^${BLANK.source}+`);
 
 /** Matches one of these characters anywhere. */
-export const ODD_BLANK = new RegExp(`[${ODD}]`);
+export const INVISIBLE_CHARACTER = new RegExp(`[${INVISIBLE}]`);
 /** Matches one of these characters where YAML syntax requires a space. */
-export const ODD_STRUCTURE = new RegExp(
-  `^[ ${ODD}]*[${ODD}]|^\\s*(?:- +)*[\\w.-]+:[ ]*[${ODD}]|^\\s*-[${ODD}]`,
+export const INVISIBLE_IN_SYNTAX = new RegExp(
+  `^[ ${INVISIBLE}]*[${INVISIBLE}]|^\\s*(?:- +)*[\\w.-]+:[ ]*[${INVISIBLE}]|^\\s*-[${INVISIBLE}]`,
 );
 
 /** Trims whitespace, including invisible characters. */
@@ -20,12 +20,12 @@ export function trimmed(text: string): string {
   while (end > 0 && BLANK.test(text[end - 1])) {
     end--;
   }
-  return text.slice(0, end).replace(BEFORE, '');
+  return text.slice(0, end).replace(LEADING_BLANKS, '');
 }
 
 /** Formats the error for an invisible character in place of a space. */
-export function tellOddBlank(text: string): string {
-  const character = ODD_BLANK.exec(text)?.[0] ?? '\u00a0';
+export function invisibleCharacterMessage(text: string): string {
+  const character = INVISIBLE_CHARACTER.exec(text)?.[0] ?? '\u00a0';
   const name =
     character === '\u00a0' ? 'a no-break space' : 'an invisible character';
   return `Found ${name} (${codeOf(
@@ -34,10 +34,10 @@ export function tellOddBlank(text: string): string {
 }
 
 /** Replaces invisible characters with their code points. */
-export function revealed(text: string): string {
+export function revealInvisible(text: string): string {
   charge(1 + text.length / 50);
   return text.replace(
-    new RegExp(ODD_BLANK, 'g'),
+    new RegExp(INVISIBLE_CHARACTER, 'g'),
     character => `<${codeOf(character)}>`,
   );
 }

@@ -1,10 +1,10 @@
 import { Document, isMap, isScalar, isSeq, Scalar, YAMLMap } from 'yaml';
 import { charge } from '../../support/budget';
 import {
-  ODD_BLANK,
-  ODD_STRUCTURE,
+  INVISIBLE_CHARACTER,
+  INVISIBLE_IN_SYNTAX,
   quoted,
-  tellOddBlank,
+  invisibleCharacterMessage,
   trimmed,
 } from './characters';
 import { offsetOf } from './nodes';
@@ -30,18 +30,21 @@ export function findMisreadings(
   text: string,
 ): Misreading[] {
   const found = new Map<number, string>();
-  const tell = (node: unknown, message: string | undefined) => {
+  const addFinding = (node: unknown, message: string | undefined) => {
     const offset = offsetOf(node) ?? 0;
     if (message !== undefined && !found.has(offset)) {
       found.set(offset, message);
     }
   };
-  const hasOddCharacters = ODD_BLANK.test(text) || TYPOGRAPHIC.test(text);
+  const hasSuspectCharacters =
+    INVISIBLE_CHARACTER.test(text) || TYPOGRAPHIC.test(text);
   const walk = (node: unknown, isKey: boolean) => {
     if (isMap(node)) {
       if (node.flow) {
-        tell(node, tellTemplate(node, text));
-        findCutTexts(node, text).forEach(cut => tell(cut.value, cut.message));
+        addFinding(node, templateMistake(node, text));
+        findCutTexts(node, text).forEach(cut =>
+          addFinding(cut.value, cut.message),
+        );
       }
       node.items.forEach(pair => {
         walk(pair.key, true);
@@ -50,9 +53,9 @@ export function findMisreadings(
     } else if (isSeq(node)) {
       node.items.forEach(item => walk(item, false));
     } else if (isScalar(node)) {
-      tell(node, tellBlock(node, text));
-      if (hasOddCharacters) {
-        tell(node, tellOddCharacters(node, isKey, text));
+      addFinding(node, blockScalarMistake(node, text));
+      if (hasSuspectCharacters) {
+        addFinding(node, characterMistake(node, isKey, text));
       }
     }
   };
@@ -61,7 +64,7 @@ export function findMisreadings(
 }
 
 /** `{{ name }}` parses as a nested map. */
-function tellTemplate(map: YAMLMap, text: string): string | undefined {
+function templateMistake(map: YAMLMap, text: string): string | undefined {
   const [start, end] = map.range ?? [0, 0];
   return isMap(map.items[0]?.key)
     ? `Text that starts with \`{{\` must be in quotes. Use \`${quoted(
@@ -71,7 +74,7 @@ function tellTemplate(map: YAMLMap, text: string): string | undefined {
 }
 
 /** `>2` parses as an empty block scalar with an indentation of two. */
-function tellBlock(node: Scalar, text: string): string | undefined {
+function blockScalarMistake(node: Scalar, text: string): string | undefined {
   const isBlock =
     node.type === Scalar.BLOCK_FOLDED || node.type === Scalar.BLOCK_LITERAL;
   const [written, sign] = isBlock
@@ -86,7 +89,7 @@ function tellBlock(node: Scalar, text: string): string | undefined {
     : undefined;
 }
 
-function tellOddCharacters(
+function characterMistake(
   node: Scalar,
   isKey: boolean,
   text: string,
@@ -95,12 +98,12 @@ function tellOddCharacters(
   if (type !== Scalar.PLAIN || typeof value !== 'string') {
     return undefined;
   }
-  const isOddBlank = () =>
+  const isInSyntax = () =>
     isKey
-      ? trimmed(value) !== value || ODD_STRUCTURE.test(value)
+      ? trimmed(value) !== value || INVISIBLE_IN_SYNTAX.test(value)
       : isKeyOfItsLine(node, text);
-  if (ODD_BLANK.test(value) && isOddBlank()) {
-    return tellOddBlank(value);
+  if (INVISIBLE_CHARACTER.test(value) && isInSyntax()) {
+    return invisibleCharacterMessage(value);
   }
   return IN_TYPOGRAPHIC.test(value)
     ? `YAML treats typographic quotes as part of the text. Use straight quotes: \`${quoted(
@@ -141,5 +144,7 @@ function isKeyOfItsLine(node: Scalar, text: string): boolean {
   const offset = offsetOf(node) ?? 0;
   const before = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
   charge(before.length / 500);
-  return /^\s*(?:- +)*$/.test(before) && ODD_STRUCTURE.test(String(node.value));
+  return (
+    /^\s*(?:- +)*$/.test(before) && INVISIBLE_IN_SYNTAX.test(String(node.value))
+  );
 }

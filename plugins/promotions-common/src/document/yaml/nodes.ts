@@ -16,16 +16,16 @@ export type Anchors = ReadonlyMap<Alias, Node | undefined>;
 
 /** Resolves all aliases in one pass, each to the nearest preceding anchor. */
 export function findAnchors(document: Document.Parsed): Anchors {
-  const named = new Map<string, Node>();
+  const anchorsByName = new Map<string, Node>();
   const aliases = new Map<Alias, Node | undefined>();
   const walk = (node: unknown) => {
     if (isAlias(node)) {
-      aliases.set(node, named.get(node.source));
+      aliases.set(node, anchorsByName.get(node.source));
       return;
     }
     if (isScalar(node) || isMap(node) || isSeq(node)) {
       if (node.anchor) {
-        named.set(node.anchor, node);
+        anchorsByName.set(node.anchor, node);
       }
     }
     if (isMap(node)) {
@@ -51,11 +51,11 @@ export function keyText(key: unknown): string | undefined {
   if (!isScalar(key) || key.value === null || key.value === undefined) {
     return undefined;
   }
-  return writtenText(key) ?? String(key.value);
+  return sourceText(key) ?? String(key.value);
 }
 
 /** Returns the source text of a number or boolean, such as `1.10` for 1.1. */
-export function writtenText(node: unknown): string | undefined {
+export function sourceText(node: unknown): string | undefined {
   return isScalar(node) &&
     (typeof node.value === 'number' || typeof node.value === 'boolean')
     ? node.source
@@ -82,17 +82,17 @@ const pairs = new WeakMap<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
 
 /** Indexes the pairs of a map by key. The first duplicate wins. */
 function ownPairs(map: YAMLMap): ReadonlyMap<string | undefined, Pair> {
-  let known = pairs.get(map);
-  if (!known) {
-    known = new Map(
+  let cached = pairs.get(map);
+  if (!cached) {
+    cached = new Map(
       map.items
         .filter(pair => !isMergeKey(pair.key))
         .map((pair): [string | undefined, Pair] => [keyText(pair.key), pair])
         .reverse(),
     );
-    pairs.set(map, known);
+    pairs.set(map, cached);
   }
-  return known;
+  return cached;
 }
 
 /** Finds the pair for a key in a map or the maps that it merges. */

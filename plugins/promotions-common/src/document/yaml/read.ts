@@ -19,13 +19,13 @@ export interface ReadYaml {
   errors: DocumentError[];
 }
 
-export function* readYaml(written: string, maxBytes: number): Work<ReadYaml> {
+export function* readYaml(rawText: string, maxBytes: number): Work<ReadYaml> {
   // YAML treats a lone CR as a line break, but the library does not.
-  const text = written.replace(/\r(?!\n)/g, '\n');
+  const text = rawText.replace(/\r(?!\n)/g, '\n');
   const bytes = byteLength(text, maxBytes);
   if (bytes > maxBytes) {
     const message = `The document exceeds the limit of ${maxBytes} bytes. Make it smaller, or ask an administrator to raise \`promotions.documents.maxBytes\`.`;
-    return { documents: [], errors: [aboutAll(message)] };
+    return { documents: [], errors: [fileError(message)] };
   }
   const lines = new LineCounter();
   let composed: Document.Parsed[];
@@ -48,7 +48,7 @@ export function* readYaml(written: string, maxBytes: number): Work<ReadYaml> {
   if (read.length === 0) {
     const message =
       'The document is empty. Add a pipeline, starting with `apiVersion: promotions/v1alpha1` and `kind: Pipeline`.';
-    return { documents: [], errors: [aboutAll(message)] };
+    return { documents: [], errors: [fileError(message)] };
   }
   return {
     documents: read.flatMap(({ document }) => document ?? []),
@@ -158,7 +158,7 @@ function hasErrors(document: Document.Parsed): boolean {
   return document.errors.length > 0 || document.warnings.length > 0;
 }
 
-function aboutAll(message: string): DocumentError {
+function fileError(message: string): DocumentError {
   return { path: '', line: 0, column: 0, message };
 }
 

@@ -1,7 +1,7 @@
 import { Document, isAlias, isMap, isScalar, isSeq, Pair, YAMLMap } from 'yaml';
 import { charge } from '../../support/budget';
 import { quoted } from './characters';
-import { shown } from '../suggest';
+import { formatValue } from '../suggest';
 import {
   Anchors,
   isExact,
@@ -10,7 +10,7 @@ import {
   mergedMaps,
   offsetOf,
   resolved,
-  writtenText,
+  sourceText,
 } from './nodes';
 import { Path } from '../path';
 
@@ -108,7 +108,7 @@ class Conversion {
 
   #scalar(node: { value: unknown }, path: Path): unknown {
     const { value } = node;
-    if (typeof value === 'number' && !isExact(value, writtenText(node) ?? '')) {
+    if (typeof value === 'number' && !isExact(value, sourceText(node) ?? '')) {
       this.inexact.push(path);
     }
     return value ?? null;
@@ -155,7 +155,9 @@ class Conversion {
       return undefined;
     }
     if (own.has(key)) {
-      const message = `Duplicate key ${shown(key)}. Remove one of the two.`;
+      const message = `Duplicate key ${formatValue(
+        key,
+      )}. Remove one of the two.`;
       this.#report(pair.key, [...path, key], message);
       return undefined;
     }

@@ -1,12 +1,12 @@
 import { normalizeApprover } from '../../document/approvers';
 import { Cursor } from '../../document/Cursor';
-import { shown } from '../../document/suggest';
-import { GateSurroundings } from '../GateKind';
+import { formatValue } from '../../document/suggest';
+import { GateValidationContext } from '../GateKind';
 
 /** Reports duplicate approvers, and a `count` that exceeds their number. */
 export function checkApprovalGate(
   approval: Cursor,
-  { report }: GateSurroundings,
+  { report }: GateValidationContext,
 ) {
   const named = approval.get('from').items();
   const people = new Set<string>();
@@ -16,7 +16,10 @@ export function checkApprovalGate(
     if (person === undefined) {
       isReadable = false;
     } else if (people.has(person)) {
-      report.add(item.path, `Duplicate approver ${shown(person)}. Remove it.`);
+      report.add(
+        item.path,
+        `Duplicate approver ${formatValue(person)}. Remove it.`,
+      );
     } else {
       people.add(person);
     }

@@ -9,13 +9,13 @@ import { approvalGateSchema } from './schema';
 export const approvalKind: GateKind<ApprovalGate, typeof approvalGateSchema> = {
   schema: approvalGateSchema,
   check: checkApprovalGate,
-  normalize({ count = 1, from = [], preventSelfApproval = true, ...asked }) {
+  normalize({ count = 1, from = [], preventSelfApproval = true, ...spec }) {
     return {
       count,
       from: from.map(normalizeApprover),
       preventSelfApproval,
-      ...(asked.expiresAfter !== undefined && {
-        expiresAfter: parseDuration(asked.expiresAfter),
+      ...(spec.expiresAfter !== undefined && {
+        expiresAfter: parseDuration(spec.expiresAfter),
       }),
     };
   },

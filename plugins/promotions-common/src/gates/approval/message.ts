@@ -1,9 +1,14 @@
 import { Approvers } from '../../decision/approvers';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../model';
-import { aside, entityName, listed, personName } from '../../support/sentences';
+import {
+  parenthetical,
+  entityName,
+  formatList,
+  personName,
+} from '../../support/sentences';
 
 /** The display name of an approval's author. */
-export function personIn({ by }: Pick<Approval, 'by'>): string {
+export function authorName({ by }: Pick<Approval, 'by'>): string {
   return personName(by);
 }
 
@@ -28,19 +33,19 @@ export function approvalMessage(
 }
 
 function rejected(rejections: readonly Approval[]): string {
-  const told = rejections.map(
-    said => `${personIn(said)}${aside(said.comment)}`,
+  const authors = rejections.map(
+    approval => `${authorName(approval)}${parenthetical(approval.comment)}`,
   );
 
-  return `Rejected by ${listed(
-    told,
+  return `Rejected by ${formatList(
+    authors,
   )}. Blocked until every rejection is withdrawn.`;
 }
 
 function approved({ approvals }: ApprovalProgress): string {
   return approvals.length === 0
     ? 'No approval required.'
-    : `Approved by ${listed(approvals.map(personIn))}.`;
+    : `Approved by ${formatList(approvals.map(authorName))}.`;
 }
 
 function waiting(
@@ -49,38 +54,38 @@ function waiting(
   approvers: Approvers,
 ): string {
   if (!approvers.anyone && approvers.users.size === 0) {
-    return `No eligible approvers in ${askedOf(from)}.`;
+    return `No eligible approvers in ${approverNames(from)}.`;
   }
 
-  const sofar =
+  const approvedBy =
     approvals.length === 0
       ? ''
-      : `Approved by ${listed(approvals.map(personIn))}. `;
+      : `Approved by ${formatList(approvals.map(authorName))}. `;
   const more = approvals.length === 0 ? '' : ' more';
   const whom = approvers.anyone
     ? ' from anyone with permission'
-    : ` from ${askedOf(from, approvers)}`;
-  const few =
+    : ` from ${approverNames(from, approvers)}`;
+  const tooFew =
     !approvers.anyone && approvers.users.size < count
       ? ` Too few eligible approvers (${approvers.users.size}).`
       : '';
-  return `${sofar}Waiting for ${missing}${more} ${
+  return `${approvedBy}Waiting for ${missing}${more} ${
     missing === 1 ? 'approval' : 'approvals'
-  }${whom}.${few}`;
+  }${whom}.${tooFew}`;
 }
 
 /** Lists the gate's approvers for use in a message. */
-function askedOf(from: readonly string[], approvers?: Approvers): string {
+function approverNames(from: readonly string[], approvers?: Approvers): string {
   const names = from.map(ref => {
     if (ref !== 'owner') {
       return entityName(ref);
     }
     const owners = approvers?.owners.map(entityName) ?? [];
     return owners.length > 0
-      ? `the owner (${listed(owners)})`
+      ? `the owner (${formatList(owners)})`
       : "the entity's owner";
   });
-  return listed(names, 'or');
+  return formatList(names, 'or');
 }
 
 function unknownNote(
@@ -90,7 +95,7 @@ function unknownNote(
   return [
     ...(unowned && from.length > 1 ? ['The entity has no owner.'] : []),
     ...(unknown.length > 0
-      ? [`Not found in the catalog: ${listed(unknown)}.`]
+      ? [`Not found in the catalog: ${formatList(unknown)}.`]
       : []),
   ];
 }

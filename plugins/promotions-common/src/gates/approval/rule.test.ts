@@ -1,5 +1,8 @@
 import { MINUTE, minutesAgo, NOW } from '../../__testUtils__/builders';
-import { anApproval, aQuestion } from '../../decision/__testUtils__/question';
+import {
+  anApproval,
+  aGateContext,
+} from '../../decision/__testUtils__/gateContext';
 import { Approval, ApprovalGate, PeopleDirectory } from '../../model';
 import { approvalRule } from './rule';
 
@@ -14,7 +17,7 @@ const people: PeopleDirectory = {
   unknownUsers: ['user:default/ghost'],
 };
 
-function ask(
+function evaluate(
   gate: Partial<ApprovalGate>,
   approvals: Approval[],
   options: {
@@ -33,7 +36,7 @@ function ask(
       preventSelfApproval: true,
       ...gate,
     },
-    aQuestion({ snapshot: { approvals, people: directory }, ...rest }),
+    aGateContext({ snapshot: { approvals, people: directory }, ...rest }),
   );
 }
 
@@ -44,14 +47,14 @@ const reject = (name: string, minutes = 5, comment?: string) =>
 describe('an approval gate', () => {
   it('reports unknown refs even if it is met', () => {
     expect(
-      ask({ from: ['group:default/release', 'group:default/gone'] }, [
+      evaluate({ from: ['group:default/release', 'group:default/gone'] }, [
         approve('bob'),
       ]).message,
     ).toBe('Approved by bob. Not found in the catalog: group:default/gone.');
   });
 
   it('waits and reports the number of missing approvals', () => {
-    expect(ask({ count: 2 }, [])).toMatchObject({
+    expect(evaluate({ count: 2 }, [])).toMatchObject({
       status: 'Waiting',
       message: 'Waiting for 2 approvals from anyone with permission.',
       who: ['permission:promotions.gate.approve'],
@@ -60,14 +63,14 @@ describe('an approval gate', () => {
   });
 
   it('is met by the required number of distinct users', () => {
-    expect(ask({ count: 2 }, [approve('bob', 9)])).toMatchObject({
+    expect(evaluate({ count: 2 }, [approve('bob', 9)])).toMatchObject({
       status: 'Waiting',
       message:
         'Approved by bob. Waiting for 1 more approval from anyone with permission.',
       approval: { missing: 1 },
     });
     expect(
-      ask({ count: 2 }, [approve('bob', 9), approve('cyd', 4)]),
+      evaluate({ count: 2 }, [approve('bob', 9), approve('cyd', 4)]),
     ).toMatchObject({
       status: 'Met',
       message: 'Approved by bob and cyd.',
@@ -78,18 +81,24 @@ describe('an approval gate', () => {
 
   it("counts only each user's latest decision", () => {
     expect(
-      ask({ count: 2 }, [approve('bob', 9), approve('bob', 4)]).approval,
+      evaluate({ count: 2 }, [approve('bob', 9), approve('bob', 4)]).approval,
     ).toMatchObject({ missing: 1, approvals: [{ at: minutesAgo(4) }] });
-    expect(ask({}, [reject('bob', 9), approve('bob', 4)]).status).toBe('Met');
-    expect(ask({}, [approve('bob', 4), reject('bob', 9)]).status).toBe('Met');
-    expect(ask({}, [approve('bob', 9), reject('bob', 4)]).status).toBe('Unmet');
-    expect(ask({}, [approve('bob', 4), approve('BOB', 3)]).approval).toEqual(
-      expect.objectContaining({ missing: 0 }),
+    expect(evaluate({}, [reject('bob', 9), approve('bob', 4)]).status).toBe(
+      'Met',
     );
+    expect(evaluate({}, [approve('bob', 4), reject('bob', 9)]).status).toBe(
+      'Met',
+    );
+    expect(evaluate({}, [approve('bob', 9), reject('bob', 4)]).status).toBe(
+      'Unmet',
+    );
+    expect(
+      evaluate({}, [approve('bob', 4), approve('BOB', 3)]).approval,
+    ).toEqual(expect.objectContaining({ missing: 0 }));
   });
 
   it('is unmet after any rejection, regardless of approvals', () => {
-    const answer = ask({ count: 1 }, [
+    const answer = evaluate({ count: 1 }, [
       approve('bob'),
       reject('dan', 3, 'The database is not ready.'),
       reject('eve', 2),
@@ -110,7 +119,7 @@ describe('an approval gate', () => {
     ['stage', { stage: 'staging' }],
   ])('ignores decisions for another %s', (_, other) => {
     expect(
-      ask({}, [approve('bob', 1, other), { ...reject('cyd'), ...other }])
+      evaluate({}, [approve('bob', 1, other), { ...reject('cyd'), ...other }])
         .approval,
     ).toMatchObject({ approvals: [], rejections: [], ignored: [] });
   });
@@ -132,17 +141,17 @@ describe('an approval gate', () => {
       ['a non-owner', ['owner'], 'bob', false],
       ['one of several', ['owner', 'group:default/release'], 'cyd', true],
     ])('handles decisions of %s', (_, from, name, counts) => {
-      expect(ask({ from }, [approve(name)]).status).toBe(
+      expect(evaluate({ from }, [approve(name)]).status).toBe(
         counts ? 'Met' : 'Waiting',
       );
-      expect(ask({ from }, [reject(name)]).status).toBe(
+      expect(evaluate({ from }, [reject(name)]).status).toBe(
         counts ? 'Unmet' : 'Waiting',
       );
     });
 
     it('reports ignored decisions', () => {
       expect(
-        ask({ from: ['group:default/release'] }, [approve('tom')]),
+        evaluate({ from: ['group:default/release'] }, [approve('tom')]),
       ).toMatchObject({
         message:
           'Waiting for 1 approval from release. tom is not an approver for this gate.',
@@ -160,7 +169,7 @@ describe('an approval gate', () => {
 
     it('lists the approvers, with `owner` resolved', () => {
       expect(
-        ask({ from: ['owner', 'group:default/release'] }, []),
+        evaluate({ from: ['owner', 'group:default/release'] }, []),
       ).toMatchObject({
         message: 'Waiting for 1 approval from the owner (team) or release.',
         who: ['group:default/team', 'group:default/release'],
@@ -184,7 +193,7 @@ describe('an approval gate', () => {
         'No eligible approvers in ghost. Not found in the catalog: user:default/ghost.',
       ],
     ])('is unmet with a reason for %s', (_, from, message) => {
-      expect(ask({ from }, [approve('ghost')])).toMatchObject({
+      expect(evaluate({ from }, [approve('ghost')])).toMatchObject({
         status: 'Unmet',
         message: expect.stringContaining(message),
         approval: { approvals: [] },
@@ -193,7 +202,7 @@ describe('an approval gate', () => {
 
     it('is unmet if it lists `owner` and the entity has none', () => {
       expect(
-        ask({ from: ['owner'] }, [approve('tom')], {
+        evaluate({ from: ['owner'] }, [approve('tom')], {
           people: { ...people, owners: [] },
         }),
       ).toMatchObject({
@@ -206,7 +215,7 @@ describe('an approval gate', () => {
 
     it('waits for existing approvers and reports unknown ones', () => {
       expect(
-        ask({ from: ['group:default/gone', 'user:default/dan'] }, []),
+        evaluate({ from: ['group:default/gone', 'user:default/dan'] }, []),
       ).toMatchObject({
         status: 'Waiting',
         message: expect.stringContaining(
@@ -218,7 +227,7 @@ describe('an approval gate', () => {
 
     it('reports too few eligible approvers', () => {
       expect(
-        ask({ count: 3, from: ['group:default/team'] }, [approve('tom')]),
+        evaluate({ count: 3, from: ['group:default/team'] }, [approve('tom')]),
       ).toMatchObject({
         status: 'Waiting',
         message:
@@ -237,7 +246,7 @@ describe('an approval gate', () => {
     const from = ['owner', 'user:default/dan'];
 
     it('waits with a reason and ignores all decisions', () => {
-      const answer = ask({ from }, [approve('dan'), reject('tom')], {
+      const answer = evaluate({ from }, [approve('dan'), reject('tom')], {
         people: away,
       });
       expect(answer).toMatchObject({
@@ -264,8 +273,12 @@ describe('an approval gate', () => {
     });
 
     it('is unaffected if it lists no approvers', () => {
-      expect(ask({}, [approve('dan')], { people: away }).status).toBe('Met');
-      expect(ask({}, [reject('dan')], { people: away }).status).toBe('Unmet');
+      expect(evaluate({}, [approve('dan')], { people: away }).status).toBe(
+        'Met',
+      );
+      expect(evaluate({}, [reject('dan')], { people: away }).status).toBe(
+        'Unmet',
+      );
     });
   });
 
@@ -273,7 +286,7 @@ describe('an approval gate', () => {
     const requestedBy = 'user:default/ada';
 
     it("ignores the requester's approval", () => {
-      expect(ask({}, [approve('ada')], { requestedBy })).toMatchObject({
+      expect(evaluate({}, [approve('ada')], { requestedBy })).toMatchObject({
         status: 'Waiting',
         approval: {
           missing: 1,
@@ -285,23 +298,29 @@ describe('an approval gate', () => {
         },
       });
       expect(
-        ask({}, [approve('ada')], { requestedBy: 'User:default/Ada' }).status,
+        evaluate({}, [approve('ada')], { requestedBy: 'User:default/Ada' })
+          .status,
       ).toBe('Waiting');
     });
 
     it("counts the requester's rejection", () => {
-      expect(ask({}, [reject('ada')], { requestedBy }).status).toBe('Unmet');
+      expect(evaluate({}, [reject('ada')], { requestedBy }).status).toBe(
+        'Unmet',
+      );
     });
 
     it('counts other users, and anyone if there is no requester', () => {
-      expect(ask({}, [approve('bob')], { requestedBy }).status).toBe('Met');
-      expect(ask({}, [approve('ada')]).status).toBe('Met');
+      expect(evaluate({}, [approve('bob')], { requestedBy }).status).toBe(
+        'Met',
+      );
+      expect(evaluate({}, [approve('ada')]).status).toBe('Met');
     });
 
     it('counts the requester if disabled', () => {
       expect(
-        ask({ preventSelfApproval: false }, [approve('ada')], { requestedBy })
-          .status,
+        evaluate({ preventSelfApproval: false }, [approve('ada')], {
+          requestedBy,
+        }).status,
       ).toBe('Met');
     });
   });
@@ -312,12 +331,14 @@ describe('an approval gate', () => {
     const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
     it('is met until too few approvals remain', () => {
-      expect(ask(gate, approvals)).toMatchObject({
+      expect(evaluate(gate, approvals)).toMatchObject({
         status: 'Met',
         until: minutesAgo(-40),
       });
-      expect(ask(gate, approvals, { now: after(40) - 1 }).status).toBe('Met');
-      const later = ask(gate, approvals, { now: after(40) });
+      expect(evaluate(gate, approvals, { now: after(40) - 1 }).status).toBe(
+        'Met',
+      );
+      const later = evaluate(gate, approvals, { now: after(40) });
       expect(later).toMatchObject({
         status: 'Waiting',
         approval: {
@@ -333,12 +354,12 @@ describe('an approval gate', () => {
 
     it('ignores an approval exactly at its expiry', () => {
       const once = { ...gate, count: 1 };
-      expect(ask(once, [approve('bob', 60)]).status).toBe('Waiting');
-      expect(ask(once, [approve('bob', 59)]).status).toBe('Met');
+      expect(evaluate(once, [approve('bob', 60)]).status).toBe('Waiting');
+      expect(evaluate(once, [approve('bob', 59)]).status).toBe('Met');
     });
 
     it('never expires a rejection', () => {
-      expect(ask(gate, [reject('bob', 6000)]).status).toBe('Unmet');
+      expect(evaluate(gate, [reject('bob', 6000)]).status).toBe('Unmet');
     });
   });
 });

@@ -1,13 +1,13 @@
 import { approvalExpiry, isSelfApproval } from '../../decision/approvals';
 import { compareApprovals } from '../../decision/gateDecisions';
-import { Approvers, asKept, isApprover } from '../../decision/approvers';
+import { Approvers, normalizeRef, isApprover } from '../../decision/approvers';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../model';
 import { changesSince, isStale } from '../../releasePlan/binding';
-import { roughly } from '../../support/sentences';
+import { formatRoundedDuration } from '../../support/sentences';
 import { toInstant } from '../../time/instant';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
-import { approvalMessage, personIn } from './message';
+import { GateResult, GateContext, GateRule } from '../GateRule';
+import { approvalMessage, authorName } from './message';
 
 /** The `who` of a gate that lists no approvers. */
 const APPROVE_PERMISSION = 'permission:promotions.gate.approve';
@@ -22,29 +22,29 @@ const TOO_FEW = { approvals: [], rejections: [], missing: 1 };
  */
 export const approvalRule: GateRule<ApprovalGate> = {
   class: 'people',
-  evaluate(gate, question) {
-    const { unavailable } = question.index.snapshot.people;
+  evaluate(gate, context) {
+    const { unavailable } = context.index.snapshot.people;
     if (gate.from.length > 0 && unavailable !== undefined) {
-      return notKnown(gate, question, unavailable);
+      return approversUnavailable(gate, context, unavailable);
     }
-    const { index, stage, freight } = question;
+    const { index, stage, freight } = context;
     return index.approvals(stage.name, freight.id).length === 0
-      ? unheard(gate, question)
-      : heard(gate, question);
+      ? evaluateUndecided(gate, context)
+      : evaluateDecisions(gate, context);
   },
-  probe(gate, question) {
-    const { index, stage, freight } = question;
+  probe(gate, context) {
+    const { index, stage, freight } = context;
     const { unavailable } = index.snapshot.people;
-    const said = index.approvals(stage.name, freight.id);
+    const entry = index.approvals(stage.name, freight.id);
     const known = gate.from.length === 0 || unavailable === undefined;
-    if (!known || said.length === 0) {
-      return approvalRule.evaluate(gate, question);
+    if (!known || entry.length === 0) {
+      return approvalRule.evaluate(gate, context);
     }
     // Too few approvals, no matter who gave them.
     const progress =
-      said.length < gate.count && said.every(isApproval)
+      entry.length < gate.count && entry.every(isApproval)
         ? TOO_FEW
-        : progressOf(gate, question);
+        : progressOf(gate, context);
     return statusOf(gate, progress, index.approvers(gate.from));
   },
 };
@@ -54,26 +54,35 @@ function isApproval({ decision }: Approval): boolean {
 }
 
 /** Results for freight without any decisions, per snapshot. */
-const silence = new WeakMap<SnapshotIndex, Map<ApprovalGate, GateAnswer>>();
+const undecidedResults = new WeakMap<
+  SnapshotIndex,
+  Map<ApprovalGate, GateResult>
+>();
 
 /** Cached, because the result is the same for all such freight. */
-function unheard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
-  let ofIndex = silence.get(question.index);
-  if (!ofIndex) {
-    ofIndex = new Map();
-    silence.set(question.index, ofIndex);
+function evaluateUndecided(
+  gate: ApprovalGate,
+  context: GateContext,
+): GateResult {
+  let byGate = undecidedResults.get(context.index);
+  if (!byGate) {
+    byGate = new Map();
+    undecidedResults.set(context.index, byGate);
   }
-  let answer = ofIndex.get(gate);
-  if (!answer) {
-    answer = Object.freeze(heard(gate, question));
-    ofIndex.set(gate, answer);
+  let result = byGate.get(gate);
+  if (!result) {
+    result = Object.freeze(evaluateDecisions(gate, context));
+    byGate.set(gate, result);
   }
-  return answer;
+  return result;
 }
 
-function heard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
-  const approvers = question.index.approvers(gate.from);
-  const progress = progressOf(gate, question);
+function evaluateDecisions(
+  gate: ApprovalGate,
+  context: GateContext,
+): GateResult {
+  const approvers = context.index.approvers(gate.from);
+  const progress = progressOf(gate, context);
   const { approvals, rejections } = progress;
   const status = statusOf(gate, progress, approvers);
   // Undefined if there are too few approvals.
@@ -84,21 +93,21 @@ function heard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
     message: approvalMessage(gate, progress, approvers),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
-    approval: { ...progress, ignored: withChanges(progress, question) },
+    approval: { ...progress, ignored: withChanges(progress, context) },
   };
 }
 
 function withChanges(
   { ignored }: ApprovalProgress,
-  { index, stage, freight }: GateQuestion,
+  { index, stage, freight }: GateContext,
 ): ApprovalProgress['ignored'] {
-  return ignored.map(said =>
-    said.stale
+  return ignored.map(entry =>
+    entry.stale
       ? {
-          ...said,
-          changes: changesSince(index.snapshot, stage, freight, said.plan),
+          ...entry,
+          changes: changesSince(index.snapshot, stage, freight, entry.plan),
         }
-      : said,
+      : entry,
   );
 }
 
@@ -110,7 +119,7 @@ function statusOf(
     missing,
   }: Pick<ApprovalProgress, 'approvals' | 'rejections' | 'missing'>,
   { anyone, users }: Approvers,
-): Pick<GateAnswer, 'status' | 'until'> {
+): Pick<GateResult, 'status' | 'until'> {
   if (rejections.length > 0) {
     return { status: 'Unmet' };
   }
@@ -124,25 +133,25 @@ function statusOf(
 }
 
 /** The approvers cannot be resolved, so no decision counts. */
-function notKnown(
+function approversUnavailable(
   gate: ApprovalGate,
-  question: GateQuestion,
+  context: GateContext,
   why: string,
-): GateAnswer {
+): GateResult {
   const { count, from } = gate;
   return {
     status: 'Waiting',
     message: `Cannot resolve the approvers. ${why}`,
-    who: question.index.approvers(from).named,
+    who: context.index.approvers(from).named,
     approval: {
       count,
       missing: count,
       from,
       approvals: [],
       rejections: [],
-      ignored: latestOfEach(question).map(said => ({
-        ...said,
-        why: `Cannot verify that ${personIn(said)} is an approver.`,
+      ignored: latestPerUser(context).map(entry => ({
+        ...entry,
+        why: `Cannot verify that ${authorName(entry)} is an approver.`,
       })),
       unknown: [],
     },
@@ -151,33 +160,33 @@ function notKnown(
 
 function progressOf(
   gate: ApprovalGate,
-  question: GateQuestion,
+  context: GateContext,
 ): ApprovalProgress {
-  const { index, now } = question;
+  const { index, now } = context;
   const approvers = index.approvers(gate.from);
   const approvals: Approval[] = [];
   const rejections: Approval[] = [];
   const ignored: ApprovalProgress['ignored'] = [];
-  for (const said of latestOfEach(question)) {
-    const why = ignoredWhy(gate, said, question);
+  for (const entry of latestPerUser(context)) {
+    const why = whyIgnored(gate, entry, context);
     if (why !== undefined) {
-      ignored.push({ ...said, why });
-    } else if (said.decision === 'reject') {
-      rejections.push(said);
-    } else if (approvalExpiry(gate, said) <= now) {
-      const age = roughly(gate.expiresAfter ?? 0);
+      ignored.push({ ...entry, why });
+    } else if (entry.decision === 'reject') {
+      rejections.push(entry);
+    } else if (approvalExpiry(gate, entry) <= now) {
+      const age = formatRoundedDuration(gate.expiresAfter ?? 0);
       ignored.push({
-        ...said,
-        why: `${personIn(said)}'s approval expired after ${age}.`,
+        ...entry,
+        why: `${authorName(entry)}'s approval expired after ${age}.`,
       });
-    } else if (isStale(index.snapshot, said)) {
+    } else if (isStale(index.snapshot, entry)) {
       ignored.push({
-        ...said,
+        ...entry,
         stale: true,
-        why: `${personIn(said)}'s approval is stale: the plan has changed.`,
+        why: `${authorName(entry)}'s approval is stale: the plan has changed.`,
       });
     } else {
-      approvals.push(said);
+      approvals.push(entry);
     }
   }
   return {
@@ -192,26 +201,26 @@ function progressOf(
 }
 
 /** Each user's latest decision, oldest first. */
-function latestOfEach({ index, stage, freight, id }: GateQuestion): Approval[] {
+function latestPerUser({ index, stage, freight, id }: GateContext): Approval[] {
   const sorted = index
     .approvals(stage.name, freight.id)
     .filter(({ gate }) => gate === id)
     .sort(compareApprovals);
-  const latest = new Map(sorted.map(said => [asKept(said.by), said]));
-  return sorted.filter(said => latest.get(asKept(said.by)) === said);
+  const latest = new Map(sorted.map(entry => [normalizeRef(entry.by), entry]));
+  return sorted.filter(entry => latest.get(normalizeRef(entry.by)) === entry);
 }
 
 /** Returns why a decision is ignored, if it is. */
-function ignoredWhy(
+function whyIgnored(
   gate: ApprovalGate,
-  said: Approval,
-  { index, requestedBy }: GateQuestion,
+  entry: Approval,
+  { index, requestedBy }: GateContext,
 ): string | undefined {
-  if (!isApprover(index.approvers(gate.from), said.by)) {
-    return `${personIn(said)} is not an approver for this gate.`;
+  if (!isApprover(index.approvers(gate.from), entry.by)) {
+    return `${authorName(entry)} is not an approver for this gate.`;
   }
-  return isSelfApproval(gate, said, requestedBy)
-    ? `${personIn(said)} cannot approve their own promotion.`
+  return isSelfApproval(gate, entry, requestedBy)
+    ? `${authorName(entry)} cannot approve their own promotion.`
     : undefined;
 }
 

@@ -2,21 +2,21 @@ import {
   checkExpressions,
   checkTemplatedConfiguration,
 } from '../../document/checks/configuration';
-import { lookUp } from '../../document/checks/lookUp';
+import { resolveKind } from '../../document/checks/resolveKind';
 import { Cursor } from '../../document/Cursor';
 import { durationAt } from '../../document/durations';
 import { Report } from '../../document/Report';
 import { gateScope } from '../../expression';
 import { SECRETS } from '../../expression/secrets';
-import { GateSurroundings } from '../GateKind';
+import { GateValidationContext } from '../GateKind';
 import { GIVE_UP_AFTER, TIMEOUT } from './defaults';
 
 /** Validates the source, its configuration and the timeouts. */
 export function checkCheckGate(
   check: Cursor,
-  { registry, reach, report }: GateSurroundings,
+  { registry, reach, report }: GateValidationContext,
 ) {
-  const source = lookUp(check.get('uses'), registry.conditionSources, {
+  const source = resolveKind(check.get('uses'), registry.conditionSources, {
     what: 'condition source',
     report,
   });
@@ -40,10 +40,10 @@ export function checkCheckGate(
   } else {
     checkExpressions(config, scope, report);
   }
-  checkPatience(check, report);
+  checkTimeouts(check, report);
 }
 
-function checkPatience(check: Cursor, report: Report) {
+function checkTimeouts(check: Cursor, report: Report) {
   const giveUpAfter = check.get('giveUpAfter');
   const timeout = check.get('timeout');
   if (durationAt(giveUpAfter, GIVE_UP_AFTER) < durationAt(timeout, TIMEOUT)) {

@@ -9,14 +9,14 @@ import { checkGateSchema } from './schema';
 export const checkKind: GateKind<CheckGate, typeof checkGateSchema> = {
   schema: checkGateSchema,
   check: checkCheckGate,
-  normalize({ uses, expect, ...asked }) {
+  normalize({ uses, expect, ...spec }) {
     return {
       uses,
-      config: { ...asked.with },
+      config: { ...spec.with },
       ...(expect !== undefined && { expect }),
-      ttl: milliseconds(asked.ttl, TTL),
-      timeout: milliseconds(asked.timeout, TIMEOUT),
-      giveUpAfter: milliseconds(asked.giveUpAfter, GIVE_UP_AFTER),
+      ttl: milliseconds(spec.ttl, TTL),
+      timeout: milliseconds(spec.timeout, TIMEOUT),
+      giveUpAfter: milliseconds(spec.giveUpAfter, GIVE_UP_AFTER),
     };
   },
   rule: checkRule,

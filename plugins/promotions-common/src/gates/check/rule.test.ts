@@ -4,7 +4,7 @@ import {
   minutesAgo,
   NOW,
 } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { gateFingerprint } from '../../decision/fingerprint';
 import { CheckAnswer, CheckGate, PipelineSnapshot } from '../../model';
 import { checkRule } from './rule';
@@ -19,9 +19,12 @@ const gate: CheckGate = {
   giveUpAfter: 60 * MINUTE,
 };
 
-const asking: CheckGate = { ...gate, expect: 'response.body.open == false' };
+const withExpression: CheckGate = {
+  ...gate,
+  expect: 'response.body.open == false',
+};
 
-function known(
+function storedCheck(
   of: CheckGate,
   options: Partial<CheckAnswer> & { answered?: Partial<Answer> } = {},
 ): CheckAnswer {
@@ -42,14 +45,14 @@ function known(
 
 type Answer = NonNullable<CheckAnswer['answer']>;
 
-const ask = (
+const evaluate = (
   of: CheckGate,
   checks: CheckAnswer[],
   options: { now?: number; snapshot?: Partial<PipelineSnapshot> } = {},
 ) =>
   checkRule.evaluate(
     of,
-    aQuestion({
+    aGateContext({
       snapshot: { checks, ...options.snapshot },
       now: options.now ?? NOW.getTime(),
     }),
@@ -59,7 +62,7 @@ const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
 describe('a check', () => {
   it('waits for its first result', () => {
-    const answer = ask(gate, []);
+    const answer = evaluate(gate, []);
     expect(answer).toMatchObject({
       status: 'Waiting',
       message: 'Waiting for the http check.',
@@ -80,8 +83,8 @@ describe('a check', () => {
     'without an expression and with status %s is %s',
     (status, is, message) => {
       expect(
-        ask(gate, [
-          known(gate, {
+        evaluate(gate, [
+          storedCheck(gate, {
             answered: { status, message: 'open', url: 'https://c.example.com' },
           }),
         ]),
@@ -100,13 +103,15 @@ describe('a check', () => {
     [{ status: 'Unknown', reason: 'Pending' }, 'Unmet'],
     [{ status: 'False', pending: true }, 'Unmet'],
   ])('waits only for a pending result: %j is %s', (answered, is) => {
-    expect(ask(gate, [known(gate, { answered })]).status).toBe(is);
+    expect(evaluate(gate, [storedCheck(gate, { answered })]).status).toBe(is);
   });
 
   it.each(['True', 'False'])(
     'includes the result in the details: %s',
     status => {
-      expect(ask(gate, [known(gate, { answered: { status } })])).toMatchObject({
+      expect(
+        evaluate(gate, [storedCheck(gate, { answered: { status } })]),
+      ).toMatchObject({
         who: ['http'],
         details: { uses: 'http', answer: { at: minutesAgo(4), status } },
       });
@@ -118,8 +123,8 @@ describe('a check', () => {
     [true, 'Unmet', 'and response.body.open == false is false.'],
   ])('is decided by its expression: %s', (open, status, message) => {
     expect(
-      ask(asking, [
-        known(asking, {
+      evaluate(withExpression, [
+        storedCheck(withExpression, {
           answered: { status: 'False', response: { body: { open } } },
         }),
       ]),
@@ -133,7 +138,9 @@ describe('a check', () => {
     ['cannot be evaluated', { body: {} }, /Field 'open' not found/],
     ['has no response to read', undefined, /cannot be evaluated/],
   ])('is unmet if its expression %s', (_, response, message) => {
-    const answer = ask(asking, [known(asking, { answered: { response } })]);
+    const answer = evaluate(withExpression, [
+      storedCheck(withExpression, { answered: { response } }),
+    ]);
     expect(answer.status).toBe('Unmet');
     expect(answer.message).toMatch(message);
     expect(answer.details?.error).toBeDefined();
@@ -144,14 +151,15 @@ describe('a check', () => {
       "status == 'ok' && freight.id == 'f1' && stage.name == 'prod'";
     const wide = { ...gate, expect: expect2 };
     expect(
-      ask(wide, [known(wide, { answered: { status: 'ok' } })]).status,
+      evaluate(wide, [storedCheck(wide, { answered: { status: 'ok' } })])
+        .status,
     ).toBe('Met');
   });
 
   it('uses a result until its TTL ends', () => {
-    const checks = [known(gate, { answered: {} })];
-    expect(ask(gate, checks, { now: after(6) - 1 }).status).toBe('Met');
-    expect(ask(gate, checks, { now: after(6) })).toMatchObject({
+    const checks = [storedCheck(gate, { answered: {} })];
+    expect(evaluate(gate, checks, { now: after(6) - 1 }).status).toBe('Met');
+    expect(evaluate(gate, checks, { now: after(6) })).toMatchObject({
       status: 'Waiting',
       message: 'Waiting for the http check.',
     });
@@ -163,28 +171,30 @@ describe('a check', () => {
     ['for other freight', { freight: 'f2' }],
     ['for another stage', { stage: 'staging' }],
   ])('ignores a result %s', (_, other) => {
-    expect(ask(gate, [known(gate, { answered: {}, ...other })]).status).toBe(
-      'Waiting',
-    );
+    expect(
+      evaluate(gate, [storedCheck(gate, { answered: {}, ...other })]).status,
+    ).toBe('Waiting');
   });
 
   it('gives up after giveUpAfter without a response', () => {
     const checks = [
-      known(gate, {
+      storedCheck(gate, {
         unansweredSince: minutesAgo(20),
         error: 'Connection refused',
         failures: 3,
       }),
     ];
-    expect(ask(gate, checks)).toMatchObject({
+    expect(evaluate(gate, checks)).toMatchObject({
       status: 'Waiting',
       message: 'Waiting for the http check. Connection refused.',
       since: minutesAgo(20),
       until: minutesAgo(-40),
       details: { failures: 3 },
     });
-    expect(ask(gate, checks, { now: after(40) - 1 }).status).toBe('Waiting');
-    const given = ask(gate, checks, { now: after(40) });
+    expect(evaluate(gate, checks, { now: after(40) - 1 }).status).toBe(
+      'Waiting',
+    );
+    const given = evaluate(gate, checks, { now: after(40) });
     expect(given).toMatchObject({
       status: 'Unmet',
       message: 'No response from the http check for 1h. Connection refused.',
@@ -195,29 +205,33 @@ describe('a check', () => {
   it('reports no change if it stays unmet', () => {
     // The result expires after the engine has given up.
     const checks = [
-      known(gate, {
+      storedCheck(gate, {
         answered: { status: 'False' },
         unansweredSince: minutesAgo(58),
       }),
     ];
-    expect(ask(gate, checks)).not.toHaveProperty('until');
+    expect(evaluate(gate, checks)).not.toHaveProperty('until');
   });
 
   it('changes when a condition that its expression reads expires', () => {
-    const looking = {
+    const readsCondition = {
       ...gate,
       expect: "conditions.staging.Healthy.status == 'True'",
     };
     expect(
-      ask(looking, [known(looking, { answered: {} })], {
-        snapshot: {
-          conditions: [
-            aCondition('staging', 'Healthy', 'True', {
-              expiresAt: minutesAgo(-2),
-            }),
-          ],
+      evaluate(
+        readsCondition,
+        [storedCheck(readsCondition, { answered: {} })],
+        {
+          snapshot: {
+            conditions: [
+              aCondition('staging', 'Healthy', 'True', {
+                expiresAt: minutesAgo(-2),
+              }),
+            ],
+          },
         },
-      }),
+      ),
     ).toMatchObject({ status: 'Met', until: minutesAgo(-2) });
   });
 });

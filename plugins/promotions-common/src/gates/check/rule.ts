@@ -1,6 +1,10 @@
 import { gateFingerprint } from '../../decision/fingerprint';
 import { CheckAnswer, CheckGate } from '../../model';
-import { aside, roughly, sentence } from '../../support/sentences';
+import {
+  parenthetical,
+  formatRoundedDuration,
+  sentence,
+} from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import {
   conditionChanges,
@@ -8,7 +12,7 @@ import {
   MAX_TRIES,
 } from '../expression/evaluateBoolean';
 import { nextStatusChange } from '../nextStatusChange';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
+import { GateResult, GateContext, GateRule } from '../GateRule';
 
 /**
  * Met while the last result of an external check is as expected and within its
@@ -17,13 +21,13 @@ import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
  */
 export const checkRule: GateRule<CheckGate> = {
   class: 'checks',
-  evaluate(gate, question) {
-    const known = knownAnswer(gate, question);
-    const answer = evaluateAt(gate, known, question);
+  evaluate(gate, context) {
+    const stored = storedResult(gate, context);
+    const answer = evaluateAt(gate, stored, context);
     const until = nextStatusChange(
-      { now: question.now, status: answer.status },
-      changesOf(gate, known, question),
-      now => evaluateAt(gate, known, { ...question, now }).status,
+      { now: context.now, status: answer.status },
+      changesOf(gate, stored, context),
+      now => evaluateAt(gate, stored, { ...context, now }).status,
       MAX_TRIES,
     );
     return {
@@ -34,83 +38,85 @@ export const checkRule: GateRule<CheckGate> = {
 };
 
 /** Ignores results for an earlier version of the gate. */
-function knownAnswer(
+function storedResult(
   gate: CheckGate,
-  { index, stage, freight, id }: GateQuestion,
+  { index, stage, freight, id }: GateContext,
 ): CheckAnswer | undefined {
-  const known = index
+  const stored = index
     .checks(stage.name, freight.id)
     .find(check => check.gate === id);
-  return known?.fingerprint === gateFingerprint(gate) ? known : undefined;
+  return stored?.fingerprint === gateFingerprint(gate) ? stored : undefined;
 }
 
 function changesOf(
   gate: CheckGate,
-  known: CheckAnswer | undefined,
-  question: GateQuestion,
+  stored: CheckAnswer | undefined,
+  context: GateContext,
 ): number[] {
   return [
-    staleAt(gate, known),
-    givesUpAt(gate, known),
+    staleAt(gate, stored),
+    givesUpAt(gate, stored),
     ...(gate.expect === undefined
       ? []
-      : conditionChanges(gate.expect, question)),
+      : conditionChanges(gate.expect, context)),
   ];
 }
 
-function staleAt({ ttl }: CheckGate, known: CheckAnswer | undefined): number {
-  return known?.answer === undefined
+function staleAt({ ttl }: CheckGate, stored: CheckAnswer | undefined): number {
+  return stored?.answer === undefined
     ? Infinity
-    : toMillis(known.answer.at) + ttl;
+    : toMillis(stored.answer.at) + ttl;
 }
 
 function givesUpAt(
   { giveUpAfter }: CheckGate,
-  known: CheckAnswer | undefined,
+  stored: CheckAnswer | undefined,
 ): number {
-  return known?.unansweredSince === undefined
+  return stored?.unansweredSince === undefined
     ? Infinity
-    : toMillis(known.unansweredSince) + giveUpAfter;
+    : toMillis(stored.unansweredSince) + giveUpAfter;
 }
 
 function evaluateAt(
   gate: CheckGate,
-  known: CheckAnswer | undefined,
-  question: GateQuestion,
-): GateAnswer {
-  const { now } = question;
-  if (known?.answer && staleAt(gate, known) > now) {
-    return answered(gate, known.answer, question);
+  stored: CheckAnswer | undefined,
+  context: GateContext,
+): GateResult {
+  const { now } = context;
+  if (stored?.answer && staleAt(gate, stored) > now) {
+    return evaluateResponse(gate, stored.answer, context);
   }
-  const told = known?.error ? ` ${sentence(known.error)}` : '';
+  const errorText = stored?.error ? ` ${sentence(stored.error)}` : '';
   const answer = {
     who: [gate.uses],
-    ...(known?.unansweredSince ? { since: known.unansweredSince } : {}),
-    details: { uses: gate.uses, failures: known?.failures ?? 0 },
+    ...(stored?.unansweredSince ? { since: stored.unansweredSince } : {}),
+    details: { uses: gate.uses, failures: stored?.failures ?? 0 },
   };
-  if (givesUpAt(gate, known) <= now) {
-    const since = roughly(gate.giveUpAfter);
+  if (givesUpAt(gate, stored) <= now) {
+    const since = formatRoundedDuration(gate.giveUpAfter);
     return {
       ...answer,
       status: 'Unmet',
-      message: `No response from the ${gate.uses} check for ${since}.${told}`,
+      message: `No response from the ${gate.uses} check for ${since}.${errorText}`,
     };
   }
   return {
     ...answer,
     status: 'Waiting',
-    message: `Waiting for the ${gate.uses} check.${told}`,
+    message: `Waiting for the ${gate.uses} check.${errorText}`,
   };
 }
 
-function answered(
+function evaluateResponse(
   gate: CheckGate,
   answer: NonNullable<CheckAnswer['answer']>,
-  question: GateQuestion,
-): GateAnswer {
+  context: GateContext,
+): GateResult {
   const { expect, uses } = gate;
   const { at, status, reason, message, url, response } = answer;
-  const is = `The ${uses} check returned ${status}${aside(message ?? reason)}`;
+  const summary = `The ${uses} check returned ${status}${parenthetical(
+    message ?? reason,
+  )}`;
   const base = {
     since: at,
     who: [uses],
@@ -125,21 +131,21 @@ function answered(
     return {
       ...base,
       status: 'Waiting',
-      message: `The ${uses} check has no result yet${aside(message)}.`,
+      message: `The ${uses} check has no result yet${parenthetical(message)}.`,
       details,
     };
   }
   if (expect === undefined) {
     return status === 'True'
-      ? { ...base, status: 'Met', message: `${is}.`, details }
+      ? { ...base, status: 'Met', message: `${summary}.`, details }
       : {
           ...base,
           status: 'Unmet',
-          message: `${is}. Expected True.`,
+          message: `${summary}. Expected True.`,
           details,
         };
   }
-  const result = evaluateWith(expect, question, {
+  const result = evaluateWith(expect, context, {
     status,
     response: response ?? null,
   });
@@ -147,14 +153,14 @@ function answered(
     return {
       ...base,
       status: 'Unmet',
-      message: `${is}, but ${expect} cannot be evaluated: ${result.error}`,
+      message: `${summary}, but ${expect} cannot be evaluated: ${result.error}`,
       details: { ...details, error: result.error },
     };
   }
   return {
     ...base,
     status: result.value ? 'Met' : 'Unmet',
-    message: `${is}, and ${expect} is ${result.value}.`,
+    message: `${summary}, and ${expect} is ${result.value}.`,
     details,
   };
 }

@@ -1,33 +1,38 @@
 import { checkTarget } from '../../document/checks/targets';
 import { Cursor } from '../../document/Cursor';
-import { listed, noSuch } from '../../document/suggest';
-import { GateSurroundings } from '../GateKind';
+import { formatList, unknownNameMessage } from '../../document/suggest';
+import { GateValidationContext } from '../GateKind';
 import { COMPARISONS } from './schema';
 
 /** Validates that the stage and target exist and that a comparison is set. */
 export function checkConditionGate(
   condition: Cursor,
-  { report, targets }: GateSurroundings,
+  { report, targets }: GateValidationContext,
 ) {
   if (!condition.isMap) {
     return;
   }
   const stage = condition.get('stage');
   if (targets && stage.text !== undefined) {
-    const ofStage = targets.get(stage.text);
-    if (ofStage) {
-      checkTarget(condition.get('target'), ofStage, report);
+    const stageTargets = targets.get(stage.text);
+    if (stageTargets) {
+      checkTarget(condition.get('target'), stageTargets, report);
     } else {
       report.add(
         stage.path,
-        noSuch('stage', stage.text, targets.keys(), 'Add it to `spec.stages`.'),
+        unknownNameMessage(
+          'stage',
+          stage.text,
+          targets.keys(),
+          'Add it to `spec.stages`.',
+        ),
       );
     }
   }
   if (!COMPARISONS.some(key => condition.get(key).exists)) {
     report.add(
       condition.path,
-      `The gate has no comparison. Add one of ${listed(
+      `The gate has no comparison. Add one of ${formatList(
         COMPARISONS,
       )}, such as \`equals: 'True'\`.`,
       'key',

@@ -17,9 +17,9 @@ describe('compares', () => {
       true,
       'be Low, not be High, be Low and match L.*',
     ],
-  ])('tests %s against %j: %s', (status, asked, holds, told) => {
-    expect(compares(status, asked)).toBe(holds);
-    expect(describeComparison(asked)).toBe(told);
+  ])('tests %s against %j: %s', (status, comparisons, holds, description) => {
+    expect(compares(status, comparisons)).toBe(holds);
+    expect(describeComparison(comparisons)).toBe(description);
   });
 
   it('limits patterns to 256 characters and statuses to 1000', () => {

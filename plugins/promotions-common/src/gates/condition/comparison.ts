@@ -1,7 +1,7 @@
 import { RE2JS } from '@bufbuild/re2';
 import { ConditionGate } from '../../model';
 import { compilePattern } from '../../support/patterns';
-import { listed } from '../../support/sentences';
+import { formatList } from '../../support/sentences';
 
 /** Maximum length of a status that is matched against a pattern. */
 const MAX_TEXT = 1_000;
@@ -25,12 +25,13 @@ export type Comparisons = Pick<
  *
  * @public
  */
-export function compares(status: string, asked: Comparisons): boolean {
+export function compares(status: string, comparisons: Comparisons): boolean {
   return (
-    (asked.equals === undefined || status === asked.equals) &&
-    status !== asked.notEquals &&
-    (asked.in === undefined || asked.in.includes(status)) &&
-    (asked.matches === undefined || matchesWhole(status, asked.matches))
+    (comparisons.equals === undefined || status === comparisons.equals) &&
+    status !== comparisons.notEquals &&
+    (comparisons.in === undefined || comparisons.in.includes(status)) &&
+    (comparisons.matches === undefined ||
+      matchesWhole(status, comparisons.matches))
   );
 }
 
@@ -58,19 +59,19 @@ function compiled(pattern: string): RE2JS {
 }
 
 /** Describes the comparisons, to follow "It must". */
-export function describeComparison(asked: Comparisons): string {
+export function describeComparison(comparisons: Comparisons): string {
   const parts: string[] = [];
-  if (asked.equals !== undefined) {
-    parts.push(`be ${asked.equals}`);
+  if (comparisons.equals !== undefined) {
+    parts.push(`be ${comparisons.equals}`);
   }
-  if (asked.notEquals !== undefined) {
-    parts.push(`not be ${asked.notEquals}`);
+  if (comparisons.notEquals !== undefined) {
+    parts.push(`not be ${comparisons.notEquals}`);
   }
-  if (asked.in !== undefined) {
-    parts.push(`be ${listed(asked.in, 'or')}`);
+  if (comparisons.in !== undefined) {
+    parts.push(`be ${formatList(comparisons.in, 'or')}`);
   }
-  if (asked.matches !== undefined) {
-    parts.push(`match ${asked.matches}`);
+  if (comparisons.matches !== undefined) {
+    parts.push(`match ${comparisons.matches}`);
   }
-  return listed(parts);
+  return formatList(parts);
 }

@@ -1,5 +1,5 @@
 import type { SnapshotIndex } from '../../decision/SnapshotIndex';
-import { cameTogether } from '../../freight/together';
+import { wasPromotedTogether } from '../../freight/sets';
 import type { Condition } from '../../model';
 import { compareInstants } from '../../time/instant';
 
@@ -17,7 +17,7 @@ export function isAbout(
     return named === freight;
   }
   const { current } = index.snapshot;
-  const stay = cameTogether(current, stage, [freight, named])
+  const stay = wasPromotedTogether(current, stage, [freight, named])
     ? current.find(one => one.stage === stage && one.freight === freight)
     : undefined;
   const promotion = stay

@@ -10,12 +10,12 @@ import {
   NOW,
   someFreight,
 } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Condition, ConditionGate, FreightWithStatus } from '../../model';
 import { conditionRule } from './rule';
 
-function ask(
+function evaluate(
   gate: Partial<ConditionGate>,
   conditions: Condition[],
   options: {
@@ -48,7 +48,7 @@ function ask(
       sameFreight: false,
       ...gate,
     },
-    aQuestion({
+    aGateContext({
       index: new SnapshotIndex(aSnapshot([staging, prod], { conditions })),
       stage: prod,
       freight: options.freight ?? someFreight('f1'),
@@ -76,16 +76,18 @@ describe('a condition gate', () => {
     ['all comparisons', { matches: 'o.*', notEquals: 'oh' }, 'ok', true],
     ['all comparisons', { matches: 'o.*', notEquals: 'oh' }, 'oh', false],
   ])('compares: %s %j with %s', (_, gate, status, met) => {
-    expect(ask(gate, [healthy(status)]).status).toBe(met ? 'Met' : 'Unmet');
+    expect(evaluate(gate, [healthy(status)]).status).toBe(
+      met ? 'Met' : 'Unmet',
+    );
   });
 
   it('is unmet if the condition was never reported', () => {
-    expect(ask({ notEquals: 'False' }, [])).toMatchObject({
+    expect(evaluate({ notEquals: 'False' }, [])).toMatchObject({
       status: 'Unmet',
       message: 'Healthy has not been reported for staging.',
     });
     expect(
-      ask({ equals: 'True' }, [
+      evaluate({ equals: 'True' }, [
         aCondition('dev', 'Healthy', 'True'),
         aCondition('staging', 'Ready', 'True'),
       ]).status,
@@ -93,7 +95,7 @@ describe('a condition gate', () => {
   });
 
   it('reports the status and its reason', () => {
-    const answer = ask({ equals: 'True' }, [
+    const answer = evaluate({ equals: 'True' }, [
       healthy('False', { message: 'HTTP 503', url: 'https://a.example.com' }),
     ]);
     expect(answer).toMatchObject({
@@ -107,7 +109,9 @@ describe('a condition gate', () => {
   describe('with a pattern', () => {
     it('runs in linear time for any pattern', () => {
       const start = cpuTime();
-      const { status } = ask({ matches: '(a+)+b' }, [healthy('a'.repeat(900))]);
+      const { status } = evaluate({ matches: '(a+)+b' }, [
+        healthy('a'.repeat(900)),
+      ]);
       expect(status).toBe('Unmet');
       expect(cpuTime() - start).toBeLessThan(5_000);
     });
@@ -117,7 +121,7 @@ describe('a condition gate', () => {
       ['a pattern that is too long', 'a'.repeat(257), 'x', /longer than 256/],
       ['a status that is too long', 'a*', 'a'.repeat(1001), /longer than 1000/],
     ])('is unmet with a reason for %s', (_, matches, status, message) => {
-      const answer = ask({ matches }, [healthy(status)]);
+      const answer = evaluate({ matches }, [healthy(status)]);
       expect(answer.status).toBe('Unmet');
       expect(answer.message).toMatch(message);
       expect(answer.details?.error).toMatch(message);
@@ -128,7 +132,7 @@ describe('a condition gate', () => {
     const gate = { equals: 'True', for: HOUR };
 
     it('waits, and reports since and until', () => {
-      expect(ask(gate, [healthy('True')])).toMatchObject({
+      expect(evaluate(gate, [healthy('True')])).toMatchObject({
         status: 'Waiting',
         message: 'staging is healthy, but not yet for 1h.',
         since: minutesAgo(30),
@@ -138,17 +142,17 @@ describe('a condition gate', () => {
 
     it('is met exactly when the time has passed', () => {
       const until = NOW.getTime() + 30 * MINUTE;
-      expect(ask(gate, [healthy('True')], { now: until - 1 }).status).toBe(
+      expect(evaluate(gate, [healthy('True')], { now: until - 1 }).status).toBe(
         'Waiting',
       );
-      expect(ask(gate, [healthy('True')], { now: until })).toMatchObject({
+      expect(evaluate(gate, [healthy('True')], { now: until })).toMatchObject({
         status: 'Met',
         since: minutesAgo(-30),
       });
     });
 
     it('is unmet while it does not hold', () => {
-      const answer = ask(gate, [healthy('False')]);
+      const answer = evaluate(gate, [healthy('False')]);
       expect(answer.status).toBe('Unmet');
       expect(answer).not.toHaveProperty('until');
     });
@@ -158,7 +162,7 @@ describe('a condition gate', () => {
     const gate = { equals: 'True', sameFreight: true };
 
     it('is met by a condition about the freight', () => {
-      expect(ask(gate, [healthy('True', { freight: 'f1' })]).status).toBe(
+      expect(evaluate(gate, [healthy('True', { freight: 'f1' })]).status).toBe(
         'Met',
       );
     });
@@ -166,7 +170,7 @@ describe('a condition gate', () => {
     it.each([['f0'], [undefined]])(
       'treats a condition about %s as not reported',
       freight => {
-        expect(ask(gate, [healthy('True', { freight })])).toMatchObject({
+        expect(evaluate(gate, [healthy('True', { freight })])).toMatchObject({
           status: 'Unmet',
           message: 'Healthy has not been reported for this version in staging.',
         });
@@ -178,7 +182,7 @@ describe('a condition gate', () => {
         status: { currentlyIn: currentlyIn({ staging: 10 }) },
       });
       expect(
-        ask(
+        evaluate(
           { ...gate, for: 20 * MINUTE },
           [healthy('True', { freight: 'f1' })],
           {
@@ -196,36 +200,46 @@ describe('a condition gate', () => {
 
     it('checks only the named target', () => {
       expect(
-        ask({ ...gate, target: 'eu' }, [eu('True'), us('False')]).status,
+        evaluate({ ...gate, target: 'eu' }, [eu('True'), us('False')]).status,
       ).toBe('Met');
       expect(
-        ask({ ...gate, target: 'us' }, [eu('True'), us('False')]),
+        evaluate({ ...gate, target: 'us' }, [eu('True'), us('False')]),
       ).toMatchObject({
         status: 'Unmet',
         message: 'staging/us is unhealthy.',
       });
-      expect(ask({ ...gate, target: 'us' }, [healthy('True')]).status).toBe(
+      expect(
+        evaluate({ ...gate, target: 'us' }, [healthy('True')]).status,
+      ).toBe('Unmet');
+    });
+
+    it('checks all targets if none is named', () => {
+      expect(evaluate(gate, [eu('True'), us('True')]).status).toBe('Met');
+      expect(evaluate(gate, [eu('True'), us('False')])).toMatchObject({
+        status: 'Unmet',
+        message: 'staging/us is unhealthy.',
+      });
+      expect(evaluate(gate, [healthy('False'), us('True')]).status).toBe(
         'Unmet',
       );
     });
 
-    it('checks all targets if none is named', () => {
-      expect(ask(gate, [eu('True'), us('True')]).status).toBe('Met');
-      expect(ask(gate, [eu('True'), us('False')])).toMatchObject({
-        status: 'Unmet',
-        message: 'staging/us is unhealthy.',
-      });
-      expect(ask(gate, [healthy('False'), us('True')]).status).toBe('Unmet');
-    });
-
     it('also requires watched targets that have not reported', () => {
-      expect(ask(gate, [eu('False')], { watched: ['us', 'eu'] })).toMatchObject(
-        { status: 'Unmet', message: expect.stringContaining('staging/eu') },
-      );
-      expect(ask(gate, [us('False')], { watched: ['us', 'eu'] })).toMatchObject(
-        { status: 'Unmet', message: expect.stringContaining('staging/us') },
-      );
-      expect(ask(gate, [eu('True')], { watched: ['eu', 'us'] })).toMatchObject({
+      expect(
+        evaluate(gate, [eu('False')], { watched: ['us', 'eu'] }),
+      ).toMatchObject({
+        status: 'Unmet',
+        message: expect.stringContaining('staging/eu'),
+      });
+      expect(
+        evaluate(gate, [us('False')], { watched: ['us', 'eu'] }),
+      ).toMatchObject({
+        status: 'Unmet',
+        message: expect.stringContaining('staging/us'),
+      });
+      expect(
+        evaluate(gate, [eu('True')], { watched: ['eu', 'us'] }),
+      ).toMatchObject({
         status: 'Unmet',
         message: 'Healthy has not been reported for staging/us.',
       });
@@ -233,7 +247,7 @@ describe('a condition gate', () => {
 
     it('ignores removed targets', () => {
       const gone = healthy('False', { target: 'gone' });
-      expect(ask(gate, [healthy('True'), gone]).status).toBe('Met');
+      expect(evaluate(gate, [healthy('True'), gone]).status).toBe('Met');
     });
 
     it('waits for the last target', () => {
@@ -241,7 +255,9 @@ describe('a condition gate', () => {
         target: 'us',
         lastTransitionAt: minutesAgo(5),
       });
-      expect(ask({ ...gate, for: HOUR }, [late, eu('True')])).toMatchObject({
+      expect(
+        evaluate({ ...gate, for: HOUR }, [late, eu('True')]),
+      ).toMatchObject({
         status: 'Waiting',
         until: minutesAgo(-55),
       });
@@ -255,21 +271,25 @@ describe('a condition gate', () => {
 
     it('is met until the expiry, then Unknown', () => {
       const gate = { equals: 'True' };
-      expect(ask(gate, [expiring('True')])).toMatchObject({
+      expect(evaluate(gate, [expiring('True')])).toMatchObject({
         status: 'Met',
         until: minutesAgo(-5),
       });
-      expect(ask(gate, [expiring('True')], { now: expiry })).toMatchObject({
-        status: 'Unmet',
-        message: expect.stringMatching(
-          /^Healthy is Unknown in staging \(Report expired\. The last status was True at .*\)\. It must be True\.$/,
-        ),
-        since: minutesAgo(-5),
-      });
+      expect(evaluate(gate, [expiring('True')], { now: expiry })).toMatchObject(
+        {
+          status: 'Unmet',
+          message: expect.stringMatching(
+            /^Healthy is Unknown in staging \(Report expired\. The last status was True at .*\)\. It must be True\.$/,
+          ),
+          since: minutesAgo(-5),
+        },
+      );
     });
 
     it('changes at the expiry if Unknown meets the gate', () => {
-      expect(ask({ notEquals: 'False' }, [expiring('False')])).toMatchObject({
+      expect(
+        evaluate({ notEquals: 'False' }, [expiring('False')]),
+      ).toMatchObject({
         status: 'Unmet',
         until: minutesAgo(-5),
       });
@@ -277,18 +297,18 @@ describe('a condition gate', () => {
 
     it('reports no change if the gate stays met', () => {
       expect(
-        ask({ notEquals: 'False' }, [expiring('True')]),
+        evaluate({ notEquals: 'False' }, [expiring('True')]),
       ).not.toHaveProperty('until');
     });
 
     it('restarts the `for` time at the expiry', () => {
       const gate = { notEquals: 'False', for: HOUR };
       const long = expiring('True', { lastTransitionAt: minutesAgo(90) });
-      expect(ask(gate, [long])).toMatchObject({
+      expect(evaluate(gate, [long])).toMatchObject({
         status: 'Met',
         until: minutesAgo(-5),
       });
-      expect(ask(gate, [long], { now: expiry })).toMatchObject({
+      expect(evaluate(gate, [long], { now: expiry })).toMatchObject({
         status: 'Waiting',
         until: minutesAgo(-65),
       });
@@ -296,13 +316,13 @@ describe('a condition gate', () => {
 
     it('ends a longer wait at the expiry', () => {
       expect(
-        ask({ equals: 'True', for: HOUR }, [expiring('True')]),
+        evaluate({ equals: 'True', for: HOUR }, [expiring('True')]),
       ).toMatchObject({ status: 'Waiting', until: minutesAgo(-5) });
     });
 
     it('changes when the first target expires', () => {
       expect(
-        ask({ equals: 'True' }, [
+        evaluate({ equals: 'True' }, [
           expiring('True', { target: 'eu', expiresAt: minutesAgo(-9) }),
           expiring('True', { target: 'us' }),
         ]),
@@ -329,7 +349,7 @@ describe('a condition gate', () => {
 describe('the result of a condition gate', () => {
   it('includes the condition and how long it has held', () => {
     const condition = healthy('True', { target: 'eu' });
-    expect(ask({ target: 'eu', equals: 'True' }, [condition])).toEqual({
+    expect(evaluate({ target: 'eu', equals: 'True' }, [condition])).toEqual({
       status: 'Met',
       message: 'staging/eu is healthy.',
       since: minutesAgo(30),
@@ -337,12 +357,12 @@ describe('the result of a condition gate', () => {
       details: { condition },
     });
     expect(
-      ask({ target: 'eu', equals: 'True', for: 10 * MINUTE }, [condition]),
+      evaluate({ target: 'eu', equals: 'True', for: 10 * MINUTE }, [condition]),
     ).toMatchObject({
       message: 'staging/eu is healthy and has been for at least 10m.',
       since: minutesAgo(20),
     });
-    expect(ask({}, [])).toMatchObject({ who: ['staging'] });
+    expect(evaluate({}, [])).toMatchObject({ who: ['staging'] });
   });
 
   it('is that of the target that is met last, in any order', () => {
@@ -350,27 +370,27 @@ describe('the result of a condition gate', () => {
       healthy('True', { target, lastTransitionAt: minutesAgo(minutes) });
     const reports = [since('eu', 9), since('us', 5)];
     for (const conditions of [reports, [...reports].reverse()]) {
-      expect(ask({ equals: 'True' }, conditions)).toMatchObject({
+      expect(evaluate({ equals: 'True' }, conditions)).toMatchObject({
         status: 'Met',
         message: 'staging/us is healthy.',
         since: minutesAgo(5),
       });
     }
     const swapped = [since('eu', 5), since('us', 9)];
-    expect(ask({ equals: 'True' }, swapped).since).toBe(minutesAgo(5));
-    expect(ask({ equals: 'True', for: HOUR }, swapped)).toMatchObject({
+    expect(evaluate({ equals: 'True' }, swapped).since).toBe(minutesAgo(5));
+    expect(evaluate({ equals: 'True', for: HOUR }, swapped)).toMatchObject({
       status: 'Waiting',
       message: 'staging/eu is healthy, but not yet for 1h.',
       until: minutesAgo(-55),
     });
-    expect(ask({ equals: 'True', for: HOUR }, reports)).toMatchObject({
+    expect(evaluate({ equals: 'True', for: HOUR }, reports)).toMatchObject({
       until: minutesAgo(-55),
     });
   });
 
   it('ignores targets that only watch another type', () => {
     expect(
-      ask(
+      evaluate(
         { type: 'Smoke', equals: 'True' },
         [healthy('True', { type: 'Smoke' })],
         {
@@ -381,7 +401,7 @@ describe('the result of a condition gate', () => {
   });
 
   it('handles a removed stage', () => {
-    expect(ask({ stage: 'gone' }, []).message).toBe(
+    expect(evaluate({ stage: 'gone' }, []).message).toBe(
       'Healthy has not been reported for gone.',
     );
   });

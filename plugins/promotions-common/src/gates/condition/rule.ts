@@ -1,12 +1,12 @@
 import { conditionAt, expiryOf } from '../../conditions';
 import { Condition, ConditionGate } from '../../model';
 import { own } from '../../support/own';
-import { aside, roughly } from '../../support/sentences';
+import { parenthetical, formatRoundedDuration } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import { nextStatusChange } from '../nextStatusChange';
 import { describeStatus, placeName } from './describeStatus';
 import { isAbout } from './isAbout';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
+import { GateResult, GateContext, GateRule } from '../GateRule';
 import { compares, describeComparison } from './comparison';
 
 /**
@@ -19,42 +19,42 @@ import { compares, describeComparison } from './comparison';
 export const conditionRule: GateRule<ConditionGate> = {
   class: 'state',
   sameForAllFreight: ({ sameFreight }) => !sameFreight,
-  evaluate(gate, question) {
-    if (!isInEnvironment(gate, question)) {
+  evaluate(gate, context) {
+    if (!isInEnvironment(gate, context)) {
       return {
         status: 'Unmet',
         message: `${gate.stage} has no verified version in environment ${gate.environment}.`,
         who: [gate.stage],
       };
     }
-    const asked = subjects(gate, question);
-    const answerAt = (now: number) =>
+    const all = subjects(gate, context);
+    const resultAt = (now: number) =>
       worst(
-        asked.map(({ target, condition }) =>
+        all.map(({ target, condition }) =>
           evaluateSubject(
             gate,
             { target, condition: condition && conditionAt(condition, now) },
-            { ...question, now },
+            { ...context, now },
           ),
         ),
       );
-    const { until: _later, ...answer } = answerAt(question.now);
+    const { until: _later, ...result } = resultAt(context.now);
     const until = nextStatusChange(
-      { now: question.now, status: answer.status },
-      asked.flatMap(({ condition }) =>
-        condition ? changes(gate, condition, question) : [],
+      { now: context.now, status: result.status },
+      all.flatMap(({ condition }) =>
+        condition ? changes(gate, condition, context) : [],
       ),
-      now => answerAt(now).status,
+      now => resultAt(now).status,
     );
     return until === undefined
-      ? answer
-      : { ...answer, until: toInstant(until) };
+      ? result
+      : { ...result, until: toInstant(until) };
   },
 };
 
 function isInEnvironment(
   { stage, environment }: ConditionGate,
-  { index }: GateQuestion,
+  { index }: GateContext,
 ): boolean {
   return (
     environment === undefined ||
@@ -73,12 +73,12 @@ function isInEnvironment(
 function changes(
   gate: ConditionGate,
   condition: Condition,
-  question: GateQuestion,
+  context: GateContext,
 ): number[] {
   const expiry = expiryOf(condition);
-  return [question.now, expiry].flatMap(instant => [
+  return [context.now, expiry].flatMap(instant => [
     instant,
-    heldSince(gate, conditionAt(condition, instant), question) + gate.for,
+    heldSince(gate, conditionAt(condition, instant), context) + gate.for,
   ]);
 }
 
@@ -88,7 +88,7 @@ interface Subject {
   condition?: Condition;
 }
 
-function subjects(gate: ConditionGate, { index }: GateQuestion): Subject[] {
+function subjects(gate: ConditionGate, { index }: GateContext): Subject[] {
   const reported = new Map(
     index
       .conditions(gate.stage, gate.type)
@@ -96,15 +96,15 @@ function subjects(gate: ConditionGate, { index }: GateQuestion): Subject[] {
   );
   const targets =
     gate.target === undefined
-      ? concerned(gate, index.stage(gate.stage), reported)
+      ? relevantTargets(gate, index.stage(gate.stage), reported)
       : [gate.target];
   return targets.map(target => ({ target, condition: reported.get(target) }));
 }
 
 /** Undefined represents the stage itself. */
-function concerned(
+function relevantTargets(
   gate: ConditionGate,
-  stage: ReturnType<GateQuestion['index']['stage']>,
+  stage: ReturnType<GateContext['index']['stage']>,
   reported: ReadonlyMap<string | undefined, Condition>,
 ): Array<string | undefined> {
   const declared = [undefined, ...(stage?.targets ?? []).map(t => t.name)];
@@ -122,8 +122,8 @@ function concerned(
 function evaluateSubject(
   gate: ConditionGate,
   { target, condition }: Subject,
-  question: GateQuestion,
-): GateAnswer {
+  context: GateContext,
+): GateResult {
   const place = placeName(gate.stage, target);
   if (!condition) {
     return {
@@ -132,10 +132,10 @@ function evaluateSubject(
       who: [gate.stage],
     };
   }
-  const found = answerBase(gate, condition);
+  const found = baseResult(gate, condition);
   if (
     gate.sameFreight &&
-    !isAbout(question.index, condition, question.freight.id)
+    !isAbout(context.index, condition, context.freight.id)
   ) {
     return {
       ...found,
@@ -153,16 +153,16 @@ function evaluateSubject(
       since: condition.lastTransitionAt,
     };
   }
-  return heldFor(gate, condition, question);
+  return heldFor(gate, condition, context);
 }
 
 /** Undefined if the comparisons are satisfied. */
 function comparisonFailure(
   gate: ConditionGate,
   condition: Condition,
-): Pick<GateAnswer, 'message' | 'details'> | undefined {
-  const told = aside(condition.message ?? condition.reason);
-  const is = `${describeStatus(condition)}${told}`;
+): Pick<GateResult, 'message' | 'details'> | undefined {
+  const detail = parenthetical(condition.message ?? condition.reason);
+  const summary = `${describeStatus(condition)}${detail}`;
   const isObvious =
     gate.type === 'Healthy' &&
     gate.equals === 'True' &&
@@ -171,11 +171,11 @@ function comparisonFailure(
   try {
     return compares(condition.status, gate)
       ? undefined
-      : { message: `${is}.${expected}` };
+      : { message: `${summary}.${expected}` };
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     return {
-      message: `${is}, which cannot be compared: ${text}`,
+      message: `${summary}, which cannot be compared: ${text}`,
       details: { error: text },
     };
   }
@@ -185,25 +185,27 @@ function heldFor(
   gate: ConditionGate,
   condition: Condition,
 
-  question: GateQuestion,
-): GateAnswer {
-  const found = answerBase(gate, condition);
-  const since = heldSince(gate, condition, question);
+  context: GateContext,
+): GateResult {
+  const found = baseResult(gate, condition);
+  const since = heldSince(gate, condition, context);
   const until = since + gate.for;
 
-  if (until > question.now) {
+  if (until > context.now) {
     return {
       ...found,
       status: 'Waiting',
-      message: `${describeStatus(condition)}, but not yet for ${roughly(
-        gate.for,
-      )}.`,
+      message: `${describeStatus(
+        condition,
+      )}, but not yet for ${formatRoundedDuration(gate.for)}.`,
       since: toInstant(since),
       until: toInstant(until),
     };
   }
   const held =
-    gate.for > 0 ? ` and has been for at least ${roughly(gate.for)}` : '';
+    gate.for > 0
+      ? ` and has been for at least ${formatRoundedDuration(gate.for)}`
+      : '';
   return {
     ...found,
     status: 'Met',
@@ -216,7 +218,7 @@ function heldFor(
 function heldSince(
   gate: ConditionGate,
   condition: Condition,
-  { freight }: GateQuestion,
+  { freight }: GateContext,
 ): number {
   const since = toMillis(condition.lastTransitionAt);
   // The status before this freight arrived is about other freight.
@@ -226,10 +228,10 @@ function heldSince(
   return stay ? Math.max(since, toMillis(stay.since)) : since;
 }
 
-function answerBase(
+function baseResult(
   gate: ConditionGate,
   condition: Condition,
-): Pick<GateAnswer, 'details' | 'url' | 'who'> {
+): Pick<GateResult, 'details' | 'url' | 'who'> {
   return {
     who: [gate.stage],
     details: { condition: { ...condition } },
@@ -240,9 +242,9 @@ function answerBase(
 const SEVERITY = { Met: 0, NotEvaluated: 0, Waiting: 1, Unmet: 2 } as const;
 
 /** The result that is furthest from being met, or is met last. */
-function worst(answers: GateAnswer[]): GateAnswer {
-  const lateness = ({ until, since }: GateAnswer) => until ?? since ?? '';
-  return answers.reduce((a, b) => {
+function worst(results: GateResult[]): GateResult {
+  const lateness = ({ until, since }: GateResult) => until ?? since ?? '';
+  return results.reduce((a, b) => {
     const order =
       SEVERITY[b.status] - SEVERITY[a.status] ||
       (lateness(b) > lateness(a) ? 1 : -1);

@@ -15,8 +15,8 @@ import {
   RELATION_PROVIDES_API,
 } from '@backstage/catalog-model';
 import { Cursor } from '../../document/Cursor';
-import { didYouMean, shown } from '../../document/suggest';
-import { GateSurroundings } from '../GateKind';
+import { didYouMean, formatValue } from '../../document/suggest';
+import { GateValidationContext } from '../GateKind';
 
 /** The well-known relations. A catalog may define others. */
 const RELATIONS = [
@@ -39,17 +39,17 @@ const RELATIONS = [
 /** Reports likely typos, because a gate on an unused relation is always met. */
 export function checkDependencyGate(
   dependency: Cursor,
-  { report }: GateSurroundings,
+  { report }: GateValidationContext,
 ) {
   const relation = dependency.get('relation');
   if (relation.text === undefined || RELATIONS.includes(relation.text)) {
     return;
   }
-  const meant = didYouMean(relation.text, RELATIONS);
-  if (meant) {
+  const suggestion = didYouMean(relation.text, RELATIONS);
+  if (suggestion) {
     report.add(
       relation.path,
-      `Unknown relation ${shown(relation.text)}.${meant}`,
+      `Unknown relation ${formatValue(relation.text)}.${suggestion}`,
     );
   }
 }

@@ -1,5 +1,5 @@
 import { minutesAgo } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { DependencyGate, DependencyState } from '../../model';
 import { dependencyRule } from './rule';
 
@@ -33,7 +33,7 @@ const ended = (
   versions: ['1.4.0'],
 });
 
-const ask = (
+const evaluate = (
   dependencies: DependencyState[],
   gate: Partial<DependencyGate> = {},
 ) =>
@@ -45,12 +45,12 @@ const ask = (
       stage: 'prod',
       ...gate,
     },
-    aQuestion({ snapshot: { dependencies } }),
+    aGateContext({ snapshot: { dependencies } }),
   );
 
 describe('a dependency', () => {
   it('is met if all related entities were promoted', () => {
-    expect(ask([on('users'), on('billing')])).toMatchObject({
+    expect(evaluate([on('users'), on('billing')])).toMatchObject({
       status: 'Met',
       message: 'billing and users are ready in prod.',
       since: minutesAgo(9),
@@ -59,7 +59,7 @@ describe('a dependency', () => {
 
   it('sorts entities by name, not by pipeline ID', () => {
     expect(
-      ask([
+      evaluate([
         on('users', { pipelineId: 'a' }),
         on('billing', { pipelineId: 'b' }),
       ]).message,
@@ -67,12 +67,12 @@ describe('a dependency', () => {
   });
 
   it('ignores other stages and relations', () => {
-    expect(ask([])).toMatchObject({
+    expect(evaluate([])).toMatchObject({
       status: 'Met',
       message: 'No related entity (dependsOn) has a stage prod.',
     });
     expect(
-      ask([
+      evaluate([
         on('users', { stage: 'staging', last: undefined }),
         on('users', { relation: 'consumesApi', last: undefined }),
       ]).status,
@@ -80,7 +80,9 @@ describe('a dependency', () => {
   });
 
   it('waits while a promotion is running', () => {
-    expect(ask([on('billing'), on('users', { running: true })])).toMatchObject({
+    expect(
+      evaluate([on('billing'), on('users', { running: true })]),
+    ).toMatchObject({
       status: 'Waiting',
       message: 'Waiting for users to finish its promotion to prod.',
       who: ['component:default/users'],
@@ -88,7 +90,7 @@ describe('a dependency', () => {
   });
 
   it('is unmet if nothing was promoted', () => {
-    expect(ask([on('users', { last: undefined })])).toMatchObject({
+    expect(evaluate([on('users', { last: undefined })])).toMatchObject({
       status: 'Unmet',
       message: 'users has not been promoted to prod yet.',
       who: ['component:default/users'],
@@ -100,7 +102,7 @@ describe('a dependency', () => {
     ['Errored'],
     ['Aborted'],
   ])('is unmet if the last promotion ended as %s', phase => {
-    expect(ask([on('users', { last: ended(phase) })])).toMatchObject({
+    expect(evaluate([on('users', { last: ended(phase) })])).toMatchObject({
       status: 'Unmet',
       message: `The last promotion of users to prod (1.4.0) ended as ${phase}.`,
     });
@@ -112,7 +114,7 @@ describe('a dependency', () => {
     ['>=2', false],
     ['^1.5.0', false],
   ])('checks the version against the range %s', (constraint, met) => {
-    const answer = ask([on('users')], { constraint });
+    const answer = evaluate([on('users')], { constraint });
     expect(answer.status).toBe(met ? 'Met' : 'Unmet');
     expect(answer.message).toBe(
       met
@@ -123,7 +125,7 @@ describe('a dependency', () => {
 
   it('lists all open dependencies by name', () => {
     expect(
-      ask([
+      evaluate([
         on('users', { running: true }),
         on('billing', { last: undefined }),
         on('mail', { entityRef: 'component:other/mail', running: true }),
@@ -142,7 +144,8 @@ describe('a dependency', () => {
 
   it('names the pipeline if it differs from the entity', () => {
     expect(
-      ask([on('users', { pipelineName: 'nightly', running: true })]).message,
+      evaluate([on('users', { pipelineName: 'nightly', running: true })])
+        .message,
     ).toBe('Waiting for users (nightly) to finish its promotion to prod.');
   });
 });
@@ -160,7 +163,7 @@ describe('the result of a dependency gate', () => {
       [c, b, a],
       [b, a, c],
     ]) {
-      expect(ask(states)).toEqual({
+      expect(evaluate(states)).toEqual({
         status: 'Met',
         message: 'a, b and c are ready in prod.',
         since: minutesAgo(3),
@@ -171,13 +174,13 @@ describe('the result of a dependency gate', () => {
         },
       });
     }
-    expect(ask([a], { constraint: '^1.0.0' }).details).toEqual({
+    expect(evaluate([a], { constraint: '^1.0.0' }).details).toEqual({
       relation: 'dependsOn',
       stage: 'prod',
       constraint: '^1.0.0',
       dependencies: [a],
     });
-    expect(ask([])).not.toHaveProperty('since');
+    expect(evaluate([])).not.toHaveProperty('since');
   });
 
   it('breaks ties by pipeline ID', () => {
@@ -186,7 +189,7 @@ describe('the result of a dependency gate', () => {
       [x, y],
       [y, x],
     ]) {
-      expect(ask(states).details?.dependencies).toEqual([x, y]);
+      expect(evaluate(states).details?.dependencies).toEqual([x, y]);
     }
   });
 

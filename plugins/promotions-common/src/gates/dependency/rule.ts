@@ -1,8 +1,8 @@
 import { isInVersionRange, readVersion } from '../../freight';
 import { DependencyGate, DependencyState } from '../../model';
-import { entityName, listed } from '../../support/sentences';
+import { entityName, formatList } from '../../support/sentences';
 import { compareText } from '../../time/instant';
-import { GateAnswer, GateRule } from '../GateRule';
+import { GateResult, GateRule } from '../GateRule';
 
 /**
  * Met when, in every related pipeline that has the named stage, the last
@@ -14,7 +14,7 @@ export const dependencyRule: GateRule<DependencyGate> = {
   sameForAllFreight: () => true,
   evaluate(gate, { index }) {
     const states = index.dependencies(gate.relation, gate.stage);
-    const open = inOrder(states)
+    const open = sortByName(states)
       .map(state => ({ state, problem: problemOf(state, gate) }))
       .filter(({ problem }) => problem !== undefined);
     if (open.length === 0) {
@@ -32,8 +32,8 @@ export const dependencyRule: GateRule<DependencyGate> = {
 function met(
   gate: DependencyGate,
   states: readonly DependencyState[],
-): GateAnswer {
-  const names = inOrder(states).map(nameOf);
+): GateResult {
+  const names = sortByName(states).map(nameOf);
   const finished = states.flatMap(({ last }) => last?.finishedAt ?? []);
   const latest = finished.sort(compareText).at(-1);
   return {
@@ -41,7 +41,7 @@ function met(
     message:
       names.length === 0
         ? `No related entity (${gate.relation}) has a stage ${gate.stage}.`
-        : `${listed(names)} ${names.length === 1 ? 'is' : 'are'} ready in ${
+        : `${formatList(names)} ${names.length === 1 ? 'is' : 'are'} ready in ${
             gate.stage
           }.`,
     ...(latest === undefined ? {} : { since: latest }),
@@ -50,7 +50,7 @@ function met(
 }
 
 /** Sorts by name. */
-function inOrder(states: readonly DependencyState[]): DependencyState[] {
+function sortByName(states: readonly DependencyState[]): DependencyState[] {
   return [...states].sort(
     (a, b) =>
       compareText(nameOf(a), nameOf(b)) ||
@@ -104,6 +104,6 @@ function detailsOf(
     relation,
     stage,
     ...(constraint === undefined ? {} : { constraint }),
-    dependencies: inOrder(states).map(state => ({ ...state })),
+    dependencies: sortByName(states).map(state => ({ ...state })),
   };
 }

@@ -2,8 +2,8 @@ import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { evaluateExpression, gateContext } from '../../expression';
 import { conditionsNamed, variablesOf } from '../../expression/uses';
 import { FreightWithStatus, Stage } from '../../model';
-import { withoutMarks } from '../../support/sentences';
-import { GateQuestion } from '../GateRule';
+import { withoutBackticks } from '../../support/sentences';
+import { GateContext } from '../GateRule';
 import { freightWithOrigins } from './origins';
 
 const NONE: readonly number[] = [];
@@ -11,10 +11,10 @@ const NONE: readonly number[] = [];
 export type BooleanResult = { value: boolean } | { error: string };
 
 /** Variables that do not depend on the stage. */
-const OF_FREIGHT = new Set(['freight', 'entity', 'pipeline']);
+const STAGE_INDEPENDENT_VARIABLES = new Set(['freight', 'entity', 'pipeline']);
 
 /** Results by snapshot, expression and freight. */
-const known = new WeakMap<
+const resultCache = new WeakMap<
   SnapshotIndex,
   Map<string, Map<FreightWithStatus, BooleanResult>>
 >();
@@ -25,32 +25,32 @@ const known = new WeakMap<
  */
 export function evaluateBoolean(
   expression: string,
-  question: GateQuestion,
+  gateContextInput: GateContext,
 ): BooleanResult {
   if (expression.includes('origins')) {
-    return evaluateWith(expression, question, {
-      freight: freightWithOrigins(question),
+    return evaluateWith(expression, gateContextInput, {
+      freight: freightWithOrigins(gateContextInput),
     });
   }
   for (const name of variablesOf(expression)) {
-    if (!OF_FREIGHT.has(name)) {
-      return evaluateWith(expression, question);
+    if (!STAGE_INDEPENDENT_VARIABLES.has(name)) {
+      return evaluateWith(expression, gateContextInput);
     }
   }
-  const { index, freight } = question;
-  let ofIndex = known.get(index);
-  if (!ofIndex) {
-    ofIndex = new Map();
-    known.set(index, ofIndex);
+  const { index, freight } = gateContextInput;
+  let forSnapshot = resultCache.get(index);
+  if (!forSnapshot) {
+    forSnapshot = new Map();
+    resultCache.set(index, forSnapshot);
   }
-  let results = ofIndex.get(expression);
+  let results = forSnapshot.get(expression);
   if (!results) {
     results = new Map();
-    ofIndex.set(expression, results);
+    forSnapshot.set(expression, results);
   }
   let result = results.get(freight);
   if (!result) {
-    result = evaluateWith(expression, question);
+    result = evaluateWith(expression, gateContextInput);
     results.set(freight, result);
   }
   return result;
@@ -63,8 +63,8 @@ export function evaluateBoolean(
  */
 export function evaluateWith(
   expression: string,
-  { index, stage, freight, now }: GateQuestion,
-  more?: Record<string, unknown>,
+  { index, stage, freight, now }: GateContext,
+  extraVariables?: Record<string, unknown>,
 ): BooleanResult {
   let value: unknown;
   try {
@@ -72,11 +72,11 @@ export function evaluateWith(
     const context = gateContext({ snapshot, stage, freight, now });
     value = evaluateExpression(
       expression,
-      more ? Object.assign(context, more) : context,
+      extraVariables ? Object.assign(context, extraVariables) : context,
     );
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    return { error: withoutMarks(why) };
+    return { error: withoutBackticks(why) };
   }
   return typeof value === 'boolean'
     ? { value }
@@ -107,22 +107,22 @@ const expiries = new WeakMap<
  */
 export function conditionChanges(
   expression: string,
-  { index, stage }: Pick<GateQuestion, 'index' | 'stage'>,
+  { index, stage }: Pick<GateContext, 'index' | 'stage'>,
 ): readonly number[] {
-  let ofIndex = expiries.get(index);
-  if (!ofIndex) {
-    ofIndex = new Map();
-    expiries.set(index, ofIndex);
+  let forSnapshot = expiries.get(index);
+  if (!forSnapshot) {
+    forSnapshot = new Map();
+    expiries.set(index, forSnapshot);
   }
-  let ofStage = ofIndex.get(stage);
-  if (!ofStage) {
-    ofStage = new Map();
-    ofIndex.set(stage, ofStage);
+  let forStage = forSnapshot.get(stage);
+  if (!forStage) {
+    forStage = new Map();
+    forSnapshot.set(stage, forStage);
   }
-  let instants = ofStage.get(expression);
+  let instants = forStage.get(expression);
   if (!instants) {
     instants = expiriesOf(expression, index, stage);
-    ofStage.set(expression, instants);
+    forStage.set(expression, instants);
   }
   return instants;
 }

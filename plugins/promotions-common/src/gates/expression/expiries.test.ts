@@ -4,12 +4,12 @@ import {
   aStage,
   minutesAgo,
 } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { expressionRule } from './rule';
 
 /** Evaluates with one condition expiring each minute. */
-function ask(expression: string, minutes: number) {
+function evaluate(expression: string, minutes: number) {
   const conditions = Array.from({ length: minutes }, (_, n) => ({
     ...aCondition('staging', `Healthy${n}`, 'True'),
     expiresAt: minutesAgo(-1 - n),
@@ -17,7 +17,7 @@ function ask(expression: string, minutes: number) {
   const prod = aStage('prod');
   return expressionRule.evaluate(
     { kind: 'expression', name: 'any', expression },
-    aQuestion({
+    aGateContext({
       index: new SnapshotIndex(
         aSnapshot([aStage('staging'), prod], { conditions }),
       ),
@@ -31,7 +31,7 @@ const ANY =
 
 describe('an expression that reads many expiring conditions', () => {
   it('changes at the expiry that affects its value', () => {
-    expect(ask(ANY, 200)).toMatchObject({
+    expect(evaluate(ANY, 200)).toMatchObject({
       status: 'Met',
       until: minutesAgo(-200),
     });
@@ -39,9 +39,9 @@ describe('an expression that reads many expiring conditions', () => {
 
   it('checks fewer expiries if it depends on the freight', () => {
     const ofFreight = `${ANY} && freight.id != ''`;
-    expect(ask(ofFreight, 50)).toMatchObject({ until: minutesAgo(-50) });
+    expect(evaluate(ofFreight, 50)).toMatchObject({ until: minutesAgo(-50) });
     // At the limit, the decision is re-evaluated regardless.
-    expect(ask(ofFreight, 60)).toMatchObject({
+    expect(evaluate(ofFreight, 60)).toMatchObject({
       status: 'Met',
       until: minutesAgo(-51),
     });

@@ -2,24 +2,24 @@ import {
   freightContext,
   originsContext,
 } from '../../expression/freightContext';
-import { comingWith } from '../comingWith';
-import type { GateQuestion } from '../GateRule';
+import { otherSetMembers } from '../otherSetMembers';
+import type { GateContext } from '../GateRule';
 
 /**
  * The `freight` variable with `origins`: everything that the stage would run
  * after the promotion, including the other members of a set.
  */
 export function freightWithOrigins(
-  question: GateQuestion,
+  context: GateContext,
 ): Record<string, unknown> {
-  const { index, stage, freight } = question;
-  const kept = stage.freight.flatMap(
+  const { index, stage, freight } = context;
+  const current = stage.freight.flatMap(
     ({ origin }) =>
       index.freight(index.current(stage.name, origin) ?? '') ?? [],
   );
   // The last entry of each origin wins.
   return {
     ...freightContext([freight]),
-    origins: originsContext([...kept, ...comingWith(question), freight]),
+    origins: originsContext([...current, ...otherSetMembers(context), freight]),
   };
 }

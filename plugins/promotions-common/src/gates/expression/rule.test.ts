@@ -7,12 +7,12 @@ import {
   NOW,
   someFreight,
 } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Condition } from '../../model';
 import { expressionRule } from './rule';
 
-function ask(
+function evaluate(
   expression: string,
   options: { conditions?: Condition[]; now?: number } = {},
 ) {
@@ -23,7 +23,7 @@ function ask(
   ];
   return expressionRule.evaluate(
     { kind: 'expression', name: 'risk', expression },
-    aQuestion({
+    aGateContext({
       index: new SnapshotIndex(aSnapshot([staging, prod], { conditions })),
       stage: prod,
       freight: someFreight('f1', {
@@ -43,17 +43,17 @@ describe('an expression gate', () => {
     ["conditions.staging.Healthy.status == 'True'", 'Met'],
     ["stage.name == 'prod' && pipeline.name == 'podinfo'", 'Met'],
   ])('%s is %s', (expression, status) => {
-    expect(ask(expression).status).toBe(status);
+    expect(evaluate(expression).status).toBe(status);
   });
 
   it('reports its value', () => {
     const expression = 'freight.metadata.risk < 3';
-    expect(ask(expression)).toEqual({
+    expect(evaluate(expression)).toEqual({
       status: 'Met',
       message: 'freight.metadata.risk < 3 is true.',
       details: { expression },
     });
-    expect(ask('1 > 2').message).toBe('1 > 2 is false.');
+    expect(evaluate('1 > 2').message).toBe('1 > 2 is false.');
   });
 
   it.each([
@@ -65,7 +65,7 @@ describe('an expression gate', () => {
     ['returns a list', '[true]', /true or false, not a list/],
     ['returns a map', "{'a': true}", /true or false, not a map/],
   ])('is unmet with a reason if it %s', (_, expression, message) => {
-    const answer = ask(expression);
+    const answer = evaluate(expression);
     expect(answer.status).toBe('Unmet');
     expect(answer.message).toMatch(message);
     expect(answer.details?.error).toMatch(message);
@@ -80,30 +80,32 @@ describe('an expression gate', () => {
 
     it('sees expired ones as Unknown', () => {
       const now = NOW.getTime() + 5 * MINUTE;
-      expect(ask(ready, { conditions, now: now - 1 }).status).toBe('Met');
-      expect(ask(ready, { conditions, now }).status).toBe('Unmet');
-      expect(ask(healthy, { conditions, now }).status).toBe('Met');
+      expect(evaluate(ready, { conditions, now: now - 1 }).status).toBe('Met');
+      expect(evaluate(ready, { conditions, now }).status).toBe('Unmet');
+      expect(evaluate(healthy, { conditions, now }).status).toBe('Met');
     });
 
     it('reports when an expiry changes its value', () => {
-      expect(ask(healthy, { conditions }).until).toBe(minutesAgo(-10));
-      expect(ask(ready, { conditions }).until).toBe(minutesAgo(-5));
-      expect(ask(`${healthy} || ${ready}`, { conditions }).until).toBe(
+      expect(evaluate(healthy, { conditions }).until).toBe(minutesAgo(-10));
+      expect(evaluate(ready, { conditions }).until).toBe(minutesAgo(-5));
+      expect(evaluate(`${healthy} || ${ready}`, { conditions }).until).toBe(
         minutesAgo(-10),
       );
-      expect(ask(`${healthy} && ${ready}`, { conditions }).until).toBe(
+      expect(evaluate(`${healthy} && ${ready}`, { conditions }).until).toBe(
         minutesAgo(-5),
       );
       expect(
-        ask("conditions.staging.Ready.status == 'Unknown'", { conditions }),
+        evaluate("conditions.staging.Ready.status == 'Unknown'", {
+          conditions,
+        }),
       ).toMatchObject({ status: 'Unmet', until: minutesAgo(-5) });
     });
 
     it('reports no change if its value stays the same', () => {
-      expect(ask(`${healthy} || true`, { conditions })).not.toHaveProperty(
+      expect(evaluate(`${healthy} || true`, { conditions })).not.toHaveProperty(
         'until',
       );
-      expect(ask('freight.id != ""', { conditions })).not.toHaveProperty(
+      expect(evaluate('freight.id != ""', { conditions })).not.toHaveProperty(
         'until',
       );
     });

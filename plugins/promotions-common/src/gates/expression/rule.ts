@@ -1,9 +1,9 @@
 import { variablesOf } from '../../expression/uses';
 import { ExpressionGate } from '../../model';
-import { keptByText } from '../../support/kept';
+import { memoize } from '../../support/memoize';
 import { toInstant } from '../../time/instant';
 import { nextStatusChange } from '../nextStatusChange';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
+import { GateResult, GateContext, GateRule } from '../GateRule';
 import {
   conditionChanges,
   evaluateBoolean,
@@ -12,16 +12,16 @@ import {
 } from './evaluateBoolean';
 
 /** Maximum number of expressions with cached results. */
-const KEPT = 500;
+const MAX_CACHED_EXPRESSIONS = 500;
 
 /** The two constant results of each expression. */
-const answers = keptByText(KEPT, expression => ({
-  met: toldOf(expression, true),
-  unmet: toldOf(expression, false),
+const results = memoize(MAX_CACHED_EXPRESSIONS, expression => ({
+  met: constantResult(expression, true),
+  unmet: constantResult(expression, false),
 }));
 
 /** Variables that depend on the freight. */
-const ABOUT_FREIGHT = ['freight', 'upstream'];
+const FREIGHT_VARIABLES = ['freight', 'upstream'];
 
 /**
  * Met when the CEL expression is true. Fails closed: an error or a non-boolean
@@ -29,15 +29,15 @@ const ABOUT_FREIGHT = ['freight', 'upstream'];
  */
 const rule: GateRule<ExpressionGate> = {
   class: 'static',
-  sameForAllFreight: ({ expression }) => !isAboutFreight(expression),
-  evaluate(gate, question) {
+  sameForAllFreight: ({ expression }) => !dependsOnFreight(expression),
+  evaluate(gate, context) {
     const { expression } = gate;
-    const answer = evaluateAt(expression, question);
+    const answer = evaluateAt(expression, context);
     const until = nextStatusChange(
-      { now: question.now, status: answer.status },
-      conditionChanges(expression, question),
-      now => evaluateAt(expression, { ...question, now }).status,
-      isAboutFreight(expression) ? MAX_TRIES : MAX_SHARED_TRIES,
+      { now: context.now, status: answer.status },
+      conditionChanges(expression, context),
+      now => evaluateAt(expression, { ...context, now }).status,
+      dependsOnFreight(expression) ? MAX_TRIES : MAX_SHARED_TRIES,
     );
     return until === undefined
       ? answer
@@ -49,16 +49,16 @@ export const expressionRule: GateRule<ExpressionGate> = {
   ...rule,
   mandatory: {
     ...rule,
-    evaluate(gate, question) {
+    evaluate(gate, context) {
       const { expression } = gate;
-      const { stage, freight } = question;
+      const { stage, freight } = context;
       const hasUpstream = stage.freight.some(
         ({ origin, sources }) =>
           origin === freight.origin && sources.stages.length > 0,
       );
       // `upstream.all(…)` would be vacuously true.
       return hasUpstream || !variablesOf(expression).has('upstream')
-        ? rule.evaluate(gate, question)
+        ? rule.evaluate(gate, context)
         : {
             status: 'Unmet',
             message: `The expression ${expression} needs an upstream stage, but ${stage.name} has none.`,
@@ -68,23 +68,23 @@ export const expressionRule: GateRule<ExpressionGate> = {
   },
 };
 
-function isAboutFreight(expression: string): boolean {
+function dependsOnFreight(expression: string): boolean {
   const variables = variablesOf(expression);
-  return ABOUT_FREIGHT.some(name => variables.has(name));
+  return FREIGHT_VARIABLES.some(name => variables.has(name));
 }
 
-function evaluateAt(expression: string, question: GateQuestion): GateAnswer {
-  const result = evaluateBoolean(expression, question);
+function evaluateAt(expression: string, context: GateContext): GateResult {
+  const result = evaluateBoolean(expression, context);
   return 'error' in result
     ? {
         status: 'Unmet',
         message: `Cannot evaluate ${expression}: ${result.error}`,
         details: { expression, error: result.error },
       }
-    : answers(expression)[result.value ? 'met' : 'unmet'];
+    : results(expression)[result.value ? 'met' : 'unmet'];
 }
 
-function toldOf(expression: string, value: boolean): GateAnswer {
+function constantResult(expression: string, value: boolean): GateResult {
   return Object.freeze({
     status: value ? 'Met' : 'Unmet',
     message: `${expression} is ${value}.`,

@@ -1,5 +1,5 @@
 import { nameField } from '../../document/schema/fields';
-import { shown } from '../../document/suggest';
+import { formatValue } from '../../document/suggest';
 import { LockGate } from '../../model';
 import { GateKind } from '../GateKind';
 import { lockRule } from './rule';
@@ -17,7 +17,9 @@ export const lockKind: GateKind<LockGate, typeof schema> = {
       if (text && seen.has(text)) {
         report.add(
           path,
-          `Another gate already takes lock ${shown(text)}. Remove one of them.`,
+          `Another gate already takes lock ${formatValue(
+            text,
+          )}. Remove one of them.`,
         );
       }
       seen.add(text ?? '');

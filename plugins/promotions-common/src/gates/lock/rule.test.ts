@@ -4,7 +4,7 @@ import {
   minutesAgo,
   someFreight,
 } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { HeldLock, PipelineSnapshot } from '../../model';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../steps/phase';
 import { lockRule } from './rule';
@@ -19,24 +19,24 @@ const held = (options: Partial<HeldLock> = {}): HeldLock => ({
   ...options,
 });
 
-const ask = (snapshot: Partial<PipelineSnapshot>) =>
+const evaluate = (snapshot: Partial<PipelineSnapshot>) =>
   lockRule.evaluate(
     { kind: 'lock', name: 'db', lock: 'database' },
-    aQuestion({ snapshot }),
+    aGateContext({ snapshot }),
   );
 
 describe('a lock', () => {
   it('is met while nobody holds it', () => {
-    expect(ask({})).toEqual({
+    expect(evaluate({})).toEqual({
       status: 'Met',
       message: 'Lock database is available.',
       details: { lock: 'database' },
     });
-    expect(ask({ locks: [held({ lock: 'other' })] }).status).toBe('Met');
+    expect(evaluate({ locks: [held({ lock: 'other' })] }).status).toBe('Met');
   });
 
   it("waits while another pipeline's promotion holds it", () => {
-    expect(ask({ locks: [held()] })).toMatchObject({
+    expect(evaluate({ locks: [held()] })).toMatchObject({
       status: 'Waiting',
       message:
         'Waiting for lock database, held by a promotion of billing to prod.',
@@ -48,14 +48,16 @@ describe('a lock', () => {
 
   it('waits for another holder even if the freight has a pending promotion', () => {
     const mine = aPromotion('prod', 'f1', 'Pending', { id: 'mine' });
-    expect(ask({ promotions: [mine], locks: [held()] }).status).toBe('Waiting');
+    expect(evaluate({ promotions: [mine], locks: [held()] }).status).toBe(
+      'Waiting',
+    );
   });
 
   it("names the holder's freight in the same pipeline", () => {
     const promotion = aPromotion('staging', 'f2', 'Running', { id: 'x' });
     const pending = aPromotion('staging', 'f1', 'Pending', { id: 'y' });
     expect(
-      ask({
+      evaluate({
         freight: [someFreight('f1'), someFreight('f2')],
         promotions: [pending, promotion],
         locks: [held({ pipelineId: 'p1', stage: 'staging' })],
@@ -64,7 +66,8 @@ describe('a lock', () => {
       'Waiting for lock database, held by the promotion of alias-f2 to staging.',
     );
     expect(
-      ask({ locks: [held({ pipelineId: 'p1', stage: 'staging' })] }).message,
+      evaluate({ locks: [held({ pipelineId: 'p1', stage: 'staging' })] })
+        .message,
     ).toBe('Waiting for lock database, held by a promotion to staging.');
   });
 
@@ -72,7 +75,7 @@ describe('a lock', () => {
     'does not wait for its own %s promotion',
     phase => {
       expect(
-        ask({
+        evaluate({
           promotions: [aPromotion('prod', 'f1', phase, { id: 'x' })],
           locks: [held({ pipelineId: 'p1' })],
         }).status,
@@ -95,7 +98,7 @@ describe('a lock', () => {
     ],
   ])('waits for a promotion of %s', (_, promotion) => {
     expect(
-      ask({ promotions: [promotion], locks: [held({ pipelineId: 'p1' })] })
+      evaluate({ promotions: [promotion], locks: [held({ pipelineId: 'p1' })] })
         .status,
     ).toBe('Waiting');
   });
@@ -107,7 +110,7 @@ describe('a lock held by a set that waits for a merge', () => {
     [['f1'], 'Waiting'],
   ])('for the new set %j is %s', (together, status) => {
     expect(
-      ask({
+      evaluate({
         together,
         freight: [
           ...['f0', 'f1'].map(id => someFreight(id)),

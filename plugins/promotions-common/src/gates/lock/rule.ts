@@ -1,9 +1,9 @@
 import { freightVersion } from '../../freight';
 import { HeldLock, LockGate } from '../../model';
-import { givesWay } from '../../steps/superseding';
+import { yieldsTo } from '../../steps/superseding';
 import { entityName } from '../../support/sentences';
-import { comingWith } from '../comingWith';
-import { GateQuestion, GateRule } from '../GateRule';
+import { otherSetMembers } from '../otherSetMembers';
+import { GateContext, GateRule } from '../GateRule';
 
 /**
  * Met while no other promotion in any pipeline holds the lock. Ignores this
@@ -11,8 +11,8 @@ import { GateQuestion, GateRule } from '../GateRule';
  */
 export const lockRule: GateRule<LockGate> = {
   class: 'locks',
-  evaluate({ lock }, question) {
-    const holder = holderBeside(lock, question);
+  evaluate({ lock }, context) {
+    const holder = otherHolder(lock, context);
     if (!holder) {
       return {
         status: 'Met',
@@ -24,7 +24,7 @@ export const lockRule: GateRule<LockGate> = {
       status: 'Waiting',
       message: `Waiting for lock ${lock}, held by ${holderName(
         holder,
-        question,
+        context,
       )}.`,
       since: holder.since,
       who: [holder.entityRef],
@@ -34,24 +34,21 @@ export const lockRule: GateRule<LockGate> = {
 };
 
 /** The holder of the lock, other than the promotion under evaluation. */
-function holderBeside(
-  lock: string,
-  question: GateQuestion,
-): HeldLock | undefined {
-  const { index, stage, freight } = question;
-  const members = [freight, ...comingWith(question)];
-  const mine = [
+function otherHolder(lock: string, context: GateContext): HeldLock | undefined {
+  const { index, stage, freight } = context;
+  const members = [freight, ...otherSetMembers(context)];
+  const ignored = [
     ...index.inFlight(stage.name, freight.id),
     ...index
       .promotions(stage.name)
-      .filter(running => givesWay(index.snapshot, running, ...members)),
+      .filter(running => yieldsTo(index.snapshot, running, ...members)),
   ];
   return index
     .holders(lock)
-    .find(({ promotionId }) => !mine.some(({ id }) => id === promotionId));
+    .find(({ promotionId }) => !ignored.some(({ id }) => id === promotionId));
 }
 
-function holderName(holder: HeldLock, { index }: GateQuestion): string {
+function holderName(holder: HeldLock, { index }: GateContext): string {
   const { snapshot } = index;
   if (holder.pipelineId !== snapshot.pipelineId) {
     return `a promotion of ${entityName(holder.entityRef)} to ${holder.stage}`;
@@ -59,8 +56,8 @@ function holderName(holder: HeldLock, { index }: GateQuestion): string {
   const freight = index
     .promotions(holder.stage)
     .find(({ id }) => id === holder.promotionId)?.freight[0];
-  const known = freight && index.freight(freight);
-  return known
-    ? `the promotion of ${freightVersion(known)} to ${holder.stage}`
+  const found = freight && index.freight(freight);
+  return found
+    ? `the promotion of ${freightVersion(found)} to ${holder.stage}`
     : `a promotion to ${holder.stage}`;
 }

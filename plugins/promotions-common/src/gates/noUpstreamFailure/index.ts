@@ -17,10 +17,10 @@ export const noUpstreamFailureKind: GateKind<
   typeof schema
 > = {
   schema,
-  check(asked, { report, withoutUpstream }) {
-    if (asked.value === true && withoutUpstream) {
+  check(spec, { report, withoutUpstream }) {
+    if (spec.value === true && withoutUpstream) {
       report.add(
-        asked.path,
+        spec.path,
         'The stage has no upstream stage, so this gate has no effect. Remove it, or list the upstream stages in `freight`.',
         'key',
       );

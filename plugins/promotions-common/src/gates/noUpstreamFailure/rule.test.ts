@@ -1,5 +1,5 @@
 import { aRequest, aStage, minutesAgo } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { StageRun, StageTask } from '../../model';
 import { noUpstreamFailureRule } from './rule';
 
@@ -22,10 +22,13 @@ const run = (
   ...options,
 });
 
-const ask = (runs: StageRun[], options: Parameters<typeof aQuestion>[0] = {}) =>
+const evaluate = (
+  runs: StageRun[],
+  options: Parameters<typeof aGateContext>[0] = {},
+) =>
   noUpstreamFailureRule.evaluate(
     { kind: 'noUpstreamFailure', name: 'clean' },
-    aQuestion({ snapshot: { runs }, ...options }),
+    aGateContext({ snapshot: { runs }, ...options }),
   );
 
 describe('a noUpstreamFailure gate', () => {
@@ -45,7 +48,7 @@ describe('a noUpstreamFailure gate', () => {
     ['other freight has failed', [run('qa', 'Failed', { freight: 'f2' })]],
     ['it has failed in a stage that is not upstream', [run('dev', 'Failed')]],
   ])('is met if %s', (_, runs) => {
-    expect(ask(runs)).toEqual({
+    expect(evaluate(runs)).toEqual({
       status: 'Met',
       message: 'No upstream failures.',
     });
@@ -64,7 +67,7 @@ describe('a noUpstreamFailure gate', () => {
       run('qa', 'Superseded', { verification: 'Deprecated', round: 2 }),
     ],
   ])('is unmet if %s failed in any upstream', (_, failed) => {
-    expect(ask([run('staging', 'Succeeded'), failed])).toMatchObject({
+    expect(evaluate([run('staging', 'Succeeded'), failed])).toMatchObject({
       status: 'Unmet',
       message: 'Failed in qa. Promote or verify it there again.',
       since: minutesAgo(8),
@@ -94,7 +97,7 @@ describe('a noUpstreamFailure gate', () => {
       ...overrides,
     });
     const statusWith = (overrides: Partial<StageTask>) =>
-      ask([], {
+      evaluate([], {
         snapshot: {
           runs: [run('qa', 'Progressing', { round: 2 })],
           tasks: [task(overrides)],
@@ -107,24 +110,26 @@ describe('a noUpstreamFailure gate', () => {
 
   it('waits during a rerun', () => {
     const again = run('qa', 'Progressing', { round: 2, message: 'Waiting.' });
-    expect(ask([run('staging', 'Succeeded'), again])).toEqual({
+    expect(evaluate([run('staging', 'Succeeded'), again])).toEqual({
       status: 'Waiting',
       message: 'Waiting for tasks to rerun in qa.',
       who: ['qa'],
       details: { again: [{ stage: 'qa', run: 'run-qa', message: 'Waiting.' }] },
     });
-    expect(ask([run('staging', 'Failed'), again]).status).toBe('Unmet');
+    expect(evaluate([run('staging', 'Failed'), again]).status).toBe('Unmet');
   });
 
   it('names all failed stages', () => {
     expect(
-      ask([run('staging', 'Failed'), run('qa', 'Failed')]).message,
+      evaluate([run('staging', 'Failed'), run('qa', 'Failed')]).message,
     ).toContain('Failed in qa and staging.');
   });
 
   it('reports the earliest failure', () => {
     const later = run('qa', 'Failed', { finishedAt: minutesAgo(2) });
-    expect(ask([later, run('staging', 'Failed')]).since).toBe(minutesAgo(8));
+    expect(evaluate([later, run('staging', 'Failed')]).since).toBe(
+      minutesAgo(8),
+    );
   });
 
   it("checks only the upstreams of the freight's origin", () => {
@@ -134,23 +139,23 @@ describe('a noUpstreamFailure gate', () => {
         aRequest({ stages: ['qa'] }),
       ],
     });
-    expect(ask([run('dev', 'Failed')], { stage }).status).toBe('Met');
-    expect(ask([run('qa', 'Failed')], { stage }).status).toBe('Unmet');
+    expect(evaluate([run('dev', 'Failed')], { stage }).status).toBe('Met');
+    expect(evaluate([run('qa', 'Failed')], { stage }).status).toBe('Unmet');
   });
 
   it('uses the latest run, in any order', () => {
     const failed = run('qa', 'Failed', { id: 'b', startedAt: minutesAgo(20) });
     const healed = run('qa', 'Succeeded', { id: 'a' });
-    expect(ask([failed, healed]).status).toBe('Met');
-    expect(ask([healed, failed]).status).toBe('Met');
-    expect(ask([healed, { ...failed, startedAt: minutesAgo(1) }]).status).toBe(
-      'Unmet',
-    );
+    expect(evaluate([failed, healed]).status).toBe('Met');
+    expect(evaluate([healed, failed]).status).toBe('Met');
+    expect(
+      evaluate([healed, { ...failed, startedAt: minutesAgo(1) }]).status,
+    ).toBe('Unmet');
   });
 
   it('is met for a direct request', () => {
     expect(
-      ask([run('qa', 'Failed')], {
+      evaluate([run('qa', 'Failed')], {
         stage: aStage('prod', { freight: [aRequest()] }),
       }).status,
     ).toBe('Met');

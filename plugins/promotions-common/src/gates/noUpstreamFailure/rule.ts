@@ -8,11 +8,11 @@ import {
   StageRun,
 } from '../../model';
 import { own } from '../../support/own';
-import { listed } from '../../support/sentences';
+import { formatList } from '../../support/sentences';
 import { compareText } from '../../time/instant';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
+import { GateResult, GateContext, GateRule } from '../GateRule';
 
-const MET: GateAnswer = Object.freeze({
+const MET: GateResult = Object.freeze({
   status: 'Met',
   message: 'No upstream failures.',
 });
@@ -25,17 +25,17 @@ const MET: GateAnswer = Object.freeze({
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
-  evaluate: (_gate, question) =>
+  evaluate: (_gate, context) =>
     evaluateIn(
-      question,
-      upstreamNames(question.stage, question.freight.origin),
-      () => allUpstreams(question),
+      context,
+      upstreamNames(context.stage, context.freight.origin),
+      () => allUpstreams(context),
     ),
   mandatory: {
     class: 'state',
-    evaluate(_gate, question) {
-      const stages = otherStages(question);
-      return evaluateIn(question, stages, () => stages);
+    evaluate(_gate, context) {
+      const stages = otherStages(context);
+      return evaluateIn(context, stages, () => stages);
     },
   },
 };
@@ -45,10 +45,10 @@ export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
  * @param earlier - the stages in which a rollback counts
  */
 function evaluateIn(
-  { index, freight }: GateQuestion,
+  { index, freight }: GateContext,
   upstreams: string[],
   earlier: () => string[],
-): GateAnswer {
+): GateResult {
   const failed: StageRun[] = [];
   const again: StageRun[] = [];
   for (const upstream of upstreams) {
@@ -56,20 +56,20 @@ function evaluateIn(
     if (!run) {
       continue;
     }
-    const isUnderWay = run.state === 'Progressing';
+    const isRunning = run.state === 'Progressing';
     if (
       hasRunFailed(run, freight.status) ||
-      (isUnderWay && hasFailure(tasksOfRun(index.snapshot, run)))
+      (isRunning && hasFailure(tasksOfRun(index.snapshot, run)))
     ) {
       failed.push(run);
-    } else if (isUnderWay && run.round > 1) {
+    } else if (isRunning && run.round > 1) {
       again.push(run);
     }
   }
   if (failed.length > 0) {
     return {
       status: 'Unmet',
-      message: `Failed in ${listed(
+      message: `Failed in ${formatList(
         namesOf(failed),
       )}. Promote or verify it there again.`,
       since: failed
@@ -86,7 +86,7 @@ function evaluateIn(
     const who = rollbacks.map(rollback => rollback.stage);
     return {
       status: 'Unmet',
-      message: `Rolled back in ${listed(who)}. Promote it there again.`,
+      message: `Rolled back in ${formatList(who)}. Promote it there again.`,
       since: rollbacks.map(({ at }) => at).sort(compareText)[0],
       who,
       details: { rolledBack: rollbacks },
@@ -95,7 +95,7 @@ function evaluateIn(
   return again.length > 0
     ? {
         status: 'Waiting',
-        message: `Waiting for tasks to rerun in ${listed(namesOf(again))}.`,
+        message: `Waiting for tasks to rerun in ${formatList(namesOf(again))}.`,
         who: namesOf(again),
         details: { again: again.map(detailsOf) },
       }
@@ -108,7 +108,7 @@ function upstreamNames(stage: Stage | undefined, origin: string): string[] {
     .flatMap(request => upstreamsOf(request).stages);
 }
 
-function allUpstreams({ index, stage, freight }: GateQuestion): string[] {
+function allUpstreams({ index, stage, freight }: GateContext): string[] {
   const earlier = new Set(upstreamNames(stage, freight.origin));
   // A set also visits the entries that are added during the loop.
   for (const name of earlier) {
@@ -124,8 +124,8 @@ function allUpstreams({ index, stage, freight }: GateQuestion): string[] {
  * removed. Two failed stages with this gate would block each other forever, so
  * they may retry.
  */
-function otherStages(question: GateQuestion): string[] {
-  const { index, stage, freight } = question;
+function otherStages(context: GateContext): string[] {
+  const { index, stage, freight } = context;
   const { mandatoryGates } = index.snapshot;
   const tried = new Set([
     ...index.stagesWithRuns(),
@@ -136,7 +136,7 @@ function otherStages(question: GateQuestion): string[] {
     (ownRun !== undefined && hasRunFailed(ownRun, freight.status)) ||
     index.rollbacks(freight).some(rollback => rollback.stage === stage.name);
   const isPeer = (name: string) =>
-    !allUpstreams(question).includes(name) &&
+    !allUpstreams(context).includes(name) &&
     own(mandatoryGates, name)?.some(
       ({ gate }) => gate.kind === 'noUpstreamFailure',
     );

@@ -1,7 +1,7 @@
 import { didYouMean } from '../../document/suggest';
 import { FreightStatus, VerifiedInGate } from '../../model';
 import { own } from '../../support/own';
-import { roughly } from '../../support/sentences';
+import { formatRoundedDuration } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import { GateRule } from '../GateRule';
 
@@ -44,14 +44,16 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
     return enoughAt === Infinity
       ? {
           status: 'Unmet',
-          message: `Replaced in ${environment} before the ${roughly(
+          message: `Replaced in ${environment} before the ${formatRoundedDuration(
             soak,
           )} soak time ended. Promote it there again.`,
           details,
         }
       : {
           status: 'Waiting',
-          message: `Soaking in ${environment} for ${roughly(soak)}.`,
+          message: `Soaking in ${environment} for ${formatRoundedDuration(
+            soak,
+          )}.`,
           until: toInstant(enoughAt),
           details,
         };

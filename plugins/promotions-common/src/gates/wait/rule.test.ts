@@ -1,20 +1,20 @@
 import { HOUR, MINUTE, minutesAgo, NOW } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { waitRule } from './rule';
 
 const now = NOW.getTime();
-const ask = (
+const evaluate = (
   availableFrom: number,
   options: { duration?: number; now?: number } = {},
 ) =>
   waitRule.evaluate(
     { kind: 'wait', name: 'rest', duration: options.duration ?? HOUR },
-    aQuestion({ availableFrom, now: options.now ?? now }),
+    aGateContext({ availableFrom, now: options.now ?? now }),
   );
 
 describe('a wait', () => {
   it('counts from when the freight became available', () => {
-    expect(ask(now - 20 * MINUTE)).toEqual({
+    expect(evaluate(now - 20 * MINUTE)).toEqual({
       status: 'Waiting',
       message: 'Waiting until the version has been available for 1h.',
       since: minutesAgo(20),
@@ -25,8 +25,8 @@ describe('a wait', () => {
   it('is met exactly when the time has passed', () => {
     const until = now + 40 * MINUTE;
     const from = now - 20 * MINUTE;
-    expect(ask(from, { now: until - 1 }).status).toBe('Waiting');
-    expect(ask(from, { now: until })).toEqual({
+    expect(evaluate(from, { now: until - 1 }).status).toBe('Waiting');
+    expect(evaluate(from, { now: until })).toEqual({
       status: 'Met',
       message: 'The 1h wait has ended.',
       since: minutesAgo(-40),
@@ -34,11 +34,11 @@ describe('a wait', () => {
   });
 
   it('is met immediately with a duration of 0', () => {
-    expect(ask(now, { duration: 0 }).status).toBe('Met');
+    expect(evaluate(now, { duration: 0 }).status).toBe('Met');
   });
 
   it('reports its end if the time of availability is known', () => {
-    expect(ask(now + 10 * MINUTE)).toMatchObject({
+    expect(evaluate(now + 10 * MINUTE)).toMatchObject({
       status: 'Waiting',
       message: 'The 1h wait starts when the version becomes available.',
       until: minutesAgo(-70),
@@ -46,7 +46,7 @@ describe('a wait', () => {
   });
 
   it('is not evaluated if the time of availability is unknown', () => {
-    expect(ask(Infinity)).toEqual({
+    expect(evaluate(Infinity)).toEqual({
       status: 'NotEvaluated',
       message: 'The 1h wait starts when the version becomes available.',
     });

@@ -1,7 +1,7 @@
 import { WaitGate } from '../../model';
-import { roughly } from '../../support/sentences';
+import { formatRoundedDuration } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
-import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
+import { GateResult, GateContext, GateRule } from '../GateRule';
 
 /** Met once the freight has been available to the stage for the duration. */
 export const waitRule: GateRule<WaitGate> = {
@@ -9,13 +9,13 @@ export const waitRule: GateRule<WaitGate> = {
   evaluate,
   mandatory: {
     class: 'static',
-    evaluate: (gate, question) =>
-      evaluate(gate, { ...question, availableFrom: notBefore(question) }),
+    evaluate: (gate, context) =>
+      evaluate(gate, { ...context, availableFrom: notBefore(context) }),
   },
 };
 
 /** Taking the freight from an earlier stage must not shorten the wait. */
-function notBefore({ stage, freight, availableFrom }: GateQuestion): number {
+function notBefore({ stage, freight, availableFrom }: GateContext): number {
   const elsewhere = Object.values(freight.status.verifiedIn)
     .filter(
       ({ environment = stage.environment }) =>
@@ -27,20 +27,20 @@ function notBefore({ stage, freight, availableFrom }: GateQuestion): number {
 
 function evaluate(
   { duration }: WaitGate,
-  { availableFrom, now }: GateQuestion,
-): GateAnswer {
-  const asked = roughly(duration);
+  { availableFrom, now }: GateContext,
+): GateResult {
+  const wait = formatRoundedDuration(duration);
   if (availableFrom === Infinity) {
     return {
       status: 'NotEvaluated',
-      message: `The ${asked} wait starts when the version becomes available.`,
+      message: `The ${wait} wait starts when the version becomes available.`,
     };
   }
   const until = toInstant(availableFrom + duration);
   if (availableFrom + duration <= now) {
     return {
       status: 'Met',
-      message: `The ${asked} wait has ended.`,
+      message: `The ${wait} wait has ended.`,
       since: until,
     };
   }
@@ -48,8 +48,8 @@ function evaluate(
     status: 'Waiting',
     message:
       availableFrom > now
-        ? `The ${asked} wait starts when the version becomes available.`
-        : `Waiting until the version has been available for ${asked}.`,
+        ? `The ${wait} wait starts when the version becomes available.`
+        : `Waiting until the version has been available for ${wait}.`,
     since: toInstant(Math.min(availableFrom, now)),
     until,
   };

@@ -8,17 +8,20 @@ import {
 import { parseSync } from '../../document/issues';
 import { Report } from '../../document/Report';
 import { messageOf } from '../../document/schema/checkedField';
-import { shown } from '../../document/suggest';
+import { formatValue } from '../../document/suggest';
 import { chargeDeferred, oncePerBudget } from '../../support/budget';
 import { neverAllows, neverOpens } from '../../windows';
 import { compileWindow } from '../../windows/compile';
 import { worstSearchCost } from '../../windows/searchCost';
-import { GateSurroundings } from '../GateKind';
+import { GateValidationContext } from '../GateKind';
 import { DEFAULT_TIME_ZONE, normalizeWindows } from './normalize';
 import { windowGateSchema } from './schema';
 
 /** Validates that the gate has windows, and that they can allow a promotion. */
-export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
+export function checkWindowGate(
+  gate: Cursor,
+  { report }: GateValidationContext,
+) {
   if (!gate.isMap) {
     return;
   }
@@ -111,7 +114,7 @@ function checkRecurring(window: Cursor, report: Report) {
   if (schedule.text !== undefined && isNever(schedule.text)) {
     report.add(
       schedule.path,
-      `Schedule ${shown(
+      `Schedule ${formatValue(
         schedule.text,
       )} never matches a date. Change its day or month.`,
     );

@@ -1,5 +1,5 @@
 import { HOUR } from '../../__testUtils__/builders';
-import { aQuestion } from '../../decision/__testUtils__/question';
+import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { WindowGate } from '../../model';
 import { windowRule } from './rule';
 
@@ -9,15 +9,15 @@ const office = {
   timeZone: 'Europe/Berlin',
 };
 
-const ask = (gate: Partial<WindowGate>, now: string) =>
+const evaluate = (gate: Partial<WindowGate>, now: string) =>
   windowRule.evaluate(
     { kind: 'window', name: 'office', allow: [], deny: [], ...gate },
-    aQuestion({ now: Date.parse(now) }),
+    aGateContext({ now: Date.parse(now) }),
   );
 
 describe('a window gate', () => {
   it('is met while a window is open, and reports until when', () => {
-    expect(ask({ allow: [office] }, '2026-01-12T08:00:00Z')).toEqual({
+    expect(evaluate({ allow: [office] }, '2026-01-12T08:00:00Z')).toEqual({
       status: 'Met',
       message:
         'The window is open until Mon 12 Jan 2026 17:00 Europe/Berlin (16:00 UTC).',
@@ -30,17 +30,19 @@ describe('a window gate', () => {
   });
 
   it('waits while closed, and reports the next opening', () => {
-    expect(ask({ allow: [office] }, '2026-01-10T12:00:00Z')).toMatchObject({
-      status: 'Waiting',
-      message:
-        'The window is closed. It opens Mon 12 Jan 2026 09:00 Europe/Berlin (08:00 UTC).',
-      until: '2026-01-12T08:00:00.000Z',
-    });
+    expect(evaluate({ allow: [office] }, '2026-01-10T12:00:00Z')).toMatchObject(
+      {
+        status: 'Waiting',
+        message:
+          'The window is closed. It opens Mon 12 Jan 2026 09:00 Europe/Berlin (08:00 UTC).',
+        until: '2026-01-12T08:00:00.000Z',
+      },
+    );
   });
 
   it('waits during a deny window, even if an allow window is open', () => {
     const deny = [{ to: '2026-01-13T12:00:00Z' }];
-    const answer = ask({ allow: [office], deny }, '2026-01-12T12:00:00Z');
+    const answer = evaluate({ allow: [office], deny }, '2026-01-12T12:00:00Z');
     expect(answer).toMatchObject({
       status: 'Waiting',
       until: '2026-01-13T12:00:00.000Z',
@@ -51,7 +53,7 @@ describe('a window gate', () => {
   });
 
   it('stays met if it never closes again', () => {
-    const answer = ask(
+    const answer = evaluate(
       { deny: [{ to: '2026-01-13T12:00:00Z' }] },
       '2026-01-13T12:00:00Z',
     );
@@ -63,7 +65,7 @@ describe('a window gate', () => {
   });
 
   it('is unmet if it never opens again', () => {
-    const answer = ask(
+    const answer = evaluate(
       { allow: [{ to: '2026-01-10T12:00:00Z' }] },
       '2026-01-10T12:00:00Z',
     );
@@ -77,7 +79,7 @@ describe('a window gate', () => {
 
   it('blocks if its windows are invalid', () => {
     expect(
-      ask(
+      evaluate(
         { allow: [{ ...office, timeZone: 'Europe/Nowhere' }] },
         '2026-01-12T12:00:00Z',
       ),

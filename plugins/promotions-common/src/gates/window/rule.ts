@@ -3,7 +3,7 @@ import { toInstant } from '../../time/instant';
 import { describeWindow, evaluateWindows, WindowsState } from '../../windows';
 import { timeZoneWarnings } from '../../windows/ambiguousZones';
 import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
-import { GateAnswer, GateRule } from '../GateRule';
+import { GateResult, GateRule } from '../GateRule';
 
 /**
  * Met while no deny window is open and, if there are allow windows, one of them
@@ -14,7 +14,7 @@ export const windowRule: GateRule<WindowGate> = {
   sameForAllFreight: () => true,
   evaluate(gate, { now }) {
     try {
-      return answer(gate, now);
+      return evaluateGate(gate, now);
     } catch (error) {
       const text = error instanceof Error ? error.message : String(error);
       return {
@@ -32,10 +32,10 @@ export const windowRule: GateRule<WindowGate> = {
  * invalid.
  */
 export function windowStatus(
-  asked: Parameters<typeof evaluateWindows>[0],
-): Pick<GateAnswer, 'status' | 'until'> {
+  options: Parameters<typeof evaluateWindows>[0],
+): Pick<GateResult, 'status' | 'until'> {
   try {
-    return statusOf(evaluateWindows(asked));
+    return statusOf(evaluateWindows(options));
   } catch {
     return { status: 'Unmet' };
   }
@@ -45,15 +45,15 @@ export function windowStatus(
 export function statusOf({
   open,
   nextChangeAt,
-}: WindowsState): Pick<GateAnswer, 'status' | 'until'> {
-  const shut = nextChangeAt === null ? 'Unmet' : 'Waiting';
+}: WindowsState): Pick<GateResult, 'status' | 'until'> {
+  const closed = nextChangeAt === null ? 'Unmet' : 'Waiting';
   return {
-    status: open ? 'Met' : shut,
+    status: open ? 'Met' : closed,
     ...(nextChangeAt === null ? {} : { until: toInstant(nextChangeAt) }),
   };
 }
 
-function answer({ allow, deny }: WindowGate, now: number): GateAnswer {
+function evaluateGate({ allow, deny }: WindowGate, now: number): GateResult {
   const state = evaluateWindows({ allow, deny, now });
   const timeZone = timeZoneOf([...allow, ...deny]);
   const describe = (windows: WindowGate['allow']) =>

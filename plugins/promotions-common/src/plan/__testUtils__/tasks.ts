@@ -154,7 +154,7 @@ export const failed = () =>
   );
 
 /** A run that succeeded. */
-export const through = () => {
+export const succeeded = () => {
   let { snapshot } = pass(both());
   for (const name of ['smoke', 'load', 'notify', 'tag']) {
     snapshot = after(snapshot, name, 'Succeeded');

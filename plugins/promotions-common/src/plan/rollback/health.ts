@@ -1,6 +1,6 @@
 import { driftOf, reportAbout, runningOn } from '../../deployments/reports';
 import { setNameIn } from '../../freight/name';
-import { currentSets } from '../../freight/together';
+import { currentSets } from '../../freight/sets';
 import { hasPassed } from '../../lifecycle';
 import { healthTypes } from '../../lifecycle/health';
 import {

@@ -1,7 +1,7 @@
 import { reportAbout } from '../../deployments/reports';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { setNameIn } from '../../freight/name';
-import { currentSets } from '../../freight/together';
+import { currentSets } from '../../freight/sets';
 import { failedPhase } from '../../lifecycle';
 import {
   CurrentFreight,

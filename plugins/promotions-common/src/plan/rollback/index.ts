@@ -1,3 +1,3 @@
 export { incidentsOf } from './incidents';
-export { graceInstants, holdAfterRollback, planRollback } from './rollback';
+export { gracePeriodEnds, holdAfterRollback, planRollback } from './rollback';
 export * from './suggestRollback';

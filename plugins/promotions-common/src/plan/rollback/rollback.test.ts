@@ -70,7 +70,7 @@ const failed = aRun({
   message: 'Deployment failed in prod.',
 });
 
-const unwell = aCondition('prod', 'Healthy', 'False', {
+const unhealthy = aCondition('prod', 'Healthy', 'False', {
   message: 'GET /healthz answered 503.',
 });
 
@@ -80,7 +80,7 @@ const evidence = {
   message:
     'alias-f3 is unhealthy in prod: Healthy is False. GET /healthz answered 503.',
   runId: 'r3',
-  condition: unwell,
+  condition: unhealthy,
 };
 
 /**
@@ -93,7 +93,7 @@ function prod(overrides: Partial<PipelineSnapshot> = {}): PipelineSnapshot {
     freight: [freight('f1', 600), freight('f2', 300), freight('f3', 20)],
     current: [runs('prod', 'f3', minutesAgo(30))],
     runs: [aRun()],
-    conditions: [unwell],
+    conditions: [unhealthy],
     autoRollback: { prod: { enabled: true, policy: 'safe' } },
     ...overrides,
   });
@@ -382,7 +382,10 @@ describe('automatic rollback', () => {
       'a policy disables it',
       { autoRollback: { prod: { enabled: false, policy: 'safe' } } },
     ],
-    ['health is Unknown', { conditions: [{ ...unwell, status: 'Unknown' }] }],
+    [
+      'health is Unknown',
+      { conditions: [{ ...unhealthy, status: 'Unknown' }] },
+    ],
     [
       'it was never healthy',
       {
@@ -398,15 +401,15 @@ describe('automatic rollback', () => {
     ],
     [
       'the False condition is not a health condition',
-      { conditions: [{ ...unwell, type: 'Fast' }] },
+      { conditions: [{ ...unhealthy, type: 'Fast' }] },
     ],
     [
       'a removed target is unhealthy',
-      { conditions: [{ ...unwell, target: 'gone' }] },
+      { conditions: [{ ...unhealthy, target: 'gone' }] },
     ],
     [
       'other freight was unhealthy',
-      { conditions: [{ ...unwell, freight: 'f2' }] },
+      { conditions: [{ ...unhealthy, freight: 'f2' }] },
     ],
     [
       'a promotion is running',

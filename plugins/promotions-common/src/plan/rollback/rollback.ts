@@ -1,7 +1,7 @@
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { originName } from '../../freight';
 import { namesOfChange } from '../../freight/name';
-import { toldMembers } from '../../freight/together';
+import { timelineMembers } from '../../freight/sets';
 import {
   AutoRollback,
   CurrentFreight,
@@ -20,7 +20,7 @@ import { newPromotion } from '../promotions';
 import { touches } from './history';
 import { Incident, incidentsOf } from './incidents';
 import { newRollbackStatus, rollbackStatus } from './status';
-import { WayBack, wayBack } from './wayBack';
+import { RollbackTarget, chooseRollbackTarget } from './rollbackTarget';
 
 /** Enabling a policy or lifting a hold must not undo a release of weeks ago. */
 const MAX_EVIDENCE_AGE_MS = 24 * 60 * 60_000;
@@ -54,7 +54,7 @@ export function planRollback(context: PassContext): PassChanges {
 }
 
 /** Returns the instants at which grace periods end. @internal */
-export function graceInstants(context: PassContext): string[] {
+export function gracePeriodEnds(context: PassContext): string[] {
   return context.snapshot.pipeline.stages
     .flatMap(stage => casesOf(context, stage))
     .map(dueAt)
@@ -131,7 +131,12 @@ function planCase(each: Case, changes: PassChanges) {
     context.now.getTime() - dueAt(each) > MAX_EVIDENCE_AGE_MS;
   const back = isOld
     ? { why: 'The failure is more than a day old.' }
-    : wayBack(context, stage, incident, policyActor(policy.policy));
+    : chooseRollbackTarget(
+        context,
+        stage,
+        incident,
+        policyActor(policy.policy),
+      );
   if ('why' in back) {
     if (isDue) {
       refuse(each, back.why, changes);
@@ -161,7 +166,7 @@ function isConfirmed(each: Case): boolean {
 
 function rollBack(
   each: Case,
-  { members, decision }: WayBack,
+  { members, decision }: RollbackTarget,
   changes: PassChanges,
 ) {
   const { context, stage, policy, incident } = each;
@@ -214,7 +219,7 @@ function refuse(each: Case, why: string, changes: PassChanges) {
       stage: stage.name,
       freight: from[0],
       message,
-      data: { policy: policy.policy, evidence, ...toldMembers(entries) },
+      data: { policy: policy.policy, evidence, ...timelineMembers(entries) },
     });
   }
 }
@@ -231,8 +236,8 @@ function setStatus(
     const freight = incident.from.find(
       id => snapshotIndex(snapshot).freight(id)?.origin === entry.origin,
     );
-    const known = rollbackStatus(snapshot, stage, entry);
-    return known?.reason === reason && known.freight === freight
+    const previous = rollbackStatus(snapshot, stage, entry);
+    return previous?.reason === reason && previous.freight === freight
       ? []
       : newRollbackStatus({ stage, entry, freight, reason, message, now });
   });
@@ -248,18 +253,18 @@ function closeStatus(
   changes: PassChanges,
 ) {
   const { snapshot, now } = context;
-  const known = rollbackStatus(snapshot, stage, entry);
-  if (!known || known.reason === 'Over') {
+  const previous = rollbackStatus(snapshot, stage, entry);
+  if (!previous || previous.reason === 'Over') {
     return;
   }
   const isHeld = snapshot.holds.some(
     hold => hold.stage === stage.name && hold.origin === entry.origin,
   );
   if (
-    known.reason !== 'Promoted' ||
+    previous.reason !== 'Promoted' ||
     !(isHeld || isRollingBack(context, entry))
   ) {
-    const { freight } = known;
+    const { freight } = previous;
     changes.conditions.push(
       newRollbackStatus({
         stage,

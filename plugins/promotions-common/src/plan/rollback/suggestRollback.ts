@@ -1,7 +1,7 @@
 import { decideTogether } from '../../decision';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { compareFreight } from '../../freight';
-import { currentSets } from '../../freight/together';
+import { currentSets } from '../../freight/sets';
 import {
   CurrentFreight,
   Decision,

@@ -17,7 +17,7 @@ import { FakeAdministration } from './FakeAdministration';
 export class FakeClearances extends FakeAdministration {
   async approve(id: string, request: ApproveRequest): Promise<Decision> {
     const { stage, gate, decision, comment } = request;
-    const said: Approval = {
+    const approval: Approval = {
       stage,
       gate,
       decision,
@@ -26,14 +26,14 @@ export class FakeClearances extends FakeAdministration {
       by: this.me,
       at: new Date().toISOString(),
     };
-    return this.decideAnew(id, request, said);
+    return this.reevaluate(id, request, approval);
   }
 
   async withdrawApproval(
     id: string,
     request: { stage: string; freight: string; gate: string },
   ): Promise<Decision> {
-    return this.decideAnew(id, request, undefined);
+    return this.reevaluate(id, request, undefined);
   }
 
   async overrideGates(
@@ -142,27 +142,27 @@ export class FakeClearances extends FakeAdministration {
     }));
   }
 
-  private decideAnew(
+  private reevaluate(
     id: string,
-    about: { stage: string; freight: string; gate: string },
-    said: Approval | undefined,
+    target: { stage: string; freight: string; gate: string },
+    approval: Approval | undefined,
   ): Decision {
-    return this.changeRequirements(id, about, requirement =>
-      requirement.id === about.gate && requirement.approval
-        ? withVoice(requirement, this.me, said)
+    return this.changeRequirements(id, target, requirement =>
+      requirement.id === target.gate && requirement.approval
+        ? withApproval(requirement, this.me, approval)
         : requirement,
     );
   }
 
   private changeRequirements(
     id: string,
-    about: { stage: string; freight: string },
+    target: { stage: string; freight: string },
     change: (requirement: Requirement) => Requirement,
   ): Decision {
-    const freight = this.freight(id, about.freight);
-    const { requirements } = this.decision(id, about.stage, freight);
+    const freight = this.freight(id, target.freight);
+    const { requirements } = this.decision(id, target.stage, freight);
     const decision = makeDecision(
-      about.stage,
+      target.stage,
       freight.alias,
       requirements.map(change),
     );
@@ -171,16 +171,16 @@ export class FakeClearances extends FakeAdministration {
   }
 }
 
-function withVoice(
+function withApproval(
   requirement: Requirement,
   by: string,
-  said: Approval | undefined,
+  approval: Approval | undefined,
 ): Requirement {
   const before = requirement.approval!;
   const others = ({ by: other }: Approval) => other !== by;
   const add = (list: Approval[], decision: Approval['decision']) => [
     ...list.filter(others),
-    ...(said?.decision === decision ? [said] : []),
+    ...(approval?.decision === decision ? [approval] : []),
   ];
   const approvals = add(before.approvals, 'approve');
   const rejections = add(before.rejections, 'reject');

@@ -60,14 +60,14 @@ export const manyRows = (length: number) =>
 
 /** Paginates rows that are sorted by name. Supports only the name filter. */
 export class FakeMatrix {
-  readonly asked: MatrixQuery[] = [];
+  readonly queries: MatrixQuery[] = [];
   error?: Error;
   catchingUp?: boolean;
 
   constructor(public rows: MatrixRow[] = []) {}
 
   async getMatrix(query: MatrixQuery = {}): Promise<MatrixPage> {
-    this.asked.push(query);
+    this.queries.push(query);
     if (this.error) {
       throw this.error;
     }

@@ -32,15 +32,17 @@ export function ApprovalForm(props: ApprovalFormProps) {
   const { busy, error, run } = useAction();
   const [comment, setComment] = useState('');
   const [missing, setMissing] = useState(false);
-  const [doing, setDoing] = useState<Approval['decision'] | 'withdraw'>();
+  const [pendingAction, setPendingAction] = useState<
+    Approval['decision'] | 'withdraw'
+  >();
   // The page refreshes automatically, so a newer plan can arrive unnoticed.
   const [viewedPlan, setViewedPlan] = useState(props.plan);
 
   const attempt = async (
-    what: Approval['decision'] | 'withdraw',
+    kind: Approval['decision'] | 'withdraw',
     action: () => Promise<unknown>,
   ) => {
-    setDoing(what);
+    setPendingAction(kind);
     if (await run(action)) {
       setComment('');
     } else {
@@ -49,13 +51,13 @@ export function ApprovalForm(props: ApprovalFormProps) {
     setViewedPlan(undefined);
   };
   const decide = (decision: Approval['decision']) => {
-    const said = comment.trim() || undefined;
-    if (decision === 'reject' && !said) {
+    const trimmedComment = comment.trim() || undefined;
+    if (decision === 'reject' && !trimmedComment) {
       setMissing(true);
       return;
     }
     attempt(decision, () =>
-      props.onDecide(decision, said, viewedPlan ?? props.plan),
+      props.onDecide(decision, trimmedComment, viewedPlan ?? props.plan),
     );
   };
   if (!props.approve && !props.reject && !(mine && onWithdraw)) {
@@ -91,8 +93,8 @@ export function ApprovalForm(props: ApprovalFormProps) {
           <Button
             size="small"
             aria-label={t('approvals.approveOf', names)}
-            isPending={busy && doing === 'approve'}
-            isDisabled={busy && doing !== 'approve'}
+            isPending={busy && pendingAction === 'approve'}
+            isDisabled={busy && pendingAction !== 'approve'}
             onPress={() => decide('approve')}
           >
             {t('approvals.approveAction')}
@@ -103,8 +105,8 @@ export function ApprovalForm(props: ApprovalFormProps) {
             size="small"
             variant="secondary"
             aria-label={t('approvals.rejectOf', names)}
-            isPending={busy && doing === 'reject'}
-            isDisabled={busy && doing !== 'reject'}
+            isPending={busy && pendingAction === 'reject'}
+            isDisabled={busy && pendingAction !== 'reject'}
             onPress={() => decide('reject')}
           >
             {t('approvals.rejectAction')}
@@ -118,8 +120,8 @@ export function ApprovalForm(props: ApprovalFormProps) {
               ...names,
               action: withdraw,
             })}
-            isPending={busy && doing === 'withdraw'}
-            isDisabled={busy && doing !== 'withdraw'}
+            isPending={busy && pendingAction === 'withdraw'}
+            isDisabled={busy && pendingAction !== 'withdraw'}
             onPress={() => attempt('withdraw', onWithdraw)}
           >
             {withdraw}

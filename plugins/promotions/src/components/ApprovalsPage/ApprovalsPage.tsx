@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { Alert, Button } from '@backstage/ui';
 import { useInbox } from '../../hooks/useInbox';
-import { useMe } from '../../hooks/useMe';
+import { useCurrentUser } from '../../hooks/useCurrentUser';
 import { useTexts } from '../../hooks/useTexts';
 import { Empty, Loading, Problem, Section } from '../common';
 import { Decided, DecidedLine } from './DecidedLine';
@@ -10,15 +10,15 @@ import { InboxCard } from './InboxCard';
 import { NotWaiting } from './NotWaiting';
 import styles from '../common/rules.module.css';
 
-const PAGE = 20;
+const PAGE_SIZE = 20;
 /** Maximum page size of the API. */
-const MOST = 100;
+const MAX_PAGE_SIZE = 100;
 
 /** Lists the approvals that are waiting for the signed-in user. */
 export function ApprovalsPage() {
   const t = useTexts();
-  const me = useMe();
-  const [limit, setLimit] = useState(PAGE);
+  const me = useCurrentUser();
+  const [limit, setLimit] = useState(PAGE_SIZE);
   const [decided, setDecided] = useState<Decided>();
   const [params, setParams] = useSearchParams();
   const { pipeline, stage, freight } = Object.fromEntries(params);
@@ -70,10 +70,12 @@ export function ApprovalsPage() {
           {t('inbox.all')}
         </Button>
       )}
-      {data?.more && limit < MOST && (
+      {data?.more && limit < MAX_PAGE_SIZE && (
         <Button
           variant="secondary"
-          onPress={() => setLimit(known => Math.min(MOST, known + PAGE))}
+          onPress={() =>
+            setLimit(previous => Math.min(MAX_PAGE_SIZE, previous + PAGE_SIZE))
+          }
         >
           {t('inbox.more')}
         </Button>

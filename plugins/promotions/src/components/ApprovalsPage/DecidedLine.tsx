@@ -30,11 +30,11 @@ export function DecidedLine(props: {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
-  const [takenBack, setTakenBack] = useState(false);
+  const [withdrawn, setWithdrawn] = useState(false);
   const { item, gate, choice, decision } = props.decided;
   const names = { freight: nameOf(item), stage: item.stage };
   const missing = missingApprovals(decision);
-  const takeBack = async () => {
+  const withdraw = async () => {
     const done = await run(() =>
       api.withdrawApproval(item.pipeline.id, {
         stage: item.stage,
@@ -42,31 +42,31 @@ export function DecidedLine(props: {
         gate,
       }),
     );
-    setTakenBack(done);
+    setWithdrawn(done);
     props.onChanged();
   };
-  const said = choice === 'approve' ? 'inbox.approved' : 'inbox.rejected';
+  const titleKey = choice === 'approve' ? 'inbox.approved' : 'inbox.rejected';
   return (
     <>
       <Alert
         role="status"
-        status={choice === 'approve' && !takenBack ? 'success' : 'info'}
+        status={choice === 'approve' && !withdrawn ? 'success' : 'info'}
         icon
-        title={t(takenBack ? 'inbox.takenBack' : said, names)}
+        title={t(withdrawn ? 'inbox.takenBack' : titleKey, names)}
         description={
-          !takenBack && choice === 'approve' && missing > 0
+          !withdrawn && choice === 'approve' && missing > 0
             ? t('inbox.waitsFor', { count: missing })
             : undefined
         }
         customActions={
           <>
-            {!takenBack && (
+            {!withdrawn && (
               <Button
                 size="small"
                 variant="secondary"
                 isPending={busy}
                 aria-label={t('inbox.takeBackOf', names)}
-                onPress={takeBack}
+                onPress={withdraw}
               >
                 {t('inbox.takeBack')}
               </Button>

@@ -56,7 +56,8 @@ export function InboxCard(props: InboxCardProps) {
   const { pipeline, stage, freight, promotion, decision } = item;
   const title = pipeline.title ?? pipeline.name;
   // Most entities have a single pipeline with the same name as the entity.
-  const isNamesake = parseEntityRef(pipeline.entityRef).name === pipeline.name;
+  const hasEntityName =
+    parseEntityRef(pipeline.entityRef).name === pipeline.name;
   const members = [freight, ...(item.with ?? []).map(other => other.freight)];
   return (
     <Card aria-labelledby={id}>
@@ -72,7 +73,7 @@ export function InboxCard(props: InboxCardProps) {
           </div>
           <p className={styles.facts}>
             <EntityRefLink entityRef={pipeline.entityRef} />
-            {!isNamesake && <span>{title}</span>}
+            {!hasEntityName && <span>{title}</span>}
             <Link
               href={hrefOf(pipeline, { freight: freight.id, stage })}
               variant="body-small"
@@ -107,7 +108,7 @@ export function InboxCard(props: InboxCardProps) {
           {item.gates.map(gate => (
             <InboxGate key={gate} {...props} gate={gate} />
           ))}
-          <AlsoMissing item={item} />
+          <OtherUnmetRequirements item={item} />
           <DecisionTimes decision={decision} />
           <Fold title={t('inbox.decision')}>
             <RequirementList decision={decision} />
@@ -119,7 +120,7 @@ export function InboxCard(props: InboxCardProps) {
 }
 
 /** Lists the unmet requirements other than the user's approval. */
-function AlsoMissing(props: { item: InboxItem }) {
+function OtherUnmetRequirements(props: { item: InboxItem }) {
   const t = useTexts();
   const { gates, decision } = props.item;
   const open = decision.requirements.filter(
@@ -145,7 +146,7 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
   const api = useApi(promotionsApiRef);
   const { item, gate, me } = props;
   const { pipeline, stage, freight, decision } = item;
-  const about = { stage, freight: freight.id, gate };
+  const target = { stage, freight: freight.id, gate };
   const requirement = decision.requirements.find(({ id }) => id === gate);
   const name = requirement ? requirementName(requirement) : gate;
   const mine = me ? ownDecision(requirement?.approval, me) : undefined;
@@ -165,8 +166,8 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
         reject={mine?.decision !== 'reject'}
         mine={mine}
         onDecide={async (choice, comment, plan) => {
-          const answer = await api.approve(pipeline.id, {
-            ...about,
+          const response = await api.approve(pipeline.id, {
+            ...target,
             ...(isStepApprovalId(gate) && {
               with: (item.with ?? []).map(other => other.freight.id),
             }),
@@ -174,11 +175,11 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
             comment,
             plan,
           });
-          props.onDecided({ item, gate, choice, decision: answer });
+          props.onDecided({ item, gate, choice, decision: response });
           props.onChanged();
         }}
         onWithdraw={async () => {
-          await api.withdrawApproval(pipeline.id, about);
+          await api.withdrawApproval(pipeline.id, target);
           props.onChanged();
         }}
         onFailed={props.onChanged}

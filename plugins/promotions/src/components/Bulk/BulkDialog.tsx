@@ -30,26 +30,26 @@ export function BulkDialog(props: {
   const formId = useId();
   const { rows, progress, error, retry } = useBulkPlan(task);
   const { busy, results, start, stop } = useBulkRun(task.action);
-  const [leftOut, setLeftOut] = useState<BulkRow[]>([]);
+  const [excluded, setExcluded] = useState<BulkRow[]>([]);
   const [reason, setReason] = useState('');
   const chosen = (rows ?? [])
     .filter(isPossible)
-    .filter(row => !leftOut.includes(row));
+    .filter(row => !excluded.includes(row));
   const open = chosen.filter(row => results.get(row)?.state !== 'done');
-  const tried = chosen.filter(row => results.has(row)).length;
+  const attempted = chosen.filter(row => results.has(row)).length;
   const needsReason = task.action === 'reject';
   const action = t(`bulk.action.${task.action}`);
   const number = String(open.length);
-  const leave = results.size > 0 ? t('bulk.close') : t('bulk.cancel');
+  const closeLabel = results.size > 0 ? t('bulk.close') : t('bulk.cancel');
 
   // Receives focus, because the submit button disappears after the last row.
-  const leaveButton = useRef<HTMLButtonElement>(null);
-  const isOver = results.size > 0 && open.length === 0;
+  const closeButton = useRef<HTMLButtonElement>(null);
+  const isFinished = results.size > 0 && open.length === 0;
   useEffect(() => {
-    if (isOver) {
-      leaveButton.current?.focus();
+    if (isFinished) {
+      closeButton.current?.focus();
     }
-  }, [isOver]);
+  }, [isFinished]);
 
   const close = () => {
     props.onClose();
@@ -98,7 +98,7 @@ export function BulkDialog(props: {
           {busy && (
             <Progress
               label={t('bulk.progress')}
-              done={tried}
+              done={attempted}
               total={chosen.length}
             />
           )}
@@ -108,23 +108,23 @@ export function BulkDialog(props: {
               rows={rows}
               results={results}
               busy={busy}
-              leftOut={leftOut}
-              onLeftOut={setLeftOut}
+              leftOut={excluded}
+              onExcludedChange={setExcluded}
             />
           )}
         </form>
       </DialogBody>
       <DialogFooter>
         <Button
-          ref={leaveButton}
+          ref={closeButton}
           variant="secondary"
           onPress={busy ? stop : close}
         >
-          {busy ? t('bulk.stop') : leave}
+          {busy ? t('bulk.stop') : closeLabel}
         </Button>
         {open.length > 0 && (
           <Button type="submit" form={formId} isPending={busy}>
-            {tried === chosen.length
+            {attempted === chosen.length
               ? t('bulk.again', { number })
               : t('bulk.confirm', { action, number })}
           </Button>

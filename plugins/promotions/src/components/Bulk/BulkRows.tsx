@@ -12,7 +12,7 @@ import { Hint, StatusBadge } from '../common';
 import tables from '../common/table.module.css';
 import styles from './Bulk.module.css';
 
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 /** In display order: rows that need attention come first. */
 const TONES = {
@@ -34,11 +34,11 @@ export function BulkRows(props: {
   results: ReadonlyMap<BulkRow, BulkResult>;
   busy: boolean;
   leftOut: BulkRow[];
-  onLeftOut(rows: BulkRow[]): void;
+  onExcludedChange(rows: BulkRow[]): void;
 }) {
   const { rows, results, leftOut } = props;
   const t = useTexts();
-  const [shown, setShown] = useState(PAGE);
+  const [shown, setShown] = useState(PAGE_SIZE);
   const lines = rows
     .map((row, key) => {
       const result = results.get(row);
@@ -89,7 +89,7 @@ export function BulkRows(props: {
               state={state}
               busy={props.busy}
               onInclude={include =>
-                props.onLeftOut(
+                props.onExcludedChange(
                   include
                     ? leftOut.filter(it => it !== row)
                     : [...leftOut, row],
@@ -100,7 +100,7 @@ export function BulkRows(props: {
         </tbody>
       </table>
       {rows.length > shown && (
-        <Button variant="secondary" onPress={() => setShown(shown + PAGE)}>
+        <Button variant="secondary" onPress={() => setShown(shown + PAGE_SIZE)}>
           {t('bulk.more', { number: String(rows.length - shown) })}
         </Button>
       )}

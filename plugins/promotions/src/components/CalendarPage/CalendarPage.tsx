@@ -5,7 +5,7 @@ import { Alert, Button, ButtonIcon, Select, Text } from '@backstage/ui';
 import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
 import { addMonths, dateName } from '../../lib/calendar';
-import { ownTimeZone } from '../../lib/localTime';
+import { localTimeZone } from '../../lib/localTime';
 import { Loading, Problem, Section } from '../common';
 import { FleetFilters } from '../FleetFilters';
 import { Agenda } from './Agenda';
@@ -23,12 +23,13 @@ export function CalendarPage() {
     useCalendar();
   const day = data?.days.find(one => one.date === date);
   const zones = new Set([
-    ownTimeZone(),
+    localTimeZone(),
     'UTC',
     ...(data?.rules ?? []).flatMap(rule => rule.timeZones),
     timeZone,
   ]);
-  const turn = (months: number) => change({ day: addMonths(date, months) });
+  const shiftMonth = (months: number) =>
+    change({ day: addMonths(date, months) });
   const waiting = loading && <Loading heights={[48, 48, 48]} />;
   return (
     <div className={styles.page}>
@@ -38,13 +39,13 @@ export function CalendarPage() {
           variant="secondary"
           aria-label={t('calendar.previous')}
           icon={<ChevronLeftIcon />}
-          onPress={() => turn(-1)}
+          onPress={() => shiftMonth(-1)}
         />
         <ButtonIcon
           variant="secondary"
           aria-label={t('calendar.next')}
           icon={<ChevronRightIcon />}
-          onPress={() => turn(1)}
+          onPress={() => shiftMonth(1)}
         />
         <Button variant="secondary" onPress={() => change({ day: undefined })}>
           {t('calendar.today')}

@@ -6,23 +6,23 @@ import {
 import { useLanguage } from '../../hooks/useLanguage';
 import { useShortList } from '../../hooks/useShortList';
 import { Texts, useTexts } from '../../hooks/useTexts';
-import { clockOf, DayRule, rulesOn } from '../../lib/calendar';
+import { timeFormatter, DayRule, rulesOn } from '../../lib/calendar';
 import { ReachFold } from '../ScopeFacts';
 import { Mark } from './DayMarks';
 import { Clock, PastReleases, PlannedReleases } from './Releases';
 import styles from './Calendar.module.css';
 
-const TIMES = 24;
+const MAX_TIMES = 24;
 
 export function DayDetails(props: { calendar: Calendar; day: CalendarDay }) {
   const t = useTexts();
   const language = useLanguage();
-  const short = useShortList(TIMES);
+  const short = useShortList(MAX_TIMES);
   const { calendar, day } = props;
   const { timeZone } = calendar;
-  const clock = clockOf(day, timeZone, language);
+  const clock = timeFormatter(day, timeZone, language);
   const rules = rulesOn(day, calendar.rules);
-  const exactly = (at: string) =>
+  const formatDateTime = (at: string) =>
     new Date(at).toLocaleString(language, {
       dateStyle: 'medium',
       timeStyle: 'short',
@@ -45,7 +45,7 @@ export function DayDetails(props: { calendar: Calendar; day: CalendarDay }) {
               {rule.reason && <div>{rule.reason}</div>}
               {rule.endedAt && (
                 <div>
-                  {t('calendar.ended', { time: exactly(rule.endedAt) })}
+                  {t('calendar.ended', { time: formatDateTime(rule.endedAt) })}
                 </div>
               )}
               {rule.policies.length > 0 && (

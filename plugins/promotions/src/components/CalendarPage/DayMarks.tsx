@@ -6,7 +6,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { DayRule, rulesOn } from '../../lib/calendar';
 import styles from './Calendar.module.css';
 
-const RULES = 3;
+const MAX_RULES = 3;
 const COUNTS = ['deployments', 'failures', 'planned'] as const;
 
 /** A short label, colored by kind. */
@@ -34,13 +34,15 @@ export function DayMarks(props: { day: CalendarDay; rules: CalendarRule[] }) {
   );
   return (
     <span className={styles.marks}>
-      {[...rules].slice(0, RULES).map(([text, state]) => (
+      {[...rules].slice(0, MAX_RULES).map(([text, state]) => (
         <Mark key={text} kind={state}>
           {text}
         </Mark>
       ))}
-      {rules.size > RULES && (
-        <span>{t('reach.more', { number: String(rules.size - RULES) })}</span>
+      {rules.size > MAX_RULES && (
+        <span>
+          {t('reach.more', { number: String(rules.size - MAX_RULES) })}
+        </span>
       )}
       {COUNTS.filter(kind => day[kind] > 0).map(kind => (
         <Mark key={kind} kind={kind}>

@@ -24,20 +24,20 @@ export function MonthGrid(props: {
   const weeks = weeksOf(monthOf(chosen));
   const chosenButton = useRef<HTMLButtonElement>(null);
   /** Target date of keyboard navigation, until the URL catches up. */
-  const goal = useRef<string>();
+  const targetDate = useRef<string>();
   useLayoutEffect(() => {
-    if (goal.current) {
+    if (targetDate.current) {
       chosenButton.current?.focus();
     }
-    if (goal.current === chosen) {
-      goal.current = undefined;
+    if (targetDate.current === chosen) {
+      targetDate.current = undefined;
     }
   });
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = dateAfterKey(goal.current ?? chosen, event.key);
+    const next = dateAfterKey(targetDate.current ?? chosen, event.key);
     if (next && !event.altKey && !event.ctrlKey && !event.metaKey) {
       event.preventDefault();
-      goal.current = next;
+      targetDate.current = next;
       onChoose(next);
     }
   };

@@ -24,7 +24,7 @@ interface Props {
   clock: Clock;
 }
 
-const PAGE = 15;
+const PAGE_SIZE = 15;
 
 /** Promotion requests that only wait for a time on this day. */
 export function PlannedReleases({ day, clock }: Props) {
@@ -60,7 +60,7 @@ export function PastReleases({ day, clock }: Props) {
   const query = { ...filter, from: day.from, to: day.to };
   const { data, error, loading, refresh, loadMore } = usePages(
     page => api.listDeployments({ ...query, ...page }),
-    { key: JSON.stringify(query), size: PAGE },
+    { key: JSON.stringify(query), size: PAGE_SIZE },
   );
   return (
     <>

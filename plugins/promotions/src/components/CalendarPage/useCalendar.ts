@@ -1,28 +1,28 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { dateIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsFleetApiRef } from '../../api';
-import { useAddress } from '../../hooks/useAddress';
+import { useQueryParams } from '../../hooks/useQueryParams';
 import { useFleetFilter } from '../../hooks/useFleetFilter';
 import { usePolling } from '../../hooks/usePolling';
 import { isDate, monthOf } from '../../lib/calendar';
-import { ownTimeZone } from '../../lib/localTime';
+import { localTimeZone } from '../../lib/localTime';
 
-const EVERY = 60_000;
+const POLL_INTERVAL_MS = 60_000;
 
 /** Reads the day and time zone from the URL and loads that month. */
 export function useCalendar() {
   const api = useApi(promotionsFleetApiRef);
   const [filter] = useFleetFilter();
-  const [params, change] = useAddress();
-  const timeZone = params.get('timeZone') || ownTimeZone();
+  const [params, change] = useQueryParams();
+  const timeZone = params.get('timeZone') || localTimeZone();
   const today = todayIn(timeZone);
-  const asked = params.get('day') ?? '';
-  const date = isDate(asked) ? asked : today;
+  const requested = params.get('day') ?? '';
+  const date = isDate(requested) ? requested : today;
   const query = { ...filter, month: monthOf(date), timeZone };
   const polled = usePolling({
     key: JSON.stringify(query),
     load: () => api.getCalendar(query),
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
   });
   return { ...polled, date, today, timeZone, change };
 }

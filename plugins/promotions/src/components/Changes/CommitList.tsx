@@ -10,7 +10,7 @@ import { ChangeRequestLink } from './ChangeRequestLink';
 import styles from './CommitList.module.css';
 
 /** Number of commits shown before the list is expanded. */
-const FIRST = 10;
+const COLLAPSED_COUNT = 10;
 
 export interface CommitListProps {
   changes: ArtifactChanges;
@@ -24,7 +24,7 @@ export function CommitList(props: CommitListProps) {
   const [all, setAll] = useState(false);
   const { artifact, commits, more, compareUrl, message } = props.changes;
   const title = titleOf(t, props);
-  const hidden = commits.length - FIRST;
+  const hidden = commits.length - COLLAPSED_COUNT;
   return (
     <div className={styles.artifact}>
       {(title || compareUrl) && (
@@ -49,7 +49,7 @@ export function CommitList(props: CommitListProps) {
       )}
       {commits.length > 0 && (
         <ul className={styles.list}>
-          {commits.slice(0, all ? undefined : FIRST).map(commit => (
+          {commits.slice(0, all ? undefined : COLLAPSED_COUNT).map(commit => (
             <CommitRow key={commit.commit} commit={commit} />
           ))}
         </ul>
@@ -79,10 +79,10 @@ function titleOf(t: Texts, { changes, named }: CommitListProps) {
   if (count === 0) {
     return named ? artifact : undefined;
   }
-  const said = t(direction === 'back' ? 'ships.back' : 'ships.forward', {
+  const summary = t(direction === 'back' ? 'ships.back' : 'ships.forward', {
     count,
   });
-  return named ? t('ships.of', { commits: said, artifact }) : said;
+  return named ? t('ships.of', { commits: summary, artifact }) : summary;
 }
 
 function CommitRow({ commit }: { commit: ChangedCommit }) {

@@ -21,8 +21,8 @@ export function Commits({ changes }: { changes: Changes }) {
       <NotLoaded error={error} title={t('ships.failed')} onRetry={refresh} />
     ) : null;
   }
-  const told = data.repositories.filter(isTold);
-  if (told.length === 0) {
+  const visible = data.repositories.filter(hasContent);
+  if (visible.length === 0) {
     const isSame = data.repositories.some(
       ({ direction }) => direction === 'forward',
     );
@@ -30,11 +30,11 @@ export function Commits({ changes }: { changes: Changes }) {
   }
   return (
     <>
-      {told.map(each => (
+      {visible.map(each => (
         <CommitList
           key={`${each.repository} ${each.artifact}`}
           changes={each}
-          named={told.length > 1}
+          named={visible.length > 1}
         />
       ))}
     </>
@@ -44,27 +44,31 @@ export function Commits({ changes }: { changes: Changes }) {
 /**
  * An artifact built from a commit has no entries; that commit's list covers it.
  */
-function isTold({ commits, message, compareUrl }: ArtifactChanges): boolean {
+function hasContent({
+  commits,
+  message,
+  compareUrl,
+}: ArtifactChanges): boolean {
   return commits.length > 0 || Boolean(message ?? compareUrl);
 }
 
-interface About {
+interface ChangesTarget {
   pipelineId: string;
   stage: string;
   freight: string;
 }
 
 /** Collapsible commit list that loads when it is expanded. */
-export function CommitsFold(props: About) {
+export function CommitsFold(props: ChangesTarget) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   return api.getChanges ? (
     <Fold title={t('ships.commits')}>
-      <AskedCommits {...props} />
+      <LazyCommits {...props} />
     </Fold>
   ) : null;
 }
 
-function AskedCommits({ pipelineId, ...about }: About) {
-  return <Commits changes={useChanges(pipelineId, about)} />;
+function LazyCommits({ pipelineId, ...target }: ChangesTarget) {
+  return <Commits changes={useChanges(pipelineId, target)} />;
 }

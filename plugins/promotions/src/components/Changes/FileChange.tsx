@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { VisuallyHidden } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
-import { DiffLine, readDiff } from '../../lib/fileDiff';
+import { DiffLine, parseDiff } from '../../lib/fileDiff';
 import { Fold, Hint } from '../common';
 import styles from './FileChange.module.css';
 
@@ -17,7 +17,7 @@ export function FileChange(props: {
 }) {
   const t = useTexts();
   const { repository, path, diff, truncated } = props.file;
-  const { parts, added, removed, file } = readDiff(diff);
+  const { parts, added, removed, file } = parseDiff(diff);
   return (
     <div className={styles.file}>
       <Fold

@@ -35,7 +35,7 @@ async function open(preview: Partial<Preview>, prepare?: (a: Api) => void) {
   const api = new FakePromotionsApi(straightBoard());
   api.preview = { files: [], ...preview };
   prepare?.(api);
-  const ask = jest.spyOn(api, 'previewPromotion');
+  const previewSpy = jest.spyOn(api, 'previewPromotion');
   renderOnEntity(
     <FilesFold
       pipelineId="pipeline-podinfo"
@@ -46,19 +46,19 @@ async function open(preview: Partial<Preview>, prepare?: (a: Api) => void) {
     api,
   );
   const title = await screen.findByText('Changes to files');
-  expect(ask).not.toHaveBeenCalled();
+  expect(previewSpy).not.toHaveBeenCalled();
   await userEvent.click(title);
-  return ask;
+  return previewSpy;
 }
 type Api = FakePromotionsApi;
 
 describe('FilesFold', () => {
   it('loads the diff when expanded and marks lines with signs', async () => {
-    const ask = await open({ files: [values] });
+    const previewSpy = await open({ files: [values] });
     const diff = await screen.findByRole('region', {
       name: 'Changes to prod/values.yaml',
     });
-    expect(ask).toHaveBeenCalledWith('pipeline-podinfo', {
+    expect(previewSpy).toHaveBeenCalledWith('pipeline-podinfo', {
       stage: 'staging',
       freight: 'id-of-calm-fox',
     });

@@ -13,7 +13,7 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const t = useTexts();
   const { count, missing, approvals, rejections, ignored, unknown } =
     props.progress;
-  const nobody = approvals.length + rejections.length + ignored.length === 0;
+  const isEmpty = approvals.length + rejections.length + ignored.length === 0;
   // Approvers of the same plan share one list of changes.
   const changesByPlan = new Map(
     ignored.flatMap(({ plan, changes }) =>
@@ -31,18 +31,22 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
         </strong>{' '}
         {missing > 0 && t('approvals.missing', { count: missing })}
       </p>
-      {nobody ? (
+      {isEmpty ? (
         <p className={styles.meta}>{t('approvals.nobody')}</p>
       ) : (
         <ul className={styles.people} aria-label={t('approvals.decisions')}>
           {rejections.map(approval => (
-            <Voice key={approval.by} approval={approval} />
+            <ApprovalItem key={approval.by} approval={approval} />
           ))}
           {approvals.map(approval => (
-            <Voice key={approval.by} approval={approval} />
+            <ApprovalItem key={approval.by} approval={approval} />
           ))}
           {ignored.map(approval => (
-            <Voice key={approval.by} approval={approval} why={approval.why} />
+            <ApprovalItem
+              key={approval.by}
+              approval={approval}
+              why={approval.why}
+            />
           ))}
         </ul>
       )}
@@ -61,14 +65,14 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
 }
 
 /** Lists approvals that were given before the gate was evaluated. */
-export function EarlyVoices(props: { approvals: Approval[] }) {
+export function EarlyApprovals(props: { approvals: Approval[] }) {
   const t = useTexts();
   const { approvals } = props;
   return approvals.length > 0 ? (
     <div className={styles.box}>
       <ul className={styles.people} aria-label={t('approvals.decisions')}>
         {approvals.map(approval => (
-          <Voice
+          <ApprovalItem
             key={approval.by}
             approval={approval}
             why={approval.stale ? t('approvals.stale') : undefined}
@@ -80,7 +84,7 @@ export function EarlyVoices(props: { approvals: Approval[] }) {
 }
 
 /** One approver's decision, with the reason if it is ignored. */
-function Voice(props: { approval: Approval; why?: string }) {
+function ApprovalItem(props: { approval: Approval; why?: string }) {
   const t = useTexts();
   const { approval, why } = props;
   const tone = approval.decision === 'approve' ? 'success' : 'danger';

@@ -10,18 +10,18 @@ import { RequirementList } from './RequirementList';
 /** Lists the requirements of a decision, grouped by member for a set. */
 export function MemberRequirements(props: {
   decision: Decision;
-  known: readonly Freight[];
-  asItWas?: boolean;
+  knownFreight: readonly Freight[];
+  historical?: boolean;
 }) {
   const version = useVersion();
-  const { decision, known, asItWas } = props;
+  const { decision, knownFreight, historical } = props;
   if (!decision.with) {
-    return <RequirementList decision={decision} asItWas={asItWas} />;
+    return <RequirementList decision={decision} historical={historical} />;
   }
   return (
     <Flex direction="column">
       {memberDecisions(decision).map(own => {
-        const freight = known.find(({ id }) => id === own.freight);
+        const freight = knownFreight.find(({ id }) => id === own.freight);
         const name = `${freight?.origin ?? ''} ${version(
           freight,
           own.freight,
@@ -31,7 +31,7 @@ export function MemberRequirements(props: {
             <Text as="p" weight="bold">
               {name}
             </Text>
-            <RequirementList decision={own} asItWas={asItWas} />
+            <RequirementList decision={own} historical={historical} />
           </div>
         );
       })}

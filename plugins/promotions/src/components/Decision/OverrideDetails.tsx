@@ -7,7 +7,7 @@ import styles from './Decision.module.css';
 export function OverrideDetails(props: {
   override: Override;
   /** Whether the override belongs to a past decision. */
-  asItWas: boolean;
+  historical: boolean;
 }) {
   const t = useTexts();
   const { by, at, reason, expiresAt, promotionId } = props.override;
@@ -16,12 +16,12 @@ export function OverrideDetails(props: {
       <p className={styles.message}>
         {t('override.by')} <Actor actor={by} />, <RelativeTime at={at} />,{' '}
         {promotionId && t('override.withPromotion')}
-        {!promotionId && props.asItWas && (
+        {!promotionId && props.historical && (
           <>
             {t('override.until')} <ExactTime at={expiresAt} />
           </>
         )}
-        {!promotionId && !props.asItWas && <Remaining at={expiresAt} />}
+        {!promotionId && !props.historical && <Remaining at={expiresAt} />}
       </p>
       <p className={styles.message}>
         {t('override.reason')}: {reason}

@@ -18,7 +18,7 @@ import styles from './Decision.module.css';
 export interface RequirementListProps {
   decision: Decision;
   /** Whether this is a recorded decision, which is not re-evaluated. */
-  asItWas?: boolean;
+  historical?: boolean;
   /** Renders the actions for a requirement. */
   actions?(requirement: Requirement): ReactNode;
 }
@@ -31,7 +31,7 @@ export function RequirementList(props: RequirementListProps) {
         <RequirementRow
           key={requirement.id}
           requirement={requirement}
-          asItWas={props.asItWas ?? false}
+          historical={props.historical ?? false}
         >
           {props.actions?.(requirement)}
         </RequirementRow>
@@ -42,11 +42,11 @@ export function RequirementList(props: RequirementListProps) {
 
 function RequirementRow(props: {
   requirement: Requirement;
-  asItWas: boolean;
+  historical: boolean;
   children: ReactNode;
 }) {
   const t = useTexts();
-  const { requirement, asItWas } = props;
+  const { requirement, historical } = props;
   const { status, who, url, policy, override, approval } = requirement;
   const open = status === 'Waiting' || status === 'Unmet';
   const title = t(`requirement.${requirement.kind}`, {
@@ -65,15 +65,17 @@ function RequirementRow(props: {
         <p className={styles.message}>
           <Sentence text={requirement.message} />
         </p>
-        <RequirementTimes requirement={requirement} asItWas={asItWas} />
+        <RequirementTimes requirement={requirement} historical={historical} />
         {policy && (
           <p className={styles.meta}>{t('requirement.policy', { policy })}</p>
         )}
-        {open && !asItWas && who && who.length > 0 && (
+        {open && !historical && who && who.length > 0 && (
           <WhoList label={t('requirement.who')} who={who} />
         )}
         {approval && <ApprovalDetails progress={approval} />}
-        {override && <OverrideDetails override={override} asItWas={asItWas} />}
+        {override && (
+          <OverrideDetails override={override} historical={historical} />
+        )}
         {requirement.staleOverrides?.map(({ id, changes }) => (
           <PlanChanges
             key={id}

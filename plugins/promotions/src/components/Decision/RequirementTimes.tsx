@@ -9,14 +9,14 @@ export function RequirementTimes(props: {
   /**
    * Whether this is a past decision. Shows fixed times instead of countdowns.
    */
-  asItWas: boolean;
+  historical: boolean;
 }) {
   const t = useTexts();
   const { status, since, until } = props.requirement;
   if (!since && !until) {
     return null;
   }
-  if (props.asItWas) {
+  if (props.historical) {
     return (
       <p className={styles.meta}>
         {since && (
@@ -45,7 +45,7 @@ export function RequirementTimes(props: {
           <Countdown
             at={until}
             bare={status === 'Met' || status === 'Overridden'}
-            over={t('requirement.changed')}
+            elapsedText={t('requirement.changed')}
           />
         </span>
       )}

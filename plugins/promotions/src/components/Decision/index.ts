@@ -1,4 +1,4 @@
-export { ApprovalDetails, EarlyVoices } from './ApprovalDetails';
+export { ApprovalDetails, EarlyApprovals } from './ApprovalDetails';
 export { DecisionTimes } from './DecisionTimes';
 export { RunningPlan } from './PlanChanges';
 export { RequirementList } from './RequirementList';

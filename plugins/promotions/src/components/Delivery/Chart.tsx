@@ -3,7 +3,7 @@ import { DeliveryMetrics } from '@promotions/backstage-plugin-promotions-common'
 import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
 import { dayFormat, rangeText } from '../../lib/deliveryRange';
-import { Metric, useReadings } from './useReadings';
+import { Metric, useMetricFormatter } from './useMetricFormatter';
 import styles from './Chart.module.css';
 
 const STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1 };
@@ -21,20 +21,20 @@ export function Chart(props: {
 }) {
   const t = useTexts();
   const language = useLanguage();
-  const read = useReadings();
+  const read = useMetricFormatter();
   const { metric, metrics, chosen } = props;
   const bars = metrics.periods.map(period => ({
     ...period,
     ...read(metric, period),
   }));
   const drawn = bars.filter(bar => bar.value !== undefined);
-  const most = Math.max(0, ...drawn.map(bar => bar.value ?? 0));
-  const stop = drawn.find(bar => bar.from === chosen) ?? drawn[0];
+  const max = Math.max(0, ...drawn.map(bar => bar.value ?? 0));
+  const tabStop = drawn.find(bar => bar.from === chosen) ?? drawn[0];
   const days = dayFormat(language);
   return (
     <div className={styles.chart} data-metric={metric}>
       <div className={styles.axis} aria-hidden>
-        {most > 0 && drawn.find(bar => bar.value === most)?.text}
+        {max > 0 && drawn.find(bar => bar.value === max)?.text}
       </div>
       <div
         role="toolbar"
@@ -56,10 +56,10 @@ export function Chart(props: {
               title={name}
               aria-label={name}
               aria-current={bar.from === chosen}
-              tabIndex={bar === stop ? 0 : -1}
+              tabIndex={bar === tabStop ? 0 : -1}
               onClick={() => props.onChoose(bar.from)}
             >
-              <span style={{ height: `${(100 * bar.value) / (most || 1)}%` }} />
+              <span style={{ height: `${(100 * bar.value) / (max || 1)}%` }} />
             </button>
           );
         })}

@@ -12,9 +12,9 @@ import { shortRef } from '../../lib/fleetFilter';
 import { CsvButton, Loading, Problem, Section } from '../common';
 import { Choice } from './Choice';
 import { Rows } from './Rows';
-import { Compared, sheetOf } from './sheet';
+import { ComparisonRow, toCsvRows } from './csvRows';
 import { useMetrics } from './useMetrics';
-import { METRICS, useReadings } from './useReadings';
+import { METRICS, useMetricFormatter } from './useMetricFormatter';
 import { GROUPINGS, useView } from './useView';
 import styles from './Delivery.module.css';
 
@@ -29,7 +29,7 @@ export function Comparison(props: {
 }) {
   const t = useTexts();
   const language = useLanguage();
-  const read = useReadings();
+  const read = useMetricFormatter();
   const { pathname, search } = useLocation();
   const [{ by }, change] = useView();
   const [shown, setShown] = useState(FIRST_ROWS);
@@ -37,9 +37,9 @@ export function Comparison(props: {
   const other = useMetrics({ ...props.filter, groupBy }, groupBy !== undefined);
   const { from, to, periods } = props.metrics;
   const groups = (groupBy ? other.data : props.metrics)?.groups;
-  const rows: Compared[] | undefined =
+  const rows: ComparisonRow[] | undefined =
     by === 'period' ? periods : groups?.map(group => ({ ...group, from, to }));
-  const nameOf = (row: Compared) => {
+  const nameOf = (row: ComparisonRow) => {
     if (row.key === undefined) {
       return by === 'period' ? rangeText(row, language) : t('delivery.none');
     }
@@ -59,7 +59,7 @@ export function Comparison(props: {
           {rows && (
             <CsvButton
               name={`delivery-metrics-by-${by}`}
-              rows={() => sheetOf(rows)}
+              rows={() => toCsvRows(rows)}
             />
           )}
           <Choice
@@ -86,7 +86,7 @@ export function Comparison(props: {
             },
             ...METRICS.map(metric => ({
               heading: t(`delivery.metric.${metric}`),
-              cell: (row: Compared) => read(metric, row).text,
+              cell: (row: ComparisonRow) => read(metric, row).text,
             })),
           ]}
         />

@@ -14,10 +14,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { durationText } from '../../lib/time';
 import { ExactTime, Hint, Loading, Problem, StatusBadge } from '../common';
 import { Rows } from './Rows';
-import { Metric, NOTHING } from './useReadings';
+import { Metric, NO_VALUE } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 
-const BEHIND: Record<Metric, DeploymentQuery> = {
+const QUERY_BY_METRIC: Record<Metric, DeploymentQuery> = {
   frequency: {},
   leadTime: { sort: 'leadTime' },
   failureRate: { failed: true },
@@ -32,7 +32,11 @@ export function DeploymentList(props: {
   const t = useTexts();
   const language = useLanguage();
   const api = useApi(promotionsFleetApiRef);
-  const query = { ...props.filter, ...BEHIND[props.metric], rollbacks: false };
+  const query = {
+    ...props.filter,
+    ...QUERY_BY_METRIC[props.metric],
+    rollbacks: false,
+  };
   const { data, error, refresh, loadMore } = usePages(
     page => api.listDeployments({ ...query, ...page }),
     { key: JSON.stringify(query), size: 20 },
@@ -47,8 +51,8 @@ export function DeploymentList(props: {
   if (data.items.length === 0) {
     return <Hint>{t('delivery.list.empty')}</Hint>;
   }
-  const duration = (ms: number | undefined, otherwise: string) =>
-    ms === undefined ? otherwise : durationText(ms, language);
+  const duration = (ms: number | undefined, fallback: string) =>
+    ms === undefined ? fallback : durationText(ms, language);
   return (
     <>
       <Rows
@@ -78,7 +82,7 @@ export function DeploymentList(props: {
             cell: ({ leadTimeMs, kind, liveAt }) =>
               duration(
                 leadTimeMs,
-                kind === 'change' && liveAt ? t('delivery.unknown') : NOTHING,
+                kind === 'change' && liveAt ? t('delivery.unknown') : NO_VALUE,
               ),
           },
           {
@@ -90,7 +94,7 @@ export function DeploymentList(props: {
             cell: ({ restoreTimeMs, failure }) =>
               duration(
                 restoreTimeMs,
-                failure ? t('delivery.list.notRestored') : NOTHING,
+                failure ? t('delivery.list.notRestored') : NO_VALUE,
               ),
           },
         ]}

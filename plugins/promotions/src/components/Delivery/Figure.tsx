@@ -1,12 +1,12 @@
 import { DeliveryFigures } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { Metric, useReadings } from './useReadings';
+import { Metric, useMetricFormatter } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 
 /** Shows a metric with notes on its underlying data. */
 export function Figure(props: { metric: Metric; figures: DeliveryFigures }) {
   const t = useTexts();
-  const { text, notes } = useReadings()(props.metric, props.figures);
+  const { text, notes } = useMetricFormatter()(props.metric, props.figures);
   return (
     <dl className={styles.figure}>
       <dt>{t(`delivery.metric.${props.metric}`)}</dt>

@@ -12,7 +12,7 @@ import { Controls } from './Controls';
 import { DeploymentList } from './DeploymentList';
 import { Figure } from './Figure';
 import { useMetrics } from './useMetrics';
-import { Metric, METRICS } from './useReadings';
+import { Metric, METRICS } from './useMetricFormatter';
 import { useView } from './useView';
 import styles from './Delivery.module.css';
 

@@ -18,9 +18,9 @@ const total = {
 };
 
 it('loads metrics after the stages render and marks unknown values', async () => {
-  const asked: object[] = [];
+  const queries: object[] = [];
   const getDeliveryMetrics = async (query?: DeliveryQuery) => {
-    asked.push({
+    queries.push({
       ...query,
       stages: screen.queryAllByRole('article', { name: /^(dev|staging|prod)$/ })
         .length,
@@ -37,7 +37,7 @@ it('loads metrics after the stages render and marks unknown values', async () =>
   ).toHaveTextContent(
     /Unknown3 deployments have no commit time.*33.3%.*Unknown1 failure is not restored yet/,
   );
-  expect(asked).toEqual([
+  expect(queries).toEqual([
     { entityRef: ['component:default/podinfo'], stages: 3 },
   ]);
 });

@@ -23,7 +23,7 @@ import { Hint, Loading, Section } from '../common';
 import { Choice } from './Choice';
 import { Figure } from './Figure';
 import { useMetrics } from './useMetrics';
-import { METRICS } from './useReadings';
+import { METRICS } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 
 const ALL = '*';
@@ -39,10 +39,10 @@ export function EntityDelivery({ board }: { board: Board }) {
   const metrics = useMetrics({ entityRef: [entityRef] });
   const { refresh } = metrics;
   const runs = board.stages.map(({ run }) => [run?.id, run?.state]).join();
-  const counted = useRef(runs);
+  const previousRuns = useRef(runs);
   useEffect(() => {
-    if (counted.current !== runs) {
-      counted.current = runs;
+    if (previousRuns.current !== runs) {
+      previousRuns.current = runs;
       refresh();
     }
   }, [runs, refresh]);
@@ -72,7 +72,7 @@ export function EntityDelivery({ board }: { board: Board }) {
             textOf={key => (key === ALL ? t('delivery.stages.all') : key)}
             onChange={setChosen}
           />
-          <ToCharts
+          <MetricsPageLink
             query={{
               entityRef,
               stages: 'all',
@@ -116,7 +116,7 @@ export function GroupDeliveryCard() {
         <Figures metrics={metrics} empty={t('delivery.noneLately')} />
       </CardBody>
       <CardFooter>
-        <ToCharts query={{ owner }} />
+        <MetricsPageLink query={{ owner }} />
       </CardFooter>
     </Card>
   );
@@ -157,7 +157,7 @@ function Figures(props: {
   );
 }
 
-function ToCharts({ query }: { query: Record<string, string> }) {
+function MetricsPageLink({ query }: { query: Record<string, string> }) {
   const t = useTexts();
   const page = useRouteRef(metricsRouteRef);
   return page ? (

@@ -4,7 +4,7 @@ import { promotionsFleetApiRef } from '../../api';
 import { usePolling } from '../../hooks/usePolling';
 
 /** Metrics change slowly and are expensive to compute for a large fleet. */
-const EVERY = 5 * 60_000;
+const POLL_INTERVAL_MS = 5 * 60_000;
 
 export function useMetrics(query: DeliveryQuery, enabled = true) {
   const api = useApi(promotionsFleetApiRef);
@@ -12,6 +12,6 @@ export function useMetrics(query: DeliveryQuery, enabled = true) {
     key: JSON.stringify(query),
     enabled,
     load: () => api.getDeliveryMetrics(query),
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
   });
 }

@@ -1,6 +1,6 @@
-import { useAddress } from '../../hooks/useAddress';
+import { useQueryParams } from '../../hooks/useQueryParams';
 import { RANGES } from '../../lib/deliveryRange';
-import { METRICS } from './useReadings';
+import { METRICS } from './useMetricFormatter';
 
 export const GROUPINGS = ['environment', 'owner', 'system', 'period'] as const;
 export const STAGES = ['final', 'all'] as const;
@@ -27,6 +27,6 @@ export type View = ReturnType<typeof viewOf>;
 
 /** View state of the page, stored in the URL next to the fleet filter. */
 export function useView(): [View, (changes: Partial<View>) => void] {
-  const [params, change] = useAddress();
+  const [params, change] = useQueryParams();
   return [viewOf(params), change];
 }

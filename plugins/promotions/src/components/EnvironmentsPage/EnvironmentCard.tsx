@@ -13,7 +13,7 @@ export function EnvironmentCard(props: { environment: Environment }) {
   const t = useTexts();
   const { environment } = props;
   const { name, title = name, description, entityRef, owners } = environment;
-  const places = placesOf(environment.owns);
+  const resources = describeOwnedResources(environment.owns);
   return (
     <Card aria-label={title}>
       <CardBody>
@@ -23,10 +23,10 @@ export function EnvironmentCard(props: { environment: Environment }) {
           </Text>
           <Warnings warnings={environment.warnings} />
           {description && <Hint>{description}</Hint>}
-          {places.length > 0 ? (
+          {resources.length > 0 ? (
             <ul className={styles.says}>
-              {places.map(place => (
-                <li key={place}>{place}</li>
+              {resources.map(resource => (
+                <li key={resource}>{resource}</li>
               ))}
             </ul>
           ) : (
@@ -62,7 +62,7 @@ export function EnvironmentCard(props: { environment: Environment }) {
 }
 
 /** Formats each owned resource with its branches, paths or namespaces. */
-function placesOf(owns: OwnedPlaces): string[] {
+function describeOwnedResources(owns: OwnedPlaces): string[] {
   const part = (of: string, ...parts: Array<string[] | undefined>) => {
     const named = parts.flatMap(each => each ?? []);
     return named.length > 0 ? `${of}: ${named.join(', ')}` : of;

@@ -10,7 +10,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
-import { list } from '../../lib/freezeRequest';
+import { splitList } from '../../lib/freezeRequest';
 import { ActionError, Dialog } from '../common';
 import styles from '../common/rules.module.css';
 
@@ -47,7 +47,7 @@ export function NewEnvironmentDialog(props: {
       if (!api.createEnvironment) {
         throw new Error(t('newEnvironment.notOffered'));
       }
-      await api.createEnvironment(requestOf(fields));
+      await api.createEnvironment(toRequest(fields));
       props.onCreated();
     });
   };
@@ -70,7 +70,7 @@ export function NewEnvironmentDialog(props: {
               isRequired={field === 'name'}
               value={fields[field]}
               onChange={value =>
-                setFields(known => ({ ...known, [field]: value }))
+                setFields(previous => ({ ...previous, [field]: value }))
               }
             />
           ))}
@@ -89,20 +89,20 @@ export function NewEnvironmentDialog(props: {
   );
 }
 
-function requestOf(fields: Fields) {
-  const given = (text: string) => text.trim() || undefined;
-  const paths = list(fields.paths);
-  const url = given(fields.repository);
+function toRequest(fields: Fields) {
+  const trimToUndefined = (text: string) => text.trim() || undefined;
+  const paths = splitList(fields.paths);
+  const url = trimToUndefined(fields.repository);
   return {
     name: fields.name.trim(),
-    title: given(fields.title),
-    color: given(fields.color),
-    owners: list(fields.owners),
+    title: trimToUndefined(fields.title),
+    color: trimToUndefined(fields.color),
+    owners: splitList(fields.owners),
     owns: {
       ...(url && {
         repositories: [{ url, ...(paths.length > 0 && { paths }) }],
       }),
-      secrets: list(fields.secrets),
+      secrets: splitList(fields.secrets),
     },
   };
 }

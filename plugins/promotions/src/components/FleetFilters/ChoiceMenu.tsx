@@ -9,7 +9,7 @@ import { useTexts } from '../../hooks/useTexts';
 import styles from './FleetFilters.module.css';
 
 /** Lists with more options are virtualized. */
-const MANY = 100;
+const VIRTUALIZE_THRESHOLD = 100;
 
 /**
  * Marks the menu's search field as a combobox. It handles the list's keyboard
@@ -53,7 +53,7 @@ export function ChoiceMenu(props: {
         placeholder={t('filters.search')}
         maxHeight="min(70vh, 560px)"
         className={styles.menu}
-        virtualized={options.length > MANY}
+        virtualized={options.length > VIRTUALIZE_THRESHOLD}
         selectionMode="multiple"
         escapeKeyBehavior="none"
         selectedKeys={value}

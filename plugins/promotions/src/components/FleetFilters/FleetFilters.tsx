@@ -1,6 +1,6 @@
 import { ReactNode } from 'react';
 import { Button } from '@backstage/ui';
-import { useAddress } from '../../hooks/useAddress';
+import { useQueryParams } from '../../hooks/useQueryParams';
 import { useFleetChoices } from '../../hooks/useFleetChoices';
 import { useFleetFilter } from '../../hooks/useFleetFilter';
 import { useTexts } from '../../hooks/useTexts';
@@ -20,7 +20,7 @@ export function FleetFilters(props: {
   alsoClears?: string[];
 }) {
   const t = useTexts();
-  const [params, change] = useAddress();
+  const [params, change] = useQueryParams();
   const [filter] = useFleetFilter();
   const { data, error, refresh } = useFleetChoices();
   const keys = [...FILTER_KEYS, ...(props.alsoClears ?? [])];

@@ -1,15 +1,15 @@
 import { Outlet } from 'react-router-dom';
 import { Container } from '@backstage/ui';
-import { useKeptFocus } from '../../hooks/useKeptFocus';
+import { useFocusRecovery } from '../../hooks/useFocusRecovery';
 import { FleetNav } from './FleetNav';
 import styles from './FleetPage.module.css';
 
 /** Layout and navigation of the pages that span all pipelines. */
 export function FleetPage() {
-  const keptFocus = useKeptFocus();
+  const focusRecovery = useFocusRecovery();
   return (
     <Container>
-      <div className={styles.page} {...keptFocus}>
+      <div className={styles.page} {...focusRecovery}>
         <FleetNav />
         <Outlet />
       </div>

@@ -13,13 +13,13 @@ import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import {
   FreezeFields,
-  FreezeMistake,
+  FreezeFormError,
   freezeRequest,
   freezeScope,
 } from '../../lib/freezeRequest';
-import { ownTimeZone } from '../../lib/localTime';
+import { localTimeZone } from '../../lib/localTime';
 import { ActionError, Dialog } from '../common';
-import { FreezeHits } from './FreezeHits';
+import { FreezePreview } from './FreezePreview';
 import { ScopeFields } from './ScopeFields';
 import { WindowFields } from './WindowFields';
 import styles from './NewFreeze.module.css';
@@ -36,7 +36,7 @@ export function NewFreezeDialog(props: {
   const api = useApi(promotionsApiRef);
   const formId = useId();
   const { busy, error, run } = useAction();
-  const [errors, setErrors] = useState<FreezeMistake[]>([]);
+  const [errors, setErrors] = useState<FreezeFormError[]>([]);
   const [fields, setFields] = useState<FreezeFields>(() => ({
     name: '',
     reason: '',
@@ -50,10 +50,10 @@ export function NewFreezeDialog(props: {
     to: '',
     schedule: '',
     duration: '',
-    timeZone: ownTimeZone(),
+    timeZone: localTimeZone(),
   }));
   const change = (changes: Partial<FreezeFields>) => {
-    setFields(known => ({ ...known, ...changes }));
+    setFields(previous => ({ ...previous, ...changes }));
     setErrors([]);
   };
   const text = (key: 'name' | 'reason') => ({
@@ -101,7 +101,7 @@ export function NewFreezeDialog(props: {
             />
             <WindowFields fields={fields} change={change} errors={errors} />
             <ActionError error={error} title={t('newFreeze.failed')} />
-            <FreezeHits scope={freezeScope(fields)} />
+            <FreezePreview scope={freezeScope(fields)} />
           </div>
         </form>
       </DialogBody>

@@ -13,7 +13,7 @@ import { shortRef } from '../../lib/fleetFilter';
 import styles from './NewFreeze.module.css';
 
 /** Maximum number of matches, and of selected values, to display. */
-const SHOWN = 8;
+const MAX_VISIBLE = 8;
 
 /** Multi-select that scales to thousands of options. */
 export function Picker(props: {
@@ -27,7 +27,7 @@ export function Picker(props: {
 }) {
   const t = useTexts();
   const { of, search, matches, value, onChange } = props;
-  const offered = (matches ?? []).slice(0, SHOWN);
+  const offered = (matches ?? []).slice(0, MAX_VISIBLE);
   const tagged = search ? value : value.filter(id => !offered.includes(id));
   const note = (text: string) => (
     <Text variant="body-small" color="secondary">
@@ -66,22 +66,28 @@ export function Picker(props: {
         ))}
       </div>
       {matches?.length === 0 && note(t('freezeScope.noMatch'))}
-      {matches && matches.length > SHOWN && note(t('freezeScope.moreMatches'))}
+      {matches &&
+        matches.length > MAX_VISIBLE &&
+        note(t('freezeScope.moreMatches'))}
       {tagged.length > 0 && (
         <div className={styles.choices}>
           <TagGroup
             aria-label={t(`freezeScope.${of}`)}
             onRemove={ids => onChange(value.filter(id => !ids.has(id)))}
           >
-            {tagged.slice(-SHOWN).map(id => (
+            {tagged.slice(-MAX_VISIBLE).map(id => (
               <Tag key={id} id={id}>
                 {shortRef(id)}
               </Tag>
             ))}
           </TagGroup>
-          {tagged.length > SHOWN && (
+          {tagged.length > MAX_VISIBLE && (
             <>
-              {note(t('reach.more', { number: String(tagged.length - SHOWN) }))}
+              {note(
+                t('reach.more', {
+                  number: String(tagged.length - MAX_VISIBLE),
+                }),
+              )}
               <Button variant="tertiary" onPress={() => onChange([])}>
                 {t(`freezeScope.${of}Clear`)}
               </Button>
@@ -101,13 +107,13 @@ export function ListPicker({
   all?: string[];
 }) {
   const [value, onChange] = useState('');
-  const wanted = value.trim().toLocaleLowerCase('en-US');
-  const matches = all?.filter(id => shortRef(id).includes(wanted));
+  const searchTerm = value.trim().toLocaleLowerCase('en-US');
+  const matches = all?.filter(id => shortRef(id).includes(searchTerm));
   return (
     <Picker
       {...props}
-      search={all && all.length > SHOWN ? { value, onChange } : undefined}
-      matches={matches && wanted ? closestFirst(matches) : matches}
+      search={all && all.length > MAX_VISIBLE ? { value, onChange } : undefined}
+      matches={matches && searchTerm ? closestFirst(matches) : matches}
     />
   );
 }

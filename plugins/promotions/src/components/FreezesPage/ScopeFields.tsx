@@ -9,18 +9,18 @@ import {
 import { promotionsFleetApiRef } from '../../api';
 import { useFleetChoices } from '../../hooks/useFleetChoices';
 import { useTexts } from '../../hooks/useTexts';
-import { useWhenTyped } from '../../hooks/useWhenTyped';
-import { FreezeFields, FreezeMistake } from '../../lib/freezeRequest';
+import { useDebouncedQuery } from '../../hooks/useDebouncedQuery';
+import { FreezeFields, FreezeFormError } from '../../lib/freezeRequest';
 import { Problem } from '../common';
 import { closestFirst, ListPicker, Picker } from './Picker';
 
-const SEARCHED = 50;
+const SEARCH_LIMIT = 50;
 
 /** Form fields for the scope of a freeze. */
 export function ScopeFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;
-  errors: FreezeMistake[];
+  errors: FreezeFormError[];
 }) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
@@ -28,7 +28,7 @@ export function ScopeFields(props: {
   const choices = useFleetChoices();
   const [search, setSearch] = useState('');
   const name = search.trim();
-  const found = useWhenTyped(name, () => findComponents(api, name));
+  const found = useDebouncedQuery(name, () => findComponents(api, name));
   const chosen = (of: keyof FreezeSelection) => ({
     of,
     value: fields[of],
@@ -76,7 +76,10 @@ function likeliestFirst(upstreamFirst: MatrixColumn[]): string[] {
 }
 
 async function findComponents(api: FleetApi, name: string): Promise<string[]> {
-  const { items, nextCursor } = await api.getMatrix({ name, limit: SEARCHED });
+  const { items, nextCursor } = await api.getMatrix({
+    name,
+    limit: SEARCH_LIMIT,
+  });
   // The exact match may be on a later page than the partial matches.
   const exact =
     nextCursor && /^[\w.-]+$/.test(name)

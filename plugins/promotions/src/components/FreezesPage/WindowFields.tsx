@@ -1,15 +1,15 @@
 import { Radio, RadioGroup, TextField } from '@backstage/ui';
 import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
-import { FreezeFields, FreezeMistake } from '../../lib/freezeRequest';
-import { ownTimeZone } from '../../lib/localTime';
+import { FreezeFields, FreezeFormError } from '../../lib/freezeRequest';
+import { localTimeZone } from '../../lib/localTime';
 import { DateTimeField } from '../common';
 
 /** Form fields for a one-time or recurring freeze window. */
 export function WindowFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;
-  errors: FreezeMistake[];
+  errors: FreezeFormError[];
 }) {
   const t = useTexts();
   const { fields, change, errors } = props;
@@ -34,7 +34,7 @@ export function WindowFields(props: {
           />
           <DateTimeField
             label={t('newFreeze.to')}
-            description={t('newFreeze.toHelp', { timeZone: ownTimeZone() })}
+            description={t('newFreeze.toHelp', { timeZone: localTimeZone() })}
             value={fields.to}
             onChange={to => change({ to })}
             problem={

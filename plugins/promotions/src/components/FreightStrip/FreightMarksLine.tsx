@@ -18,7 +18,7 @@ import styles from './FreightStrip.module.css';
  */
 export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
   const t = useTexts();
-  const about = (label: string, stages: string[], details = stages) => ({
+  const describe = (label: string, stages: string[], details = stages) => ({
     stages,
     chip: undefined,
     text: `${label} ${details.join(', ')}`,
@@ -37,23 +37,23 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
     {
       tone: 'warning',
       Icon: RestoreIcon,
-      ...about(t('freight.rolledBackIn'), marks.rolledBackIn),
+      ...describe(t('freight.rolledBackIn'), marks.rolledBackIn),
       chip: t('freight.rolledBack'),
     },
     {
       tone: 'info',
       Icon: PlayArrowIcon,
-      ...about(t('freight.runsIn'), marks.runsIn),
+      ...describe(t('freight.runsIn'), marks.runsIn),
     },
     {
       tone: 'success',
       Icon: CheckCircleOutlineIcon,
-      ...about(t('freight.verifiedIn'), marks.verifiedIn),
+      ...describe(t('freight.verifiedIn'), marks.verifiedIn),
     },
     {
       tone: 'success',
       Icon: HowToRegIcon,
-      ...about(
+      ...describe(
         t('freight.approvedFor'),
         marks.approvedFor.map(({ stage }) => stage),
         marks.approvedFor.map(({ stage, by }) =>
@@ -67,7 +67,7 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
     {
       tone: 'warning',
       Icon: LockOpenIcon,
-      ...about(t('freight.clearedFor'), marks.clearedFor),
+      ...describe(t('freight.clearedFor'), marks.clearedFor),
     },
   ].filter(({ stages }) => stages.length > 0);
   const all = [
@@ -87,7 +87,12 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
         );
         return (
           own.length > 0 && (
-            <Chip key={text} tone={tone} Icon={Icon} text={chip ?? few(own)} />
+            <Chip
+              key={text}
+              tone={tone}
+              Icon={Icon}
+              text={chip ?? abbreviate(own)}
+            />
           )
         );
       })}
@@ -107,7 +112,7 @@ function Chip(props: { tone: string; Icon: typeof BlockIcon; text: string }) {
 }
 
 /** Returns the first stage and a count of the rest, to fit a narrow tile. */
-function few([first, ...more]: string[]): string {
+function abbreviate([first, ...more]: string[]): string {
   return more.length > 0 ? `${first} +${more.length}` : first;
 }
 

@@ -13,7 +13,7 @@ import { useFreightSearch } from '../../hooks/useFreightSearch';
 import { useTexts } from '../../hooks/useTexts';
 import { matchesFreight } from '../../lib/freightSearch';
 import { Hint, Section } from '../common';
-import { ChosenFreight } from './ChosenFreight';
+import { SelectedFreight } from './SelectedFreight';
 import { FreightList } from './FreightList';
 import { OriginNotes } from './OriginNotes';
 import styles from './FreightStrip.module.css';
@@ -102,7 +102,7 @@ export function FreightStrip(props: FreightStripProps) {
           )}
           <div className={styles.foot}>
             {chosen ? (
-              <ChosenFreight
+              <SelectedFreight
                 // Resets the form when the selection changes.
                 key={chosen.id}
                 board={board}

@@ -11,7 +11,7 @@ import { Actor, RelativeTime } from '../common';
 import { FreightMarksLine } from './FreightMarksLine';
 import styles from './FreightStrip.module.css';
 
-const MOST_ARTIFACTS = 2;
+const MAX_ARTIFACTS = 2;
 
 export interface FreightTileProps {
   id: string;
@@ -74,8 +74,8 @@ export function FreightTile(props: FreightTileProps) {
 /** Lists the artifacts of freight that has no subject. */
 function Contents({ freight }: { freight: FreightWithStatus }) {
   const t = useTexts();
-  const shown = freight.artifacts.slice(0, MOST_ARTIFACTS);
-  const more = freight.artifacts.length - MOST_ARTIFACTS;
+  const shown = freight.artifacts.slice(0, MAX_ARTIFACTS);
+  const more = freight.artifacts.length - MAX_ARTIFACTS;
   return (
     <>
       {shown

@@ -23,7 +23,7 @@ export function GateText(props: {
   const { gate, policy } = props;
   return (
     <div>
-      {gate.name}: <GateWords gate={gate} />
+      {gate.name}: <GateDescription gate={gate} />
       {policy && (
         <span className={styles.note}>
           {' '}
@@ -34,19 +34,19 @@ export function GateText(props: {
   );
 }
 
-function GateWords(props: { gate: Gate }): ReactNode {
+function GateDescription(props: { gate: Gate }): ReactNode {
   const t = useTexts();
   const language = useLanguage();
   const { gate } = props;
   switch (gate.kind) {
     case 'condition':
-      return <ConditionWords gate={gate} />;
+      return <ConditionDescription gate={gate} />;
     case 'expression':
       return <code className={styles.code}>{gate.expression}</code>;
     case 'approval':
-      return <ApprovalWords gate={gate} />;
+      return <ApprovalDescription gate={gate} />;
     case 'window':
-      return <WindowWords gate={gate} />;
+      return <WindowDescription gate={gate} />;
     case 'wait':
       return t('configuration.waitGate', {
         duration: durationText(gate.duration, language),
@@ -87,7 +87,7 @@ function GateWords(props: { gate: Gate }): ReactNode {
   }
 }
 
-function ConditionWords(props: { gate: ConditionGate }) {
+function ConditionDescription(props: { gate: ConditionGate }) {
   const t = useTexts();
   const language = useLanguage();
   const { gate } = props;
@@ -114,7 +114,7 @@ function ConditionWords(props: { gate: ConditionGate }) {
   );
 }
 
-function ApprovalWords(props: { gate: ApprovalGate }) {
+function ApprovalDescription(props: { gate: ApprovalGate }) {
   const t = useTexts();
   const language = useLanguage();
   const { count, from, expiresAfter } = props.gate;
@@ -140,7 +140,7 @@ function ApprovalWords(props: { gate: ApprovalGate }) {
   );
 }
 
-function WindowWords(props: { gate: WindowGate }) {
+function WindowDescription(props: { gate: WindowGate }) {
   const t = useTexts();
   const { allow, deny } = props.gate;
   const parts = [

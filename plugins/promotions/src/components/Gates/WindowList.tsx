@@ -2,11 +2,11 @@ import {
   describeWindow,
   TimeWindow,
 } from '@promotions/backstage-plugin-promotions-common';
-import { ownTimeZone } from '../../lib/localTime';
+import { localTimeZone } from '../../lib/localTime';
 
 /** Describes a window, with timestamps in the user's time zone. */
 export function windowText(window: TimeWindow): string {
-  return describeWindow(window, { timeZone: ownTimeZone() });
+  return describeWindow(window, { timeZone: localTimeZone() });
 }
 
 export function WindowList(props: { windows: TimeWindow[] }) {

@@ -19,13 +19,13 @@ type Filters = DefaultEntityFilters & { hasPipeline?: HasPipelineFilter };
 export function HasPipelinePicker() {
   const t = useTexts();
   const { filters, updateFilters, queryParameters } = useEntityList<Filters>();
-  const isInAddress = queryParameters.hasPipeline !== undefined;
+  const isInUrl = queryParameters.hasPipeline !== undefined;
 
   useEffect(() => {
-    if (isInAddress) {
+    if (isInUrl) {
       updateFilters({ hasPipeline: new HasPipelineFilter() });
     }
-  }, [isInAddress, updateFilters]);
+  }, [isInUrl, updateFilters]);
 
   return (
     <Box pb={1} pt={1}>

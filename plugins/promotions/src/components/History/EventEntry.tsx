@@ -42,8 +42,8 @@ export function EventEntry(props: {
   const { at, actor, stage, freight, promotionId, message } = entry;
   const decision = decisionOf(entry);
   const reason = reasonOf(entry);
-  const known = freight ? freightById.get(freight) : undefined;
-  const name = freight && version(known, freight);
+  const entryFreight = freight ? freightById.get(freight) : undefined;
+  const name = freight && version(entryFreight, freight);
   return (
     <li className={styles.entry} data-kind={entry.kind}>
       <ToneIcon tone={historyTone(entry)} />
@@ -59,7 +59,7 @@ export function EventEntry(props: {
           <RelativeTime at={at} />
           {props.showStage && stage && <span>{stage}</span>}
           {name && <span>{name}</span>}
-          {known && <CommitLinks freight={known} />}
+          {entryFreight && <CommitLinks freight={entryFreight} />}
           {promotionId && (
             <Link
               href={runHref(promotionId)}
@@ -73,14 +73,14 @@ export function EventEntry(props: {
             </Link>
           )}
         </p>
-        {decision && <Kept entry={entry} decision={decision} />}
+        {decision && <RecordedDecision entry={entry} decision={decision} />}
       </div>
     </li>
   );
 }
 
 /** Collapsible view of the decision recorded with an entry. */
-function Kept(props: { entry: TimelineEntry; decision: Decision }) {
+function RecordedDecision(props: { entry: TimelineEntry; decision: Decision }) {
   const t = useTexts();
   const id = useId();
   const [open, setOpen] = useState(false);
@@ -112,7 +112,7 @@ function Kept(props: { entry: TimelineEntry; decision: Decision }) {
               {t('history.asOf')} <ExactTime at={decision.at} />
             </Hint>
           </div>
-          <RequirementList decision={decision} asItWas />
+          <RequirementList decision={decision} historical />
         </div>
       )}
     </>

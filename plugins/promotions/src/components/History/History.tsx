@@ -19,8 +19,8 @@ export function History(props: {
   const { pipelineId, live } = props;
   const [chosen, setChosen] = useState<string>();
   const [filter, setFilter] = useState<ReleaseFilter>({ text: '' });
-  const [everything, setEverything] = useState(false);
-  const about = {
+  const [showAllEvents, setShowAllEvents] = useState(false);
+  const listProps = {
     pipelineId,
     stage: props.stage ?? chosen,
     showStage: props.stage === undefined,
@@ -36,20 +36,20 @@ export function History(props: {
           }
           stage={chosen}
           onStage={setChosen}
-          filter={everything ? undefined : filter}
+          filter={showAllEvents ? undefined : filter}
           onFilter={setFilter}
         />
         <Switch
           className={styles.switch}
           label={t('history.everything')}
-          isSelected={everything}
-          onChange={setEverything}
+          isSelected={showAllEvents}
+          onChange={setShowAllEvents}
         />
       </div>
-      {everything ? (
-        <EventList {...about} freightById={live.freightById} />
+      {showAllEvents ? (
+        <EventList {...listProps} freightById={live.freightById} />
       ) : (
-        <ReleaseList {...about} live={live} filter={filter} />
+        <ReleaseList {...listProps} live={live} filter={filter} />
       )}
     </div>
   );

@@ -5,11 +5,11 @@ import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { timeOfDay } from '../../lib/days';
 import { freightSubject } from '../../lib/freightSubject';
-import { isUnderWay, Release, releaseTone } from '../../lib/release';
+import { isInProgress, Release, releaseTone } from '../../lib/release';
 import { exactTime } from '../../lib/time';
 import { Actor, Duration, Sentence, StatusBadge, useVersion } from '../common';
 import { CommitLinks } from './CommitLinks';
-import { MadeLinks } from './MadeLinks';
+import { PromotionOutputLinks } from './PromotionOutputLinks';
 import styles from './History.module.css';
 
 /** Shows the freight, stage, outcome, actor and time of a release. */
@@ -28,20 +28,22 @@ export function ReleaseEntry(props: {
   const { release, from, freightById } = props;
   const { promotion, outcome, endedAt } = release;
   const { id, stage, createdAt, startedAt, reason, trigger } = promotion;
-  const isPerson = trigger !== 'policy';
-  const news =
+  const isManual = trigger !== 'policy';
+  const statusMessage =
     (outcome.state !== 'Succeeded' && outcome.message) ||
     // The reason for an automatic rollback. A user's reason is shown
     // separately.
-    (!isPerson && reason);
+    (!isManual && reason);
   const before = from === undefined ? undefined : freightById.get(from);
-  const known = promotion.freight.flatMap(one => freightById.get(one) ?? []);
+  const releasedFreight = promotion.freight.flatMap(
+    one => freightById.get(one) ?? [],
+  );
   const freight = promotion.freight.map(one =>
     version(freightById.get(one), one, [before]),
   );
-  const subject = known.map(freightSubject).find(Boolean);
+  const subject = releasedFreight.map(freightSubject).find(Boolean);
   const name = t('run.title', { freight: freight.join(', '), stage });
-  const goesOn = isUnderWay(outcome.state);
+  const isRunning = isInProgress(outcome.state);
   return (
     <li className={styles.release} data-state={outcome.state}>
       <div className={styles.releaseHead}>
@@ -51,7 +53,7 @@ export function ReleaseEntry(props: {
         {from !== undefined && (
           <span className={styles.rollback}>
             {t('history.backFrom', {
-              freight: version(before, from, known),
+              freight: version(before, from, releasedFreight),
             })}
           </span>
         )}
@@ -62,12 +64,12 @@ export function ReleaseEntry(props: {
           </StatusBadge>
         </span>
       </div>
-      {news && (
-        <p className={styles.news} title={news}>
-          <Sentence text={news} />
+      {statusMessage && (
+        <p className={styles.news} title={statusMessage}>
+          <Sentence text={statusMessage} />
         </p>
       )}
-      {reason && isPerson && <p className={styles.reason}>{reason}</p>}
+      {reason && isManual && <p className={styles.reason}>{reason}</p>}
       <p className={styles.meta}>
         <time dateTime={createdAt} title={exactTime(createdAt, language)}>
           {timeOfDay(createdAt, language)}
@@ -75,16 +77,16 @@ export function ReleaseEntry(props: {
         <span>
           <Actor actor={promotion.requestedBy} />
         </span>
-        {startedAt && (endedAt || goesOn) && (
+        {startedAt && (endedAt || isRunning) && (
           <span>
-            {t(goesOn ? 'history.runsFor' : 'history.took')}{' '}
+            {t(isRunning ? 'history.runsFor' : 'history.took')}{' '}
             <Duration from={startedAt} to={endedAt} />
           </span>
         )}
-        {known.map(one => (
+        {releasedFreight.map(one => (
           <CommitLinks key={one.id} freight={one} />
         ))}
-        <MadeLinks promotion={promotion} />
+        <PromotionOutputLinks promotion={promotion} />
       </p>
     </li>
   );

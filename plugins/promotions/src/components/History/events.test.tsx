@@ -18,7 +18,7 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
 /** A decision recorded an hour ago. */
-const letThrough = () =>
+const recordedDecision = () =>
   makeDecision('prod', 'calm-fox', [
     makeRequirement('freeze/year-end', {
       kind: 'freeze',
@@ -38,7 +38,7 @@ const started = () =>
     actor: 'promotions',
     promotionId: 'promotion-1',
     message: 'The promotion of 6.6.0 to prod started.',
-    data: { decision: letThrough() },
+    data: { decision: recordedDecision() },
   });
 
 const created = () =>

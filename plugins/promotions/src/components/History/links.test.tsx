@@ -30,9 +30,9 @@ function openWith(...artifacts: CommitArtifact[]) {
   api.timeline = [
     makeEntry('promotion.created', { freight: 'id-of-calm-fox' }),
   ];
-  const asked = jest.spyOn(api, 'getChanges');
+  const getChanges = jest.spyOn(api, 'getChanges');
   renderOnEntity(<PromotionsTab />, api);
-  return asked;
+  return getChanges;
 }
 
 /** Returns the external links of the first row. */
@@ -46,7 +46,7 @@ async function linksIn(name: RegExp) {
 
 describe('history links', () => {
   it('links to the commit and its change request without a request', async () => {
-    const asked = openWith(commit('shop', `${SHOP}.git`));
+    const getChanges = openWith(commit('shop', `${SHOP}.git`));
     const links = [
       ['Commit 38851a6', `${SHOP}/commit/${HASH}`],
       ['#12', `${SHOP}/pull/12`],
@@ -56,7 +56,7 @@ describe('history links', () => {
       screen.getByRole('switch', { name: 'Show everything' }),
     );
     expect(await linksIn(/^History of/)).toEqual(links);
-    expect(asked).not.toHaveBeenCalled();
+    expect(getChanges).not.toHaveBeenCalled();
   });
 
   it('links to a merge request that is not in the subject', async () => {

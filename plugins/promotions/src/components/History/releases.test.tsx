@@ -108,10 +108,10 @@ describe('release history', () => {
         released('staging', 'brave-otter', 9, { rollbackOf: 'id-of-calm-fox' }),
       ),
     );
-    const told = (await releases()).map(
+    const labels = (await releases()).map(
       item => /Rollback from \d\.\d\.\d/.exec(item.textContent ?? '')?.[0],
     );
-    expect(told).toEqual([
+    expect(labels).toEqual([
       'Rollback from 6.5.1',
       undefined,
       undefined,

@@ -49,9 +49,9 @@ export function MatrixGrid(props: {
   selected: ReadonlyMap<string, unknown>;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;
   onSelectAll(isSelected: boolean): void;
-  onSight(range: RowRange): void;
+  onVisibleRangeChange(range: RowRange): void;
 }) {
-  const { selected, onSight, isBusy } = props;
+  const { selected, onVisibleRangeChange, isBusy } = props;
   const { rows, columns, order, more } = props.matrix;
   const onSelect = isBusy ? () => {} : props.onSelect;
   const t = useTexts();
@@ -67,15 +67,15 @@ export function MatrixGrid(props: {
   );
   const { start, end } = visibleRange({
     viewport,
-    edgeOf: place => edges[place],
+    edgeOf: lineIndex => edges[lineIndex],
     count: lines.length,
     overscan: OVERSCAN,
   });
   const first = lines.at(start)?.index ?? 0;
   const last = lines[end - 1].index;
   useEffect(
-    () => onSight({ start: first, end: last + 1 }),
-    [onSight, first, last],
+    () => onVisibleRangeChange({ start: first, end: last + 1 }),
+    [onVisibleRangeChange, first, last],
   );
   const width = columns.length + 2;
   const focus = useGridFocus({
@@ -85,17 +85,20 @@ export function MatrixGrid(props: {
     // Toolbars cover the bottom of a phone screen.
     block: isPhone ? 'center' : 'nearest',
     onToggle: row => onSelect([row], !selected.has(row.pipelineId)),
-    onSweep: swept => onSelect(swept, true),
+    onSelectRange: swept => onSelect(swept, true),
   });
   const hasAll =
     rows.every(row => selected.has(row.pipelineId)) &&
     (!more || selected.size > rows.length);
 
-  function draw(place: number) {
-    const { row, index, heading } = lines[place];
+  function renderLine(lineIndex: number) {
+    const { row, index, heading } = lines[lineIndex];
     const placed = {
-      'aria-rowindex': place + 2,
-      style: { top: edges[place], height: edges[place + 1] - edges[place] },
+      'aria-rowindex': lineIndex + 2,
+      style: {
+        top: edges[lineIndex],
+        height: edges[lineIndex + 1] - edges[lineIndex],
+      },
     };
     if (heading) {
       const group = row[heading];
@@ -191,9 +194,9 @@ export function MatrixGrid(props: {
           style={{ height: edges[lines.length] }}
           {...focus.handlers}
         >
-          {lines.flatMap(({ index }, place) =>
-            (place >= start && place < end) || index === focus.row
-              ? draw(place)
+          {lines.flatMap(({ index }, lineIndex) =>
+            (lineIndex >= start && lineIndex < end) || index === focus.row
+              ? renderLine(lineIndex)
               : [],
           )}
         </div>

@@ -19,7 +19,7 @@ async function open(rows = manyRows(3), search = '') {
 
 const press = async (text: string) =>
   userEvent.click(await screen.findByText(text));
-const comeBack = () => fireEvent(document, new Event('visibilitychange'));
+const triggerPoll = () => fireEvent(document, new Event('visibilitychange'));
 
 describe('MatrixPage', () => {
   it('shows current and waiting versions and links to the stage', async () => {
@@ -55,7 +55,7 @@ describe('MatrixPage', () => {
       undefined,
       '?owner=o&system=s&domain=d&type=t&tag=go,java&environment=prod&state=behind&mine=true&name=c',
     );
-    expect(fleet.asked[0]).toEqual({
+    expect(fleet.queries[0]).toEqual({
       owner: ['o'],
       system: ['s'],
       domain: ['d'],
@@ -69,7 +69,7 @@ describe('MatrixPage', () => {
     });
     await screen.findByText('Environment: Production');
     await press('Clear filters');
-    expect(fleet.asked.at(-1)).toEqual({ limit: 100 });
+    expect(fleet.queries.at(-1)).toEqual({ limit: 100 });
   });
 
   it('saves, opens and deletes a view', async () => {
@@ -80,7 +80,7 @@ describe('MatrixPage', () => {
     await press('Clear filters');
     await press('Views');
     await press('Go');
-    expect(fleet.asked.at(-1)?.tag).toEqual(['go']);
+    expect(fleet.queries.at(-1)?.tag).toEqual(['go']);
     await press('Go');
     await press('Delete this view');
     expect(await screen.findByText('Views')).toBeVisible();
@@ -94,7 +94,7 @@ describe('MatrixPage', () => {
       [makeRow('a', web), makeRow('b', web), makeRow('c')],
       `?group=${group}`,
     );
-    expect(fleet.asked[0].order).toBe(group);
+    expect(fleet.queries[0].order).toBe(group);
     expect(
       screen
         .getAllByRole('rowheader')
@@ -124,11 +124,11 @@ describe('MatrixPage', () => {
     const cell = document.activeElement;
     expect(cell?.getAttribute('href')).toMatch(/c0002&stage=prod$/);
     fleet.error = new Error('No database.');
-    comeBack();
+    triggerPoll();
     await screen.findByText('These rows may be out of date');
     fleet.error = undefined;
     fleet.rows.unshift(makeRow('basket'));
-    comeBack();
+    triggerPoll();
     await screen.findByText('basket');
     expect(cell).toHaveFocus();
     expect(screen.getByText('2 selected')).toBeVisible();

@@ -1,10 +1,10 @@
 import { useAction } from '../../hooks/useAction';
-import { useAddress } from '../../hooks/useAddress';
+import { useQueryParams } from '../../hooks/useQueryParams';
 import { useMatrix } from '../../hooks/useMatrix';
 import { useRowSelection } from '../../hooks/useRowSelection';
 import { useTexts } from '../../hooks/useTexts';
 import { matrixQueryIn } from '../../lib/matrix/query';
-import { sheetOf } from '../../lib/matrix/rows';
+import { toCsvRows } from '../../lib/matrix/rows';
 import {
   ActionError,
   CsvButton,
@@ -22,10 +22,17 @@ import { SelectionBar } from './SelectionBar';
 /** Shows the deployed versions of all readable pipelines by environment. */
 export function MatrixPage() {
   const t = useTexts();
-  const [params] = useAddress();
+  const [params] = useQueryParams();
   const query = matrixQueryIn(params);
   const { order, ...filter } = query;
-  const { data, error, loading, refresh, onSight, loadAll } = useMatrix(query);
+  const {
+    data,
+    error,
+    loading,
+    refresh,
+    onSight: onVisibleRangeChange,
+    loadAll,
+  } = useMatrix(query);
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
   const count = data?.rows.length ?? 0;
@@ -43,7 +50,7 @@ export function MatrixPage() {
           <SavedViews />
           <CsvButton
             name="what-runs-where"
-            rows={async () => sheetOf(await loadAll())}
+            rows={async () => toCsvRows(await loadAll())}
           />
         </>
       }
@@ -89,7 +96,7 @@ export function MatrixPage() {
               ? selecting.run(async () => select(await loadAll(), true))
               : clear()
           }
-          onSight={onSight}
+          onVisibleRangeChange={onVisibleRangeChange}
         />
       )}
       {(selected.size > 0 || selecting.busy) && (

@@ -29,7 +29,7 @@ export const PipelineCells = memo(function Cells(props: {
   const hrefOf = usePipelineHref();
   const target = { id: row.pipelineId, entityRef: row.entityRef };
   const { component, pipeline } = namesOf(row);
-  const about = [pipeline, row.owner && shortRef(row.owner)]
+  const subtitle = [pipeline, row.owner && shortRef(row.owner)]
     .filter(Boolean)
     .join(' · ');
   const tabIndex = (column: number) => (column === tabStop ? 0 : -1);
@@ -53,7 +53,7 @@ export const PipelineCells = memo(function Cells(props: {
         >
           {component}
         </Link>
-        <small title={about}>{about}</small>
+        <small title={subtitle}>{subtitle}</small>
         {row.broken && (
           <StatusBadge plain tone="danger">
             {t('tab.document.Broken')}

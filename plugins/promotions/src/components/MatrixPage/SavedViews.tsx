@@ -19,7 +19,7 @@ import { queryOf } from '../../lib/fleetFilter';
 import { VIEW_KEYS } from '../../lib/matrix/query';
 import { ActionError, Dialog } from '../common';
 
-const LONGEST_NAME = 32;
+const MAX_NAME_LENGTH = 32;
 
 /**
  * Menu to open, save and delete views. The button shows the name of the current
@@ -93,7 +93,7 @@ function NameDialog(props: {
           <TextField
             label={t('savedViews.name')}
             description={t('savedViews.help')}
-            maxLength={LONGEST_NAME}
+            maxLength={MAX_NAME_LENGTH}
             value={typed}
             onChange={setTyped}
           />

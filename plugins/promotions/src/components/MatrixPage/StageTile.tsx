@@ -8,7 +8,7 @@ import { TabState } from '../../hooks/useTabState';
 import { Texts, useTexts } from '../../hooks/useTexts';
 import {
   behindOf,
-  isTroubled,
+  hasProblem,
   leadingStage,
   versionsOf,
 } from '../../lib/matrix/rows';
@@ -31,23 +31,26 @@ export function StageTile(props: {
   const { cell } = props;
   const stage = leadingStage(cell);
   const tone = STATUS_TONES[stage.state];
-  const asked = isTroubled(cell) ? undefined : stage.waiting.at(0);
+  const awaitingApproval = hasProblem(cell) ? undefined : stage.waiting.at(0);
   const since = stage.current
     .map(current => current.since)
     .sort()
     .at(-1);
   const behind = behindOf(stage);
   const versionLabel = versionLabelOf(t, stage);
-  const note = newsOf(t, cell.stages);
+  const note = pendingVersionsText(t, cell.stages);
   const href = props.hrefOf({
     stage: stage.name,
-    ...(asked && { freight: asked.freight, view: 'approvals' }),
+    ...(awaitingApproval && {
+      freight: awaitingApproval.freight,
+      view: 'approvals',
+    }),
   });
   return (
     <Link
       to={href ?? ''}
       className={styles.tile}
-      data-tone={asked ? 'waiting' : tone}
+      data-tone={awaitingApproval ? 'waiting' : tone}
       tabIndex={props.tabIndex}
       title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
     >
@@ -101,7 +104,10 @@ function versionLabelOf(
     : undefined;
 }
 
-function newsOf(t: Texts, stages: MatrixStage[]): string | undefined {
+function pendingVersionsText(
+  t: Texts,
+  stages: MatrixStage[],
+): string | undefined {
   for (const kind of ['waiting', 'incoming'] as const) {
     const versions = versionsOf(stages.flatMap(stage => stage[kind]));
     if (versions) {
@@ -116,7 +122,7 @@ function summaryOf(t: Texts, stage: MatrixStage): string {
     stage.name,
     versionLabelOf(t, stage) ?? versionsOf(stage.current),
     t(`stageStatus.${stage.state}`),
-    newsOf(t, [stage]),
+    pendingVersionsText(t, [stage]),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -4,17 +4,17 @@ import {
   apiLimits,
   MatrixQuery,
 } from '@promotions/backstage-plugin-promotions-common';
-import { useAddress } from '../../hooks/useAddress';
+import { useQueryParams } from '../../hooks/useQueryParams';
 import { useTexts } from '../../hooks/useTexts';
 import { ORDERS, OWN_FILTERS, STATES } from '../../lib/matrix/query';
 import { ChoiceMenu, FleetFilters } from '../FleetFilters';
 import styles from './MatrixPage.module.css';
 
-const TYPING_PAUSE = 200;
+const DEBOUNCE_MS = 200;
 
 export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
   const t = useTexts();
-  const [, change] = useAddress();
+  const [, change] = useQueryParams();
   return (
     <FleetFilters alsoClears={OWN_FILTERS}>
       <ChoiceMenu
@@ -35,7 +35,7 @@ export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
 
 export function NameSearch() {
   const t = useTexts();
-  const [params, change] = useAddress();
+  const [params, change] = useQueryParams();
   const name = params.get('name') ?? '';
   const [typed, setTyped] = useState<string>();
   if (typed === name) {
@@ -45,7 +45,7 @@ export function NameSearch() {
     if (typed === undefined) {
       return undefined;
     }
-    const timer = setTimeout(() => change({ name: typed }), TYPING_PAUSE);
+    const timer = setTimeout(() => change({ name: typed }), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [typed, change]);
   return (
@@ -62,7 +62,7 @@ export function NameSearch() {
 
 export function Grouping(props: Pick<MatrixQuery, 'order'>) {
   const t = useTexts();
-  const [, change] = useAddress();
+  const [, change] = useQueryParams();
   return (
     <Select
       className={styles.grouping}

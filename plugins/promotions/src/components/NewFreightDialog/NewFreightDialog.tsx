@@ -37,7 +37,7 @@ export function NewFreightDialog(props: {
   const { origins } = props;
   const [kind, setKind] = useState<Kind>('image');
   const [origin, setOrigin] = useState(origins[0]);
-  const [what, setWhat] = useState('');
+  const [artifactName, setArtifactName] = useState('');
   const [version, setVersion] = useState('');
   const [alias, setAlias] = useState('');
   const [busy, setBusy] = useState(false);
@@ -47,8 +47,8 @@ export function NewFreightDialog(props: {
     event.preventDefault();
     const artifact: ArtifactInput =
       kind === 'image'
-        ? { kind, repository: what.trim(), tag: version.trim() }
-        : { kind, name: what.trim(), version: version.trim() };
+        ? { kind, repository: artifactName.trim(), tag: version.trim() }
+        : { kind, name: artifactName.trim(), version: version.trim() };
     setBusy(true);
     setError(undefined);
     try {
@@ -96,8 +96,8 @@ export function NewFreightDialog(props: {
               kind === 'image' ? 'newFreight.repository' : 'newFreight.name',
             )}
             isRequired
-            value={what}
-            onChange={setWhat}
+            value={artifactName}
+            onChange={setArtifactName}
           />
           <TextField
             label={t(

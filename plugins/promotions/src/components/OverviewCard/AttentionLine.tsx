@@ -102,12 +102,12 @@ function useAttentionText(
     case 'drift':
       return t('card.needs.drift', { stage: attention.stage });
     case 'approve': {
-      const asked = inbox.find(
+      const inboxItem = inbox.find(
         ({ freight }) => freight.id === attention.freight,
       );
       return t('card.needs.approve', {
         stage: attention.stage,
-        freight: version(asked?.freight, attention.freight),
+        freight: version(inboxItem?.freight, attention.freight),
       });
     }
     case 'promote':

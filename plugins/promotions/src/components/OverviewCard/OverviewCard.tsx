@@ -29,7 +29,7 @@ import { StageLine } from './StageLine';
 import styles from './OverviewCard.module.css';
 
 /** Maximum number of pipelines on the card. */
-const MOST = 3;
+const MAX_PIPELINES = 3;
 
 /** Entity overview card with the status of each stage. */
 export function OverviewCard() {
@@ -56,7 +56,7 @@ export function OverviewCard() {
         {!data && error && <Problem error={error} onRetry={refresh} />}
         {data?.length === 0 && <Hint>{t('tab.noPipelineTitle')}</Hint>}
         <div className={styles.pipelines}>
-          {data?.slice(0, MOST).map(pipeline => (
+          {data?.slice(0, MAX_PIPELINES).map(pipeline => (
             <PipelineLine
               key={pipeline.id}
               pipeline={pipeline}
@@ -66,8 +66,8 @@ export function OverviewCard() {
             />
           ))}
         </div>
-        {data && data.length > MOST && (
-          <Hint>{t('card.more', { count: data.length - MOST })}</Hint>
+        {data && data.length > MAX_PIPELINES && (
+          <Hint>{t('card.more', { count: data.length - MAX_PIPELINES })}</Hint>
         )}
       </CardBody>
       {tabHref && (

@@ -2,7 +2,7 @@ import { Link } from '@backstage/ui';
 import { Board, Freight } from '@promotions/backstage-plugin-promotions-common';
 import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
-import { alikeStages } from '../../lib/groups';
+import { groupStagesByState } from '../../lib/groups';
 import { layoutStages } from '../../lib/layers';
 import { stageStatus } from '../../lib/stageStatus';
 import { Hint, StatusBadge, useVersion } from '../common';
@@ -22,7 +22,7 @@ export function StageLine(props: {
   const ordered = layoutStages(board.stages)
     .columns.flat()
     .flatMap(name => byName.get(name) ?? []);
-  const tiles = alikeStages(
+  const tiles = groupStagesByState(
     ordered,
     stage => `${stageStatus(stage).status} ${stage.current[0]?.freight}`,
   );

@@ -13,7 +13,7 @@ export function PolicyCard(props: { policy: Policy }) {
   const language = useLanguage();
   const { policy } = props;
   const { name, description, autoPromotion, autoRollback, gates } = policy;
-  const silent =
+  const hasNoEffect =
     autoPromotion === undefined &&
     autoRollback === undefined &&
     policy.rollbackGracePeriod === undefined &&
@@ -61,7 +61,7 @@ export function PolicyCard(props: { policy: Policy }) {
                 </ul>
               </li>
             )}
-            {silent && <li>{t('policies.nothing')}</li>}
+            {hasNoEffect && <li>{t('policies.nothing')}</li>}
           </ul>
           <ScopeFacts scope={policy} source={policy.source} />
         </div>

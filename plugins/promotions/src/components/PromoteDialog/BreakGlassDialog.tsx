@@ -18,15 +18,15 @@ import {
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
-import { isOpen, passingOf } from '../../lib/passing';
+import { isBlocking, overrideOptions } from '../../lib/overrides';
 import { rollbackIntent } from '../../lib/rollback';
 import { ActionError, Dialog, Loading, Problem, useVersion } from '../common';
 import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
-import { NotToPass } from './NotToPass';
-import { WhatShips } from './WhatShips';
+import { NonOverridableRequirements } from './NonOverridableRequirements';
+import { FreightChanges } from './FreightChanges';
 import styles from './PromoteDialog.module.css';
 
 export interface BreakGlassDialogProps {
@@ -51,8 +51,8 @@ export interface BreakGlassDialogProps {
  * Preselects approvals only if nothing else blocks, because approvers may still
  * approve.
  */
-function standingInTheWay(choices: Requirement[]): string[] {
-  const open = choices.filter(isOpen);
+function defaultOverrides(choices: Requirement[]): string[] {
+  const open = choices.filter(isBlocking);
   const others = open.filter(({ kind }) => kind !== 'approval');
   return (others.length > 0 ? others : open).map(({ id }) => id);
 }
@@ -71,7 +71,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const [reason, setReason] = useState(props.reason ?? '');
   const [expiry, setExpiry] = useState<Expiry>({ hours: 1 });
   const [missing, setMissing] = useState(false);
-  const glass = useBreakGlass({
+  const breakGlass = useBreakGlass({
     pipelineId,
     stage: stage.name,
     freight: freight.id,
@@ -86,27 +86,30 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     ),
     onDone: props.onDone,
   });
-  const { decision, busy } = glass;
-  const passing = decision && passingOf(decision);
+  const { decision, busy } = breakGlass;
+  const overridable = decision && overrideOptions(decision);
   const possible =
-    passing && passing.availability.length === 0 && passing.choices.length > 0;
-  if (passing && !chosen) {
+    overridable &&
+    overridable.availability.length === 0 &&
+    overridable.choices.length > 0;
+  if (overridable && !chosen) {
     // Preselect once, from the first decision the user sees. Requirements that
     // were not evaluated may turn out to be met.
-    setChosen(new Set(standingInTheWay(passing.choices)));
+    setChosen(new Set(defaultOverrides(overridable.choices)));
   }
-  const gates = (passing?.choices ?? [])
+  const gates = (overridable?.choices ?? [])
     .filter(({ id }) => chosen?.has(id))
     .map(({ id }) => id);
 
-  const left = (passing?.choices ?? []).filter(
-    requirement => isOpen(requirement) && !gates.includes(requirement.id),
+  const remaining = (overridable?.choices ?? []).filter(
+    requirement => isBlocking(requirement) && !gates.includes(requirement.id),
   );
   // If the remaining requirements are only waiting, the promotion is requested.
-  const isLeft =
-    left.length > 0 && left.every(({ status }) => status === 'Waiting');
+  const willWait =
+    remaining.length > 0 &&
+    remaining.every(({ status }) => status === 'Waiting');
 
-  const promoteText = isLeft
+  const promoteText = willWait
     ? 'dialog.passAndRequest'
     : 'dialog.passAndPromote';
 
@@ -117,7 +120,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
       setMissing(true);
       return;
     }
-    glass.submit({ gates, reason: reason.trim(), expiresAt });
+    breakGlass.submit({ gates, reason: reason.trim(), expiresAt });
   };
 
   return (
@@ -142,16 +145,16 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
               nameOf={id => version(props.freightById.get(id), id)}
             />
           )}
-          <WhatShips
+          <FreightChanges
             pipelineId={pipelineId}
             stage={stage.name}
             freight={freight}
             current={props.current}
           />
           <Companions {...props} />
-          {!decision && !glass.loadError && <Loading heights={[24, 24]} />}
-          {glass.loadError && <Problem error={glass.loadError} />}
-          {glass.notEnough && (
+          {!decision && !breakGlass.loadError && <Loading heights={[24, 24]} />}
+          {breakGlass.loadError && <Problem error={breakGlass.loadError} />}
+          {breakGlass.stillBlocked && (
             <Alert
               role="alert"
               status="warning"
@@ -160,16 +163,18 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
               description={t('dialog.changed')}
             />
           )}
-          {passing && passing.availability.length > 0 && (
-            <NotToPass availability={passing.availability} />
+          {overridable && overridable.availability.length > 0 && (
+            <NonOverridableRequirements
+              availability={overridable.availability}
+            />
           )}
-          {passing?.choices.length === 0 && (
+          {overridable?.choices.length === 0 && (
             <p className={styles.hint}>{t('dialog.nothingToPass')}</p>
           )}
           {possible && (
             <>
               <GateChoice
-                choices={passing.choices}
+                choices={overridable.choices}
                 chosen={gates}
                 missing={missing && gates.length === 0}
                 onChange={ids => setChosen(new Set(ids))}
@@ -191,7 +196,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
                   <ExpiryField
                     value={expiry}
                     onChange={setExpiry}
-                    wrong={missing && !expiryAt(expiry, new Date())}
+                    isInvalid={missing && !expiryAt(expiry, new Date())}
                   />
                   <p className={styles.hint}>
                     {t(
@@ -204,7 +209,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
               )}
             </>
           )}
-          <ActionError error={glass.error} title={t('panel.failed')} />
+          <ActionError error={breakGlass.error} title={t('panel.failed')} />
         </form>
       </DialogBody>
       <DialogFooter>

@@ -9,7 +9,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { rolledBackIn } from '../../lib/rollback';
 import { useVersion } from '../common';
 import styles from './PromoteDialog.module.css';
-import { WhatShips } from './WhatShips';
+import { FreightChanges } from './FreightChanges';
 
 const KEEP = 'keep';
 
@@ -82,7 +82,7 @@ export function Companions(props: {
               />
             )}
             {chosen && (
-              <WhatShips
+              <FreightChanges
                 title={t('dialog.togetherChanges', { origin })}
                 pipelineId={pipelineId}
                 stage={stage.name}

@@ -8,14 +8,14 @@ import { useTexts } from '../../hooks/useTexts';
 import { verdictTone } from '../../lib/tones';
 import { Fold, StatusBadge } from '../common';
 import { MemberRequirements } from '../Decision';
-import { WaitsFor } from './WaitsFor';
+import { WaitingRequirements } from './WaitingRequirements';
 import styles from './PromoteDialog.module.css';
 
 /** Shows the decision, expanded if the promotion is blocked. */
 export function DecisionPart(props: {
   promote: Pick<Promote, 'offer' | 'changed'>;
   decision: Decision;
-  known: readonly Freight[];
+  knownFreight: readonly Freight[];
 }) {
   const t = useTexts();
   const { decision } = props;
@@ -33,7 +33,7 @@ export function DecisionPart(props: {
       {offer === 'request' && (
         <>
           <Alert status="info" icon title={t('dialog.requestNotice')} />
-          <WaitsFor decision={decision} />
+          <WaitingRequirements decision={decision} />
         </>
       )}
       <Fold
@@ -54,7 +54,10 @@ export function DecisionPart(props: {
           </>
         }
       >
-        <MemberRequirements known={props.known} decision={decision} />
+        <MemberRequirements
+          knownFreight={props.knownFreight}
+          decision={decision}
+        />
       </Fold>
     </section>
   );

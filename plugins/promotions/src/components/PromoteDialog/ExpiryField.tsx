@@ -1,11 +1,11 @@
 import { Select } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
-import { instantOf } from '../../lib/localTime';
+import { toTimestamp } from '../../lib/localTime';
 import { DateTimeField } from '../common';
 import styles from './PromoteDialog.module.css';
 
 const HOURS = [1, 4, 24];
-const OWN = 'own';
+const CUSTOM = 'own';
 const HOUR = 60 * 60_000;
 
 /** Hours from submission, or the value of a date-time field. */
@@ -16,7 +16,7 @@ export function expiryAt(expiry: Expiry, now: Date): string | undefined {
   if ('hours' in expiry) {
     return new Date(now.getTime() + expiry.hours * HOUR).toISOString();
   }
-  const at = instantOf(expiry.at);
+  const at = toTimestamp(expiry.at);
   return at && Date.parse(at) > now.getTime() ? at : undefined;
 }
 
@@ -24,7 +24,7 @@ export function expiryAt(expiry: Expiry, now: Date): string | undefined {
 export function ExpiryField(props: {
   value: Expiry;
   onChange(value: Expiry): void;
-  wrong: boolean;
+  isInvalid: boolean;
 }) {
   const t = useTexts();
   const { value, onChange } = props;
@@ -32,16 +32,16 @@ export function ExpiryField(props: {
     <div className={styles.part}>
       <Select
         label={t('dialog.expiry')}
-        value={'hours' in value ? String(value.hours) : OWN}
+        value={'hours' in value ? String(value.hours) : CUSTOM}
         onChange={key =>
-          onChange(key === OWN ? { at: '' } : { hours: Number(key) })
+          onChange(key === CUSTOM ? { at: '' } : { hours: Number(key) })
         }
         options={[
           ...HOURS.map(hours => ({
             value: String(hours),
             label: t('dialog.expiryHours', { count: hours }),
           })),
-          { value: OWN, label: t('dialog.expiryOwn') },
+          { value: CUSTOM, label: t('dialog.expiryOwn') },
         ]}
       />
       {'at' in value && (
@@ -49,7 +49,7 @@ export function ExpiryField(props: {
           label={t('dialog.expiryAt')}
           value={value.at}
           onChange={at => onChange({ at })}
-          problem={props.wrong ? t('dialog.expiryPast') : undefined}
+          problem={props.isInvalid ? t('dialog.expiryPast') : undefined}
         />
       )}
     </div>

@@ -18,14 +18,14 @@ import { usePromote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
 import { freightToRestore } from '../../lib/arrival';
 import { isRollback } from '../../lib/artifactChanges';
-import { canBreakGlass } from '../../lib/passing';
+import { canBreakGlass } from '../../lib/overrides';
 import { rollbackIntent } from '../../lib/rollback';
 import { ActionError, Dialog, Loading, useVersion } from '../common';
 import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
-import { WhatHappens } from './WhatHappens';
-import { WhatShips } from './WhatShips';
+import { StepsPreview } from './StepsPreview';
+import { FreightChanges } from './FreightChanges';
 import styles from './PromoteDialog.module.css';
 
 export interface PromoteDialogProps {
@@ -110,7 +110,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
               nameOf={id => version(props.freightById.get(id), id)}
             />
           )}
-          <WhatShips
+          <FreightChanges
             pipelineId={pipelineId}
             stage={stage.name}
             freight={freight}
@@ -119,7 +119,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
           <Companions {...props} busy={busy} />
           {!decision && !promote.error && <Loading heights={[24, 24]} />}
           {!refused && steps && (
-            <WhatHappens
+            <StepsPreview
               key={props.with?.join()}
               with={props.with}
               pipelineId={pipelineId}
@@ -132,7 +132,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
             <DecisionPart
               promote={promote}
               decision={decision}
-              known={[...props.freightById.values()]}
+              knownFreight={[...props.freightById.values()]}
             />
           )}
           {!refused && (

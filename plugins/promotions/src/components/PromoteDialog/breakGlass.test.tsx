@@ -59,10 +59,10 @@ const giveReason = async (dialog: Dialog) =>
     'The shop is down',
   );
 
-const pass = (dialog: Dialog) =>
+const overrideAndPromote = (dialog: Dialog) =>
   userEvent.click(dialog.getByRole('button', { name: 'Override and promote' }));
 
-const passOnly = (dialog: Dialog) =>
+const overrideOnly = (dialog: Dialog) =>
   userEvent.click(dialog.getByRole('button', { name: 'Override' }));
 
 describe('BreakGlassDialog', () => {
@@ -91,18 +91,20 @@ describe('BreakGlassDialog', () => {
     expect(
       await dialog.findByRole('checkbox', { name: /^Freeze year-end/ }),
     ).toBeChecked();
-    const unasked = dialog.getByRole('checkbox', { name: /^Approval release/ });
-    expect(unasked).not.toBeChecked();
+    const unevaluated = dialog.getByRole('checkbox', {
+      name: /^Approval release/,
+    });
+    expect(unevaluated).not.toBeChecked();
     expect(
       dialog.getByText('Not evaluated yet. It may not be met either.'),
     ).toBeVisible();
   });
 
   it('preselects an approval only if nothing else blocks', async () => {
-    const asked = frozenRequirements().map(one =>
+    const requirements = frozenRequirements().map(one =>
       one.kind === 'approval' ? { ...one, status: 'Unmet' as const } : one,
     );
-    const frozen = await openDialog(apiWith(asked));
+    const frozen = await openDialog(apiWith(requirements));
     expect(
       await frozen.findByRole('checkbox', { name: /^Freeze year-end/ }),
     ).toBeChecked();
@@ -110,7 +112,7 @@ describe('BreakGlassDialog', () => {
     expect(frozen.getByRole('checkbox', approval)).not.toBeChecked();
     cleanup();
 
-    const thawed = asked.filter(({ kind }) => kind !== 'freeze');
+    const thawed = requirements.filter(({ kind }) => kind !== 'freeze');
     const open = await openDialog(apiWith(thawed));
     expect(await open.findByRole('checkbox', approval)).toBeChecked();
   });
@@ -125,7 +127,7 @@ describe('BreakGlassDialog', () => {
       dialog.getByRole('checkbox', { name: /^Approval release/ }),
     );
     expect(dialog.queryByText('Valid for')).not.toBeInTheDocument();
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(create).toHaveBeenCalledTimes(1);
     expect(create).toHaveBeenCalledWith(
       'pipeline-guarded',
@@ -160,9 +162,9 @@ describe('BreakGlassDialog', () => {
     const dialog = await openDialog(api);
     await giveReason(dialog);
     plan = 'edited';
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     await dialog.findByText(/The plan has changed/);
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(create.mock.calls.map(([, request]) => request.plan)).toEqual([
       'shown',
       'edited',
@@ -170,10 +172,10 @@ describe('BreakGlassDialog', () => {
   });
 
   it('requests the promotion when unselected requirements are waiting', async () => {
-    const asked = frozenRequirements().map(one =>
+    const requirements = frozenRequirements().map(one =>
       one.kind === 'approval' ? makeApprovalRequirement() : one,
     );
-    const api = apiWith(asked);
+    const api = apiWith(requirements);
     const create = jest.spyOn(api, 'createPromotion');
     const dialog = await openDialog(api);
     await giveReason(dialog);
@@ -199,7 +201,7 @@ describe('BreakGlassDialog', () => {
       decision: makeDecision('prod', 'calm-fox'),
       steps: [],
     });
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(
       await screen.findByText('6.6.0 is being promoted to prod.'),
     ).toBeInTheDocument();
@@ -227,13 +229,13 @@ describe('BreakGlassDialog', () => {
     const api = apiWith();
     const override = jest.spyOn(api, 'createPromotion');
     const dialog = await openDialog(api);
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(override).not.toHaveBeenCalled();
     await giveReason(dialog);
     await userEvent.click(
       await dialog.findByRole('checkbox', { name: /^Freeze year-end/ }),
     );
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(dialog.getByRole('alert')).toHaveTextContent('Select at least one.');
     expect(override).not.toHaveBeenCalled();
   });
@@ -251,12 +253,12 @@ describe('BreakGlassDialog', () => {
     );
     const field = await dialog.findByLabelText('Until');
     fireEvent.change(field, { target: { value: '2020-01-01T10:00' } });
-    await passOnly(dialog);
+    await overrideOnly(dialog);
     expect(dialog.getByRole('alert')).toHaveTextContent(
       'Choose a time in the future.',
     );
     fireEvent.change(field, { target: { value: '2099-01-01T10:00' } });
-    await passOnly(dialog);
+    await overrideOnly(dialog);
     expect(override.mock.lastCall?.[1].expiresAt).toBe(
       new Date('2099-01-01T10:00').toISOString(),
     );
@@ -281,7 +283,7 @@ describe('BreakGlassDialog', () => {
         ]),
       ),
     );
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(await dialog.findByText('It cannot be promoted yet')).toBeVisible();
     expect(dialog.getByText(/^Nothing is overridden yet/)).toBeVisible();
     expect(
@@ -293,7 +295,7 @@ describe('BreakGlassDialog', () => {
     });
     expect(approval).not.toBeChecked();
     await userEvent.click(approval);
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(
       await screen.findByText('6.6.0 is being promoted to prod.'),
     ).toBeInTheDocument();
@@ -309,7 +311,7 @@ describe('BreakGlassDialog', () => {
     ).toBeVisible();
     await giveReason(dialog);
     const before = Date.now();
-    await passOnly(dialog);
+    await overrideOnly(dialog);
     expect(
       await screen.findByText(
         'The selected rules of prod are overridden for 6.6.0.',
@@ -336,7 +338,7 @@ describe('BreakGlassDialog', () => {
       .mockRejectedValue(new InputError('The pipeline is archived.'));
     const dialog = await openDialog(api);
     await giveReason(dialog);
-    await pass(dialog);
+    await overrideAndPromote(dialog);
     expect(await dialog.findByRole('alert')).toHaveTextContent(
       'The pipeline is archived.',
     );

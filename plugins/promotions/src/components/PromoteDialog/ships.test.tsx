@@ -54,9 +54,9 @@ describe('commits of a promotion', () => {
       ]),
     );
     expect(await ships.findByText('2 new commits')).toBeVisible();
-    const [cart, mended] = ships.getAllByRole('listitem');
+    const [cart, fix] = ships.getAllByRole('listitem');
     expect(cart).toHaveTextContent('Add a cartAda Owner, 2 hours ago · #12');
-    expect(mended).toHaveTextContent('Fix the cartBen Builder, 2 hours ago');
+    expect(fix).toHaveTextContent('Fix the cartBen Builder, 2 hours ago');
     expect(
       within(cart).getByRole('link', { name: 'Change request #12' }),
     ).toHaveAttribute('href', 'https://git.example.com/shop/podinfo/pull/12');

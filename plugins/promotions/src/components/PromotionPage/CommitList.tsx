@@ -11,7 +11,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { Section } from '../common';
 import styles from './PromotionPage.module.css';
 
-const SHORT = 8;
+const SHORT_HASH_LENGTH = 8;
 
 /** Lists the commits and change requests in the outputs of the steps. */
 export function CommitList(props: { steps: StepRecord[] }) {
@@ -38,10 +38,10 @@ export function CommitList(props: { steps: StepRecord[] }) {
                 <code title={commit}>
                   {url ? (
                     <Link href={url} target="_blank" rel="noopener">
-                      {commit.slice(0, SHORT)}
+                      {commit.slice(0, SHORT_HASH_LENGTH)}
                     </Link>
                   ) : (
-                    commit.slice(0, SHORT)
+                    commit.slice(0, SHORT_HASH_LENGTH)
                   )}
                 </code>
                 {(repository || branch) && (

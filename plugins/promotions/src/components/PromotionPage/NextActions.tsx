@@ -8,9 +8,9 @@ import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useRollback } from '../../hooks/useRollback';
 import { useRunHref } from '../../hooks/useRunHref';
-import { StageNow } from '../../hooks/useStageNow';
+import { CurrentStage } from '../../hooks/useCurrentStage';
 import { useTexts } from '../../hooks/useTexts';
-import { wayBack } from '../../lib/wayBack';
+import { rollbackDecision } from '../../lib/rollbackDecision';
 import { ActionError, useVersion } from '../common';
 import { RunActions } from '../StageRun';
 import styles from './PromotionPage.module.css';
@@ -20,7 +20,7 @@ export function NextActions(props: {
   promotion: PromotionDetails;
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
-  now: StageNow;
+  now: CurrentStage;
   onChanged(): void;
 }) {
   const t = useTexts();
@@ -35,19 +35,21 @@ export function NextActions(props: {
   const current = stage?.current.find(({ freight }) =>
     promotion.freight.includes(freight),
   );
-  const back = current && stage && wayBack(stage);
+  const rollbackTarget = current && stage && rollbackDecision(stage);
   const stageHref = pipelineHref(pipeline, { stage: name });
   const nameOf = (id: string) =>
     version(
       now.freightById.get(id),
       id,
-      [current, back].map(it => it && now.freightById.get(it.freight)),
+      [current, rollbackTarget].map(
+        it => it && now.freightById.get(it.freight),
+      ),
     );
   return (
     <>
       <div className={styles.actions}>
         {props.run && <RunActions run={props.run} onChanged={onChanged} />}
-        {back && (
+        {rollbackTarget && (
           <Button
             size="small"
             variant="primary"
@@ -56,7 +58,7 @@ export function NextActions(props: {
               rollBack(
                 {
                   stage,
-                  freight: back.freight,
+                  freight: rollbackTarget.freight,
                   reason: t('action.rollbackReason', {
                     from: nameOf(current.freight),
                     stage: name,
@@ -74,7 +76,7 @@ export function NextActions(props: {
             }
           >
             {t('action.rollback', {
-              freight: memberDecisions(back)
+              freight: memberDecisions(rollbackTarget)
                 .map(own => nameOf(own.freight))
                 .join(', '),
             })}

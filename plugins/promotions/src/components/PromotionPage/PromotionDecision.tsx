@@ -1,6 +1,6 @@
 import { Card, CardBody } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
-import { useDecisionNow } from '../../hooks/useDecisionNow';
+import { useCurrentDecision } from '../../hooks/useCurrentDecision';
 import { useTexts } from '../../hooks/useTexts';
 import { verdictTone } from '../../lib/tones';
 import { ExactTime, Hint, Loading, Section, StatusBadge } from '../common';
@@ -14,18 +14,18 @@ import styles from './PromotionPage.module.css';
 export function PromotionDecision(props: { promotion: PromotionDetails }) {
   const { promotion } = props;
   return promotion.phase === 'Pending' ? (
-    <DecisionNow promotion={promotion} />
+    <CurrentDecision promotion={promotion} />
   ) : (
-    <KeptDecision promotion={promotion} />
+    <RecordedDecision promotion={promotion} />
   );
 }
 
-function DecisionNow(props: { promotion: PromotionDetails }) {
+function CurrentDecision(props: { promotion: PromotionDetails }) {
   const t = useTexts();
-  const { data, loading } = useDecisionNow(props.promotion);
+  const { data, loading } = useCurrentDecision(props.promotion);
   if (!loading && !data?.decision) {
     // The stage may have been removed, or the backend is unreachable.
-    return <KeptDecision promotion={props.promotion} />;
+    return <RecordedDecision promotion={props.promotion} />;
   }
   return (
     <Section title={t('run.decisionNow')}>
@@ -40,7 +40,7 @@ function DecisionNow(props: { promotion: PromotionDetails }) {
               </div>
               <DecisionTimes decision={data.decision} />
               <MemberRequirements
-                known={props.promotion.freightDetails}
+                knownFreight={props.promotion.freightDetails}
                 decision={data.decision}
               />
             </>
@@ -53,7 +53,7 @@ function DecisionNow(props: { promotion: PromotionDetails }) {
   );
 }
 
-function KeptDecision(props: { promotion: PromotionDetails }) {
+function RecordedDecision(props: { promotion: PromotionDetails }) {
   const t = useTexts();
   const { decision, startedAt } = props.promotion;
   return (
@@ -64,9 +64,9 @@ function KeptDecision(props: { promotion: PromotionDetails }) {
             {t('history.asOf')} <ExactTime at={decision.at} />
           </Hint>
           <MemberRequirements
-            known={props.promotion.freightDetails}
+            knownFreight={props.promotion.freightDetails}
             decision={decision}
-            asItWas
+            historical
           />
         </CardBody>
       </Card>

@@ -3,17 +3,17 @@ import { Link } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../hooks/useRunHref';
-import { StageNow } from '../../hooks/useStageNow';
+import { CurrentStage } from '../../hooks/useCurrentStage';
 import { useTexts } from '../../hooks/useTexts';
 import { parseActor } from '../../lib/actors';
-import { isUnderWay, releaseOf, reportsOf } from '../../lib/release';
+import { isInProgress, releaseOf, reportsOf } from '../../lib/release';
 import { Actor, Duration, RelativeTime } from '../common';
 import styles from './PromotionPage.module.css';
 
 /** Shows the actors, times, trigger and reason of a promotion. */
 export function PromotionFacts(props: {
   promotion: PromotionDetails;
-  now: StageNow;
+  now: CurrentStage;
 }) {
   const t = useTexts();
   const { promotion } = props;
@@ -39,7 +39,7 @@ export function PromotionFacts(props: {
           <RelativeTime at={startedAt} />
         </Fact>
       )}
-      {startedAt && (endedAt || isUnderWay(outcome.state)) && (
+      {startedAt && (endedAt || isInProgress(outcome.state)) && (
         <Fact title={t(endedAt ? 'run.took' : 'run.runningFor')}>
           <Duration from={startedAt} to={endedAt} />
         </Fact>

@@ -33,9 +33,9 @@ export function PromotionHead(props: {
   const entityRoute = useRouteRef(entityRouteRef);
   const ref = parseEntityRef(pipeline.entityRef);
   const entityHref = entityRoute?.(entityRouteParams(ref));
-  const back = rolledBack.map(item => item.freight);
+  const rolledBackFreight = rolledBack.map(item => item.freight);
   const freight = promotion.freightDetails
-    .map(item => version(item, item.id, back))
+    .map(item => version(item, item.id, rolledBackFreight))
     .join(', ');
   const title = t('run.title', { freight, stage: promotion.stage });
   useDocumentTitle(`${title} | ${t('nav.label')}`);

@@ -98,11 +98,11 @@ describe('PromotionPage', () => {
         decision: makeDecision('prod', 'calm-fox', frozenRequirements()),
       }),
     );
-    const kept = within(
+    const recorded = within(
       await screen.findByRole('region', { name: 'Decision at the request' }),
     );
-    expect(kept.getByText('Freeze year-end')).toBeVisible();
-    expect(kept.getByText(/^could change/)).toHaveTextContent(/20\d\d/);
+    expect(recorded.getByText('Freeze year-end')).toBeVisible();
+    expect(recorded.getByText(/^could change/)).toHaveTextContent(/20\d\d/);
   });
 
   it('shows the source version and reason of an automatic rollback', async () => {

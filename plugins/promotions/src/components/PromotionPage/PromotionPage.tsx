@@ -3,10 +3,10 @@ import { useApi } from '@backstage/core-plugin-api';
 import { Alert, Card, CardBody, Container } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
-import { useKeptFocus } from '../../hooks/useKeptFocus';
+import { useFocusRecovery } from '../../hooks/useFocusRecovery';
 import { usePromotion } from '../../hooks/usePromotion';
 import { useRolledBackFreight } from '../../hooks/useRolledBackFreight';
-import { useStageNow } from '../../hooks/useStageNow';
+import { useCurrentStage } from '../../hooks/useCurrentStage';
 import { useStageRun } from '../../hooks/useStageRun';
 import { useTexts } from '../../hooks/useTexts';
 import { releaseOf } from '../../lib/release';
@@ -14,7 +14,7 @@ import { Loading, Problem, Section } from '../common';
 import { ChangesTable } from '../Changes';
 import { StageRunSection } from '../StageRun';
 import { StepList } from '../Steps';
-import { AskedPeople } from './AskedPeople';
+import { StepApprovals } from './StepApprovals';
 import { CommitList } from './CommitList';
 import { PromotionDecision } from './PromotionDecision';
 import { PromotionFacts } from './PromotionFacts';
@@ -57,8 +57,8 @@ function Release(props: {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { promotion: data, error, refresh } = props;
-  const keptFocus = useKeptFocus();
-  const now = useStageNow(data.pipeline.id, data.stage);
+  const focusRecovery = useFocusRecovery();
+  const now = useCurrentStage(data.pipeline.id, data.stage);
   const run = useStageRun(data.run?.id);
   const rolledBack = useRolledBackFreight(data);
   const changed = () => {
@@ -67,7 +67,7 @@ function Release(props: {
   };
   const failed = releaseOf(data, data.run).outcome.state === 'Failed';
   return (
-    <div className={styles.page} {...keptFocus}>
+    <div className={styles.page} {...focusRecovery}>
       <PromotionHead
         promotion={data}
         rolledBack={rolledBack}
@@ -85,7 +85,7 @@ function Release(props: {
       />
       <div className={styles.columns}>
         <div className={styles.main}>
-          <AskedPeople
+          <StepApprovals
             asks={data.asks ?? []}
             mayApprove={data.permissions.approve ?? false}
           />
@@ -104,7 +104,7 @@ function Release(props: {
             <StageRunSection
               live={run}
               title={t('stageRun.title')}
-              isTold={failed}
+              hideFailure={failed}
               onChanged={refresh}
             />
           )}

@@ -3,10 +3,10 @@ import {
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import { StageNow } from '../../hooks/useStageNow';
+import { CurrentStage } from '../../hooks/useCurrentStage';
 import { useTexts } from '../../hooks/useTexts';
 import {
-  isUnderWay,
+  isInProgress,
   releaseOf,
   releaseTone,
   reportsOf,
@@ -23,7 +23,7 @@ export function ReleaseNotice(props: {
   promotion: PromotionDetails;
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
-  now: StageNow;
+  now: CurrentStage;
   onChanged(): void;
 }) {
   const t = useTexts();
@@ -42,7 +42,7 @@ export function ReleaseNotice(props: {
   if (state === 'Succeeded') {
     return null;
   }
-  if (isUnderWay(state)) {
+  if (isInProgress(state)) {
     return message ? (
       <Alert
         role="status"
@@ -63,7 +63,7 @@ export function ReleaseNotice(props: {
       />
     );
   }
-  const { what, parts: own } = releaseFailure(promotion);
+  const { failedPhaseName: what, parts: own } = releaseFailure(promotion);
   const parts = what === 'deploy' ? failedTargets(props) : own;
   return (
     <Alert
@@ -80,7 +80,7 @@ export function ReleaseNotice(props: {
           {parts.length > 0 && (
             <ul className={styles.parts} aria-label={t('release.failedParts')}>
               {parts.map(part => (
-                <Part key={part.href} part={part} told={message} />
+                <Part key={part.href} part={part} parentMessage={message} />
               ))}
             </ul>
           )}
@@ -95,7 +95,7 @@ export function ReleaseNotice(props: {
 function Part(props: {
   part: FailedPart;
   /** The message shown above, which is not repeated. */
-  told: string | undefined;
+  parentMessage: string | undefined;
 }) {
   const { name, href, message } = props.part;
   return (
@@ -107,7 +107,7 @@ function Part(props: {
       >
         {name}
       </a>
-      {message && !props.told?.includes(message) && (
+      {message && !props.parentMessage?.includes(message) && (
         <>
           {': '}
           <Sentence text={message} />
@@ -117,11 +117,11 @@ function Part(props: {
   );
 }
 
-function failedTargets(about: {
+function failedTargets(props: {
   promotion: PromotionDetails;
-  now: StageNow;
+  now: CurrentStage;
 }): FailedPart[] {
-  return reportsOf(about.promotion, about.now.stage).flatMap(
+  return reportsOf(props.promotion, props.now.stage).flatMap(
     ({ name, phase, url, message }) =>
       phase === 'Failed' && url ? { name, href: url, message } : [],
   );

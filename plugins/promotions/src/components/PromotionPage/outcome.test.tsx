@@ -71,7 +71,7 @@ const badRun = makeRunDetails({
 
 const afterBadRun = { run: badRun, tasks: [smoke] };
 
-const wayBack: Partial<BoardStage> = {
+const withRollback: Partial<BoardStage> = {
   rollback: makeDecision('staging', 'brave-otter'),
   failures: [
     {
@@ -83,7 +83,7 @@ const wayBack: Partial<BoardStage> = {
   ],
 };
 
-async function theFailure(title: string) {
+async function findFailure(title: string) {
   const alert = (await screen.findByText(title)).closest<HTMLElement>(
     '.bui-Alert',
   )!;
@@ -93,7 +93,7 @@ async function theFailure(title: string) {
 describe('release outcome', () => {
   it('is a failure when verification fails after successful steps', async () => {
     const api = open(afterBadRun);
-    const { alert, inside } = await theFailure(
+    const { alert, inside } = await findFailure(
       'The verification failed in staging',
     );
     expect(alert).toHaveAttribute('data-status', 'danger');
@@ -134,7 +134,7 @@ describe('release outcome', () => {
   });
 
   it('rolls back to the last good version and navigates to that release', async () => {
-    const api = open(afterBadRun, wayBack);
+    const api = open(afterBadRun, withRollback);
     const promote = jest.spyOn(api, 'createPromotion');
     await userEvent.click(
       await screen.findByRole('button', { name: 'Roll back to 6.5.0' }),
@@ -176,8 +176,8 @@ describe('release outcome', () => {
   });
 
   it('hides the rollback button once the stage runs other freight', async () => {
-    open({ ...afterBadRun, freight: ['id-of-calm-fox'] }, wayBack);
-    await theFailure('The verification failed in staging');
+    open({ ...afterBadRun, freight: ['id-of-calm-fox'] }, withRollback);
+    await findFailure('The verification failed in staging');
     await screen.findByRole('button', { name: 'Verify again' });
     expect(
       screen.queryByRole('button', { name: /^Roll back/ }),
@@ -197,7 +197,7 @@ describe('release outcome', () => {
         }),
       ],
     });
-    const { alert, inside } = await theFailure(
+    const { alert, inside } = await findFailure(
       'The promotion to staging failed',
     );
     expect(alert).toHaveTextContent('git-push: the branch is protected.');
@@ -252,7 +252,7 @@ describe('release outcome', () => {
       { run: badDeploy, freight: ['id-of-brave-otter'] },
       { targets: badTargets },
     );
-    const { inside } = await theFailure('The deployment failed in staging');
+    const { inside } = await findFailure('The deployment failed in staging');
     await inside.findByRole('link', { name: 'Open staging' });
     expect(
       inside.queryByRole('link', { name: 'staging' }),
@@ -261,7 +261,7 @@ describe('release outcome', () => {
 
   it("links a failed deployment to the target's URL", async () => {
     open({ run: badDeploy }, { targets: badTargets });
-    const { inside } = await theFailure('The deployment failed in staging');
+    const { inside } = await findFailure('The deployment failed in staging');
     expect(
       await inside.findByRole('link', { name: 'staging' }),
     ).toHaveAttribute('href', 'https://argo.example.com/podinfo');

@@ -49,7 +49,7 @@ function apiWith(changes: Parameters<typeof makeRunDetails>[0]) {
   return api;
 }
 
-async function theRun() {
+async function findRun() {
   return within(
     await screen.findByRole('region', { name: 'Deployment and checks' }),
   );
@@ -65,7 +65,7 @@ describe('stage run of a promotion', () => {
         tasks: [load, smoke],
       }),
     );
-    const run = await theRun();
+    const run = await findRun();
     const verification = within(await run.findByTestId('phase-verification'));
     const [first, second] = verification.getAllByRole('listitem');
     expect(first).toHaveTextContent(/smoke.*http.*1 min.*succeeded/);
@@ -93,7 +93,7 @@ describe('stage run of a promotion', () => {
         permissions: { rerun: [], abort: true },
       }),
     );
-    const run = await theRun();
+    const run = await findRun();
     expect(await run.findByText(message)).toBeVisible();
     expect(run.getByTestId('task-smoke')).toHaveTextContent(/failed.*HTTP 500/);
     expect(run.getByTestId('task-load')).toHaveTextContent(/in progress/);
@@ -105,7 +105,7 @@ describe('stage run of a promotion', () => {
 
   it('shows a non-blocking failure as a warning', async () => {
     openPage(apiWith({ promotionTasks: 'Warning', tasks: [smoke, announce] }));
-    const task = await (await theRun()).findByTestId('task-announce');
+    const task = await (await findRun()).findByTestId('task-announce');
     expect(task).toHaveTextContent(/only warns.*succeeded with a warning/);
     expect(task).toHaveTextContent('HTTP 503');
   });
@@ -113,7 +113,7 @@ describe('stage run of a promotion', () => {
   it('marks a read-only task with the reason', async () => {
     const readOnly = 'This task is read-only, because it has changed.';
     openPage(apiWith({ tasks: [{ ...smoke, readOnly }] }));
-    const label = await (await theRun()).findByText('read-only');
+    const label = await (await findRun()).findByText('read-only');
     expect(label).toHaveAttribute('title', readOnly);
   });
 
@@ -127,7 +127,7 @@ describe('stage run of a promotion', () => {
     openPage(api);
     await userEvent.click(
       await (
-        await theRun()
+        await findRun()
       ).findByRole('button', { name: 'Run promotion tasks again' }),
     );
     expect(await screen.findByRole('alert')).toHaveTextContent(
@@ -143,7 +143,7 @@ describe('stage run of a promotion', () => {
       permissions: { rerun: [], abort: true },
     });
     openPage(api);
-    const run = await theRun();
+    const run = await findRun();
     await userEvent.click(await run.findByRole('button', { name: 'Abort' }));
     const dialog = within(await screen.findByRole('dialog'));
     await userEvent.click(
@@ -164,7 +164,7 @@ describe('stage run of a promotion', () => {
     );
     api.logs.set(smoke.id, [makeLine('1', 0, 'GET /healthz answered 200.')]);
     openPage(api);
-    const run = await theRun();
+    const run = await findRun();
     await userEvent.click(await run.findByLabelText('Steps and log of smoke'));
     await userEvent.click(await run.findByRole('button', { name: /^call/ }));
     expect(await run.findByText('GET /healthz answered 200.')).toBeVisible();
@@ -178,7 +178,7 @@ describe('stage run of a promotion', () => {
         tasks: [{ ...smoke, state: 'Failed', message: 'HTTP 500' }, again],
       }),
     );
-    const run = await theRun();
+    const run = await findRun();
     const earlier = await run.findByText('Round 1');
     expect(run.getByText('HTTP 500')).not.toBeVisible();
     await userEvent.click(earlier);

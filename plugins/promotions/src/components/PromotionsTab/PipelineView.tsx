@@ -9,13 +9,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useBoard } from '../../hooks/useBoard';
 import { useDecisions } from '../../hooks/useDecisions';
-import { useFocusBack } from '../../hooks/useFocusBack';
+import { useRestoreFocus } from '../../hooks/useRestoreFocus';
 import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
 import { TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
-import { seenIn, Sight, sightOf } from '../../lib/seen';
-import { companionsIn } from '../../lib/together';
+import { seenFreight, StageSnapshot, snapshotOf } from '../../lib/seen';
+import { companionsIn } from '../../lib/freightSets';
 import { ActionError, Loading, Problem, useVersion } from '../common';
 import { EntityDelivery } from '../Delivery/Summary';
 import { FreightStrip } from '../FreightStrip';
@@ -26,7 +26,7 @@ import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
 import { IdentityNotice } from './IdentityNotice';
 import { PipelineHistory } from './PipelineHistory';
-import { cameTooLate, Promoted } from './Promoted';
+import { wasAlreadyPromoted, PromotedAlert } from './PromotedAlert';
 import { TabHead } from './TabHead';
 import styles from './PromotionsTab.module.css';
 
@@ -38,13 +38,13 @@ export interface PipelineViewProps {
   onRefreshed(): void;
 }
 
-const NOTHING_CHOSEN = {
+const EMPTY_SELECTION = {
   freight: undefined,
   stage: undefined,
   view: undefined,
 };
 
-interface Offer extends Sight {
+interface PromotionDraft extends StageSnapshot {
   stage: string;
   freight: string;
   /** IDs of freight from other origins to promote with it. */
@@ -66,10 +66,12 @@ export function PipelineView(props: PipelineViewProps) {
       ? state.freight
       : undefined;
   const decisions = useDecisions(board, selected);
-  const [offer, setOffer] = useState<Offer>();
+  const [draft, setDraft] = useState<PromotionDraft>();
   const [creating, setCreating] = useState(false);
   const [done, setDone] = useState<
-    Omit<Offer, keyof Sight> & { response: CreatePromotionResponse | undefined }
+    Omit<PromotionDraft, keyof StageSnapshot> & {
+      response: CreatePromotionResponse | undefined;
+    }
   >();
 
   const pipeline = board?.pipeline ?? props.pipeline;
@@ -81,8 +83,8 @@ export function PipelineView(props: PipelineViewProps) {
     stage: open,
     chosen: selected ? decisions : undefined,
   });
-  const offered = offer && stageNamed(offer.stage);
-  const offeredFreight = offer && live.freightById.get(offer.freight);
+  const draftStage = draft && stageNamed(draft.stage);
+  const draftFreight = draft && live.freightById.get(draft.freight);
   const currentOf = (stage: BoardStage, origin: string) =>
     stage.current
       .filter(current => current.origin === origin)
@@ -92,8 +94,8 @@ export function PipelineView(props: PipelineViewProps) {
     decisions.refresh();
   };
   const rollback = useRollback(pipeline.id);
-  useFocusBack(offer?.stage ?? open?.name ?? rollback.stage);
-  const goBack = (stage: BoardStage, freight: string) => {
+  useRestoreFocus(draft?.stage ?? open?.name ?? rollback.stage);
+  const handleRollback = (stage: BoardStage, freight: string) => {
     const good = live.freightById.get(freight);
     const bad = good && currentOf(stage, good.origin);
     const reason = t('action.rollbackReason', {
@@ -105,20 +107,20 @@ export function PipelineView(props: PipelineViewProps) {
       changed();
     });
   };
-  const dialog = offer &&
-    offered &&
-    offeredFreight && {
+  const dialog = draft &&
+    draftStage &&
+    draftFreight && {
       pipelineId: pipeline.id,
-      stage: offered,
-      freight: offeredFreight,
-      with: offer.with,
-      seen: seenIn(offered, offer),
+      stage: draftStage,
+      freight: draftFreight,
+      with: draft.with,
+      seen: seenFreight(draftStage, draft),
       freightById: live.freightById,
-      current: currentOf(offered, offeredFreight.origin),
-      onClose: () => setOffer(undefined),
+      current: currentOf(draftStage, draftFreight.origin),
+      onClose: () => setDraft(undefined),
       onDone: (response: CreatePromotionResponse | undefined) => {
-        setDone({ ...offer, response });
-        setOffer(undefined);
+        setDone({ ...draft, response });
+        setDraft(undefined);
         // Close the panel, which would cover the confirmation.
         change({ stage: undefined, view: undefined });
         changed();
@@ -131,7 +133,7 @@ export function PipelineView(props: PipelineViewProps) {
         pipelines={props.pipelines}
         pipeline={pipeline}
         board={board}
-        onChoose={id => change({ ...NOTHING_CHOSEN, pipeline: id })}
+        onChoose={id => change({ ...EMPTY_SELECTION, pipeline: id })}
         onRefreshed={() => {
           props.onRefreshed();
           live.refresh();
@@ -145,17 +147,18 @@ export function PipelineView(props: PipelineViewProps) {
         <IdentityNotice
           pipeline={pipeline}
           onConfirmed={id => {
-            change({ ...NOTHING_CHOSEN, pipeline: id });
+            change({ ...EMPTY_SELECTION, pipeline: id });
             props.onRefreshed();
             live.refresh();
           }}
         />
       )}
       {done &&
-        (cameTooLate(done.response) || !isOver(board, done.response)) && (
-          <Promoted
+        (wasAlreadyPromoted(done.response) ||
+          !isFinished(board, done.response)) && (
+          <PromotedAlert
             response={done.response}
-            isHelped={done.breakGlass}
+            isOverridden={done.breakGlass}
             stage={done.stage}
             freight={version(live.freightById.get(done.freight), done.freight)}
             onDismiss={() => setDone(undefined)}
@@ -173,14 +176,14 @@ export function PipelineView(props: PipelineViewProps) {
             selected={selected}
             decisions={decisions}
             onPromote={(stage, freight, others) =>
-              setOffer({
+              setDraft({
                 stage: stage.name,
                 freight,
                 with: others ?? companionsIn(stage.suggestion, freight),
-                ...sightOf(stage),
+                ...snapshotOf(stage),
               })
             }
-            onRollback={goBack}
+            onRollback={handleRollback}
             onOpen={(stage, view) => change({ stage, view })}
           />
           <FreightStrip
@@ -218,11 +221,11 @@ export function PipelineView(props: PipelineViewProps) {
             view={state.view}
             onChanged={changed}
             onBreakGlass={(stage, freight) =>
-              setOffer({
+              setDraft({
                 stage,
                 freight,
                 with: companionsIn(panelDecision, freight),
-                ...sightOf(open),
+                ...snapshotOf(open),
                 breakGlass: true,
               })
             }
@@ -236,17 +239,17 @@ export function PipelineView(props: PipelineViewProps) {
         pipeline.document.state === 'Good' && (
           <p className={styles.hint}>{t('tab.noStages')}</p>
         )}
-      {dialog && !offer.breakGlass && (
+      {dialog && !draft.breakGlass && (
         <PromoteDialog
           {...dialog}
-          onWith={ids => setOffer({ ...offer, with: ids })}
+          onWith={ids => setDraft({ ...draft, with: ids })}
           onBreakGlass={reason =>
-            setOffer({ ...offer, breakGlass: true, reason })
+            setDraft({ ...draft, breakGlass: true, reason })
           }
         />
       )}
-      {dialog && offer.breakGlass && (
-        <BreakGlassDialog {...dialog} reason={offer.reason} />
+      {dialog && draft.breakGlass && (
+        <BreakGlassDialog {...dialog} reason={draft.reason} />
       )}
       {creating && board && (
         <NewFreightDialog
@@ -265,7 +268,7 @@ export function PipelineView(props: PipelineViewProps) {
 }
 
 /** Whether the user's promotion has finished, which hides its confirmation. */
-function isOver(
+function isFinished(
   board: Board | undefined,
   response: CreatePromotionResponse | undefined,
 ): boolean {

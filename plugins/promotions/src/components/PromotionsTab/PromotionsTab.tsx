@@ -1,7 +1,7 @@
 import { Alert } from '@backstage/ui';
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { useEntity } from '@backstage/plugin-catalog-react';
-import { useKeptFocus } from '../../hooks/useKeptFocus';
+import { useFocusRecovery } from '../../hooks/useFocusRecovery';
 import { usePipelines } from '../../hooks/usePipelines';
 import { useTabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
@@ -12,7 +12,7 @@ import styles from './PromotionsTab.module.css';
 /** Entity tab that shows one of the entity's pipelines at a time. */
 export function PromotionsTab() {
   const t = useTexts();
-  const keptFocus = useKeptFocus();
+  const focusRecovery = useFocusRecovery();
   const { entity } = useEntity();
   const [state, change] = useTabState();
   const { data, error, loading, refresh } = usePipelines(
@@ -31,7 +31,7 @@ export function PromotionsTab() {
   }
   const pipeline = data.find(item => item.id === state.pipeline) ?? data[0];
   return (
-    <div className={styles.tab} {...keptFocus}>
+    <div className={styles.tab} {...focusRecovery}>
       {error && (
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}

@@ -18,7 +18,7 @@ export function ScopeFacts(props: {
   const { stages, labels, entities, environments, selection } = props.scope;
   const everywhere = stages.length === 1 && stages[0] === '*';
   const namesEntities = selection?.entityRefs ?? selection?.owners;
-  const wanted = Object.entries(labels);
+  const labelEntries = Object.entries(labels);
   return (
     <Facts>
       {props.children}
@@ -33,10 +33,12 @@ export function ScopeFacts(props: {
         <dt>{t('scope.stages')}</dt>
         <dd>{everywhere ? t('scope.allStages') : stages.join(', ')}</dd>
       </div>
-      {wanted.length > 0 && (
+      {labelEntries.length > 0 && (
         <div>
           <dt>{t('scope.labels')}</dt>
-          <dd>{wanted.map(([key, value]) => `${key}=${value}`).join(', ')}</dd>
+          <dd>
+            {labelEntries.map(([key, value]) => `${key}=${value}`).join(', ')}
+          </dd>
         </div>
       )}
       {(entities !== undefined || !namesEntities) && (

@@ -4,12 +4,12 @@ import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
 import { Fold } from '../common';
 
-const NAMED = 5;
+const MAX_NAMES = 5;
 
 /** Lists the entities, owners and environments selected for a freeze. */
 export function SelectionFacts(props: { selection: FreezeSelection }) {
   const t = useTexts();
-  const short = useShortList(NAMED);
+  const short = useShortList(MAX_NAMES);
   return (
     <>
       {(['entityRefs', 'owners', 'environments'] as const).map(key => {
@@ -19,9 +19,9 @@ export function SelectionFacts(props: { selection: FreezeSelection }) {
             <div key={key}>
               <dt>{t(`freezeScope.${key}`)}</dt>
               <dd>
-                {names.length > NAMED ? (
+                {names.length > MAX_NAMES ? (
                   <Fold title={short(names)}>
-                    {names.slice(NAMED).join(', ')}
+                    {names.slice(MAX_NAMES).join(', ')}
                   </Fold>
                 ) : (
                   short(names)

@@ -7,13 +7,13 @@ export interface ActionButtonProps {
   freight: string;
   stage: string;
   /** Whether another action is preferred. */
-  isSecond?: boolean;
+  isSecondary?: boolean;
   /** ID of the element that describes the action. */
   describedBy?: string;
   onPress(): void;
 }
 
-const NAMES = {
+const ARIA_LABEL_KEYS = {
   promote: 'promoteTo',
   request: 'requestTo',
   rollback: 'rollbackIn',
@@ -31,10 +31,10 @@ export function ActionButton(props: ActionButtonProps) {
   return (
     <button
       type="button"
-      aria-label={t(`action.${NAMES[kind]}`, { freight, stage })}
+      aria-label={t(`action.${ARIA_LABEL_KEYS[kind]}`, { freight, stage })}
       aria-describedby={props.describedBy}
       className={styles.button}
-      data-variant={props.isSecond ? 'secondary' : 'primary'}
+      data-variant={props.isSecondary ? 'secondary' : 'primary'}
       onClick={props.onPress}
     >
       {t(`action.${kind}`, { freight })}

@@ -16,7 +16,7 @@ const ALL = '*';
 export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   const t = useTexts();
   const { view, zoom } = props;
-  const { unfolded } = view;
+  const { firstExpanded: unfolded } = view;
   const focusAfter = useFocusAfter();
   const zoomIn = useRef<HTMLButtonElement>(null);
   const fit = () => {
@@ -59,7 +59,7 @@ export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
           ]}
         />
       )}
-      {zoom.isOffered && (
+      {zoom.showControls && (
         <>
           <ButtonIcon
             size="small"

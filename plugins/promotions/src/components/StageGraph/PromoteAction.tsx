@@ -10,7 +10,7 @@ import { freightToRestore } from '../../lib/arrival';
 import { promoteState } from '../../lib/promoteState';
 import { skippedVersion } from '../../lib/rollback';
 import { verdictTone } from '../../lib/tones';
-import { failedHere, wayBack } from '../../lib/wayBack';
+import { failedInStage, rollbackDecision } from '../../lib/rollbackDecision';
 import { StatusBadge, useVersion } from '../common';
 import { ActionButton } from './ActionButton';
 import { PromoteReason } from './PromoteReason';
@@ -42,12 +42,12 @@ export function PromoteAction(props: PromoteActionProps) {
   const reasonId = useId();
   const version = useVersion();
   const freight = decision && freightById.get(decision.freight);
-  const namesOf = (about: Decision) =>
-    memberDecisions(about)
+  const namesOf = (joint: Decision) =>
+    memberDecisions(joint)
       .map(({ freight: id }) => version(freightById.get(id), id))
       .join(', ');
   const name = decision && version(freight, decision.freight);
-  const back = chosen ? undefined : wayBack(stage);
+  const rollbackTarget = chosen ? undefined : rollbackDecision(stage);
   const state = promoteState({
     stage,
     decision,
@@ -57,45 +57,46 @@ export function PromoteAction(props: PromoteActionProps) {
       .filter(current => current.origin === freight?.origin)
       .map(current => freightById.get(current.freight))[0],
   });
-  const isAgain = decision !== undefined && failedHere(stage, decision.freight);
+  const isRetry =
+    decision !== undefined && failedInStage(stage, decision.freight);
   const restore =
-    chosen || back || !stage.permissions.promote
+    chosen || rollbackTarget || !stage.permissions.promote
       ? []
       : freightToRestore(stage, freightById).filter(
           id => !stage.queue.some(pending => pending.freight.includes(id)),
         );
   const skipped = chosen ? undefined : skippedVersion(stage, freightById);
   // The rest of the card shows these states already.
-  const isShown =
+  const isShownOnCard =
     !chosen && ['current', 'nothing', 'underWay'].includes(state.kind);
-  if (isShown && !back && !skipped && restore.length === 0) {
+  if (isShownOnCard && !rollbackTarget && !skipped && restore.length === 0) {
     return null;
   }
-  const isSuspect = decision?.warnings !== undefined;
+  const hasWarnings = decision?.warnings !== undefined;
   // A green verdict would contradict the card's status for this version.
-  const isTold =
+  const hideVerdict =
     state.kind === 'current' ||
     state.kind === 'underWay' ||
-    ((isAgain || isSuspect) && state.kind === 'eligible');
+    ((isRetry || hasWarnings) && state.kind === 'eligible');
   return (
     <div className={styles.action}>
-      {isSuspect && (
+      {hasWarnings && (
         <StatusBadge tone="warning">
           {t('rolledBack.warning', { freight: name ?? '' })}
         </StatusBadge>
       )}
-      {chosen && decision && !isTold && (
+      {chosen && decision && !hideVerdict && (
         <StatusBadge tone={verdictTone(decision.verdict)}>
           {t(`verdict.${decision.verdict}`)}
         </StatusBadge>
       )}
-      {back && (
+      {rollbackTarget && (
         <>
           <ActionButton
             kind="rollback"
-            freight={namesOf(back)}
+            freight={namesOf(rollbackTarget)}
             stage={stage.name}
-            onPress={() => props.onRollback(stage, back.freight)}
+            onPress={() => props.onRollback(stage, rollbackTarget.freight)}
           />
           <p className={styles.reason}>{t('action.lastGood')}</p>
         </>
@@ -120,17 +121,20 @@ export function PromoteAction(props: PromoteActionProps) {
         decision &&
         !restore.includes(decision.freight) && (
           <ActionButton
-            kind={kindOf(state, isAgain)}
+            kind={kindOf(state, isRetry)}
             freight={namesOf(decision)}
             stage={stage.name}
-            isSecond={
-              back !== undefined || restore.length > 0 || isAgain || isSuspect
+            isSecondary={
+              rollbackTarget !== undefined ||
+              restore.length > 0 ||
+              isRetry ||
+              hasWarnings
             }
             describedBy={state.kind === 'eligible' ? undefined : reasonId}
             onPress={() => props.onPromote(stage, decision.freight)}
           />
         )}
-      {(!isShown || back) && (
+      {(!isShownOnCard || rollbackTarget) && (
         <PromoteReason
           id={reasonId}
           state={state}
@@ -150,12 +154,12 @@ function kindOf(
     ReturnType<typeof promoteState>,
     { kind: 'eligible' | 'requestable' }
   >,
-  isAgain: boolean,
+  isRetry: boolean,
 ) {
   if (state.kind === 'requestable') {
     return 'request';
   }
-  if (isAgain) {
+  if (isRetry) {
     return 'again';
   }
   return state.rollback ? 'rollback' : 'promote';

@@ -86,7 +86,7 @@ export function PromoteReason(props: PromoteReasonProps) {
       return (
         <p id={id} className={styles.reason}>
           {t('action.forbidden', { freight })}
-          <Releasers stage={stage} />
+          <EnvironmentOwners stage={stage} />
         </p>
       );
     default:
@@ -99,7 +99,7 @@ export function PromoteReason(props: PromoteReasonProps) {
 }
 
 /** Lists the environment owners, who are permitted to promote. */
-function Releasers({ stage }: { stage: BoardStage }) {
+function EnvironmentOwners({ stage }: { stage: BoardStage }) {
   const t = useTexts();
   const { environment } = stage;
   return environment && environment.owners.length > 0 ? (

@@ -7,14 +7,14 @@ import { useTexts } from '../../hooks/useTexts';
 import { useZoom } from '../../hooks/useZoom';
 import { stageBeside } from '../../lib/arrowKeys';
 import { buttonOfStage, focusStage, goToStage } from '../../lib/focusStage';
-import { MANY } from '../../lib/groups';
+import { GROUPING_THRESHOLD } from '../../lib/groups';
 import { edgesWithinRows } from '../../lib/layers';
 import { Section } from '../common';
 import { GraphTools } from './GraphTools';
 import { GroupCard } from './GroupCard';
 import { StageGraphProps } from './props';
 import { StageCard } from './StageCard';
-import { Troubles } from './Troubles';
+import { AttentionList } from './Troubles';
 import styles from './StageGraph.module.css';
 
 /** Lays out the stages left to right, or vertically on narrow screens. */
@@ -33,7 +33,7 @@ export function StageGraph(props: StageGraphProps) {
   const mayHideCards =
     zoom.isNarrow ||
     isWrapped ||
-    board.stages.length > MANY ||
+    board.stages.length > GROUPING_THRESHOLD ||
     layout.columns.some(column => column.length > 2);
   const edges = edgesWithinRows(layout, zoom.perRow);
   const paths = useEdgePaths(track, edges, zoom.scale);
@@ -60,9 +60,9 @@ export function StageGraph(props: StageGraphProps) {
       actions={<GraphTools view={view} zoom={zoom} />}
     >
       {mayHideCards && (
-        <Troubles
+        <AttentionList
           stages={board.stages}
-          onGo={name => {
+          onSelect={name => {
             view.reveal(name);
             focusAfter(() => goToStage(name));
           }}

@@ -3,27 +3,27 @@ import { Button } from '@backstage/ui';
 import ArrowDownwardIcon from '@material-ui/icons/ArrowDownward';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { troubledStages } from '../../lib/attention';
+import { stagesWithProblems } from '../../lib/attention';
 import { stageStatus } from '../../lib/stageStatus';
 import { StatusBadge } from '../common';
 import styles from './Troubles.module.css';
 
-const MOST = 3;
+const COLLAPSED_COUNT = 3;
 
 /** Links to the stages that need attention, whose cards may be off screen. */
-export function Troubles(props: {
+export function AttentionList(props: {
   stages: BoardStage[];
-  onGo(stage: string): void;
+  onSelect(stage: string): void;
 }) {
   const t = useTexts();
   const [all, setAll] = useState(false);
-  const troubled = troubledStages(props.stages);
+  const troubled = stagesWithProblems(props.stages);
   if (troubled.length === 0) {
     return null;
   }
   return (
     <ul aria-label={t('graph.attention')} className={styles.troubles}>
-      {(all ? troubled : troubled.slice(0, MOST)).map(stage => {
+      {(all ? troubled : troubled.slice(0, COLLAPSED_COUNT)).map(stage => {
         const { status, tone } = stageStatus(stage);
         return (
           <li key={stage.name}>
@@ -31,7 +31,7 @@ export function Troubles(props: {
               variant="secondary"
               className={styles.trouble}
               iconEnd={<ArrowDownwardIcon aria-hidden fontSize="inherit" />}
-              onPress={() => props.onGo(stage.name)}
+              onPress={() => props.onSelect(stage.name)}
             >
               <StatusBadge tone={tone} plain>
                 {t('graph.trouble', {
@@ -43,13 +43,13 @@ export function Troubles(props: {
           </li>
         );
       })}
-      {troubled.length > MOST && (
+      {troubled.length > COLLAPSED_COUNT && (
         <li>
           <Button variant="tertiary" onPress={() => setAll(!all)}>
             {all
               ? t('graph.fewerTroubles')
               : t('graph.moreTroubles', {
-                  number: String(troubled.length - MOST),
+                  number: String(troubled.length - COLLAPSED_COUNT),
                 })}
           </Button>
         </li>

@@ -6,14 +6,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useLanguage } from '../../hooks/useLanguage';
-import { useMe } from '../../hooks/useMe';
+import { useCurrentUser } from '../../hooks/useCurrentUser';
 import { useTexts } from '../../hooks/useTexts';
 import {
   approvalActions,
-  AskedApproval,
-  askedApprovals,
-  askedPeople,
-  Me,
+  GateApproval,
+  gateApprovals,
+  approversOf,
+  CurrentUser,
   requesterOf,
 } from '../../lib/approvals';
 import { requirementName } from '../../lib/requirementName';
@@ -24,7 +24,7 @@ import { Hint, Loading, Problem, Sentence, StatusBadge } from '../common';
 import {
   ApprovalDetails,
   DecisionWarnings,
-  EarlyVoices,
+  EarlyApprovals,
   WhoList,
 } from '../Decision';
 import { EachMember, Member } from './EachMember';
@@ -43,11 +43,11 @@ export interface ApprovalsTabProps {
 /** Lists the approval gates of a stage with their approvers and decisions. */
 export function ApprovalsTab(props: ApprovalsTabProps) {
   const t = useTexts();
-  const me = useMe();
+  const me = useCurrentUser();
   const { stage, members } = props;
-  const askedOf = (member: Member | undefined) =>
-    askedApprovals(stage, member?.decision, member?.freight);
-  if (askedOf(members[0]).length === 0) {
+  const approvalsOf = (member: Member | undefined) =>
+    gateApprovals(stage, member?.decision, member?.freight);
+  if (approvalsOf(members[0]).length === 0) {
     return <Hint>{t('approvals.none')}</Hint>;
   }
   if (members.length === 0) {
@@ -69,12 +69,12 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
               nameOf={() => member.name}
             />
             <ul className={styles.list}>
-              {askedOf(member).map(item => (
-                <AskedGate
+              {approvalsOf(member).map(item => (
+                <ApprovalGateItem
                   key={item.id}
                   {...props}
                   {...member}
-                  asked={item}
+                  gateApproval={item}
                   me={me.data}
                 />
               ))}
@@ -91,30 +91,30 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
   );
 }
 
-function AskedGate(
+function ApprovalGateItem(
   props: ApprovalsTabProps &
     Member & {
-      asked: AskedApproval;
-      me: Me | undefined;
+      gateApproval: GateApproval;
+      me: CurrentUser | undefined;
     },
 ) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const language = useLanguage();
   const owners = useOwners();
-  const { pipelineId, stage, decision, asked, me, name } = props;
-  const { gate, requirement } = asked;
-  const gateName = requirementName({ ...asked, kind: 'approval' });
-  const people = askedPeople(asked, owners);
-  const about = {
+  const { pipelineId, stage, decision, gateApproval, me, name } = props;
+  const { gate, requirement } = gateApproval;
+  const gateName = requirementName({ ...gateApproval, kind: 'approval' });
+  const people = approversOf(gateApproval, owners);
+  const target = {
     stage: stage.name,
     freight: decision.freight,
-    gate: asked.id,
+    gate: gateApproval.id,
   };
   const actions =
     me &&
     approvalActions({
-      asked,
+      gateApproval,
       me,
       owners,
       permitted: stage.permissions.approve,
@@ -143,8 +143,8 @@ function AskedGate(
           {t('approvals.from')} {t('approvals.fromAnyone')}
         </Hint>
       )}
-      {asked.policy && (
-        <Hint>{t('requirement.policy', { policy: asked.policy })}</Hint>
+      {gateApproval.policy && (
+        <Hint>{t('requirement.policy', { policy: gateApproval.policy })}</Hint>
       )}
       {gate.preventSelfApproval && <Hint>{t('approvals.selfPrevented')}</Hint>}
       {gate.expiresAfter !== undefined && (
@@ -157,7 +157,7 @@ function AskedGate(
       {requirement?.approval && (
         <ApprovalDetails progress={requirement.approval} />
       )}
-      <EarlyVoices approvals={asked.early} />
+      <EarlyApprovals approvals={gateApproval.early} />
       {actions?.why && <Hint>{t(`approvals.${actions.why}`)}</Hint>}
       {actions && (
         <ApprovalForm
@@ -169,7 +169,7 @@ function AskedGate(
           onDecide={async (choice, comment, plan) => {
             props.onDecision(
               await api.approve(pipelineId, {
-                ...about,
+                ...target,
                 decision: choice,
                 comment,
                 plan,
@@ -178,7 +178,7 @@ function AskedGate(
             props.onChanged();
           }}
           onWithdraw={async () => {
-            props.onDecision(await api.withdrawApproval(pipelineId, about));
+            props.onDecision(await api.withdrawApproval(pipelineId, target));
             props.onChanged();
           }}
           onFailed={props.onChanged}

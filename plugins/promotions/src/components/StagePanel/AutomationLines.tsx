@@ -17,7 +17,7 @@ export function AutomationLines(props: { stage: BoardStage }) {
   const { stage } = props;
   const { enabled, policy, message } = stage.autoPromotion;
   const { autoRollback } = stage;
-  const told = rollbackOutcomes(stage.conditions).map(
+  const rollbackMessages = rollbackOutcomes(stage.conditions).map(
     ({ message: why }) => why,
   );
   if (stage.controlFlow) {
@@ -58,9 +58,9 @@ export function AutomationLines(props: { stage: BoardStage }) {
             <Actor actor={hold.by} />, <RelativeTime at={hold.at} />
             {/* The reason for an automatic rollback is already shown above. */}
             {hold.reason &&
-              !told.some(why => why?.includes(hold.reason ?? '')) && (
-                <span className={styles.block}>{hold.reason}</span>
-              )}
+              !rollbackMessages.some(why =>
+                why?.includes(hold.reason ?? ''),
+              ) && <span className={styles.block}>{hold.reason}</span>}
           </span>
         </p>
       ))}

@@ -11,7 +11,7 @@ import { ToneIcon, useVersionIn } from '../common';
 import styles from './Now.module.css';
 
 /** Condition types that `RunLines` already shows. */
-const OF_THE_RUN = new Set(['Deployed', 'Verified', 'PromotionTasks']);
+const RUN_CONDITION_TYPES = new Set(['Deployed', 'Verified', 'PromotionTasks']);
 
 /**
  * Conditions of a stage. The reason is in each chip's tooltip and accessible
@@ -25,7 +25,9 @@ export function ConditionChips(props: {
   const t = useTexts();
   const { stage } = props;
   const nameOf = useVersionIn(stage, props.freightById);
-  const shown = stage.conditions.filter(condition => isNews(condition, stage));
+  const shown = stage.conditions.filter(condition =>
+    needsChip(condition, stage),
+  );
   if (shown.length === 0) {
     return null;
   }
@@ -67,7 +69,7 @@ export function ConditionChips(props: {
   );
 }
 
-function isNews(condition: Condition, stage: BoardStage): boolean {
+function needsChip(condition: Condition, stage: BoardStage): boolean {
   if (isRollback(condition)) {
     // Shown by `RollbackLines`.
     return false;
@@ -75,7 +77,11 @@ function isNews(condition: Condition, stage: BoardStage): boolean {
   if (condition.type === 'Drifted') {
     return condition.status === 'True';
   }
-  return !(stage.run && OF_THE_RUN.has(condition.type) && !condition.target);
+  return !(
+    stage.run &&
+    RUN_CONDITION_TYPES.has(condition.type) &&
+    !condition.target
+  );
 }
 
 function reasonOf({ reason, message }: Condition): string {

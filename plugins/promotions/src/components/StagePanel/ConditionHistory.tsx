@@ -13,10 +13,10 @@ import { stageConditionTone } from '../../lib/stageStatus';
 import { Hint, Loading, Problem, RelativeTime, ToneIcon } from '../common';
 import styles from './ConditionHistory.module.css';
 
-const EVERY = 10_000;
-const PAGE = 10;
+const POLL_INTERVAL_MS = 10_000;
+const PAGE_SIZE = 10;
 /** Maximum page size of the API. */
-const MOST = 100;
+const MAX_PAGE_SIZE = 100;
 
 /** Lists the status transitions of a condition, newest first. */
 export function ConditionHistory(props: {
@@ -28,7 +28,7 @@ export function ConditionHistory(props: {
   const api = useApi(promotionsApiRef);
   const { pipelineId, stage, condition } = props;
   const { type, target } = condition;
-  const [limit, setLimit] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE_SIZE);
   const { data, error, loading, refresh } = usePolling({
     key: `${type} ${target}`,
     // Reload immediately when the board reports a transition.
@@ -38,7 +38,7 @@ export function ConditionHistory(props: {
         target,
         limit,
       }),
-    interval: () => EVERY,
+    interval: () => POLL_INTERVAL_MS,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
   if (loading) {
@@ -66,11 +66,15 @@ export function ConditionHistory(props: {
         ))}
       </ol>
       {error && <Problem error={error} onRetry={refresh} />}
-      {data.nextCursor && limit < MOST && (
+      {data.nextCursor && limit < MAX_PAGE_SIZE && (
         <Button
           size="small"
           variant="tertiary"
-          onPress={() => setLimit(known => Math.min(MOST, known + PAGE * 3))}
+          onPress={() =>
+            setLimit(previous =>
+              Math.min(MAX_PAGE_SIZE, previous + PAGE_SIZE * 3),
+            )
+          }
         >
           {t('panel.olderHistory')}
         </Button>

@@ -21,7 +21,8 @@ export function PendingPromotion(props: {
   const { stage, promotion, nameOf } = props;
   const from = rolledBackBy(promotion);
   const waiting = waitingOf(stage, promotion);
-  const known = waiting && (waiting.approvals > 0 || waiting.others.length > 0);
+  const hasWaitingReasons =
+    waiting && (waiting.approvals > 0 || waiting.others.length > 0);
   return (
     <li>
       <Link href={runHref(promotion.id)} variant="body-small">
@@ -43,7 +44,7 @@ export function PendingPromotion(props: {
           <Sentence text={message} />
         </Hint>
       ))}
-      {!known && promotion.message && (
+      {!hasWaitingReasons && promotion.message && (
         <Hint>
           <Sentence text={promotion.message} />
         </Hint>

@@ -30,7 +30,7 @@ export function RequirementActions(props: {
   const { override } = requirement;
   if (override && stage.permissions.override) {
     return (
-      <TakeBack
+      <UndoButton
         label={t('override.revoke')}
         name={t('override.revokeOf', { name: requirementName(requirement) })}
         failed={t('override.failed')}
@@ -47,7 +47,7 @@ export function RequirementActions(props: {
   const rejected: { stage?: string; freight?: string } =
     requirement.details ?? {};
   const lift = (of: string | undefined, id = freight.id) => (
-    <TakeBack
+    <UndoButton
       label={t('panel.liftRejection')}
       name={
         of
@@ -77,7 +77,7 @@ export function RequirementActions(props: {
 }
 
 /** Button that reverts an action without confirmation. */
-export function TakeBack(props: {
+export function UndoButton(props: {
   label: string;
   name: string;
   failed: string;

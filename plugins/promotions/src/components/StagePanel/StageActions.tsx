@@ -6,7 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
-import { canBreakGlass, isOpen, passingOf } from '../../lib/passing';
+import {
+  canBreakGlass,
+  isBlocking,
+  overrideOptions,
+} from '../../lib/overrides';
 import { Hint, ReasonForm, Section } from '../common';
 import { Member } from './EachMember';
 import styles from './StagePanel.module.css';
@@ -32,14 +36,14 @@ export function StageActions(props: StageActionsProps) {
     : stage.requests
         .map(({ origin }) => origin)
         .filter(origin => !stage.holds.some(held => held.origin === origin));
-  const offers = decision && offersOf(decision);
-  const any =
+  const actions = decision && availableActions(decision);
+  const hasActions =
     (hold && origins.length > 0) ||
     members
-      .map(member => offersOf(member.decision))
+      .map(member => availableActions(member.decision))
       .some(own => (clear && own.clear) || (reject && own.reject)) ||
-    (override && (offers?.breakGlass || offers?.notYet));
-  if (!any) {
+    (override && (actions?.breakGlass || actions?.isUnavailable));
+  if (!hasActions) {
     return null;
   }
   return (
@@ -56,7 +60,7 @@ export function StageActions(props: StageActionsProps) {
             {...member}
           />
         ))}
-        {override && offers?.breakGlass && (
+        {override && actions?.breakGlass && (
           <Button
             size="small"
             variant="secondary"
@@ -69,7 +73,7 @@ export function StageActions(props: StageActionsProps) {
             {t('panel.breakGlass')}
           </Button>
         )}
-        {override && offers?.notYet && (
+        {override && actions?.isUnavailable && (
           <Hint>
             {t('dialog.availabilityTitle')}. {t('dialog.availability')}
           </Hint>
@@ -79,24 +83,24 @@ export function StageActions(props: StageActionsProps) {
   );
 }
 
-interface Offers {
+interface AvailableActions {
   clear: boolean;
   reject: boolean;
   breakGlass: boolean;
   /**
    * There are gates to override, but the availability requirements are not met.
    */
-  notYet: boolean;
+  isUnavailable: boolean;
 }
 
-function offersOf(decision: Decision): Offers {
-  const open = decision.requirements.filter(isOpen);
-  const { choices, availability } = passingOf(decision);
+function availableActions(decision: Decision): AvailableActions {
+  const open = decision.requirements.filter(isBlocking);
+  const { choices, availability } = overrideOptions(decision);
   return {
     clear: open.some(({ kind }) => kind === 'upstream' || kind === 'soak'),
     reject: !open.some(({ kind }) => kind === 'rejected'),
     breakGlass: canBreakGlass(decision),
-    notYet: choices.length > 0 && availability.length > 0,
+    isUnavailable: choices.length > 0 && availability.length > 0,
   };
 }
 
@@ -104,7 +108,7 @@ function FreightActions(props: StageActionsProps & Member) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { pipelineId, stage, decision, name } = props;
-  const offers = offersOf(decision);
+  const actions = availableActions(decision);
   const inSet = props.members.length > 1;
   const { clear, reject } = stage.permissions;
   const about = { stage: stage.name, freight: decision.freight };
@@ -113,7 +117,7 @@ function FreightActions(props: StageActionsProps & Member) {
   const key = `${stage.name} ${decision.freight}`;
   return (
     <>
-      {clear && offers.clear && (
+      {clear && actions.clear && (
         <ReasonForm
           key={`clear ${key}`}
           label={inSet ? t('panel.clearOf', names) : t('panel.clear')}
@@ -127,7 +131,7 @@ function FreightActions(props: StageActionsProps & Member) {
           onFailed={props.onChanged}
         />
       )}
-      {reject && offers.reject && (
+      {reject && actions.reject && (
         <ReasonForm
           key={`reject ${key}`}
           label={inSet ? t('panel.rejectOf', names) : t('panel.reject')}

@@ -44,7 +44,7 @@ const VIEWS = [
 /**
  * Maps removed views to their replacements, so that shared links keep working.
  */
-const OLD_VIEWS: Partial<Record<string, (typeof VIEWS)[number]>> = {
+const VIEW_ALIASES: Partial<Record<string, (typeof VIEWS)[number]>> = {
   runs: 'history',
 };
 
@@ -97,10 +97,10 @@ function PanelBody(
   const t = useTexts();
   const version = useVersion();
   const { board, live, stage, onChanged } = props;
-  const [answered, setAnswered] = useState<Record<string, Decision>>({});
+  const [returned, setReturned] = useState<Record<string, Decision>>({});
   const decisions = props.decision
     ? memberDecisions(props.decision).map(own =>
-        newer(own, answered[own.freight]),
+        newer(own, returned[own.freight]),
       )
     : [];
   const decision = props.decision && jointDecision(decisions);
@@ -115,11 +115,12 @@ function PanelBody(
     })
     // Keeps the order stable as decisions change.
     .sort((a, b) => a.name.localeCompare(b.name));
-  const about = { pipelineId: board.pipeline.id, stage, members, onChanged };
+  const tabProps = { pipelineId: board.pipeline.id, stage, members, onChanged };
   const { status, tone } = stageStatus(stage);
   const view =
-    VIEWS.find(name => name === (OLD_VIEWS[props.view ?? ''] ?? props.view)) ??
-    VIEWS[0];
+    VIEWS.find(
+      name => name === (VIEW_ALIASES[props.view ?? ''] ?? props.view),
+    ) ?? VIEWS[0];
   return (
     <>
       <div className={styles.head}>
@@ -163,7 +164,7 @@ function PanelBody(
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
             freightById={live.freightById}
-            {...about}
+            {...tabProps}
             stages={board.stages}
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
@@ -175,9 +176,9 @@ function PanelBody(
         </TabPanel>
         <TabPanel id="approvals" className={styles.panel}>
           <ApprovalsTab
-            {...about}
+            {...tabProps}
             onDecision={own =>
-              setAnswered(all => ({ ...all, [own.freight]: own }))
+              setReturned(all => ({ ...all, [own.freight]: own }))
             }
           />
         </TabPanel>
@@ -206,8 +207,8 @@ function PanelBody(
 /**
  * Prefers the decision returned by an action until polling returns a newer one.
  */
-function newer(shown: Decision, answered: Decision | undefined): Decision {
-  return answered && answered.stage === shown.stage && answered.at > shown.at
-    ? answered
+function newer(shown: Decision, returned: Decision | undefined): Decision {
+  return returned && returned.stage === shown.stage && returned.at > shown.at
+    ? returned
     : shown;
 }

@@ -7,8 +7,8 @@ import { targetTone } from '../../lib/tones';
 import { StatusBadge, useVersionIn } from '../common';
 import styles from './Now.module.css';
 
-const MOST = 6;
-const SHORT = 12;
+const MAX_TARGETS = 6;
+const SHORT_REVISION_LENGTH = 12;
 
 /** Lists the deployment targets of a stage and their reported state. */
 export function TargetList(props: {
@@ -24,7 +24,7 @@ export function TargetList(props: {
   return (
     <div className={styles.lines}>
       <ul className={styles.targets} aria-label={t('graph.targets')}>
-        {targets.slice(0, MOST).map(({ name, state }) => {
+        {targets.slice(0, MAX_TARGETS).map(({ name, state }) => {
           const freight =
             state?.freight && !state.drift
               ? props.freightById.get(state.freight)
@@ -43,7 +43,7 @@ export function TargetList(props: {
                 <span className={styles.revision} title={state.revision}>
                   {freight
                     ? nameOf(freight.id)
-                    : state.revision.slice(0, SHORT)}
+                    : state.revision.slice(0, SHORT_REVISION_LENGTH)}
                   {state.running &&
                     state.running !== state.freight &&
                     ` (${t('graph.target.running', {
@@ -55,10 +55,10 @@ export function TargetList(props: {
           );
         })}
       </ul>
-      {targets.length > MOST && (
+      {targets.length > MAX_TARGETS && (
         <p className={styles.secondary}>
           {t('freight.more', {
-            number: String(targets.length - MOST),
+            number: String(targets.length - MAX_TARGETS),
           })}
         </p>
       )}

@@ -9,7 +9,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
-import { isOpen } from '../../lib/passing';
+import { isBlocking } from '../../lib/overrides';
 import { skippedVersion } from '../../lib/rollback';
 import { verdictTone } from '../../lib/tones';
 import {
@@ -24,7 +24,7 @@ import { DecisionTimes, DecisionWarnings, RequirementList } from '../Decision';
 import { SkippedVersion } from '../StageGraph/SkippedVersion';
 import { EachMember, Member } from './EachMember';
 import { HoldList } from './HoldList';
-import { RequirementActions, TakeBack } from './RequirementActions';
+import { RequirementActions, UndoButton } from './RequirementActions';
 import { StageActions } from './StageActions';
 import styles from './StagePanel.module.css';
 
@@ -109,7 +109,7 @@ function ClearedBy(props: WhyTabProps & Member) {
       </StatusBadge>
       {clearing.reason && <Hint>{clearing.reason}</Hint>}
       {stage.permissions.clear && (
-        <TakeBack
+        <UndoButton
           label={t('panel.withdrawClearing')}
           name={t('panel.withdrawClearingOf', {
             freight: name,
@@ -133,8 +133,8 @@ function ClearedBy(props: WhyTabProps & Member) {
 function Requirements(props: WhyTabProps & Member) {
   const t = useTexts();
   const { decision } = props;
-  const inTheWay = decision.requirements.filter(isOpen);
-  const others = decision.requirements.filter(it => !isOpen(it));
+  const blocking = decision.requirements.filter(isBlocking);
+  const others = decision.requirements.filter(it => !isBlocking(it));
   const list = (requirements: Requirement[]) => (
     <RequirementList
       decision={{ ...decision, requirements }}
@@ -143,14 +143,14 @@ function Requirements(props: WhyTabProps & Member) {
       )}
     />
   );
-  if (inTheWay.length === 0) {
+  if (blocking.length === 0) {
     return list(others);
   }
   return (
     <>
       {list([
-        ...inTheWay.filter(({ status }) => status === 'Unmet'),
-        ...inTheWay.filter(({ status }) => status === 'Waiting'),
+        ...blocking.filter(({ status }) => status === 'Unmet'),
+        ...blocking.filter(({ status }) => status === 'Waiting'),
       ])}
       {others.length > 0 && (
         <Fold title={t('panel.others', { count: others.length })}>
@@ -166,7 +166,7 @@ function Requirements(props: WhyTabProps & Member) {
  */
 function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
   const awaited = decision.requirements
-    .filter(isOpen)
+    .filter(isBlocking)
     .flatMap(({ who = [] }) => who);
   return (
     <>

@@ -39,11 +39,11 @@ describe('ApprovalsTab', () => {
     expect(panel.getByText('Approvals of 6.6.0 for prod')).toBeVisible();
     expect(panel.getByText('1 of 2 approved')).toBeVisible();
     expect(panel.getByText('1 more approval is needed')).toBeVisible();
-    const voices = within(panel.getByRole('list', { name: 'Decisions' }));
-    expect(voices.getByRole('listitem')).toHaveTextContent(
+    const decisions = within(panel.getByRole('list', { name: 'Decisions' }));
+    expect(decisions.getByRole('listitem')).toHaveTextContent(
       /^bob approved, 10 minutes ago.*Notes are written\.$/,
     );
-    expect(voices.getByRole('link', { name: 'bob' })).toHaveAttribute(
+    expect(decisions.getByRole('link', { name: 'bob' })).toHaveAttribute(
       'href',
       '/catalog/default/user/bob',
     );

@@ -21,14 +21,14 @@ export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
       onChanged();
     }
   };
-  const { rerun: again, abort } = run.permissions;
-  if (again.length === 0 && !abort) {
+  const { rerun: rerunnablePhases, abort } = run.permissions;
+  if (rerunnablePhases.length === 0 && !abort) {
     return null;
   }
   return (
     <>
       <div className={styles.actions}>
-        {again.includes('verification') && (
+        {rerunnablePhases.includes('verification') && (
           <Button
             size="small"
             variant="secondary"
@@ -38,7 +38,7 @@ export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
             {t('stageRun.rerunVerification')}
           </Button>
         )}
-        {again.includes('promotionTasks') && (
+        {rerunnablePhases.includes('promotionTasks') && (
           <Button
             size="small"
             variant="secondary"

@@ -18,7 +18,7 @@ export function StageRunSection(props: {
    * Hides the failure message and actions, because the page shows them
    * elsewhere.
    */
-  isTold?: boolean;
+  hideFailure?: boolean;
   onChanged?(): void;
 }) {
   const t = useTexts();
@@ -44,13 +44,15 @@ export function StageRunSection(props: {
           {!run && error && <Problem error={error} onRetry={refresh} />}
           {run && (
             <>
-              {run.message && !props.isTold && (
+              {run.message && !props.hideFailure && (
                 <p className={styles.message}>
                   <Sentence text={run.message} />
                 </p>
               )}
               <PhaseList phases={runPhases(run, run.tasks)} />
-              {!props.isTold && <RunActions run={run} onChanged={changed} />}
+              {!props.hideFailure && (
+                <RunActions run={run} onChanged={changed} />
+              )}
               {earlierRounds(run, run.tasks).map(({ round, tasks }) => (
                 <details key={round} className={styles.earlier}>
                   <summary>

@@ -9,7 +9,7 @@ import styles from './Steps.module.css';
  * Maximum distance from the bottom, in pixels, at which the log follows new
  * lines.
  */
-const NEAR = 24;
+const FOLLOW_THRESHOLD_PX = 24;
 
 /** Live log that keeps scrolling while the user is at the bottom. */
 export function LogLines(props: { lines: LogLine[]; label: string }) {
@@ -31,7 +31,8 @@ export function LogLines(props: { lines: LogLine[]; label: string }) {
       aria-label={label}
       onScroll={({ currentTarget: it }) => {
         follows.current =
-          it.scrollHeight - it.scrollTop - it.clientHeight < NEAR;
+          it.scrollHeight - it.scrollTop - it.clientHeight <
+          FOLLOW_THRESHOLD_PX;
       }}
     >
       <ol className={styles.lines}>

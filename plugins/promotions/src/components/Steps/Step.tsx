@@ -14,7 +14,12 @@ import { LoadLog } from './StepLog';
 import styles from './Steps.module.css';
 
 /** Steps in these states start expanded. */
-const OPEN: StepState[] = ['Running', 'Failed', 'Errored', 'Aborted'];
+const EXPANDED_STATES: StepState[] = [
+  'Running',
+  'Failed',
+  'Errored',
+  'Aborted',
+];
 
 /** A step summary with collapsible message, output and log. */
 export function Step(props: {
@@ -31,7 +36,7 @@ export function Step(props: {
     step.attempts > 0 ||
     Boolean(step.message) ||
     Object.keys(step.output ?? {}).length > 0;
-  const open = hasMore && (chosen ?? OPEN.includes(step.state));
+  const open = hasMore && (chosen ?? EXPANDED_STATES.includes(step.state));
   return (
     <li
       id={anchored ? stepAnchor(step.id) : undefined}

@@ -13,13 +13,13 @@ export function EffectList(props: {
   total: number;
 }) {
   const t = useTexts();
-  const alike = new Map<string, TemplateEffect[]>();
+  const groups = new Map<string, TemplateEffect[]>();
   for (const effect of props.effects) {
     const key = JSON.stringify({ ...effect, entityRef: undefined });
-    alike.set(key, [...(alike.get(key) ?? []), effect]);
+    groups.set(key, [...(groups.get(key) ?? []), effect]);
   }
   const more = props.total - props.effects.length;
-  const move = ({ outcome, from, to }: TemplateEffect) => {
+  const describeVersionChange = ({ outcome, from, to }: TemplateEffect) => {
     if (outcome === 'broken') {
       return from ? t('rollout.stays', { from }) : t('rollout.without');
     }
@@ -31,7 +31,7 @@ export function EffectList(props: {
   return (
     <>
       <ul className={styles.rows}>
-        {[...alike].map(([key, effects]) => (
+        {[...groups].map(([key, effects]) => (
           <li key={key}>
             <div className={styles.line}>
               {effects.map(({ entityRef }) => (
@@ -43,7 +43,7 @@ export function EffectList(props: {
                   target="_blank"
                 />
               ))}
-              <Hint>{move(effects[0])}</Hint>
+              <Hint>{describeVersionChange(effects[0])}</Hint>
             </div>
             <Details effect={effects[0]} />
           </li>

@@ -27,31 +27,31 @@ const OUTCOMES = [
  */
 export function RolloutDialog(props: {
   template: TemplateSummary;
-  backTo?: TemplateRollout;
+  revertTo?: TemplateRollout;
   onClose(): void;
   onStarted(): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
-  const { template, backTo } = props;
+  const { template, revertTo } = props;
   const { name } = template;
-  const [first] = useState(() => toForm(backTo ?? template.rollout));
-  const [form, setForm] = useState(first);
-  const [seen, setSeen] = useState<{
+  const [initialForm] = useState(() => toForm(revertTo ?? template.rollout));
+  const [form, setForm] = useState(initialForm);
+  const [previewed, setPreviewed] = useState<{
     form: RolloutForm;
     preview: TemplatePreview;
   }>();
   const previewing = useAction();
   const starting = useAction();
   const rollout = toRollout(form);
-  const preview = seen?.form === form ? seen.preview : undefined;
-  const isBack = backTo !== undefined && form === first;
+  const preview = previewed?.form === form ? previewed.preview : undefined;
+  const isRevert = revertTo !== undefined && form === initialForm;
   const isConfigured = template.rolloutSource === 'configuration';
 
-  const look = () =>
+  const loadPreview = () =>
     rollout &&
     previewing.run(async () =>
-      setSeen({
+      setPreviewed({
         form,
         preview: await api.previewTemplateRollout(name, rollout),
       }),
@@ -74,7 +74,7 @@ export function RolloutDialog(props: {
       width={720}
     >
       <DialogHeader>
-        {t(backTo ? 'rollout.backHeading' : 'rollout.heading', { name })}
+        {t(revertTo ? 'rollout.backHeading' : 'rollout.heading', { name })}
       </DialogHeader>
       <DialogBody>
         <div className={rules.form}>
@@ -86,7 +86,7 @@ export function RolloutDialog(props: {
           <div className={rules.card} aria-live="polite">
             {preview && <Preview preview={preview} />}
             {!rollout && <Hint>{t('rollout.shareInvalid')}</Hint>}
-            {rollout && !preview && !isBack && (
+            {rollout && !preview && !isRevert && (
               <Hint>
                 {t(
                   isConfigured
@@ -114,17 +114,17 @@ export function RolloutDialog(props: {
           variant="secondary"
           isDisabled={!rollout}
           isPending={previewing.busy}
-          onPress={look}
+          onPress={loadPreview}
         >
           {t('rollout.preview')}
         </Button>
         {!isConfigured && (
           <Button
-            isDisabled={!preview && !isBack}
+            isDisabled={!preview && !isRevert}
             isPending={starting.busy}
             onPress={start}
           >
-            {t(isBack ? 'templates.takeBack' : 'templates.rollOut')}
+            {t(isRevert ? 'templates.takeBack' : 'templates.rollOut')}
           </Button>
         )}
       </DialogFooter>

@@ -31,7 +31,7 @@ export function TemplateCard(props: {
     changedBy,
     changedAt,
   } = template;
-  const [dialog, setDialog] = useState<{ backTo?: TemplateRollout }>();
+  const [dialog, setDialog] = useState<{ revertTo?: TemplateRollout }>();
   const done = components - template.pending;
   return (
     <Card aria-label={name}>
@@ -55,7 +55,7 @@ export function TemplateCard(props: {
               {previous && (
                 <Button
                   variant="secondary"
-                  onPress={() => setDialog({ backTo: previous })}
+                  onPress={() => setDialog({ revertTo: previous })}
                 >
                   {t('templates.takeBack')}
                 </Button>

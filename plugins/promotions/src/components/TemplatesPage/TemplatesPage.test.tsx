@@ -56,15 +56,15 @@ async function open(action: string) {
 describe('TemplatesPage', () => {
   it('rolls out only what was previewed', async () => {
     const { dialog, button, setTemplateRollout } = await open('Roll out');
-    const look = async () => {
+    const loadPreview = async () => {
       await userEvent.click(button('Preview'));
       await dialog.findByText('stays on service@1');
     };
-    await look();
+    await loadPreview();
     await userEvent.type(dialog.getByLabelText('Share in percent'), '0');
     expect(button('Roll out')).toBeDisabled();
 
-    await look();
+    await loadPreview();
     await userEvent.click(button('Roll out'));
 
     expect(setTemplateRollout).toHaveBeenCalledWith('service', {

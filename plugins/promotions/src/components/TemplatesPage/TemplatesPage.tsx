@@ -8,18 +8,21 @@ import { RuleList } from '../common';
 import { PublishDialog } from './PublishDialog';
 import { TemplateCard } from './TemplateCard';
 
-const WHILE_ROLLING_OUT = 2_000;
-const AT_REST = 30_000;
+const ROLLOUT_POLL_INTERVAL_MS = 2_000;
+const IDLE_POLL_INTERVAL_MS = 30_000;
 /**
  * Scales the interval, because each request checks catalog permissions for
  * every component.
  */
-const PER_COMPONENT = 1;
+const INTERVAL_PER_COMPONENT_MS = 1;
 
 function intervalOf(templates: TemplateSummary[]): number {
   return Math.max(
-    templates.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST,
-    templates.reduce((sum, each) => sum + each.components, 0) * PER_COMPONENT,
+    templates.some(each => each.rollingOut)
+      ? ROLLOUT_POLL_INTERVAL_MS
+      : IDLE_POLL_INTERVAL_MS,
+    templates.reduce((sum, each) => sum + each.components, 0) *
+      INTERVAL_PER_COMPONENT_MS,
   );
 }
 

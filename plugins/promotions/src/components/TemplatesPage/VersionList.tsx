@@ -9,7 +9,7 @@ import styles from './TemplatesPage.module.css';
  */
 export function VersionList({ template }: { template: TemplateSummary }) {
   const t = useTexts();
-  const { version: usual, next } = template.rollout;
+  const { version: defaultVersion, next } = template.rollout;
   return (
     <ul className={styles.rows}>
       {[...template.versions]
@@ -20,7 +20,7 @@ export function VersionList({ template }: { template: TemplateSummary }) {
               <strong>
                 {t('templates.version', { version: String(version) })}
               </strong>
-              {version === usual && (
+              {version === defaultVersion && (
                 <StatusBadge tone="neutral">{t('templates.usual')}</StatusBadge>
               )}
               {version === next?.version && (

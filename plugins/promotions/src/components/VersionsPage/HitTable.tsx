@@ -49,7 +49,9 @@ export function HitTable({ hits }: { hits: VersionHit[] }) {
                   </th>
                   <td className={styles.version}>
                     <strong>{freight.version}</strong>
-                    <Hint>{freight.artifacts.map(described).join(', ')}</Hint>
+                    <Hint>
+                      {freight.artifacts.map(describeArtifact).join(', ')}
+                    </Hint>
                   </td>
                   <td>
                     <Places {...freight} />
@@ -104,7 +106,7 @@ function Places({ places, rejections }: VersionHit['freight'][number]) {
   );
 }
 
-function described(artifact: Artifact): string {
+function describeArtifact(artifact: Artifact): string {
   const version = artifactVersion(artifact);
   if (artifact.kind === 'image') {
     return `${artifact.repository}${artifact.tag ? ':' : '@'}${version}`;

@@ -40,7 +40,7 @@ export function VersionsPage() {
         <Button type="submit">{t('versions.search')}</Button>
       </form>
       {search ? (
-        <Found key={`${round} ${search}`} search={search} />
+        <SearchResults key={`${round} ${search}`} search={search} />
       ) : (
         <Empty title={t('versions.start')} hint={t('versions.startHint')} />
       )}
@@ -48,7 +48,7 @@ export function VersionsPage() {
   );
 }
 
-function Found({ search }: { search: string }) {
+function SearchResults({ search }: { search: string }) {
   const t = useTexts();
   const fleet = useApi(promotionsFleetApiRef);
   const [action, setAction] = useState<BulkAction>();

@@ -14,25 +14,25 @@ export function Countdown(props: {
   /**
    * Translation key that wraps the duration. Defaults to `decisionTimes.in`.
    */
-  words?: 'decisionTimes.in' | 'times.forAnother';
+  messageKey?: 'decisionTimes.in' | 'times.forAnother';
   /** Text to show once the time has passed. */
-  over?: string;
+  elapsedText?: string;
 }) {
   const t = useTexts();
   const language = useLanguage();
-  const left = Date.parse(props.at) - Date.now();
-  const { bare, words = 'decisionTimes.in' } = props;
-  const duration = durationText(Math.ceil(left / 1000) * 1000, language);
+  const remainingMs = Date.parse(props.at) - Date.now();
+  const { bare, messageKey = 'decisionTimes.in' } = props;
+  const duration = durationText(Math.ceil(remainingMs / 1000) * 1000, language);
   // Tick once a minute if more than a day remains.
-  useTick(left > DAY ? 60_000 : 1000);
+  useTick(remainingMs > DAY ? 60_000 : 1000);
   return (
     <time
       className={styles.time}
       dateTime={props.at}
       title={exactTime(props.at, language)}
     >
-      {left <= 0 && (props.over ?? t('decisionTimes.soon'))}
-      {left > 0 && (bare ? duration : t(words, { duration }))}
+      {remainingMs <= 0 && (props.elapsedText ?? t('decisionTimes.soon'))}
+      {remainingMs > 0 && (bare ? duration : t(messageKey, { duration }))}
     </time>
   );
 }

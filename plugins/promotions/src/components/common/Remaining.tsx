@@ -7,8 +7,8 @@ export function Remaining(props: { at: string }) {
   return (
     <Countdown
       at={props.at}
-      words="times.forAnother"
-      over={t('times.endsNow')}
+      messageKey="times.forAnother"
+      elapsedText={t('times.endsNow')}
     />
   );
 }

@@ -13,10 +13,10 @@ export const NAME_HEIGHT = 3.25;
 const TILE = 5.25;
 
 /** Must match the style sheet, which positions odd and even tiles. */
-const ABREAST = 2;
+const TILES_PER_ROW = 2;
 
 /** Longer environment names may wrap to a second line. */
-const SHORT_NAME = 14;
+const MAX_SINGLE_LINE_LENGTH = 14;
 const SECOND_LINE = 1;
 
 /**
@@ -43,13 +43,13 @@ export function edgesOf(
   isPhone: boolean,
 ): number[] {
   const long = columns.filter(
-    ({ name, title = name }) => title.length > SHORT_NAME,
+    ({ name, title = name }) => title.length > MAX_SINGLE_LINE_LENGTH,
   );
   const tileOf = (row: MatrixRow) =>
     TILE + (columnsIn(row, long, isPhone).length > 0 ? SECOND_LINE : 0);
   const edges = [0];
   for (const { row, heading } of lines) {
-    const tiles = heading ? 0 : Math.ceil(row.cells.length / ABREAST);
+    const tiles = heading ? 0 : Math.ceil(row.cells.length / TILES_PER_ROW);
     const height = isPhone ? NAME_HEIGHT + tiles * tileOf(row) : ROW;
     edges.push(edges[edges.length - 1] + height * rem);
   }

@@ -6,24 +6,24 @@ import {
   manyRows,
 } from '../../__testUtils__/fake/FakeMatrix';
 import { allRows, columnsOf, refreshPages, rowsOf } from './pages';
-import { leadingStage, sheetOf } from './rows';
+import { leadingStage, toCsvRows } from './rows';
 
 describe('matrix pages', () => {
   async function scrolled() {
     const api = new FakeMatrix(manyRows(5000));
-    const known = await refreshPages(api, {}, [], { start: 0, end: 5000 });
-    api.asked.length = 0;
-    return { api, known };
+    const cached = await refreshPages(api, {}, [], { start: 0, end: 5000 });
+    api.queries.length = 0;
+    return { api, known: cached };
   }
 
   it('reload only the visible range', async () => {
-    const { api, known } = await scrolled();
+    const { api, known: cached } = await scrolled();
     api.rows[2050] = makeRow('c2050', { broken: true });
-    const pages = await refreshPages(api, {}, known, {
+    const pages = await refreshPages(api, {}, cached, {
       start: 2000,
       end: 2100,
     });
-    expect(api.asked).toHaveLength(1);
+    expect(api.queries).toHaveLength(1);
     expect(rowsOf(pages)).toEqual(api.rows);
   });
 
@@ -31,9 +31,9 @@ describe('matrix pages', () => {
     ['comes', 0, [makeRow('c0149a')]],
     ['goes', 1, []],
   ])('neither skip nor repeat rows when a row %s', async (_, gone, added) => {
-    const { api, known } = await scrolled();
+    const { api, known: cached } = await scrolled();
     api.rows.splice(150, gone, ...added);
-    const pages = await refreshPages(api, {}, known, { start: 100, end: 200 });
+    const pages = await refreshPages(api, {}, cached, { start: 100, end: 200 });
     const later = await refreshPages(api, {}, pages, { start: 400, end: 500 });
     expect(rowsOf(later)).toEqual(api.rows.slice(0, 500));
   });
@@ -75,7 +75,7 @@ describe('cell with multiple stages', () => {
   });
 
   it('exports every stage, and pipelines without stages', () => {
-    const [headings, ...lines] = sheetOf([
+    const [headings, ...lines] = toCsvRows([
       makeRow('a', { cells: [makeCell('prod', stages)] }),
       makeRow('b', { cells: [], broken: true }),
     ]);

@@ -24,19 +24,19 @@ export interface RowRange {
 export async function refreshPages(
   api: Api,
   query: MatrixQuery,
-  known: MatrixPage[],
+  cached: MatrixPage[],
   range: RowRange,
 ): Promise<MatrixPage[]> {
   const pages: MatrixPage[] = [];
   let rows = 0;
   let cursor: string | undefined;
   do {
-    const old = known.at(pages.length);
+    const old = cached.at(pages.length);
     const isAbove =
       old?.nextCursor &&
       range.start > 0 &&
       rows + old.items.length <= range.start &&
-      pages.at(-1) === known[pages.length - 1];
+      pages.at(-1) === cached[pages.length - 1];
     const page = isAbove
       ? old
       : await api.getMatrix({ ...query, limit: PAGE_ROWS, cursor });
@@ -48,8 +48,8 @@ export async function refreshPages(
   // repeat one.
   const lastOf = (all: MatrixPage[]) =>
     all.at(pages.length - 1)?.items.at(-1)?.pipelineId;
-  return cursor && lastOf(pages) === lastOf(known)
-    ? [...pages, ...known.slice(pages.length)]
+  return cursor && lastOf(pages) === lastOf(cached)
+    ? [...pages, ...cached.slice(pages.length)]
     : pages;
 }
 
@@ -90,13 +90,13 @@ export function rowsOf(pages: MatrixPage[]): MatrixRow[] {
 export function columnsOf(pages: MatrixPage[]): MatrixColumn[] {
   const all: MatrixColumn[] = [];
   for (const page of pages.filter(({ items }) => items.length > 0)) {
-    let place = all.length;
+    let insertAt = all.length;
     for (const column of [...page.columns].reverse()) {
       const found = all.findIndex(({ name }) => name === column.name);
       if (found < 0) {
-        all.splice(place, 0, column);
+        all.splice(insertAt, 0, column);
       } else {
-        place = found;
+        insertAt = found;
       }
     }
   }

@@ -12,8 +12,8 @@ export const VIEW_KEYS = [...FILTER_KEYS, ...OWN_FILTERS, 'group'];
 
 /** Parses the matrix query from URL parameters. */
 export function matrixQueryIn(params: URLSearchParams): MatrixQuery {
-  const asked = listIn(params, 'state');
-  const state = STATES.filter(known => asked.includes(known));
+  const requested = listIn(params, 'state');
+  const state = STATES.filter(value => requested.includes(value));
   return {
     ...filterIn(params),
     name: params.get('name')?.trim() || undefined,

@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../fleetFilter';
-import { lastPart } from '../pipelineTitle';
+import { lastSegment } from '../pipelineTitle';
 import { STATUS_TONES } from '../stageStatus';
 
 /**
@@ -42,13 +42,13 @@ export function namesOf(row: MatrixRow): {
   return {
     component: row.entityTitle ?? shortRef(row.entityRef),
     pipeline:
-      row.name === lastPart(row.entityRef)
+      row.name === lastSegment(row.entityRef)
         ? undefined
-        : row.title ?? lastPart(row.name),
+        : row.title ?? lastSegment(row.name),
   };
 }
 
-export function isTroubled(cell: MatrixCell): boolean {
+export function hasProblem(cell: MatrixCell): boolean {
   return ['danger', 'warning'].includes(STATUS_TONES[cell.state]);
 }
 
@@ -65,7 +65,7 @@ export function leadingStage(cell: MatrixCell): MatrixStage {
     .filter(({ state }) => state === cell.state)
     .sort((a, b) => behindOf(b) - behindOf(a));
   const waiting = cell.stages.find(stage => stage.waiting.length > 0);
-  return waiting && !isTroubled(cell) ? waiting : worst;
+  return waiting && !hasProblem(cell) ? waiting : worst;
 }
 
 export function versionsOf(freight: Array<{ version: string }>): string {
@@ -94,7 +94,7 @@ const HEADINGS = [
  * Builds one CSV row per version and stage, with blank cells for empty stages
  * and pipelines.
  */
-export function sheetOf(rows: MatrixRow[]): CsvRows {
+export function toCsvRows(rows: MatrixRow[]): CsvRows {
   const orBlank = <T>(list: T[]): Array<T | undefined> =>
     list.length > 0 ? list : [undefined];
   const lines = rows.flatMap(row => {

@@ -8,7 +8,7 @@ import {
   condition,
   freight,
   goodDocument,
-  Happened,
+  TestChanges,
   pendingEvent,
   promotion,
   run,
@@ -17,7 +17,7 @@ import {
   StoreWithPipeline,
   task,
   when,
-  write,
+  writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../../Store';
 
@@ -37,7 +37,7 @@ function archive(
   });
 }
 
-async function kept(store: Store, id: string) {
+async function remainingPromotions(store: Store, id: string) {
   const { items } = await store.listPromotions({ pipelineId: id, limit: 100 });
   return items.map(p => p.id).sort();
 }
@@ -48,7 +48,7 @@ async function archived(store: Store, id: string) {
 }
 
 /** Creates a promotion that starts and finishes at the given second. */
-async function ended(
+async function finishPromotion(
   { change, id }: StoreWithPipeline,
   seconds: number,
   options: {
@@ -87,21 +87,21 @@ async function ended(
   return name;
 }
 
-async function world(databases: Parameters<typeof storeWithPipeline>[0]) {
-  const made = await storeWithPipeline(databases);
-  await made.change({
+async function setUp(databases: Parameters<typeof storeWithPipeline>[0]) {
+  const fixture = await storeWithPipeline(databases);
+  await fixture.change({
     freightCreated: [freight(1), freight(2), freight(3)],
   });
-  return made;
+  return fixture;
 }
 
 describeEachDatabase('history', databases => {
   describe('of promotions', () => {
     it('is archived with its steps and logs', async () => {
-      const made = await world(databases);
-      const { store, id } = made;
-      const old = await ended(made, 1);
-      await ended(made, 2);
+      const fixture = await setUp(databases);
+      const { store, id } = fixture;
+      const old = await finishPromotion(fixture, 1);
+      await finishPromotion(fixture, 2);
       const line = {
         step: 0,
         attempt: 1,
@@ -136,25 +136,29 @@ describeEachDatabase('history', databases => {
     });
 
     it('keeps recent promotions and the newest of each stage', async () => {
-      const made = await world(databases);
-      const { store, id } = made;
+      const fixture = await setUp(databases);
+      const { store, id } = fixture;
       for (const seconds of [1, 2, 3, 4]) {
-        await ended(made, seconds);
+        await finishPromotion(fixture, seconds);
       }
-      await ended(made, 1, { stage: 'prod', name: 'PROD' });
+      await finishPromotion(fixture, 1, { stage: 'prod', name: 'PROD' });
 
       expect(await archive(store, { before: at(2) })).toEqual({ moved: 1 });
       expect(await archive(store, { keep: 2 })).toEqual({ moved: 1 });
 
-      expect(await kept(store, id)).toEqual(['P0003', 'P0004', 'PROD']);
+      expect(await remainingPromotions(store, id)).toEqual([
+        'P0003',
+        'P0004',
+        'PROD',
+      ]);
     });
 
     it('keeps promotions that are pending, running or finished last', async () => {
-      const made = await world(databases);
-      const { store, id, change } = made;
-      await ended(made, 9, { name: 'P0001' });
-      await ended(made, 2);
-      await ended(made, 3);
+      const fixture = await setUp(databases);
+      const { store, id, change } = fixture;
+      await finishPromotion(fixture, 9, { name: 'P0001' });
+      await finishPromotion(fixture, 2);
+      await finishPromotion(fixture, 3);
       await change({
         promotionsCreated: [
           promotion(id, 'P0000', 'dev', freight(2)),
@@ -167,7 +171,7 @@ describeEachDatabase('history', databases => {
       await archive(store);
 
       // The first one finished last, so other pipelines read it.
-      expect(await kept(store, id)).toEqual([
+      expect(await remainingPromotions(store, id)).toEqual([
         'P0000',
         'P0001',
         'P0002',
@@ -177,27 +181,31 @@ describeEachDatabase('history', databases => {
     });
 
     it('keeps failures and rollbacks that decisions depend on', async () => {
-      const made = await world(databases);
-      const { store, id } = made;
-      await ended(made, 1, { of: 2, phase: 'Failed' });
-      await ended(made, 2, { of: 3, rollbackOf: freight(2).id });
-      await ended(made, 3);
-      await ended(made, 4);
+      const fixture = await setUp(databases);
+      const { store, id } = fixture;
+      await finishPromotion(fixture, 1, { of: 2, phase: 'Failed' });
+      await finishPromotion(fixture, 2, { of: 3, rollbackOf: freight(2).id });
+      await finishPromotion(fixture, 3);
+      await finishPromotion(fixture, 4);
       const before = await store.readSnapshot(id);
 
       await archive(store);
       const after = await store.readSnapshot(id);
 
-      expect(await kept(store, id)).toEqual(['P0001', 'P0002', 'P0004']);
+      expect(await remainingPromotions(store, id)).toEqual([
+        'P0001',
+        'P0002',
+        'P0004',
+      ]);
       expect(after?.promotions).toEqual(before?.promotions);
     });
 
     it('is archived oldest first, so that an old failure never appears to be the latest', async () => {
-      const made = await world(databases);
-      const { store, id } = made;
-      await ended(made, 1, { of: 2, phase: 'Failed' });
-      await ended(made, 2, { of: 2 });
-      await ended(made, 3);
+      const fixture = await setUp(databases);
+      const { store, id } = fixture;
+      await finishPromotion(fixture, 1, { of: 2, phase: 'Failed' });
+      await finishPromotion(fixture, 2, { of: 2 });
+      await finishPromotion(fixture, 3);
 
       const newest = async () =>
         (await store.readSnapshot(id))?.promotions.find(p =>
@@ -212,11 +220,11 @@ describeEachDatabase('history', databases => {
     });
 
     it('keeps promotions that a current stay or a run references', async () => {
-      const made = await world(databases);
-      const { store, id, change } = made;
-      const current = await ended(made, 1);
-      const named = await ended(made, 2, { of: 2 });
-      await ended(made, 3, { of: 3 });
+      const fixture = await setUp(databases);
+      const { store, id, change } = fixture;
+      const current = await finishPromotion(fixture, 1);
+      const named = await finishPromotion(fixture, 2, { of: 2 });
+      await finishPromotion(fixture, 3, { of: 3 });
       await change({
         entered: [
           {
@@ -241,12 +249,16 @@ describeEachDatabase('history', databases => {
 
       await archive(store);
 
-      expect(await kept(store, id)).toEqual([current, named, 'P0003']);
+      expect(await remainingPromotions(store, id)).toEqual([
+        current,
+        named,
+        'P0003',
+      ]);
     });
   });
 
   describe('of stage runs', () => {
-    const over = (name: string, seconds: number, options = {}) =>
+    const finishedRun = (name: string, seconds: number, options = {}) =>
       run(name, {
         stage: 'dev',
         freight: freight(1).id,
@@ -257,8 +269,8 @@ describeEachDatabase('history', databases => {
       });
 
     it('is archived with its tasks, steps and logs', async () => {
-      const { store, id, change } = await world(databases);
-      const old = over('R1', 1, {
+      const { store, id, change } = await setUp(databases);
+      const old = finishedRun('R1', 1, {
         state: 'Progressing',
         finishedAt: undefined,
       });
@@ -271,7 +283,7 @@ describeEachDatabase('history', databases => {
       ]);
       await change({
         tasksUpdated: [{ id: 'T1', state: 'Succeeded', finishedAt: at(2) }],
-        runs: [over('R1', 1), over('R2', 5)],
+        runs: [finishedRun('R1', 1), finishedRun('R2', 5)],
       });
 
       expect(await archive(store)).toEqual({ moved: 1 });
@@ -299,11 +311,13 @@ describeEachDatabase('history', databases => {
     });
 
     it("is archived together with the run's promotion", async () => {
-      const made = await world(databases);
-      const { store, id, change } = made;
-      const promotionId = await ended(made, 1);
-      await ended(made, 5, { of: 2 });
-      await change({ runs: [over('R1', 1, { promotionId }), over('R2', 5)] });
+      const fixture = await setUp(databases);
+      const { store, id, change } = fixture;
+      const promotionId = await finishPromotion(fixture, 1);
+      await finishPromotion(fixture, 5, { of: 2 });
+      await change({
+        runs: [finishedRun('R1', 1, { promotionId }), finishedRun('R2', 5)],
+      });
 
       expect(await archive(store)).toEqual({ moved: 2 });
 
@@ -311,7 +325,7 @@ describeEachDatabase('history', databases => {
     });
 
     it('keeps the runs that decisions need', async () => {
-      const { store, id, change } = await world(databases);
+      const { store, id, change } = await setUp(databases);
       await change({
         entered: [
           {
@@ -322,13 +336,16 @@ describeEachDatabase('history', databases => {
           },
         ],
         runs: [
-          over('CURRENT', 1, { freight: freight(3).id }),
-          over('FAILED', 2, { freight: freight(2).id, state: 'Failed' }),
-          over('WARNED', 3, { promotionTasks: 'Failed' }),
-          over('MENDED', 4),
-          over('SUPERSEDED', 5, { state: 'Superseded' }),
-          over('OPEN', 6, { state: 'Progressing', finishedAt: undefined }),
-          over('NEWEST', 7),
+          finishedRun('CURRENT', 1, { freight: freight(3).id }),
+          finishedRun('FAILED', 2, { freight: freight(2).id, state: 'Failed' }),
+          finishedRun('WARNED', 3, { promotionTasks: 'Failed' }),
+          finishedRun('MENDED', 4),
+          finishedRun('SUPERSEDED', 5, { state: 'Superseded' }),
+          finishedRun('OPEN', 6, {
+            state: 'Progressing',
+            finishedAt: undefined,
+          }),
+          finishedRun('NEWEST', 7),
         ],
       });
       const before = await store.readSnapshot(id);
@@ -418,7 +435,7 @@ describeEachDatabase('history', databases => {
   it('archives only processed deployment events', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = (n: number) => pendingEvent(id, n);
-    await store.takeEvents([event(1), event(2), event(3)], when(3));
+    await store.insertEvents([event(1), event(2), event(3)], when(3));
     const settled = (n: number) => ({
       sender: event(n).sender,
       id: event(n).id,
@@ -432,7 +449,7 @@ describeEachDatabase('history', databases => {
       items: [{ kind: 'event', record: { id: 'e-1', outcome: 'Deployed.' } }],
     });
     // The unprocessed event and the newest one are still deduplicated.
-    expect(await store.takeEvents([event(2), event(3)], when(9))).toEqual([
+    expect(await store.insertEvents([event(2), event(3)], when(9))).toEqual([
       false,
       false,
     ]);
@@ -453,7 +470,7 @@ describeEachDatabase('history', databases => {
       })),
     });
     await change(entries(5));
-    await write(store, other.id, other.revision, entries(3), when(2));
+    await writeChanges(store, other.id, other.revision, entries(3), when(2));
 
     let moved = 0;
     let next: string | undefined;
@@ -513,7 +530,7 @@ describeEachDatabase('history', databases => {
   it('omits deployment events when filtered by stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
-    await store.takeEvents([event, pendingEvent(id, 2)], when(2));
+    await store.insertEvents([event, pendingEvent(id, 2)], when(2));
     await change({
       eventsSettled: [
         {
@@ -533,11 +550,11 @@ describeEachDatabase('history', databases => {
   });
 
   it('limits the size of a page in bytes', async () => {
-    const made = await world(databases);
-    const { store, id } = made;
+    const fixture = await setUp(databases);
+    const { store, id } = fixture;
     const names: string[] = [];
     for (let seconds = 1; seconds <= 4; seconds++) {
-      names.unshift(await ended(made, seconds));
+      names.unshift(await finishPromotion(fixture, seconds));
     }
     const old = names.slice(1);
     for (const name of old) {
@@ -570,7 +587,7 @@ describeEachDatabase('history', databases => {
 
   it('can be deleted permanently', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
-    const entry = (seconds: number): Happened => ({
+    const entry = (seconds: number): TestChanges => ({
       timeline: [
         {
           at: at(seconds),
@@ -596,15 +613,15 @@ describeEachDatabase('history', databases => {
 
 describePostgres('history on several replicas', databases => {
   it('is archived exactly once while the pipeline changes', async () => {
-    const made = await world(databases);
-    const { store, id } = made;
+    const fixture = await setUp(databases);
+    const { store, id } = fixture;
     for (let n = 1; n <= 20; n++) {
-      await ended(made, n, { of: (n % 3) + 1 });
+      await finishPromotion(fixture, n, { of: (n % 3) + 1 });
     }
     const replicas = [
       store,
-      await Store.create(await made.database.replica()),
-      await Store.create(await made.database.replica()),
+      await Store.create(await fixture.database.replica()),
+      await Store.create(await fixture.database.replica()),
     ];
 
     const results = await Promise.all([
@@ -617,18 +634,22 @@ describePostgres('history on several replicas', databases => {
       }),
       (async () => {
         for (let n = 101; n <= 110; n++) {
-          await ended(made, n);
+          await finishPromotion(fixture, n);
         }
         return 0;
       })(),
     ]);
     while ((await archive(store)).moved > 0);
 
-    const gone = await archived(store, id);
-    const left = await kept(store, id);
-    const promotions = gone.filter(name => name.startsWith('promotion'));
-    expect(results.reduce((a, b) => a + b)).toBeLessThanOrEqual(gone.length);
-    expect(promotions.length + left.length).toBe(30);
-    expect(left).toEqual(['P0110']);
+    const archivedKeys = await archived(store, id);
+    const remaining = await remainingPromotions(store, id);
+    const promotions = archivedKeys.filter(name =>
+      name.startsWith('promotion'),
+    );
+    expect(results.reduce((a, b) => a + b)).toBeLessThanOrEqual(
+      archivedKeys.length,
+    );
+    expect(promotions.length + remaining.length).toBe(30);
+    expect(remaining).toEqual(['P0110']);
   });
 });

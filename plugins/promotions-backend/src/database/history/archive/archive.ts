@@ -29,11 +29,7 @@ const MOVES = [
   moveEvents,
 ];
 
-/**
- * Returns the pipeline IDs that sort after the given one.
- *
- * @internal
- */
+/** Returns the pipeline IDs that sort after the given one. */
 export async function pipelinesAfter(
   tx: Knex,
   after: string,
@@ -50,8 +46,6 @@ export async function pipelinesAfter(
 /**
  * Archives the old history of one pipeline and prunes its expired check results
  * and overrides. Returns the number of archived records.
- *
- * @internal
  */
 export async function archivePipeline(
   tx: Knex,
@@ -75,11 +69,7 @@ export async function archivePipeline(
   return moved;
 }
 
-/**
- * Permanently deletes archived records.
- *
- * @internal
- */
+/** Permanently deletes archived records. */
 export async function deleteArchived(
   tx: Knex,
   before: string,
@@ -106,11 +96,7 @@ const PAGE_BYTES = 4 * 1024 * 1024;
 
 type ArchiveKey = Pick<ArchiveRow, 'id' | 'kind' | 'at'> & { bytes: Millis };
 
-/**
- * Lists archived records, newest first, up to the page size limit.
- *
- * @internal
- */
+/** Lists archived records, newest first, up to the page size limit. */
 export async function listArchive(
   tx: Knex,
   pipelineId: string,
@@ -158,7 +144,7 @@ export async function listArchive(
     );
   }
   const keys = await select;
-  const limit = Math.min(query.limit, fitting(keys));
+  const limit = Math.min(query.limit, countFitting(keys));
   const shown = keys.slice(0, limit);
   const rows = await tx<ArchiveRow>('archive')
     .where({ pipeline_id: pipelineId })
@@ -184,7 +170,7 @@ export async function listArchive(
 }
 
 /** Returns how many records fit on a page, at least one. */
-function fitting(keys: ArchiveKey[]): number {
+function countFitting(keys: ArchiveKey[]): number {
   let bytes = 0;
   const tooMany = keys.findIndex(key => {
     bytes += Number(key.bytes);

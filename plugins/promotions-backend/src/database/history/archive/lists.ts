@@ -10,16 +10,17 @@ import {
 } from '../../sql/rows';
 import type { TimelineRow } from '../timeline';
 import type { TransitionRow } from '../../conditions/transitions';
-import { ArchiveRow, keepRecords, Moving } from './records';
+import { ArchiveRow, insertArchiveRows, ArchiveOptions } from './records';
 
 /**
  * Archives timeline entries. Keeps the newest of each stage, and the newest
  * without a stage.
- *
- * @internal
  */
-export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
-  const { pipelineId, before, keep, limit } = moving;
+export async function moveTimeline(
+  tx: Knex,
+  selection: ArchiveOptions,
+): Promise<number> {
+  const { pipelineId, before, keep, limit } = selection;
   const old = tx('timeline as t')
     .where('t.pipeline_id', pipelineId)
     .where('t.at', '<', before)
@@ -70,16 +71,12 @@ export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
   });
 }
 
-/**
- * Archives condition transitions. Keeps the newest of each condition.
- *
- * @internal
- */
+/** Archives condition transitions. Keeps the newest of each condition. */
 export async function moveTransitions(
   tx: Knex,
-  moving: Moving,
+  selection: ArchiveOptions,
 ): Promise<number> {
-  const { pipelineId, before, keep, limit } = moving;
+  const { pipelineId, before, keep, limit } = selection;
   const old = tx('condition_transitions as t')
     .where('t.pipeline_id', pipelineId)
     .where('t.at', '<', before)
@@ -128,11 +125,12 @@ interface EventRow {
 /**
  * Archives processed events, except the newest. A replay of an archived event
  * is still rejected, because its timestamp is too old.
- *
- * @internal
  */
-export async function moveEvents(tx: Knex, moving: Moving): Promise<number> {
-  const { pipelineId, before, keep, limit } = moving;
+export async function moveEvents(
+  tx: Knex,
+  selection: ArchiveOptions,
+): Promise<number> {
+  const { pipelineId, before, keep, limit } = selection;
   const newest = await tx('deployment_events')
     .where({ pipeline_id: pipelineId })
     .orderBy('received_at', 'desc')
@@ -152,7 +150,7 @@ export async function moveEvents(tx: Knex, moving: Moving): Promise<number> {
     old.forUpdate().skipLocked();
   }
   const rows = await old;
-  await keepRecords(
+  await insertArchiveRows(
     tx,
     rows.map(row => ({
       id: JSON.stringify([row.sender, row.event_id]),
@@ -198,7 +196,7 @@ async function move<
   },
 ): Promise<number> {
   const { kind, rows, record } = options;
-  await keepRecords(
+  await insertArchiveRows(
     tx,
     rows.map(row => ({
       id: row.id,

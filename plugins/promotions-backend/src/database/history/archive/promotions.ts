@@ -3,9 +3,9 @@ import { isPostgres, keyIn } from '../../sql/dialect';
 import { carries, getPromotion, IS_SET } from '../../promotions/promotions';
 import { toJson } from '../../sql/rows';
 import { allLines, deleteLines } from '../../promotions/stepLogs';
-import { keepRecords, Moving } from './records';
+import { insertArchiveRows, ArchiveOptions } from './records';
 
-const ENDED = "phase not in ('Pending', 'Running')";
+const FINISHED = "phase not in ('Pending', 'Running')";
 
 /**
  * Archives finished promotions with their steps and logs. Keeps those that
@@ -19,25 +19,23 @@ const ENDED = "phase not in ('Pending', 'Running')";
  *
  * Within a stage and freight, the oldest goes first. Otherwise an older
  * promotion would appear to be the latest.
- *
- * @internal
  */
 export async function movePromotions(
   tx: Knex,
-  moving: Moving,
+  selection: ArchiveOptions,
 ): Promise<number> {
-  const { pipelineId, before, keep, limit } = moving;
+  const { pipelineId, before, keep, limit } = selection;
   const other = (alias: string) =>
     tx(`promotions as ${alias}`)
       .whereRaw('??.pipeline_id = p.pipeline_id and ??.stage = p.stage', [
         alias,
         alias,
       ])
-      .whereRaw(`${alias}.${ENDED}`)
+      .whereRaw(`${alias}.${FINISHED}`)
       .select(tx.raw('1'));
   const old = tx('promotions as p')
     .where('p.pipeline_id', pipelineId)
-    .whereRaw(`p.${ENDED}`)
+    .whereRaw(`p.${FINISHED}`)
     .where('p.finished_at', '<', before)
     .where(either =>
       either
@@ -126,7 +124,7 @@ export async function movePromotions(
     const { promotion, steps } = (await getPromotion(tx, row.id)) ?? {};
     const log = await allLines(tx, row.id);
     // One insert per record, because logs can make it large.
-    await keepRecords(tx, [
+    await insertArchiveRows(tx, [
       {
         id: row.id,
         pipeline_id: pipelineId,

@@ -2,7 +2,6 @@ import { ArchivedRecord } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { inBatches, Millis } from '../../sql/rows';
 
-/** @internal */
 export interface ArchiveRow {
   id: string;
   pipeline_id: string;
@@ -12,12 +11,8 @@ export interface ArchiveRow {
   record: string;
 }
 
-/**
- * Selects the records of one pipeline to archive.
- *
- * @internal
- */
-export interface Moving {
+/** Selects the records of one pipeline to archive. */
+export interface ArchiveOptions {
   pipelineId: string;
   /** Cutoff in epoch milliseconds, exclusive. */
   before: number;
@@ -30,10 +25,8 @@ export interface Moving {
 /**
  * Copies records into the archive before they are deleted. Ignores records that
  * an earlier attempt already copied.
- *
- * @internal
  */
-export async function keepRecords(
+export async function insertArchiveRows(
   tx: Knex,
   rows: ArchiveRow[],
 ): Promise<number> {

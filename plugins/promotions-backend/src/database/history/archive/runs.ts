@@ -4,7 +4,7 @@ import { getRun } from '../../stageRuns/runs';
 import { toJson } from '../../sql/rows';
 import { readSteps } from '../../promotions/steps';
 import { allLines, deleteLines } from '../../promotions/stepLogs';
-import { keepRecords, Moving } from './records';
+import { insertArchiveRows, ArchiveOptions } from './records';
 
 const OF_STAGE_AND_FREIGHT =
   'o.pipeline_id = r.pipeline_id and o.stage = r.stage and o.freight_id = r.freight_id';
@@ -19,11 +19,12 @@ const FAILED = `('Failed' in (r.state, r.deploy, r.verification, r.promotion_tas
  *
  * Within a stage and freight, the oldest goes first. Otherwise an older failed
  * run would appear to be the latest.
- *
- * @internal
  */
-export async function moveRuns(tx: Knex, moving: Moving): Promise<number> {
-  const { pipelineId, before, keep, limit } = moving;
+export async function moveRuns(
+  tx: Knex,
+  selection: ArchiveOptions,
+): Promise<number> {
+  const { pipelineId, before, keep, limit } = selection;
   const old = tx('stage_runs as r')
     .where('r.pipeline_id', pipelineId)
     .whereRaw("r.state <> 'Progressing'")
@@ -87,7 +88,7 @@ export async function moveRuns(tx: Knex, moving: Moving): Promise<number> {
       tasks.map(({ id }) => id),
     );
     // One insert per record, because logs can make it large.
-    await keepRecords(tx, [
+    await insertArchiveRows(tx, [
       {
         id: row.id,
         pipeline_id: pipelineId,

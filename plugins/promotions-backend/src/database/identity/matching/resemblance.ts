@@ -1,4 +1,4 @@
-import { eachInTurn, inTurns } from '../../../lib/inTurns';
+import { mapInSlices, runInSlices } from '../../../lib/timeSlices';
 import { kindOf, Mark, MarkKind } from './fingerprint';
 
 /**
@@ -74,7 +74,7 @@ export class Resemblances {
     now: number,
   ): Promise<Resemblances> {
     const index = new Resemblances(vanishing, now);
-    await inTurns(eachInTurn(all, pipeline => index.#add(pipeline)));
+    await runInSlices(mapInSlices(all, pipeline => index.#add(pipeline)));
     return index;
   }
 

@@ -1,6 +1,6 @@
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
-import { errorsOf, sentenceOf } from './parse';
+import { errorsOf, formatError } from './parse';
 
 /** @throws InputError that names the invalid key */
 export function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
@@ -8,7 +8,7 @@ export function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
   if (!result.success) {
     throw new InputError(
       `Invalid configuration: ${errorsOf(key, result.error)
-        .map(sentenceOf)
+        .map(formatError)
         .join('; ')}`,
     );
   }

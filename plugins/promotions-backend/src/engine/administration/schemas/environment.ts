@@ -15,9 +15,9 @@ export type EnvironmentFields = Pick<
   'name' | 'title' | 'description' | 'color' | 'entityRef' | 'owners' | 'owns'
 >;
 
-const MOST = 200;
-const patterns = z.array(z.string().min(1).max(500)).min(1).max(MOST);
-const names = z.array(z.string().min(1).max(255)).max(MOST).default([]);
+const MAX_ITEMS = 200;
+const patterns = z.array(z.string().min(1).max(500)).min(1).max(MAX_ITEMS);
+const names = z.array(z.string().min(1).max(255)).max(MAX_ITEMS).default([]);
 
 const entityRef = (kinds: string, help: string) =>
   z
@@ -46,7 +46,7 @@ const environmentSchema = z.strictObject({
         'a group or user such as `group:release`',
       ).transform(ref => stringifyEntityRef(parseEntityRef(ref))),
     )
-    .max(MOST)
+    .max(MAX_ITEMS)
     .default([]),
   owns: z
     .strictObject({
@@ -58,7 +58,7 @@ const environmentSchema = z.strictObject({
             paths: patterns.optional(),
           }),
         )
-        .max(MOST)
+        .max(MAX_ITEMS)
         .default([]),
       hosts: z
         .array(
@@ -67,9 +67,9 @@ const environmentSchema = z.strictObject({
             paths: patterns.optional(),
           }),
         )
-        .max(MOST)
+        .max(MAX_ITEMS)
         .default([]),
-      clusters: z.array(ownedCluster).max(MOST).optional(),
+      clusters: z.array(ownedCluster).max(MAX_ITEMS).optional(),
       secrets: names,
       topics: names,
       targets: names,

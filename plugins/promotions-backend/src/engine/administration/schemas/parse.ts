@@ -53,7 +53,7 @@ export type Parsed<T> =
  * Requirement IDs are `freeze/<name>` for freezes and `<policy>/<gate>` for
  * policies.
  */
-const RESERVED = 'freeze';
+const RESERVED_NAME = 'freeze';
 
 const environmentName = z.string().regex(NAME_PATTERN, NAME_HELP);
 
@@ -110,11 +110,11 @@ const policySchema = z
         message: 'has no effect without autoRollback in the same policy',
       });
     }
-    if (name === RESERVED) {
+    if (name === RESERVED_NAME) {
       context.addIssue({
         code: 'custom',
         path: ['name'],
-        message: `${RESERVED} is a reserved name. Use another name`,
+        message: `${RESERVED_NAME} is a reserved name. Use another name`,
       });
     }
     if (
@@ -162,9 +162,9 @@ export function parsePolicy(
 ): Parsed<PolicyFields> {
   const { registry, path = '' } = options;
   const fields = policySchema.safeParse(value);
-  const { gates, errors } = parseGates(own(value, 'gates'), {
+  const { gates, errors } = parseGates(fieldOf(value, 'gates'), {
     registry,
-    path: below(path, 'gates'),
+    path: childPath(path, 'gates'),
   });
   return fields.success && gates
     ? { value: { ...fields.data, gates } }
@@ -175,8 +175,8 @@ export function parsePolicy(
 export function parseFreeze(value: unknown, path = ''): Parsed<FreezeFields> {
   const fields = freezeSchema.safeParse(value);
   const { windows, errors } = parseTimeWindows(
-    own(value, 'windows') ?? [],
-    below(path, 'windows'),
+    fieldOf(value, 'windows') ?? [],
+    childPath(path, 'windows'),
   );
   return fields.success && windows
     ? { value: { ...fields.data, windows } }
@@ -195,7 +195,7 @@ export function parseFreezeScope(value: unknown): Parsed<FreezeScope> {
 export function errorsOf(path: string, error?: z.ZodError): DocumentError[] {
   return (error?.issues ?? []).map(issue => ({
     path: issue.path.reduce<string>(
-      (joined, part) => below(joined, part),
+      (joined, part) => childPath(joined, part),
       path,
     ),
     line: 0,
@@ -205,18 +205,18 @@ export function errorsOf(path: string, error?: z.ZodError): DocumentError[] {
 }
 
 /** Formats an error as `path: message`. */
-export function sentenceOf({ path, message }: DocumentError): string {
+export function formatError({ path, message }: DocumentError): string {
   return path ? `${path}: ${message}` : message;
 }
 
-function below(path: string, part: PropertyKey): string {
+function childPath(path: string, part: PropertyKey): string {
   if (typeof part === 'number') {
     return `${path}[${part}]`;
   }
   return path ? `${path}.${String(part)}` : String(part);
 }
 
-function own(value: unknown, key: string): unknown {
+function fieldOf(value: unknown, key: string): unknown {
   return typeof value === 'object' && value !== null
     ? (value as Record<string, unknown>)[key]
     : undefined;

@@ -3,12 +3,12 @@ import {
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  tell,
+  appendTimeline,
   withClearing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { findFreight, findStage } from '../../lookUp';
+import { findFreight, findStage } from '../../lookup';
 
 /**
  * Exempts freight from a stage's upstream and soak requirements, but not from
@@ -35,7 +35,7 @@ export async function clearFreight(
         reason,
       });
       return {
-        next: tell(after, {
+        next: appendTimeline(after, {
           at,
           kind: 'freight.cleared',
           actor: actor.ref,

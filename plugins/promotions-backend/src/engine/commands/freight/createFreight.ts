@@ -12,14 +12,14 @@ import {
   freightId,
   moveFreight,
   PipelineSnapshot,
-  placeFreight,
-  tell,
+  withMadeAt,
+  appendTimeline,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { withoutStatus } from '../../lookUp';
+import { withoutStatus } from '../../lookup';
 
-export interface MadeFreight {
+export interface CreateFreightResult {
   freight: Freight;
   created: boolean;
 }
@@ -36,9 +36,14 @@ export async function createFreight(
   pipelineId: string,
   request: CreateFreightRequest,
   actor: Actor,
-): Promise<MadeFreight> {
-  const [made] = await createAllFreight(access, pipelineId, [request], actor);
-  return made;
+): Promise<CreateFreightResult> {
+  const [creation] = await createAllFreight(
+    access,
+    pipelineId,
+    [request],
+    actor,
+  );
+  return creation;
 }
 
 /**
@@ -53,23 +58,26 @@ export async function createAllFreight(
   pipelineId: string,
   requests: CreateFreightRequest[],
   actor: Pick<Actor, 'ref'>,
-  told: Array<Omit<TimelineEntry, 'id' | 'at'>> = [],
-): Promise<MadeFreight[]> {
+  entries: Array<Omit<TimelineEntry, 'id' | 'at'>> = [],
+): Promise<CreateFreightResult[]> {
   return changePipeline(access, pipelineId, async (snapshot, now) => {
     const at = now.toISOString();
-    const result: MadeFreight[] = [];
-    let next = tell(snapshot, ...told.map(entry => ({ at, ...entry })));
+    const result: CreateFreightResult[] = [];
+    let next = appendTimeline(
+      snapshot,
+      ...entries.map(entry => ({ at, ...entry })),
+    );
     for (const [index, request] of requests.entries()) {
       // One millisecond apart, to preserve their order.
-      const cameAt = now.getTime() - (requests.length - 1 - index);
-      const made = await makeFreight(access, next, request, {
-        createdAt: new Date(cameAt).toISOString(),
+      const createdAtMs = now.getTime() - (requests.length - 1 - index);
+      const creation = await findOrBuildFreight(access, next, request, {
+        createdAt: new Date(createdAtMs).toISOString(),
         createdBy: actor.ref,
       });
-      result.push(made);
-      if (made.created) {
-        const { freight } = made;
-        next = tell(
+      result.push(creation);
+      if (creation.created) {
+        const { freight } = creation;
+        next = appendTimeline(
           moveFreight(next, { created: [freight] }),
           freightCreatedEntry(freight),
         );
@@ -79,12 +87,12 @@ export async function createAllFreight(
   });
 }
 
-async function makeFreight(
+async function findOrBuildFreight(
   access: PipelineAccess,
   snapshot: PipelineSnapshot,
   request: CreateFreightRequest,
-  made: Pick<Freight, 'createdAt' | 'createdBy'>,
-): Promise<MadeFreight> {
+  creation: Pick<Freight, 'createdAt' | 'createdBy'>,
+): Promise<CreateFreightResult> {
   const { pipelineId } = snapshot;
   const origin = findOrigin(snapshot, request.origin);
   const artifacts = nameArtifacts(request.artifacts);
@@ -98,7 +106,7 @@ async function makeFreight(
   if (request.alias) {
     await assertAliasIsFree(access, pipelineId, request.alias);
   }
-  const freight = placeFreight(
+  const freight = withMadeAt(
     {
       id,
       origin,
@@ -106,7 +114,7 @@ async function makeFreight(
       artifacts,
       metadata: request.metadata ?? {},
       labels: request.labels ?? {},
-      ...made,
+      ...creation,
     },
     snapshot.freight,
   );

@@ -1,12 +1,12 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { NotFoundError } from '@backstage/errors';
 import {
-  tell,
+  appendTimeline,
   withoutRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { findFreight } from '../../lookUp';
+import { findFreight } from '../../lookup';
 
 /** @throws NotFoundError if the rejection does not exist */
 export async function liftRejection(
@@ -32,7 +32,7 @@ export async function liftRejection(
       const at = now.toISOString();
       const lifted = { stage, by: actor.ref, at };
       return {
-        next: tell(withoutRejection(snapshot, freight.id, lifted), {
+        next: appendTimeline(withoutRejection(snapshot, freight.id, lifted), {
           at,
           kind: 'freight.rejectionLifted',
           actor: actor.ref,

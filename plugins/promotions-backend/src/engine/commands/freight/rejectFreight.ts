@@ -3,12 +3,12 @@ import {
   RejectFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  tell,
+  appendTimeline,
   withRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { findFreight, findStage } from '../../lookUp';
+import { findFreight, findStage } from '../../lookup';
 
 /** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(
@@ -51,7 +51,7 @@ export async function rejectFreight(
         at,
       };
       return {
-        next: tell(withRejection(snapshot, freight.id, rejection), {
+        next: appendTimeline(withRejection(snapshot, freight.id, rejection), {
           at,
           kind: 'freight.rejected',
           actor: actor.ref,

@@ -6,11 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   changeFreight,
-  tell,
+  appendTimeline,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { freightNamed, withoutStatus } from '../../lookUp';
+import { freightNamed, withoutStatus } from '../../lookup';
 
 /**
  * Updates the alias, metadata or labels. Artifacts are immutable.
@@ -30,29 +30,29 @@ export async function updateFreight(
     access,
     pipelineId,
     (snapshot, now) => {
-      const known = freightNamed(snapshot, idOrAlias);
-      if (!known) {
+      const existing = freightNamed(snapshot, idOrAlias);
+      if (!existing) {
         throw new NotFoundError(
           `No freight with the ID or alias ${idOrAlias} in the pipeline.`,
         );
       }
-      const holder = freightNamed(snapshot, alias);
-      if (holder && holder !== known) {
+      const aliasOwner = freightNamed(snapshot, alias);
+      if (aliasOwner && aliasOwner !== existing) {
         throw new ConflictError(
           `alias: ${alias} is already used by other freight in the pipeline.`,
         );
       }
-      const result: Freight = { ...withoutStatus(known), ...request };
+      const result: Freight = { ...withoutStatus(existing), ...request };
       return {
-        next: tell(changeFreight(snapshot, known.id, request), {
+        next: appendTimeline(changeFreight(snapshot, existing.id, request), {
           at: now.toISOString(),
           kind: 'freight.updated',
           actor: actor.ref,
-          freight: known.id,
+          freight: existing.id,
           message:
-            result.alias === known.alias
-              ? `The details of ${freightVersion(known)} were changed.`
-              : `The alias of ${freightVersion(known)} was changed to ${
+            result.alias === existing.alias
+              ? `The details of ${freightVersion(existing)} were changed.`
+              : `The alias of ${freightVersion(existing)} was changed to ${
                   result.alias
                 }.`,
           data: { ...request },

@@ -1,12 +1,12 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { NotFoundError } from '@backstage/errors';
 import {
-  tell,
+  appendTimeline,
   withoutClearing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { findFreight } from '../../lookUp';
+import { findFreight } from '../../lookup';
 
 /**
  * Withdraws a clearing. Freight that has already entered the stage stays. Also
@@ -33,7 +33,7 @@ export async function withdrawClearing(
       }
       const where = { stage, freight: freight.id };
       return {
-        next: tell(withoutClearing(snapshot, where), {
+        next: appendTimeline(withoutClearing(snapshot, where), {
           at: now.toISOString(),
           kind: 'freight.clearingWithdrawn',
           actor: actor.ref,

@@ -20,13 +20,13 @@ import {
   setNameIn,
   StageGate,
   StepApproval,
-  tell,
+  appendTimeline,
   withApproval,
   withEnvironment,
   withPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  notKnown,
+  approversUnavailable,
   refusalOf,
   stepRefusalOf,
 } from '../../approvals/approvalRefusals';
@@ -35,7 +35,7 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../../changePipeline';
-import { decideAsked } from '../../queries/decideAsked';
+import { approvalDecision } from '../../queries/approvalDecision';
 import { Actor } from '../../callers';
 import { promotionOf } from '../../queries/inbox';
 import {
@@ -46,7 +46,7 @@ import {
   findStage,
   freightNamed,
   otherMembers,
-} from '../../lookUp';
+} from '../../lookup';
 import { planChangedError } from '../../approvals/reviewedPlans';
 
 /**
@@ -89,30 +89,36 @@ export async function approve(
         gate: request.gate,
         by: actor.ref,
       };
-      const asked = findStepApproval(snapshot, key);
+      const stepApproval = findStepApproval(snapshot, key);
       const gate =
-        asked?.gate ??
+        stepApproval?.gate ??
         asApproval(stage, findGate(snapshot, stage, request.gate));
       assertActive(snapshot);
-      if (!asked) {
+      if (!stepApproval) {
         // A running promotion keeps the document from when it was created.
         assertRequested(stage, freight);
       }
-      const unknown = notKnown(snapshot, gate);
-      if (unknown) {
-        throw new ServiceUnavailableError(unknown);
+      const unavailable = approversUnavailable(snapshot, gate);
+      if (unavailable) {
+        throw new ServiceUnavailableError(unavailable);
       }
-      const who = { by: actor.ref, decision };
-      const refused = asked
-        ? stepRefusalOf(snapshot, asked, freight, who)
-        : refusalOf(snapshot, stage, freight, gate, who);
+      const vote = { by: actor.ref, decision };
+      const refused = stepApproval
+        ? stepRefusalOf(snapshot, stepApproval, freight, vote)
+        : refusalOf(snapshot, stage, freight, gate, vote);
       if (refused) {
         throw new NotAllowedError(refused);
       }
-      if (asked && request.with) {
-        assertSameSet(snapshot, asked, request.with);
+      if (stepApproval && request.with) {
+        assertSameSet(snapshot, stepApproval, request.with);
       }
-      const current = decideAsked(snapshot, stage, freight, now, asked);
+      const current = approvalDecision(
+        snapshot,
+        stage,
+        freight,
+        now,
+        stepApproval,
+      );
       if (
         decision === 'approve' &&
         request.plan !== undefined &&
@@ -121,17 +127,17 @@ export async function approve(
         throw planChangedError(stage, freight);
       }
       const plan =
-        decision === 'approve' && !asked
+        decision === 'approve' && !stepApproval
           ? currentPlan(snapshot, stage, freight)
           : undefined;
-      const said = findApproval(snapshot, key);
+      const previous = findApproval(snapshot, key);
       if (
-        said?.stage === stage.name &&
-        said.decision === decision &&
-        said.comment === comment &&
-        said.plan === plan?.digest &&
-        !hasApprovalExpired(gate, said, now) &&
-        !(asked && said.at < asked.since)
+        previous?.stage === stage.name &&
+        previous.decision === decision &&
+        previous.comment === comment &&
+        previous.plan === plan?.digest &&
+        !hasApprovalExpired(gate, previous, now) &&
+        !(stepApproval && previous.at < stepApproval.since)
       ) {
         return { result: current };
       }
@@ -147,10 +153,10 @@ export async function approve(
         plan ? withPlan(snapshot, plan) : snapshot,
         withEnvironment(snapshot, approval),
       );
-      const result = decideAsked(after, stage, freight, now, asked);
-      const what = `${freightVersion(freight)} for ${stage.name}`;
+      const result = approvalDecision(after, stage, freight, now, stepApproval);
+      const subject = `${freightVersion(freight)} for ${stage.name}`;
       return {
-        next: tell(after, {
+        next: appendTimeline(after, {
           at,
           kind: decision === 'approve' ? 'gate.approved' : 'gate.rejected',
           actor: actor.ref,
@@ -158,8 +164,8 @@ export async function approve(
           freight: freight.id,
           message: `${
             decision === 'approve' ? 'Approved' : 'Rejected'
-          } ${what} at ${asked ? 'the step' : 'the gate'} ${
-            asked?.step ?? request.gate
+          } ${subject} at ${stepApproval ? 'the step' : 'the gate'} ${
+            stepApproval?.step ?? request.gate
           }.${comment ? ` ${comment}` : ''}`,
           data: { gate: request.gate, comment, decision: result },
         }),
@@ -178,12 +184,14 @@ export async function approve(
  */
 function assertSameSet(
   snapshot: EngineSnapshot,
-  asked: StepApproval,
-  seen: string[],
+  stepApproval: StepApproval,
+  reviewed: string[],
 ): void {
-  const set = promotionOf(snapshot, asked)?.freight ?? [asked.freight];
-  const others = otherMembers(snapshot, set, asked.freight);
-  const named = seen.map(name => freightNamed(snapshot, name));
+  const set = promotionOf(snapshot, stepApproval)?.freight ?? [
+    stepApproval.freight,
+  ];
+  const others = otherMembers(snapshot, set, stepApproval.freight);
+  const named = reviewed.map(name => freightNamed(snapshot, name));
   if (
     others.length !== named.length ||
     !others.every(other => named.includes(other))

@@ -12,7 +12,7 @@ import {
   currentPlan,
   instantName,
   PipelineSnapshot,
-  tell,
+  appendTimeline,
   withOverrides,
   withPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -31,7 +31,7 @@ import {
   findMembers,
   findStage,
   namedIn,
-} from '../../lookUp';
+} from '../../lookup';
 import {
   assertPlanUnchanged,
   AVAILABILITY,
@@ -67,7 +67,7 @@ export async function overrideGates(
   );
 }
 
-interface Overriding {
+interface OverrideOptions {
   request: OverrideRequest;
   actor: Actor;
   now: Date;
@@ -83,7 +83,7 @@ interface Overriding {
  */
 export function withGatesOverridden(
   snapshot: EngineSnapshot,
-  options: Overriding,
+  options: OverrideOptions,
 ): Change<Override[]> {
   const stage = findStage(snapshot, options.request.stage);
   const members = findMembers(snapshot, stage, options.request);
@@ -104,7 +104,7 @@ export function withGatesOverridden(
 function overrideMember(
   snapshot: EngineSnapshot,
   member: { stage: Stage; freight: FreightWithStatus; together?: string[] },
-  options: Overriding,
+  options: OverrideOptions,
 ): Change<Override[]> {
   const { stage, freight, together } = member;
   const { request, actor, now, maxDurationMs, promotionId } = options;
@@ -121,7 +121,7 @@ function overrideMember(
   assertRequested(stage, freight);
   const at = now.toISOString();
   const plan = currentPlan(snapshot, stage, freight);
-  const wanted = [...fingerprints].map(
+  const requested = [...fingerprints].map(
     ([gate, fingerprint]): Override => ({
       id: ulid(now.getTime()),
       stage: stage.name,
@@ -136,16 +136,17 @@ function overrideMember(
       ...(promotionId && { promotionId }),
     }),
   );
-  const result = wanted.map(
-    fresh => snapshot.overrides.find(known => isSame(known, fresh)) ?? fresh,
+  const result = requested.map(
+    fresh =>
+      snapshot.overrides.find(existing => isSame(existing, fresh)) ?? fresh,
   );
-  const fresh = wanted.filter(override => result.includes(override));
+  const fresh = requested.filter(override => result.includes(override));
   if (fresh.length === 0) {
     return { result };
   }
   const gates = fresh.map(({ gate }) => gate);
   return {
-    next: tell(withOverrides(withPlan(snapshot, plan), fresh), {
+    next: appendTimeline(withOverrides(withPlan(snapshot, plan), fresh), {
       at,
       kind: 'gate.overridden',
       actor: actor.ref,

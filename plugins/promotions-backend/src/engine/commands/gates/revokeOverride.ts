@@ -1,6 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
 import {
-  tell,
+  appendTimeline,
   versionIn,
   withoutOverride,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -27,7 +27,7 @@ export async function revokeOverride(
       }
       const { stage, freight, gate } = override!;
       return {
-        next: tell(withoutOverride(snapshot, overrideId), {
+        next: appendTimeline(withoutOverride(snapshot, overrideId), {
           at: now.toISOString(),
           kind: 'gate.overrideRevoked',
           actor: actor.ref,

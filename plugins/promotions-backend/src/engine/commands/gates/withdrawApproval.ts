@@ -6,13 +6,13 @@ import {
 import {
   findApproval,
   findStepApproval,
-  tell,
+  appendTimeline,
   withoutApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
-import { decideAsked } from '../../queries/decideAsked';
+import { approvalDecision } from '../../queries/approvalDecision';
 import { Actor } from '../../callers';
-import { findFreight, findStage } from '../../lookUp';
+import { findFreight, findStage } from '../../lookup';
 
 /**
  * Withdraws the caller's own approval or rejection, even if the gate has been
@@ -39,29 +39,29 @@ export async function withdrawApproval(
         gate: request.gate,
         by: actor.ref,
       };
-      const said = findApproval(snapshot, key);
-      if (!said) {
+      const approval = findApproval(snapshot, key);
+      if (!approval) {
         throw new NotFoundError(
           `You have not approved or rejected ${freightVersion(
             freight,
           )} at the gate ${request.gate} of ${stage.name}.`,
         );
       }
-      const after = withoutApproval(snapshot, said);
-      const asked = findStepApproval(snapshot, key);
-      const result = decideAsked(after, stage, freight, now, asked);
+      const after = withoutApproval(snapshot, approval);
+      const stepApproval = findStepApproval(snapshot, key);
+      const result = approvalDecision(after, stage, freight, now, stepApproval);
       return {
-        next: tell(after, {
+        next: appendTimeline(after, {
           at: now.toISOString(),
           kind: 'gate.approvalWithdrawn',
           actor: actor.ref,
           stage: stage.name,
           freight: freight.id,
           message: `Withdrew the ${
-            said.decision === 'approve' ? 'approval' : 'rejection'
+            approval.decision === 'approve' ? 'approval' : 'rejection'
           } of ${freightVersion(freight)} for ${stage.name} at ${
-            asked ? 'the step' : 'the gate'
-          } ${asked?.step ?? request.gate}.`,
+            stepApproval ? 'the step' : 'the gate'
+          } ${stepApproval?.step ?? request.gate}.`,
           data: { gate: request.gate, decision: result },
         }),
         result,

@@ -7,7 +7,7 @@ import {
 import {
   originName,
   selectCandidates,
-  tell,
+  appendTimeline,
   withHolds,
   withoutHold,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -53,7 +53,7 @@ export function holdAfter(
 /** Sets or replaces a hold, and adds a timeline entry. */
 export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
   const { stage, origin, by, at, reason } = set;
-  return tell(withHolds(snapshot, [set]), {
+  return appendTimeline(withHolds(snapshot, [set]), {
     at,
     kind: 'hold.set',
     actor: by,
@@ -71,7 +71,7 @@ export function resume(
   actor: Actor,
   now: Date,
 ): EngineSnapshot {
-  return tell(withoutHold(snapshot, { stage, origin }), {
+  return appendTimeline(withoutHold(snapshot, { stage, origin }), {
     at: now.toISOString(),
     kind: 'hold.lifted',
     actor: actor.ref,

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { assertActive, findStage } from '../../lookUp';
+import { assertActive, findStage } from '../../lookup';
 import { hold } from './holds';
 
 /**

@@ -3,7 +3,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
   hasPromotionEnded,
-  tell,
+  appendTimeline,
   withPromotionUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -44,7 +44,7 @@ export async function abortPromotion(
       { id: promotionId, ...abort },
     ]);
     return {
-      next: tell(
+      next: appendTimeline(
         after,
         ends
           ? endedEntry(snapshot, promotion, {

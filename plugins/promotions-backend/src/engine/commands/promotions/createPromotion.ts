@@ -15,7 +15,7 @@ import {
   newPromotion,
   promotionSteps,
   setName,
-  tell,
+  appendTimeline,
   withNewPromotions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
@@ -33,7 +33,7 @@ import {
   findMembers,
   findStage,
   namedIn,
-} from '../../lookUp';
+} from '../../lookup';
 import { withOutcomes } from '../../queries/outcomes';
 import { withPlanDigest } from '../../approvals/reviewedPlans';
 import { breakGlass } from './breakGlass';
@@ -43,7 +43,7 @@ import {
   promotionOfId,
   promotionOfKey,
 } from './existingPromotion';
-import { assertSeen, doneMeanwhile } from '../unseen';
+import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
 import { rollbackIntent } from './rollbackIntent';
 
@@ -63,10 +63,10 @@ export async function createPromotion(
   pipelineId: string,
   request: CreatePromotionRequest,
   actor: Actor,
-  givenKey?: string,
+  callerKey?: string,
 ): Promise<CreatePromotionResponse> {
   // Scope the key to the caller, so that callers cannot collide.
-  const idempotencyKey = givenKey && `${actor.ref} ${givenKey}`;
+  const idempotencyKey = callerKey && `${actor.ref} ${callerKey}`;
   const decideOn = async (
     before: EngineSnapshot,
     now: Date,
@@ -74,13 +74,13 @@ export async function createPromotion(
     const stage = findStage(before, request.stage);
     const members = findMembers(before, stage, request);
     assertHasSteps(stage);
-    const wanted = { stage: stage.name, freight: members.map(({ id }) => id) };
-    const doneBy = doneMeanwhile(before, members, request);
+    const target = { stage: stage.name, freight: members.map(({ id }) => id) };
+    const doneBy = fulfillingPromotionId(before, members, request);
     const retried = request.dryRun
       ? undefined
-      : (await promotionOfKey(access, before, wanted, idempotencyKey)) ??
+      : (await promotionOfKey(access, before, target, idempotencyKey)) ??
         (await promotionOfId(access, doneBy));
-    const existing = retried ?? openPromotion(before, wanted);
+    const existing = retried ?? openPromotion(before, target);
     const promotionId = existing?.id ?? ulid(now.getTime());
     // A retried request does not create its overrides again.
     const snapshot = retried
@@ -111,18 +111,18 @@ export async function createPromotion(
       };
     }
     if (existing) {
-      const isHelped = snapshot !== before && existing.phase === 'Pending';
-      if (isHelped) {
+      const addsOverrides = snapshot !== before && existing.phase === 'Pending';
+      if (addsOverrides) {
         assertAccepted(members, decision, request);
       }
       return {
-        ...(isHelped && { next: snapshot }),
+        ...(addsOverrides && { next: snapshot }),
         result: { outcome: 'existing', promotion: existing, decision, steps },
       };
     }
     assertActive(snapshot);
     assertNonePending(snapshot, stage.name, members);
-    assertSeen(
+    assertStageUnchanged(
       snapshot,
       findFreight(snapshot, request.freight),
       members,
@@ -200,7 +200,7 @@ function create(options: {
     { ...created, idempotencyKey: options.idempotencyKey },
   ]);
   const { reason } = options.request;
-  const told = tell(after, {
+  const withEntry = appendTimeline(after, {
     at: now.toISOString(),
     kind: 'promotion.created',
     actor: actor.ref,
@@ -220,7 +220,7 @@ function create(options: {
   return {
     next: members.reduce(
       (next, member) => holdAfter(next, stage, member, actor, now),
-      told,
+      withEntry,
     ),
     result: {
       outcome: 'created',
@@ -245,11 +245,11 @@ function assertAccepted(
   const { verdict } = decision;
   if (verdict !== 'Eligible' && !(request === true && verdict === 'Waiting')) {
     const nameOf = members.length > 1 ? memberName : freightVersion;
-    const why = members.flatMap(member =>
+    const reasons = members.flatMap(member =>
       memberDecisions(decision)
         .filter(own => own.freight === member.id && own.verdict !== 'Eligible')
         .map(own => mayNotEnter(nameOf(member), own)),
     );
-    throw new PromotionRefusedError(why.join(' '), decision);
+    throw new PromotionRefusedError(reasons.join(' '), decision);
   }
 }

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../../changePipeline';
 
-interface Wanted {
+interface PromotionTarget {
   stage: string;
   /** A freight ID, or the IDs of a set. */
   freight: string | string[];
@@ -24,14 +24,14 @@ interface Wanted {
 export async function promotionOfKey(
   { store }: PipelineAccess,
   { pipelineId }: PipelineSnapshot,
-  wanted: Wanted,
+  target: PromotionTarget,
   idempotencyKey: string | undefined,
 ): Promise<Promotion | undefined> {
   const sameKey =
     idempotencyKey === undefined
       ? undefined
       : await store.findPromotionByIdempotencyKey(pipelineId, idempotencyKey);
-  if (sameKey && !isWanted(sameKey, wanted)) {
+  if (sameKey && !matchesTarget(sameKey, target)) {
     throw new ConflictError(
       'The idempotency key was used for another promotion of this pipeline.',
     );
@@ -50,14 +50,18 @@ export async function promotionOfId(
 /** Returns the matching promotion that has not ended, if any. */
 export function openPromotion(
   { promotions }: PipelineSnapshot,
-  wanted: Wanted,
+  target: PromotionTarget,
 ): Promotion | undefined {
   return promotions.find(
-    promotion => isWanted(promotion, wanted) && !hasPromotionEnded(promotion),
+    promotion =>
+      matchesTarget(promotion, target) && !hasPromotionEnded(promotion),
   );
 }
 
-function isWanted(promotion: Promotion, { stage, freight }: Wanted): boolean {
+function matchesTarget(
+  promotion: Promotion,
+  { stage, freight }: PromotionTarget,
+): boolean {
   return (
     promotion.stage === stage &&
     [freight].flat().every(id => promotion.freight.includes(id))
@@ -79,7 +83,8 @@ export function assertNonePending(
   for (const member of members) {
     const pending = promotions.find(
       one =>
-        one.phase === 'Pending' && isWanted(one, { stage, freight: member.id }),
+        one.phase === 'Pending' &&
+        matchesTarget(one, { stage, freight: member.id }),
     );
     if (pending) {
       throw new ConflictError(

@@ -6,7 +6,7 @@ import {
 import {
   authorizeTasks,
   moveFreight,
-  tell,
+  appendTimeline,
   withHealthChecks,
   withPromotionUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -49,7 +49,7 @@ export async function finishPromotion(
     const at = now.toISOString();
     // Use the current record: an abort may have been requested while the steps
     // ran.
-    const known = snapshot.promotions.find(p => p.id === id);
+    const latest = snapshot.promotions.find(p => p.id === id);
     const after = withPromotionUpdates(snapshot, [
       {
         id,
@@ -57,12 +57,12 @@ export async function finishPromotion(
         finishedAt: at,
         desiredState,
         // It may have succeeded before it could be superseded.
-        message: message ?? (known?.message ? '' : undefined),
+        message: message ?? (latest?.message ? '' : undefined),
       },
     ]);
     const entry = endedEntry(snapshot, promotion, {
       phase,
-      actor: known?.abortRequestedBy ?? promotion.requestedBy,
+      actor: latest?.abortRequestedBy ?? promotion.requestedBy,
       at,
       message,
     });
@@ -76,7 +76,7 @@ export async function finishPromotion(
     const next = stored
       ? authorizeTasks(entered, stored.plan.stage, members, facts)
       : entered;
-    return { next: tell(next, entry), result: undefined };
+    return { next: appendTimeline(next, entry), result: undefined };
   };
   await changePipeline(access, pipelineId, finish, {
     holder: { ref: { kind: 'promotion', id }, fence },
@@ -115,12 +115,16 @@ function enter(
   snapshot: EngineSnapshot,
   { id: promotionId, stage, freight: promoted }: Promotion,
   since: string,
-  asked: ConditionWatch[],
+  requestedChecks: ConditionWatch[],
 ): EngineSnapshot {
   let next = snapshot;
   for (const { id: freight, origin } of snapshot.freight) {
     if (promoted.includes(freight)) {
-      const healthChecks = checksAfter(snapshot, { stage, origin }, asked);
+      const healthChecks = checksAfter(
+        snapshot,
+        { stage, origin },
+        requestedChecks,
+      );
       const entry = {
         stage,
         origin,

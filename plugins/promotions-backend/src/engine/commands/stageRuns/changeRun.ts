@@ -4,7 +4,7 @@ import {
   leadingRun,
   Possible,
   RunChanges,
-  tell,
+  appendTimeline,
   withRuns,
   withTaskUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -37,7 +37,7 @@ export async function changeRun(
     const changes = decide(snapshot, leadingRun(snapshot, run), now);
     const { snapshot: base = snapshot, runs, tasksUpdated, timeline } = changes;
     const after = withTaskUpdates(withRuns(base, runs), tasksUpdated);
-    return { next: tell(after, ...timeline), result: undefined };
+    return { next: appendTimeline(after, ...timeline), result: undefined };
   });
   return (await findRun(access, runId)).run;
 }

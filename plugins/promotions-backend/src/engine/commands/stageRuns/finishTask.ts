@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   taskEnded,
-  tell,
+  appendTimeline,
   withHealthChecks,
   withTaskUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -41,7 +41,10 @@ export async function finishTask(
       message,
       now,
     });
-    const after = tell(withTaskUpdates(snapshot, tasksUpdated), ...timeline);
+    const after = appendTimeline(
+      withTaskUpdates(snapshot, tasksUpdated),
+      ...timeline,
+    );
     return {
       next:
         phase === 'Succeeded' && healthChecks.length > 0

@@ -16,7 +16,7 @@ import { NO_ENVIRONMENTS } from '../../../outbound/environments/Environments';
 import { stagesOf } from '../../../outbound/createOutbounds';
 import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { assertActive, findStage } from '../../lookUp';
+import { assertActive, findStage } from '../../lookup';
 import { writesToEnvironment } from '../../work/knownWrites';
 import { assertPossible, changeRun } from './changeRun';
 
@@ -59,9 +59,15 @@ export async function rerun(
       ? authorizeTasks(before, stage, members)
       : before;
     const changes = rerunRun({ snapshot, run, phase, actor: actor.ref, now });
-    const [again] = changes.runs;
+    const [newRun] = changes.runs;
     const { pipeline } = stagesOf(snapshot);
-    const refused = planTasks({ snapshot, stage, run: again, phase, now }).find(
+    const refused = planTasks({
+      snapshot,
+      stage,
+      run: newRun,
+      phase,
+      now,
+    }).find(
       ({ plan, readOnly }) =>
         readOnly && writesToEnvironment(environments, plan.stage, pipeline),
     );

@@ -17,7 +17,7 @@ const podinfo: Entity = {
   relations: [{ type: 'partOf', targetRef: 'system:default/shop' }],
 };
 
-const nothing: Outbound = {
+const noOutbound: Outbound = {
   repository: () => Promise.reject(new Error('unexpected')),
   fetch: () => Promise.reject(new Error('unexpected')),
 };
@@ -40,7 +40,7 @@ async function probe(config: object, entities?: Entity[]) {
     entity: { ...podinfo, spec: { lifecycle: 'experimental' } },
     logger: mockServices.logger.mock(),
     signal: AbortSignal.timeout(5_000),
-    outbound: nothing,
+    outbound: noOutbound,
   });
 }
 
@@ -77,8 +77,10 @@ describe('catalog condition source', () => {
     [{ matches: 'prod.*' }, 'True'],
     [{ matches: 'prod' }, 'False'],
     [{ matches: 'prod.*', equals: 'beta' }, 'False'],
-  ])('compared with %j is %s', async (asked, status) => {
-    expect(await probe({ field: 'spec.lifecycle', ...asked })).toMatchObject({
+  ])('compared with %j is %s', async (comparison, status) => {
+    expect(
+      await probe({ field: 'spec.lifecycle', ...comparison }),
+    ).toMatchObject({
       status,
     });
   });

@@ -12,7 +12,7 @@ import { findEntity } from '../../../catalog/entities';
 import { fieldOf, isField, textOf } from './field';
 
 /** Maximum length of a value that is used as a status. */
-const MAX_TEXT = 1_000;
+const MAX_STATUS_LENGTH = 1_000;
 
 const schema = z.strictObject({
   field: z
@@ -70,24 +70,26 @@ function report(
 ): ConditionReport {
   const { field, equals, in: oneOf, matches } = config;
   const value = fieldOf(entity, field);
-  const asked = [equals, oneOf, matches].some(one => one !== undefined);
+  const hasExpectation = [equals, oneOf, matches].some(
+    one => one !== undefined,
+  );
   const response = { entity: ref, field, value: value ?? null };
   if (value === undefined) {
     return {
-      status: asked ? 'False' : 'Unknown',
+      status: hasExpectation ? 'False' : 'Unknown',
       reason: 'NoSuchField',
       message: `${ref} has no ${field}.`,
       response,
     };
   }
   const text = textOf(value);
-  if (text.length > MAX_TEXT) {
+  if (text.length > MAX_STATUS_LENGTH) {
     throw new Error(
-      `${field} of ${ref} is too long for a status (maximum ${MAX_TEXT} characters).`,
+      `${field} of ${ref} is too long for a status (maximum ${MAX_STATUS_LENGTH} characters).`,
     );
   }
   const message = `${field} of ${ref} is ${text || 'empty'}.`;
-  if (!asked) {
+  if (!hasExpectation) {
     return { status: text, reason: 'Read', message, response };
   }
   return compares(text, { equals, in: oneOf, matches })

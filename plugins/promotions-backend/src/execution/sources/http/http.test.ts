@@ -1,11 +1,11 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { outboundTo } from '@promotions/testkit/engine';
 import { freight } from '@promotions/testkit/fixtures';
-import { Answer, TestServer } from '@promotions/testkit/net';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { httpConditionSource } from './http';
 
 let server: TestServer;
-let answer: Answer | undefined;
+let answer: TestResponse | undefined;
 
 beforeAll(async () => {
   server = await TestServer.start(() => answer);
@@ -15,7 +15,7 @@ afterAll(() => server.stop());
 
 async function probe(
   config: object,
-  given?: Answer,
+  given?: TestResponse,
   signal = AbortSignal.timeout(5_000),
 ) {
   answer = given;
@@ -132,9 +132,9 @@ describe('http condition source', () => {
   });
 
   it('sends the configured method and headers', async () => {
-    server.asked.length = 0;
+    server.recorded.length = 0;
     await probe({ method: 'HEAD', headers: { 'x-probe': '1' } }, {});
-    expect(server.asked).toMatchObject([
+    expect(server.recorded).toMatchObject([
       { method: 'HEAD', path: '/healthz', headers: { 'x-probe': '1' } },
     ]);
   });

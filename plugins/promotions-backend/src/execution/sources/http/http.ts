@@ -7,26 +7,26 @@ import {
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { shownUrl } from '../../../outbound/urls';
+import { redactUrl } from '../../../outbound/urls';
 import {
-  answerContext,
-  answerToKeep,
-  decide,
+  responseVariables,
+  storableResponse,
+  evaluateBoolean,
   expectField,
   expressionField,
   headersField,
   isExpected,
   urlField,
-} from '../../../lib/httpAnswer';
+} from '../../../lib/httpResponse';
 import {
-  answeredInstead,
-  answeredTo,
+  describeUnexpectedStatus,
+  describeResponse,
   freightValues,
-  wantedBy,
-} from '../../../lib/httpWords';
+  describeExpectation,
+} from '../../../lib/httpMessages';
 
 /** Upper bound only. The watch enforces its own timeout through the signal. */
-const LONGEST_MS = 5 * 60 * 1000;
+const MAX_TIMEOUT_MS = 5 * 60 * 1000;
 
 /**
  * `http`: the condition is `True` if the URL responds as expected, `False` if
@@ -56,36 +56,44 @@ export const httpConditionSource = createConditionSource({
     const { config, logger, outbound, signal } = context;
     const { url, method, headers, expect, expression } = config;
     const response = await outbound
-      .fetch(url, { method, headers, signal, timeoutMs: LONGEST_MS })
+      .fetch(url, { method, headers, signal, timeoutMs: MAX_TIMEOUT_MS })
       .catch(error => {
-        logger.debug(`${method} ${shownUrl(url)} failed`);
+        logger.debug(`${method} ${redactUrl(url)} failed`);
         throw error;
       });
     // The URL is reported separately from the message, because some readers may
     // not see it.
-    const found = { url, response: answerToKeep(response) };
+    const details = { url, response: storableResponse(response) };
     // Without `expect`, an expression decides for every status.
     const byStatus = expect !== undefined || expression === undefined;
     if (byStatus && !isExpected(response.status, expect)) {
       return {
         status: 'False',
         reason: 'UnexpectedStatus',
-        message: `The check ${answeredInstead(response.status, expect)}.`,
-        ...found,
+        message: `The check ${describeUnexpectedStatus(
+          response.status,
+          expect,
+        )}.`,
+        ...details,
       };
     }
     if (expression !== undefined) {
       const variables = sourceVariables(context);
-      if (!decide(expression, { ...variables, ...answerContext(response) })) {
-        const answered = answeredTo(expression, response);
+      if (
+        !evaluateBoolean(expression, {
+          ...variables,
+          ...responseVariables(response),
+        })
+      ) {
+        const summary = describeResponse(expression, response);
         const values = freightValues(expression, variables.freight);
         return {
           status: 'False',
           reason: 'ExpressionFalse',
           message: values
-            ? `The check ${answered}; ${values}.`
-            : `The check ${answered}. ${wantedBy(expression)}.`,
-          ...found,
+            ? `The check ${summary}; ${values}.`
+            : `The check ${summary}. ${describeExpectation(expression)}.`,
+          ...details,
         };
       }
     }
@@ -93,7 +101,7 @@ export const httpConditionSource = createConditionSource({
       status: 'True',
       reason: 'AsExpected',
       message: `The check returned ${response.status}.`,
-      ...found,
+      ...details,
     };
   },
 });

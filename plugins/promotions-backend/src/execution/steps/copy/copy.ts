@@ -39,33 +39,33 @@ export const copyRunner = createStepRunner({
   async run({ workDir, signal, config: { from, to } }) {
     const source = await safePath(workDir, from);
     const target = await safePath(workDir, to);
-    const found = await filesOf(source, target, { from, to });
-    for (const path of found) {
+    const paths = await listSourceFiles(source, target, { from, to });
+    for (const path of paths) {
       signal.throwIfAborted();
-      const place = path === '' ? to : `${to}/${path}`;
+      const destination = path === '' ? to : `${to}/${path}`;
       // The destination may already exist as a symlink or directory.
-      const file = await safePath(workDir, place);
+      const file = await safePath(workDir, destination);
       if ((await kindOf(file)) === 'folder') {
         throw new TerminalError(
-          `Cannot overwrite directory '${place}' with file '${from}${
+          `Cannot overwrite directory '${destination}' with file '${from}${
             path && `/${path}`
           }'. Choose another destination.`,
         );
       }
-      await makeFolder(dirname(file), place);
+      await makeFolder(dirname(file), destination);
       await copyFile(path === '' ? source : `${source}${sep}${path}`, file);
     }
     return {
       status: 'Succeeded',
       message: `Copied ${
-        found.length === 1 ? '1 file' : `${found.length} files`
+        paths.length === 1 ? '1 file' : `${paths.length} files`
       } from ${from} to ${to}.`,
-      output: { files: found.length },
+      output: { files: paths.length },
     };
   },
 });
 
-async function filesOf(
+async function listSourceFiles(
   source: string,
   target: string,
   { from, to }: z.output<typeof config>,

@@ -21,7 +21,7 @@ export interface Addition {
  * Appends an item to a bracketed collection in the style of its last item: on
  * the same line or a new one, with or without a trailing comma.
  */
-export function addWithin(
+export function appendItem(
   text: string,
   { end, items }: Bracketed,
   { write, comment }: Addition,
@@ -46,11 +46,11 @@ export function addWithin(
     ].join('');
   }
   const at = comma ?? last.end;
-  const blank = items.length > 1 ? blankBetween(text, items) : ' ';
+  const space = items.length > 1 ? spaceAfterComma(text, items) : ' ';
   return [
     text.slice(0, at),
     comma === undefined ? ',' : '',
-    blank,
+    space,
     write(),
     comma === undefined ? '' : ',',
     text.slice(at),
@@ -70,7 +70,7 @@ function commaAfter(
 }
 
 /** Returns the whitespace that follows a comma on the same line. */
-function blankBetween(text: string, items: Span[]): string {
+function spaceAfterComma(text: string, items: Span[]): string {
   const [before, last] = items.slice(-2);
   return /^,([ \t]*)$/.exec(text.slice(before.end, last.start))?.[1] ?? ' ';
 }

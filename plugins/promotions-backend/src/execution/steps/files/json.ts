@@ -1,6 +1,6 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Node, ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
-import { placeOf } from './mistakes';
+import { formatPosition } from './errors';
 
 /** Allows comments and trailing commas, which many tools write. */
 const OPTIONS = { allowTrailingComma: true, disallowComments: false };
@@ -17,10 +17,9 @@ export function readJson(text: string): Node {
   const [error] = errors;
   if (error) {
     throw new TerminalError(
-      `Invalid JSON: ${words(printParseErrorCode(error.error))} ${placeOf(
-        text,
-        error.offset,
-      )}.`,
+      `Invalid JSON: ${humanize(
+        printParseErrorCode(error.error),
+      )} ${formatPosition(text, error.offset)}.`,
     );
   }
   if (!root) {
@@ -42,7 +41,7 @@ export function isJson(text: string): boolean {
 }
 
 /** Converts `ValueExpected` to `value expected`. */
-function words(code: string): string {
+function humanize(code: string): string {
   return code.replace(/(?<=[a-z])([A-Z])/g, ' $1').toLowerCase();
 }
 
@@ -76,9 +75,9 @@ export function valueOf(text: string, node: Node): unknown {
   }
 }
 
-function numberOf(written: string): number | string {
-  const number = Number(written);
+function numberOf(literal: string): number | string {
+  const number = Number(literal);
   return Number.isInteger(number) && !Number.isSafeInteger(number)
-    ? written
+    ? literal
     : number;
 }

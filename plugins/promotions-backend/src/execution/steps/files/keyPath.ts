@@ -29,14 +29,14 @@ export function parseKey(text: string): KeySegment[] {
     if (segments.length > 0 && text[position] === '.') {
       position += 1;
     } else if (segments.length > 0 && text[position] !== '[') {
-      throw notAKey(text);
+      throw invalidKey(text);
     }
     const [segment, end] = segmentAt(text, position);
     segments.push(segment);
     position = end;
   }
   if (segments.length === 0 || text.endsWith('.')) {
-    throw notAKey(text);
+    throw invalidKey(text);
   }
   return segments;
 }
@@ -54,7 +54,7 @@ function segmentAt(text: string, position: number): [KeySegment, number] {
   if (quoted) {
     const [all, double, single] = quoted;
     if (all.startsWith('[') !== all.endsWith(']')) {
-      throw notAKey(text);
+      throw invalidKey(text);
     }
     const key =
       double !== undefined
@@ -68,10 +68,10 @@ function segmentAt(text: string, position: number): [KeySegment, number] {
     const hasDots = key !== plain[0] || undefined;
     return [{ key, index: false, quoted: hasDots }, position + plain[0].length];
   }
-  throw notAKey(text);
+  throw invalidKey(text);
 }
 
-function notAKey(text: string): TerminalError {
+function invalidKey(text: string): TerminalError {
   return new TerminalError(
     `Invalid key '${text}'. Use a path such as image.tag, images[0].tag or annotations."example.com/name".`,
   );

@@ -6,22 +6,23 @@ import { Value } from './value';
  * The keys of the map, or the length of the list, where a key path stops
  * matching.
  */
-export type Present = string[] | number | undefined;
+export type ExistingKeys = string[] | number | undefined;
 
 /**
  * Creates the error for a missing key.
  *
  * @param depth - number of segments that exist
  */
-export function noSuchKey(
+export function keyNotFound(
   key: KeySegment[],
-  exists: number,
-  present: Present,
+  depth: number,
+  existing: ExistingKeys,
 ): TerminalError {
-  const place =
-    exists > 0 ? `'${formatKey(key.slice(0, exists))}'` : 'The file';
+  const place = depth > 0 ? `'${formatKey(key.slice(0, depth))}'` : 'The file';
   const has =
-    present === undefined ? '' : ` ${place} has ${alternatives(present)}.`;
+    existing === undefined
+      ? ''
+      : ` ${place} has ${describeExisting(existing)}.`;
   return new TerminalError(
     `Key '${formatKey(
       key,
@@ -29,17 +30,17 @@ export function noSuchKey(
   );
 }
 
-function alternatives(present: string[] | number): string {
-  if (typeof present === 'number') {
-    return `${present} elements`;
+function describeExisting(existing: string[] | number): string {
+  if (typeof existing === 'number') {
+    return `${existing} elements`;
   }
-  return present.length > 10
-    ? `${present.slice(0, 10).join(', ')}, …`
-    : present.join(', ') || 'nothing';
+  return existing.length > 10
+    ? `${existing.slice(0, 10).join(', ')}, …`
+    : existing.join(', ') || 'nothing';
 }
 
 /** Kubernetes maps that contain only strings, so they have no nested keys. */
-const FLAT = /(annotations|labels|nodeselector)$/i;
+const STRING_MAPS = /(annotations|labels|nodeselector)$/i;
 
 /**
  * Rejects a path such as `annotations.example.com/name`, which would be read as
@@ -48,27 +49,33 @@ const FLAT = /(annotations|labels|nodeselector)$/i;
  * @param depth - number of segments that exist
  * @throws TerminalError that shows the quoted form
  */
-export function refuseBareDots(
+export function assertDotsQuoted(
   key: KeySegment[],
-  exists: number,
-  present: Present,
+  depth: number,
+  existing: ExistingKeys,
 ): void {
-  const missing = key.slice(exists);
+  const missing = key.slice(depth);
   const bare = missing.findIndex(({ index, quoted }) => index || quoted);
   const plain = bare < 0 ? missing.length : bare;
   for (let length = plain; length > 1; length--) {
     const name = joined(missing.slice(0, length));
-    if (Array.isArray(present) && present.includes(name)) {
-      throw dotsInside(key, exists, length, `The file has a key '${name}'`);
+    if (Array.isArray(existing) && existing.includes(name)) {
+      throw unquotedDotsError(
+        key,
+        depth,
+        length,
+        `The file has a key '${name}'`,
+      );
     }
   }
   const flat = key.findIndex(
-    (segment, position) => position < exists + plain && FLAT.test(segment.key),
+    (segment, position) =>
+      position < depth + plain && STRING_MAPS.test(segment.key),
   );
-  const first = Math.max(flat + 1, exists);
-  const rest = key.slice(first, exists + plain);
+  const first = Math.max(flat + 1, depth);
+  const rest = key.slice(first, depth + plain);
   if (flat >= 0 && rest.length > 1 && joined(rest).includes('/')) {
-    throw dotsInside(
+    throw unquotedDotsError(
       key,
       first,
       rest.length,
@@ -81,25 +88,25 @@ function joined(segments: KeySegment[]): string {
   return segments.map(({ key }) => key).join('.');
 }
 
-function dotsInside(
+function unquotedDotsError(
   key: KeySegment[],
   from: number,
   length: number,
   reason: string,
 ): TerminalError {
   const merged = { key: joined(key.slice(from, from + length)), index: false };
-  const written = formatKey([
+  const suggestion = formatKey([
     ...key.slice(0, from),
     merged,
     ...key.slice(from + length),
   ]);
   return new TerminalError(
-    `${reason}, but dots separate nested keys. Quote it: ${written}`,
+    `${reason}, but dots separate nested keys. Quote it: ${suggestion}`,
   );
 }
 
 /** @throws TerminalError if the index would leave a gap in the list */
-export function refuseGap(length: number, index: number | undefined) {
+export function assertNoGap(length: number, index: number | undefined) {
   if (index !== undefined && index !== length) {
     throw new TerminalError(
       `The list has ${length} elements, so the next index is [${length}], not [${index}].`,
@@ -108,7 +115,7 @@ export function refuseGap(length: number, index: number | undefined) {
 }
 
 /** Wraps the value in the maps and lists that the segments describe. */
-export function around(value: Value, segments: KeySegment[]): Value {
+export function nestValue(value: Value, segments: KeySegment[]): Value {
   return segments.reduceRight<Value>((inner, { key, index }) => {
     if (index && key !== '0') {
       throw new TerminalError(`A new list must start at [0], not [${key}].`);

@@ -10,7 +10,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { within } from './mistakes';
+import { withPathInErrors } from './errors';
 
 /** Schema of a CEL expression over the parsed file. */
 const expression = (variables: string[]) =>
@@ -24,7 +24,7 @@ const expression = (variables: string[]) =>
   });
 
 /** Configuration schema of the steps that parse a file. */
-export function parseConfig(variables: string[]) {
+export function parseStepConfig(variables: string[]) {
   return z.strictObject({
     path: z
       .string()
@@ -43,27 +43,27 @@ export function parseConfig(variables: string[]) {
   });
 }
 
-export const parseOutput = z.record(z.string(), z.json());
+export const parseStepOutput = z.record(z.string(), z.json());
 
 /**
  * Reads a file and evaluates the output expressions against it.
  *
  * @param read - parses the text into the variables of the expressions
  */
-export async function putOut(
+export async function extractOutputs(
   {
     workDir,
     config: { path, outputs },
   }: Pick<
-    StepContext<z.output<ReturnType<typeof parseConfig>>>,
+    StepContext<z.output<ReturnType<typeof parseStepConfig>>>,
     'workDir' | 'config'
   >,
   read: (text: string) => Promise<Record<string, unknown>>,
-): Promise<StepResult<z.output<typeof parseOutput>>> {
+): Promise<StepResult<z.output<typeof parseStepOutput>>> {
   const { text } = await readTextFile(workDir, path);
-  const variables = await within(path, () => read(text));
+  const variables = await withPathInErrors(path, () => read(text));
   const entries = Object.entries(outputs).map(([name, source]) => {
-    const value = evaluated(`${path}: outputs.${name}`, source, variables);
+    const value = evaluateAt(`${path}: outputs.${name}`, source, variables);
     return [name, value] as const;
   });
   return {
@@ -73,8 +73,8 @@ export async function putOut(
   };
 }
 
-function evaluated(
-  place: string,
+function evaluateAt(
+  location: string,
   source: string,
   variables: Record<string, unknown>,
 ): unknown {
@@ -82,7 +82,7 @@ function evaluated(
     return evaluateExpression(source, variables);
   } catch (error) {
     throw error instanceof ExpressionError
-      ? new TerminalError(`${place}: ${error.message}`, { cause: error })
+      ? new TerminalError(`${location}: ${error.message}`, { cause: error })
       : error;
   }
 }

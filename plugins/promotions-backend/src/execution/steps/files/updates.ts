@@ -7,7 +7,7 @@ import {
 import { z } from 'zod';
 import { KeySegment, parseKey } from './keyPath';
 import { Value } from './value';
-import { within } from './mistakes';
+import { withPathInErrors } from './errors';
 
 /** Configuration fields of the steps that set values in a file. */
 export const updateFields = {
@@ -34,15 +34,15 @@ export const updateFields = {
 };
 
 /** Arguments for `refine` that require at least one value. */
-export const NEEDS_VALUES = [
+export const REQUIRE_VALUES = [
   ({ set, updates }: { set?: object; updates?: unknown[] }) =>
     Object.keys(set ?? {}).length + (updates ?? []).length > 0,
   'Nothing to set. Specify `set` or `updates`.',
 ] as const;
 
-export type Change = StepResult<z.output<typeof changeOutput>>;
+export type FileUpdateResult = StepResult<z.output<typeof changeOutput>>;
 
-export interface Setting {
+export interface KeyUpdate {
   key: KeySegment[];
   value: Value;
   /** Whether to create missing parts of the key path. */
@@ -54,31 +54,31 @@ export interface Setting {
  *
  * @param edit - returns the text with the values set
  */
-export async function update(
+export async function updateValues(
   context: {
     workDir: string;
     config: z.output<z.ZodObject<typeof updateFields>>;
   },
-  edit: (text: string, settings: Setting[]) => Promise<string>,
-): Promise<Change> {
+  edit: (text: string, settings: KeyUpdate[]) => Promise<string>,
+): Promise<FileUpdateResult> {
   const { path, set, updates, create } = context.config;
-  const wanted = [
+  const entries = [
     ...Object.entries(set ?? {}),
     ...(updates ?? []).map(({ key, value }) => [key, value] as const),
   ];
-  return change(context.workDir, path, {
+  return transformFile(context.workDir, path, {
     to: text =>
       edit(
         text,
-        wanted.map(([key, value]) => ({ key: parseKey(key), value, create })),
+        entries.map(([key, value]) => ({ key: parseKey(key), value, create })),
       ),
-    done: `Set ${wanted.map(([key]) => key).join(', ')} in ${path}.`,
+    done: `Set ${entries.map(([key]) => key).join(', ')} in ${path}.`,
     already: `${path} already has these values.`,
   });
 }
 
 /** Transforms the text of a file, and writes it only if it changed. */
-export async function change(
+export async function transformFile(
   workDir: string,
   path: string,
   options: {
@@ -86,9 +86,9 @@ export async function change(
     done: string;
     already: string;
   },
-): Promise<Change> {
+): Promise<FileUpdateResult> {
   const { text } = await readTextFile(workDir, path);
-  const after = await within(path, () => options.to(text));
+  const after = await withPathInErrors(path, () => options.to(text));
   const changed = after !== text;
   if (changed) {
     await writeTextFile(workDir, path, after);

@@ -1,24 +1,24 @@
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { outboundTo } from '@promotions/testkit/engine';
-import { Answer, TestServer } from '@promotions/testkit/net';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { httpRunner } from './http';
 
 let server: TestServer;
-let answers: Answer[] = [];
+let responses: TestResponse[] = [];
 
 beforeAll(async () => {
-  server = await TestServer.start(() => answers.shift() ?? {});
+  server = await TestServer.start(() => responses.shift() ?? {});
 });
 
 afterAll(() => server.stop());
 
 beforeEach(() => {
-  server.asked.length = 0;
+  server.recorded.length = 0;
 });
 
 /** Runs the step against the given responses. */
-async function run(config: object, ...given: Answer[]) {
-  answers = [...given];
+async function run(config: object, ...given: TestResponse[]) {
+  responses = [...given];
   const context = createMockStepContext<unknown>({
     config: httpRunner.schema.config.parse({
       url: `${server.url}/deployments?token=x`,
@@ -30,7 +30,7 @@ async function run(config: object, ...given: Answer[]) {
   return httpRunner.run(context);
 }
 
-const json = (body: unknown, status = 200): Answer => ({
+const json = (body: unknown, status = 200): TestResponse => ({
   status,
   headers: { 'content-type': 'application/json; charset=utf-8' },
   body: JSON.stringify(body),
@@ -49,7 +49,7 @@ describe('http', () => {
       body: 'plain',
       headers: { 'Idempotency-Key': 'mine' },
     });
-    expect(server.asked).toMatchObject([
+    expect(server.recorded).toMatchObject([
       {
         method: 'POST',
         path: '/deployments?token=x',
@@ -80,7 +80,7 @@ describe('http', () => {
     await send({});
     await send({ Traceparent: `00-${'c'.repeat(32)}-${'d'.repeat(16)}-00` });
     await run({});
-    const [own, other, none] = server.asked.map(({ headers }) => headers);
+    const [own, other, none] = server.recorded.map(({ headers }) => headers);
     expect(own).toMatchObject(trace);
     expect(other.traceparent).toContain('c'.repeat(32));
     expect(other).not.toHaveProperty('tracestate');
@@ -189,9 +189,9 @@ describe('http', () => {
       { say: '`no`' },
       'with 200 (OK). Expected: "say" is "ok".',
     ],
-  ])('explains why %s is false', async (successExpression, body, told) => {
+  ])('explains why %s is false', async (successExpression, body, expected) => {
     const { message } = await run({ successExpression }, json(body));
-    expect(message).toBe(`The server responded ${told}`);
+    expect(message).toBe(`The server responded ${expected}`);
   });
 
   it('decides without polling if only one expression is set', async () => {
@@ -221,7 +221,7 @@ describe('http', () => {
 
   it('parses a JSON body and keeps others as text', async () => {
     const outputs = { body: 'response.body' };
-    const bodyOf = async (answer: Answer) =>
+    const bodyOf = async (answer: TestResponse) =>
       (await run({ outputs }, answer)).output?.body;
     expect(await bodyOf({ body: '{"a":1}' })).toEqual({ a: 1 });
     expect(await bodyOf({ body: '{a' })).toBe('{a');

@@ -6,31 +6,35 @@ import {
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { shownUrl } from '../../../outbound/urls';
+import { redactUrl } from '../../../outbound/urls';
 import { durationField } from '../../../lib/durationField';
 import {
-  answerContext,
-  decide,
+  responseVariables,
+  evaluateBoolean,
   expectField,
   headersField,
   isExpected,
   responseExpression,
   urlField,
-} from '../../../lib/httpAnswer';
-import { answeredInstead, answeredTo, wantedBy } from '../../../lib/httpWords';
+} from '../../../lib/httpResponse';
+import {
+  describeUnexpectedStatus,
+  describeResponse,
+  describeExpectation,
+} from '../../../lib/httpMessages';
 import { secretSafeFetch } from '../../../lib/secretSafeFetch';
 
 /**
  * Duration limits. Shorter ones overload the server; much longer ones overflow
  * timers.
  */
-const SHORTEST_MS = 1_000;
-const LONGEST_MS = 24 * 60 * 60 * 1000;
+const MIN_DURATION_MS = 1_000;
+const MAX_DURATION_MS = 24 * 60 * 60 * 1000;
 
 const duration = (description: string, fallback: string) =>
   durationField(description, {
-    shortest: SHORTEST_MS,
-    longest: LONGEST_MS,
+    shortest: MIN_DURATION_MS,
+    longest: MAX_DURATION_MS,
   }).prefault(fallback);
 
 const config = z
@@ -105,23 +109,26 @@ export const httpRunner = createStepRunner({
   defaults: { timeout: DEFAULT_TIMEOUT_MS },
   needs: ({ url }) => ({ urls: [url] }),
   async run(context) {
-    const { config: asked, logger, outbound, signal } = context;
+    const { config: options, logger, outbound, signal } = context;
     // The URL appears only in the log, because every viewer can read the step's
     // message.
-    const url = shownUrl(context.withoutSecrets(asked.url));
-    const request = `${asked.method} ${url}`;
+    const url = redactUrl(context.withoutSecrets(options.url));
+    const request = `${options.method} ${url}`;
     const send = secretSafeFetch(outbound, context.withoutSecrets);
-    const response = await send(asked.url, {
-      method: asked.method,
+    const response = await send(options.url, {
+      method: options.method,
       headers: headersOf(context),
-      body: asked.json === undefined ? asked.body : JSON.stringify(asked.json),
+      body:
+        options.json === undefined
+          ? options.body
+          : JSON.stringify(options.json),
       signal,
-      timeoutMs: asked.timeout,
+      timeoutMs: options.timeout,
     }).catch(error => {
       logger.warn(`${request} failed`);
       throw error;
     });
-    const result = resultOf(asked, response);
+    const result = resultOf(options, response);
     if (result.status !== 'Running') {
       logger.info(`${request} returned ${response.status}`);
     }
@@ -134,52 +141,55 @@ function headersOf({
   idempotencyKey,
   trace,
 }: StepContext<HttpConfig>): Record<string, string> {
-  const given = new Set(Object.keys(headers).map(name => name.toLowerCase()));
-  const unlessGiven = (name: string, value: string | undefined) =>
-    given.has(name) || value === undefined ? {} : { [name]: value };
+  const explicit = new Set(
+    Object.keys(headers).map(name => name.toLowerCase()),
+  );
+  const defaultHeader = (name: string, value: string | undefined) =>
+    explicit.has(name) || value === undefined ? {} : { [name]: value };
   return {
-    ...unlessGiven('idempotency-key', idempotencyKey),
-    ...unlessGiven('traceparent', trace?.traceparent),
+    ...defaultHeader('idempotency-key', idempotencyKey),
+    ...defaultHeader('traceparent', trace?.traceparent),
     // `tracestate` is only valid with the matching `traceparent`.
-    ...(!given.has('traceparent') &&
-      unlessGiven('tracestate', trace?.tracestate)),
-    ...(json !== undefined && unlessGiven('content-type', 'application/json')),
+    ...(!explicit.has('traceparent') &&
+      defaultHeader('tracestate', trace?.tracestate)),
+    ...(json !== undefined &&
+      defaultHeader('content-type', 'application/json')),
     ...headers,
   };
 }
 
 function resultOf(
-  asked: HttpConfig,
+  options: HttpConfig,
   response: OutboundResponse,
 ): StepResult<Record<string, z.core.util.JSONType>> {
-  const { successExpression, failureExpression, expect } = asked;
-  const context = answerContext(response);
-  if (failureExpression && decide(failureExpression, context)) {
-    const answered = answeredTo(failureExpression, response);
-    const message = `The server reported a failure: it ${answered}.`;
+  const { successExpression, failureExpression, expect } = options;
+  const context = responseVariables(response);
+  if (failureExpression && evaluateBoolean(failureExpression, context)) {
+    const summary = describeResponse(failureExpression, response);
+    const message = `The server reported a failure: it ${summary}.`;
     return { status: 'Failed', terminal: true, message };
   }
   // Check the status if `expect` is set or there are no expressions.
   const byStatus =
     expect !== undefined || (!successExpression && !failureExpression);
   if (byStatus && !isExpected(response.status, expect)) {
-    const answered = answeredInstead(response.status, expect);
-    const message = `The server ${answered}.`;
+    const summary = describeUnexpectedStatus(response.status, expect);
+    const message = `The server ${summary}.`;
     return { status: 'Failed', message };
   }
-  if (!successExpression || decide(successExpression, context)) {
+  if (!successExpression || evaluateBoolean(successExpression, context)) {
     return {
       status: 'Succeeded',
       message: `The server returned ${response.status}.`,
-      output: outputOf(asked, response.status, context),
+      output: outputOf(options, response.status, context),
     };
   }
   const waits = failureExpression !== undefined;
-  const answered = answeredTo(successExpression, response);
-  const wanted = wantedBy(successExpression, { waits });
-  const message = `The server ${answered}. ${wanted}.`;
+  const answered = describeResponse(successExpression, response);
+  const expected = describeExpectation(successExpression, { waits });
+  const message = `The server ${answered}. ${expected}.`;
   return waits
-    ? { status: 'Running', message, retryAfterMs: asked.every }
+    ? { status: 'Running', message, retryAfterMs: options.every }
     : { status: 'Failed', message };
 }
 

@@ -6,7 +6,7 @@ const set = (text: string, key: string, value: Value, create = false) =>
   editJson(text, [{ key: parseKey(key), value, create }]);
 
 /** Deliberately irregular formatting, which must be preserved. */
-const odd = `// Of the service
+const irregular = `// Of the service
 {
     "image" : { "repository":"ghcr.io/podinfo",   "tag": "6.0.0" },
     "list": [ 1,  2,3 ],
@@ -32,8 +32,10 @@ describe('editJson', () => {
     ['containers[0].image', 'a:2', '"a:1"', '"a:2"'],
     ['big', 5, '12345678901234567890', '5'],
   ])('%s = %j changes nothing else', async (key, value, old, expected) => {
-    expect(odd.split(old)).toHaveLength(2);
-    expect(await set(odd, key, value)).toBe(odd.replace(old, () => expected));
+    expect(irregular.split(old)).toHaveLength(2);
+    expect(await set(irregular, key, value)).toBe(
+      irregular.replace(old, () => expected),
+    );
   });
 
   it.each<[string, Value]>([
@@ -42,7 +44,7 @@ describe('editJson', () => {
     ['list', [1, 2, 3]],
     ['containers[1]', { name: 'side' }],
   ])('%s = %j is a no-op', async (key, value) => {
-    expect(await set(odd, key, value)).toBe(odd);
+    expect(await set(irregular, key, value)).toBe(irregular);
   });
 
   it.each<[string, string, Value, string]>([
@@ -71,15 +73,19 @@ describe('editJson', () => {
 
   it.each<[string, string, string]>([
     [
-      odd,
+      irregular,
       'image.tagg',
       "Key 'image.tagg' not found. 'image' has repository, tag. Correct the key, or set 'create: true' to add it.",
     ],
-    [odd, 'list[3]', "Key 'list[3]' not found. 'list' has 3 elements."],
-    [odd, 'imagee', "Key 'imagee' not found. The file has image, list, big,"],
-    [odd, 'list.x', "'list' is a list. Select an element by index"],
-    [odd, 'image[0]', "'image' is not a list and has no element [0]."],
-    [odd, 'float.x', "'float' is a scalar and has no key 'x'"],
+    [irregular, 'list[3]', "Key 'list[3]' not found. 'list' has 3 elements."],
+    [
+      irregular,
+      'imagee',
+      "Key 'imagee' not found. The file has image, list, big,",
+    ],
+    [irregular, 'list.x', "'list' is a list. Select an element by index"],
+    [irregular, 'image[0]', "'image' is not a list and has no element [0]."],
+    [irregular, 'float.x', "'float' is a scalar and has no key 'x'"],
     [
       '{\n  "a": 1,\n  "a": 2\n}',
       'a',

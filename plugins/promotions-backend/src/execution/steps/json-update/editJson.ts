@@ -1,20 +1,20 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Node } from 'jsonc-parser';
 import { isDeepStrictEqual } from 'node:util';
-import { addWithin, Span } from '../files/brackets';
-import { inTurns } from '../../../lib/inTurns';
+import { appendItem, Span } from '../files/brackets';
+import { runInSlices } from '../../../lib/timeSlices';
 import { membersOf, readJson, valueOf } from '../files/json';
 import { formatKey, KeySegment } from '../files/keyPath';
 import {
-  around,
-  noSuchKey,
-  refuseBareDots,
-  refuseGap,
+  nestValue,
+  keyNotFound,
+  assertDotsQuoted,
+  assertNoGap,
 } from '../files/missingKeys';
-import { placeOf } from '../files/mistakes';
-import { Setting } from '../files/updates';
+import { formatPosition } from '../files/errors';
+import { KeyUpdate } from '../files/updates';
 import { Value } from '../files/value';
-import { JsonStyle, styleOfJson, writeJson } from './writeJson';
+import { JsonStyle, detectJsonStyle, writeJson } from './writeJson';
 
 /**
  * Sets values in a JSON text, in order, and preserves key order, whitespace and
@@ -24,51 +24,54 @@ import { JsonStyle, styleOfJson, writeJson } from './writeJson';
  */
 export async function editJson(
   text: string,
-  settings: Setting[],
+  updates: KeyUpdate[],
 ): Promise<string> {
-  return inTurns(edited(text, settings));
+  return runInSlices(applyUpdates(text, updates));
 }
 
-function* edited(before: string, settings: Setting[]): Generator<void, string> {
-  const style = styleOfJson(before);
+function* applyUpdates(
+  before: string,
+  updates: KeyUpdate[],
+): Generator<void, string> {
+  const style = detectJsonStyle(before);
   let text = before;
   let root = readJson(text);
   let replaced: Replacement[] = [];
-  for (const { key, value, create } of settings) {
+  for (const { key, value, create } of updates) {
     yield;
-    let place = locate(text, root, key);
+    let location = locate(text, root, key);
     if (
-      place.rest.length > 0 ||
-      replaced.some(each => meet(each, place.last))
+      location.rest.length > 0 ||
+      replaced.some(each => overlaps(each, location.last))
     ) {
-      text = withAll(text, replaced);
+      text = applyReplacements(text, replaced);
       replaced = [];
       root = readJson(text);
-      place = locate(text, root, key);
+      location = locate(text, root, key);
     }
-    const { rest, last } = place;
+    const { rest, last } = location;
     if (rest.length > 0) {
-      refuseMissing(key, place, create);
-      text = added(text, last, rest, value, style);
+      assertCanCreate(key, location, create);
+      text = insertKey(text, last, rest, value, style);
       root = readJson(text);
     } else if (!isDeepStrictEqual(valueOf(text, last), value)) {
       const isShort = last.type === 'array' || last.type === 'object';
       const column =
         isShort && last.children?.length && !textOf(text, last).includes('\n')
           ? undefined
-          : columnOf(text, last);
+          : indentationOf(text, last);
       const written = writeJson(value, style, column);
       replaced.push({ ...spanOf(last), written });
     }
   }
-  return withAll(text, replaced);
+  return applyReplacements(text, replaced);
 }
 
 interface Replacement extends Span {
   written: string;
 }
 
-function meet(a: Span, node: Node): boolean {
+function overlaps(a: Span, node: Node): boolean {
   const { start, end } = spanOf(node);
   return a.start < end && start < a.end;
 }
@@ -81,7 +84,7 @@ function textOf(text: string, { offset, length }: Node): string {
   return text.slice(offset, offset + length);
 }
 
-function withAll(text: string, replaced: Replacement[]): string {
+function applyReplacements(text: string, replaced: Replacement[]): string {
   const parts: string[] = [];
   let position = 0;
   for (const { start, end, written } of [...replaced].sort(
@@ -93,18 +96,18 @@ function withAll(text: string, replaced: Replacement[]): string {
   return parts.join('') + text.slice(position);
 }
 
-interface Place {
+interface KeyLocation {
   /** The segments that do not exist. */
   rest: KeySegment[];
   /** The node at the key, or its deepest existing ancestor. */
   last: Node;
 }
 
-function locate(text: string, root: Node, key: KeySegment[]): Place {
+function locate(text: string, root: Node, key: KeySegment[]): KeyLocation {
   let last = root;
   for (const [position, segment] of key.entries()) {
-    const here = formatKey(key.slice(0, position)) || 'the document';
-    const next = stepInto(text, last, segment, here);
+    const path = formatKey(key.slice(0, position)) || 'the document';
+    const next = stepInto(text, last, segment, path);
     if (!next) {
       return { rest: key.slice(position), last };
     }
@@ -118,28 +121,28 @@ function stepInto(
   text: string,
   node: Node,
   { key, index }: KeySegment,
-  here: string,
+  path: string,
 ): Node | undefined {
   if (node.type === 'array') {
     if (!/^\d+$/.test(key)) {
       throw new TerminalError(
-        `'${here}' is a list. Select an element by index, such as ${here}[0].`,
+        `'${path}' is a list. Select an element by index, such as ${path}[0].`,
       );
     }
     return node.children?.[Number(key)];
   }
   if (node.type !== 'object') {
-    throw new TerminalError(`'${here}' is a scalar and has no key '${key}'.`);
+    throw new TerminalError(`'${path}' is a scalar and has no key '${key}'.`);
   }
   if (index) {
     throw new TerminalError(
-      `'${here}' is not a list and has no element [${key}].`,
+      `'${path}' is not a list and has no element [${key}].`,
     );
   }
   const found = membersOf(node).filter(member => member.key === key);
   if (found.length > 1) {
     throw new TerminalError(
-      `'${here}' has a duplicate key '${key}' ${placeOf(
+      `'${path}' has a duplicate key '${key}' ${formatPosition(
         text,
         found[1].value?.offset ?? node.offset,
       )}. Remove one of them.`,
@@ -148,24 +151,24 @@ function stepInto(
   return found[0]?.value;
 }
 
-function refuseMissing(
+function assertCanCreate(
   key: KeySegment[],
-  { rest, last }: Place,
+  { rest, last }: KeyLocation,
   create: boolean,
 ) {
-  const exists = key.length - rest.length;
+  const depth = key.length - rest.length;
   const length = last.children?.length ?? 0;
   const present =
     last.type === 'array' ? length : membersOf(last).map(member => member.key);
-  refuseBareDots(key, exists, present);
+  assertDotsQuoted(key, depth, present);
   if (!create) {
-    throw noSuchKey(key, exists, present);
+    throw keyNotFound(key, depth, present);
   }
-  refuseGap(length, last.type === 'array' ? Number(rest[0].key) : undefined);
+  assertNoGap(length, last.type === 'array' ? Number(rest[0].key) : undefined);
 }
 
 /** Adds the missing segments of a key to its deepest existing node. */
-function added(
+function insertKey(
   text: string,
   node: Node,
   [{ key }, ...inner]: KeySegment[],
@@ -175,13 +178,13 @@ function added(
   const name =
     node.type === 'array'
       ? ''
-      : `${JSON.stringify(key)}:${style.isWide ? ' ' : ''}`;
+      : `${JSON.stringify(key)}:${style.hasSpaces ? ' ' : ''}`;
   const write = (column?: string) =>
-    name + writeJson(around(value, inner), style, column);
+    name + writeJson(nestValue(value, inner), style, column);
   const { start, end } = spanOf(node);
   const items = (node.children ?? []).map(spanOf);
   if (items.length > 0) {
-    return addWithin(
+    return appendItem(
       text,
       { start, end, items },
       { write, comment: /\/\/[^\n]*|\/\*[^]*?\*\// },
@@ -189,17 +192,17 @@ function added(
   }
   const inside = text.slice(start + 1, end - 1);
   const comments = inside.trimEnd();
-  const blank = inside.slice(comments.length);
-  const column = columnOf(text, node);
-  const hasLines = column !== undefined || blank.includes('\n');
+  const whitespace = inside.slice(comments.length);
+  const column = indentationOf(text, node);
+  const hasLines = column !== undefined || whitespace.includes('\n');
   const innerColumn = hasLines ? (column ?? '') + style.indent : undefined;
   return [
     text.slice(0, start + 1),
     comments,
     hasLines ? style.lineBreak + innerColumn : '',
     write(innerColumn),
-    blank.includes('\n') ? blank : '',
-    hasLines && !blank.includes('\n') ? style.lineBreak + column : '',
+    whitespace.includes('\n') ? whitespace : '',
+    hasLines && !whitespace.includes('\n') ? style.lineBreak + column : '',
     text.slice(end - 1),
   ].join('');
 }
@@ -208,7 +211,7 @@ function added(
  * Returns the indentation of a value's line, or undefined if anything but its
  * key precedes it.
  */
-function columnOf(text: string, node: Node): string | undefined {
+function indentationOf(text: string, node: Node): string | undefined {
   const { offset } = node.parent?.type === 'property' ? node.parent : node;
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
   return line.replace(/^\uFEFF/, '').trim() === ''

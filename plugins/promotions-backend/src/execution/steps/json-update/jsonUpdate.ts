@@ -3,7 +3,7 @@ import {
   createStepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { NEEDS_VALUES, update, updateFields } from '../files/updates';
+import { REQUIRE_VALUES, updateValues, updateFields } from '../files/updates';
 import { editJson } from './editJson';
 
 export const jsonUpdateRunner = createStepRunner({
@@ -12,10 +12,10 @@ export const jsonUpdateRunner = createStepRunner({
   secretFields: ['set', 'updates'],
   files: ({ path }) => ({ reads: [path], writes: [path] }),
   schema: {
-    config: z.strictObject(updateFields).refine(...NEEDS_VALUES),
+    config: z.strictObject(updateFields).refine(...REQUIRE_VALUES),
     output: changeOutput,
   },
   buildsWorkDir: true,
   preview: true,
-  run: context => update(context, editJson),
+  run: context => updateValues(context, editJson),
 });

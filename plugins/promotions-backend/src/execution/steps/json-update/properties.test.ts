@@ -11,7 +11,7 @@ const VALUES: Value[] = [
   ...['v2', '1.10', 'a "b"', 'several\nlines'],
   ...[true, null, 5, [], {}, [1, 'no'], { a: { 'b.c': [{}] } }],
 ];
-const BLANKS = ['', '', ' ', '\n', '\n\t ', ' /* , */ ', ' // ]\n  '];
+const WHITESPACE = ['', '', ' ', '\n', '\n\t ', ' /* , */ ', ' // ]\n  '];
 
 interface Place {
   key: string;
@@ -58,7 +58,7 @@ class AnyJson {
   }
 
   private blank() {
-    this.text += this.random.pick(BLANKS);
+    this.text += this.random.pick(WHITESPACE);
   }
 
   private collection(key: string, isMap: boolean, depth: number): Value {
@@ -118,15 +118,15 @@ describe('editJson on random files', () => {
       place.set(
         place.key ? value : { ...(place.members as object), 'k.0': value },
       );
-      const told = { key, value, before: file.text, after };
+      const details = { key, value, before: file.text, after };
       const rest = file.text.slice(to);
       expect({
-        ...told,
+        ...details,
         read: readAgain(after),
         above: after.slice(0, from),
         below: after.slice(after.length - rest.length),
       }).toEqual({
-        ...told,
+        ...details,
         read: file.root,
         above: file.text.slice(0, from),
         below: rest,
@@ -147,12 +147,12 @@ describe('editJson on random files', () => {
         { key: parseKey(key), value, create: true },
       ]);
       (place.members as any)[name] = value;
-      const told = { key, value, before: file.text, after };
+      const details = { key, value, before: file.text, after };
       expect({
-        ...told,
+        ...details,
         read: readAgain(after),
         isMinimal: changedLines(file.text, after) <= 1,
-      }).toEqual({ ...told, read: file.root, isMinimal: true });
+      }).toEqual({ ...details, read: file.root, isMinimal: true });
     }
   });
 });

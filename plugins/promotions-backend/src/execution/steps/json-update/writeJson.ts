@@ -6,14 +6,14 @@ export interface JsonStyle {
   indent: string;
   lineBreak: string;
   /** Whether a space follows colons and commas. */
-  isWide: boolean;
+  hasSpaces: boolean;
 }
 
-export function styleOfJson(text: string): JsonStyle {
+export function detectJsonStyle(text: string): JsonStyle {
   return {
     indent: /^([ \t]+)["{[]/m.exec(text)?.[1] ?? '  ',
     lineBreak: text.includes('\r\n') ? '\r\n' : '\n',
-    isWide: !/":\S/.test(text) || /": /.test(text),
+    hasSpaces: !/":\S/.test(text) || /": /.test(text),
   };
 }
 
@@ -23,7 +23,7 @@ export function styleOfJson(text: string): JsonStyle {
  */
 export function writeJson(
   value: Value,
-  { indent, lineBreak, isWide }: JsonStyle,
+  { indent, lineBreak, hasSpaces: isWide }: JsonStyle,
   column: string | undefined,
 ): string {
   return column === undefined
@@ -33,17 +33,17 @@ export function writeJson(
         .join(lineBreak + column);
 }
 
-function onOneLine(value: Value, blank: string): string {
+function onOneLine(value: Value, space: string): string {
   if (Array.isArray(value)) {
-    const items = value.map(item => onOneLine(item, blank));
-    return `[${items.join(`,${blank}`)}]`;
+    const items = value.map(item => onOneLine(item, space));
+    return `[${items.join(`,${space}`)}]`;
   }
   if (typeof value === 'object' && value !== null) {
     const members = Object.entries(value).map(
       ([key, member]) =>
-        `${JSON.stringify(key)}:${blank}${onOneLine(member, blank)}`,
+        `${JSON.stringify(key)}:${space}${onOneLine(member, space)}`,
     );
-    return `{${members.join(`,${blank}`)}}`;
+    return `{${members.join(`,${space}`)}}`;
   }
   return JSON.stringify(value);
 }

@@ -7,11 +7,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { change } from '../files/updates';
+import { transformFile } from '../files/updates';
 import { setImage } from './setImage';
 
 /** File names that kustomize recognizes. */
-const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 const image = z
   .strictObject({
@@ -64,19 +64,19 @@ export const kustomizeSetImageRunner = createStepRunner({
   description: 'Sets image versions in a kustomization',
   secretFields: ['images'],
   files: ({ path }) => {
-    const files = NAMES.map(name => `${path}/${name}`);
+    const files = FILE_NAMES.map(name => `${path}/${name}`);
     return { reads: files, writes: files };
   },
   schema: { config, output: changeOutput },
   buildsWorkDir: true,
   preview: true,
   async run({ workDir, config: { path, images } }) {
-    const file = await kustomizationIn(workDir, path);
-    return change(workDir, file, {
+    const file = await findKustomization(workDir, path);
+    return transformFile(workDir, file, {
       to: async text => {
         let changed = text;
-        for (const wanted of images) {
-          changed = await setImage(changed, wanted);
+        for (const imageChange of images) {
+          changed = await setImage(changed, imageChange);
         }
         return changed;
       },
@@ -90,16 +90,19 @@ export const kustomizeSetImageRunner = createStepRunner({
  * Returns the path of a directory's kustomization file, relative to the working
  * directory.
  */
-async function kustomizationIn(workDir: string, path: string): Promise<string> {
-  const folder = await safePath(workDir, path);
+async function findKustomization(
+  workDir: string,
+  path: string,
+): Promise<string> {
+  const directory = await safePath(workDir, path);
   const kinds = await Promise.all(
-    NAMES.map(name => kindOf(join(folder, name))),
+    FILE_NAMES.map(name => kindOf(join(directory, name))),
   );
-  const found = NAMES.filter((_, index) => kinds[index] !== 'nothing');
+  const found = FILE_NAMES.filter((_, index) => kinds[index] !== 'nothing');
   if (found.length === 0) {
     throw new TerminalError(
-      `No ${NAMES.slice(0, 2).join(', ')} or ${
-        NAMES[2]
+      `No ${FILE_NAMES.slice(0, 2).join(', ')} or ${
+        FILE_NAMES[2]
       } found in '${path}'. Set \`path\` to the kustomization directory.`,
     );
   }

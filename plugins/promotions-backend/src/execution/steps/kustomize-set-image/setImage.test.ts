@@ -4,7 +4,7 @@ const DIGEST = `sha256:${'a'.repeat(64)}`;
 const OTHER = `sha256:${'b'.repeat(64)}`;
 
 /** Deliberately irregular formatting, which must be preserved. */
-const odd = `apiVersion: kustomize.config.k8s.io/v1beta1
+const irregular = `apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [ ../base ]   # one
 images:
@@ -68,12 +68,14 @@ describe('setImage', () => {
       '"1" }\n- name: new\n  newTag: v1\n',
     ],
   ])('%s', async (_, image, old, expected) => {
-    expect(odd.split(old)).toHaveLength(2);
-    expect(await setImage(odd, image)).toBe(odd.replace(old, () => expected));
+    expect(irregular.split(old)).toHaveLength(2);
+    expect(await setImage(irregular, image)).toBe(
+      irregular.replace(old, () => expected),
+    );
   });
 
   it('preserves a byte order mark, CRLF and comments', async () => {
-    const saved = `\uFEFF${odd.replace(/\n/g, '\r\n')}images2: []`;
+    const saved = `\uFEFF${irregular.replace(/\n/g, '\r\n')}images2: []`;
     const [first, second] = ['podinfo', 'side'].map(name => ({
       name,
       tag: '7',
@@ -90,8 +92,12 @@ describe('setImage', () => {
   });
 
   it('does nothing if the image is up to date', async () => {
-    expect(await setImage(odd, { name: 'podinfo', tag: '6.0.0' })).toBe(odd);
-    expect(await setImage(odd, { name: 'side', digest: DIGEST })).toBe(odd);
+    expect(await setImage(irregular, { name: 'podinfo', tag: '6.0.0' })).toBe(
+      irregular,
+    );
+    expect(await setImage(irregular, { name: 'side', digest: DIGEST })).toBe(
+      irregular,
+    );
   });
 
   it.each([

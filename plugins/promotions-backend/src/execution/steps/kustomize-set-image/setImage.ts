@@ -20,17 +20,17 @@ export async function setImage(
   text: string,
   image: ImageChange,
 ): Promise<string> {
-  const { place, entry } = await placeOf(text, image.name);
+  const { place, entry } = await findImage(text, image.name);
   if (!entry) {
-    const value = { name: image.name, ...wantedOf(image) };
+    const value = { name: image.name, ...entryFields(image) };
     return editYaml(text, [{ key: imageKey(place), value, create: true }]);
   }
   const versioned = image.tag !== undefined || image.digest !== undefined;
-  const wanted = {
+  const fields = {
     ...(versioned && { newTag: undefined, digest: undefined }),
-    ...wantedOf(image),
+    ...entryFields(image),
   };
-  const changes = Object.entries(wanted)
+  const changes = Object.entries(fields)
     .filter(([key, value]) => value !== undefined || Object.hasOwn(entry, key))
     .map(([key, value]) => ({
       key: [...imageKey(place), { key, index: false }],
@@ -40,7 +40,7 @@ export async function setImage(
   return editYaml(text, changes);
 }
 
-function wantedOf({ newName, tag, digest }: ImageChange) {
+function entryFields({ newName, tag, digest }: ImageChange) {
   return {
     ...(newName !== undefined && { newName }),
     ...(tag !== undefined && { newTag: tag }),
@@ -52,7 +52,7 @@ function wantedOf({ newName, tag, digest }: ImageChange) {
  * Returns the index of the image in `images`, or the index at which to append
  * it.
  */
-async function placeOf(
+async function findImage(
   text: string,
   name: string,
 ): Promise<{ place: number; entry?: object }> {
@@ -71,15 +71,15 @@ async function placeOf(
   if (!Array.isArray(images)) {
     throw new TerminalError('Invalid kustomization: `images` is not a list.');
   }
-  const places = images.flatMap((image, index) =>
+  const positions = images.flatMap((image, index) =>
     isMap(image) && image.name === name ? [index] : [],
   );
-  if (places.length > 1) {
+  if (positions.length > 1) {
     throw new TerminalError(
-      `\`images\` lists '${name}' ${places.length} times. Remove the duplicates.`,
+      `\`images\` lists '${name}' ${positions.length} times. Remove the duplicates.`,
     );
   }
-  const [place = images.length] = places;
+  const [place = images.length] = positions;
   return { place, entry: images[place] };
 }
 

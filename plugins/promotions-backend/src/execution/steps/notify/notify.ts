@@ -7,11 +7,11 @@ import { setName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { z } from 'zod';
-import { tellByStep } from '../../../engine/commands/stepEffects';
+import { recordStepMessage } from '../../../engine/commands/stepEffects';
 import { StepServices } from '../services';
-import { actingStep, movedFreight } from '../subject';
+import { actingStep, subjectFreight } from '../subject';
 
-const MOST_RECIPIENTS = 50;
+const MAX_RECIPIENTS = 50;
 const OWNERS = ['owner', 'owners'];
 
 const recipient = z
@@ -45,7 +45,7 @@ const config = z.strictObject({
   to: z
     .union([
       recipient.transform(one => [one]),
-      z.array(recipient).min(1).max(MOST_RECIPIENTS),
+      z.array(recipient).min(1).max(MAX_RECIPIENTS),
     ])
     .default(['owners'])
     .describe(
@@ -77,8 +77,12 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
       const { pipeline, stage, promotion } = context;
       const recipients = [
         ...new Set(
-          to.flatMap(who =>
-            refsOf(who, { owners: pipeline.entityRef, stage, promotion }),
+          to.flatMap(name =>
+            resolveRecipient(name, {
+              owners: pipeline.entityRef,
+              stage,
+              promotion,
+            }),
           ),
         ),
       ];
@@ -90,11 +94,11 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
         };
       }
       await context.beforeEffect();
-      const [freight] = movedFreight(context);
+      const [freight] = subjectFreight(context);
       // A task refers to one member of a set, but the notification names all
       // remaining members.
-      const members = movedFreight({ freight: context.freight, promotion });
-      await tellByStep(access, actingStep(context, freight?.id ?? ''), {
+      const members = subjectFreight({ freight: context.freight, promotion });
+      await recordStepMessage(access, actingStep(context, freight?.id ?? ''), {
         kind: 'step.notified',
         message,
         data: {
@@ -116,23 +120,23 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
  * Resolves a recipient to entity references. The notifications plugin expands
  * owners and groups.
  */
-function refsOf(
-  who: string,
-  about: { owners: string; stage: Stage; promotion?: Promotion },
+function resolveRecipient(
+  name: string,
+  scope: { owners: string; stage: Stage; promotion?: Promotion },
 ): string[] {
-  if (OWNERS.includes(who)) {
-    return [about.owners];
+  if (OWNERS.includes(name)) {
+    return [scope.owners];
   }
-  if (who === 'requester') {
-    const requestedBy = about.promotion?.requestedBy;
+  if (name === 'requester') {
+    const requestedBy = scope.promotion?.requestedBy;
     return requestedBy?.startsWith('user:') ? [requestedBy] : [];
   }
-  if (who === 'approvers') {
-    return about.stage.gates.flatMap(gate =>
+  if (name === 'approvers') {
+    return scope.stage.gates.flatMap(gate =>
       gate.kind === 'approval'
-        ? gate.from.map(ref => (ref === 'owner' ? about.owners : ref))
+        ? gate.from.map(ref => (ref === 'owner' ? scope.owners : ref))
         : [],
     );
   }
-  return [who];
+  return [name];
 }

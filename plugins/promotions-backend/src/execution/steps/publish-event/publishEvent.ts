@@ -3,13 +3,13 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { tellByStep } from '../../../engine/commands/stepEffects';
+import { recordStepMessage } from '../../../engine/commands/stepEffects';
 import { TOPIC_HELP, TOPIC_PATTERN } from '../../../outbound/topics';
 import { StepServices } from '../services';
-import { actingStep, movedFreight } from '../subject';
+import { actingStep, subjectFreight } from '../subject';
 
 /** Maximum size of the payload as JSON. Every subscriber receives it. */
-const MAX_PAYLOAD = 16 * 1024;
+const MAX_PAYLOAD_BYTES = 16 * 1024;
 
 const config = z.strictObject({
   topic: z
@@ -49,14 +49,16 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
         throw new TerminalError(refusal);
       }
       const json = JSON.stringify(payload);
-      if (Buffer.byteLength(json) > MAX_PAYLOAD) {
+      if (Buffer.byteLength(json) > MAX_PAYLOAD_BYTES) {
         throw new TerminalError(
-          `The payload exceeds ${MAX_PAYLOAD / 1024} KiB. Reduce its size.`,
+          `The payload exceeds ${
+            MAX_PAYLOAD_BYTES / 1024
+          } KiB. Reduce its size.`,
         );
       }
       await context.beforeEffect();
-      const [freight] = movedFreight(context);
-      await tellByStep(access, actingStep(context, freight?.id ?? ''), {
+      const [freight] = subjectFreight(context);
+      await recordStepMessage(access, actingStep(context, freight?.id ?? ''), {
         kind: 'step.published',
         message: `A step in ${context.stage.name} published to the topic ${topic}.`,
         data: { topic, payload: json },

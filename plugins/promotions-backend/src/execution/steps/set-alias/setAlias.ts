@@ -7,7 +7,7 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { changeFreightByStep } from '../../../engine/commands/stepEffects';
 import { StepServices } from '../services';
-import { actingStep, movedFreight } from '../subject';
+import { actingStep, subjectFreight } from '../subject';
 
 const config = z.strictObject({
   alias: z
@@ -31,7 +31,7 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
     async run(context) {
       const { alias } = context.config;
       // For a set, use the first member, which `freight.alias` refers to.
-      const [freight] = movedFreight(context);
+      const [freight] = subjectFreight(context);
       if (!freight) {
         const message = 'There is no version to set the alias on.';
         return { status: 'Failed', message, terminal: true };

@@ -9,7 +9,7 @@ import {
 import { z } from 'zod';
 import { changeFreightByStep } from '../../../engine/commands/stepEffects';
 import { StepServices } from '../services';
-import { actingStep, movedFreight } from '../subject';
+import { actingStep, subjectFreight } from '../subject';
 
 const config = z.strictObject({
   set: z
@@ -37,12 +37,12 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
     async run(context) {
       const { set } = context.config;
       let changed = false;
-      for (const { id } of movedFreight(context)) {
+      for (const { id } of subjectFreight(context)) {
         await context.beforeEffect();
         const result = await changeFreightByStep(
           access,
           actingStep(context, id),
-          freight => ({ metadata: merged(freight, set) }),
+          freight => ({ metadata: mergeMetadata(freight, set) }),
         );
         changed ||= result.changed;
       }
@@ -57,7 +57,7 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
 }
 
 /** @throws TerminalError if the result exceeds the size limit */
-function merged(
+function mergeMetadata(
   { alias, metadata }: Freight,
   set: Record<string, unknown>,
 ): Record<string, unknown> {

@@ -16,7 +16,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-const asking = (config: Record<string, unknown> = {}) => ({
+const approvalStep = (config: Record<string, unknown> = {}) => ({
   uses: 'wait-for-approval',
   id: 'ask',
   with: config,
@@ -38,7 +38,7 @@ describeEachDatabase('wait-for-approval', databases => {
     setUp({
       promotion: {
         steps: [
-          asking(config),
+          approvalStep(config),
           {
             uses: 'compose-output',
             id: 'after',
@@ -48,40 +48,40 @@ describeEachDatabase('wait-for-approval', databases => {
       },
     });
 
-  const say = (
+  const submit = (
     { engine, id }: TestEngine,
     freight: string,
-    who = RITA,
+    actor = RITA,
     decision: 'approve' | 'reject' = 'approve',
     gate = 'step:ask',
   ) =>
     engine.approve(
       id,
       { stage: 'dev', freight, gate, decision, comment: 'Looked at it.' },
-      who,
+      actor,
     );
 
   /** Returns the inbox once the wait has been recorded. */
   const inbox = (
     { engine, id, store }: TestEngine,
-    who = RITA,
+    actor = RITA,
     gate = 'step:ask',
   ) =>
     until(async () => {
       const { items } = await store.listWaits({ kind: 'approval', limit: 9 });
       return (
         items.some(wait => wait.gate === gate) &&
-        engine.inboxOf(id, ['dev'], who)
+        engine.inboxOf(id, ['dev'], actor)
       );
     });
 
   it('pauses the promotion until it is approved', async () => {
-    const here = await promoting({
+    const testEngine = await promoting({
       from: ['owner'],
       message: 'Is the database backed up?',
     });
-    const promotion = await here.promote('1.0.0');
-    const [item] = await inbox(here);
+    const promotion = await testEngine.promote('1.0.0');
+    const [item] = await inbox(testEngine);
     expect(item).toMatchObject({
       stage: 'dev',
       freight: { id: promotion.freight[0] },
@@ -100,13 +100,13 @@ describeEachDatabase('wait-for-approval', databases => {
         ],
       },
     });
-    expect(await here.details(promotion)).toMatchObject({
+    expect(await testEngine.details(promotion)).toMatchObject({
       phase: 'Running',
       asks: [{ requirements: [{ id: 'step:ask' }] }],
     });
-    const decision = await say(here, promotion.freight[0]);
+    const decision = await submit(testEngine, promotion.freight[0]);
     expect(decision).toMatchObject({ verdict: 'Eligible' });
-    const ended = await here.waitForEnd(promotion);
+    const ended = await testEngine.waitForEnd(promotion);
     expect(ended).toMatchObject({
       phase: 'Succeeded',
       steps: [
@@ -115,8 +115,10 @@ describeEachDatabase('wait-for-approval', databases => {
       ],
     });
     expect(ended).not.toHaveProperty('asks');
-    expect(await here.engine.inboxOf(here.id, ['dev'], RITA)).toEqual([]);
-    expect(await here.timelineEntries('gate.approved')).toMatchObject([
+    expect(
+      await testEngine.engine.inboxOf(testEngine.id, ['dev'], RITA),
+    ).toEqual([]);
+    expect(await testEngine.timelineEntries('gate.approved')).toMatchObject([
       {
         actor: RITA.ref,
         message: expect.stringMatching(/at the step ask\. Looked at it\.$/),
@@ -125,11 +127,11 @@ describeEachDatabase('wait-for-approval', databases => {
   });
 
   it('appears on the board while it waits', async () => {
-    const here = await promoting();
-    const promotion = await here.promote('1.0.0');
-    await inbox(here);
-    const { stages } = await here.engine.board(
-      here.id,
+    const testEngine = await promoting();
+    const promotion = await testEngine.promote('1.0.0');
+    await inbox(testEngine);
+    const { stages } = await testEngine.engine.board(
+      testEngine.id,
       { freightLimit: 1 },
       {
         stage: () => ({} as never),
@@ -146,29 +148,31 @@ describeEachDatabase('wait-for-approval', databases => {
   });
 
   it('rejects the requester and users who are not approvers', async () => {
-    const here = await promoting({ from: ['owner'] });
-    const promotion = await here.promote('1.0.0');
-    expect(await inbox(here, ADA)).toEqual([]);
-    expect(await inbox(here, UMA)).toEqual([]);
-    await expect(say(here, promotion.freight[0], ADA)).rejects.toThrow(
+    const testEngine = await promoting({ from: ['owner'] });
+    const promotion = await testEngine.promote('1.0.0');
+    expect(await inbox(testEngine, ADA)).toEqual([]);
+    expect(await inbox(testEngine, UMA)).toEqual([]);
+    await expect(submit(testEngine, promotion.freight[0], ADA)).rejects.toThrow(
       /the step ask does not allow self-approval/,
     );
-    await expect(say(here, promotion.freight[0], UMA)).rejects.toThrow(
+    await expect(submit(testEngine, promotion.freight[0], UMA)).rejects.toThrow(
       'You are not an approver for the step ask of dev. Approvers: group:default/team.',
     );
     await expect(
-      say(here, promotion.freight[0], { ...RITA, kind: 'service' }),
+      submit(testEngine, promotion.freight[0], { ...RITA, kind: 'service' }),
     ).rejects.toThrow(/Only users can approve/);
-    expect(await here.details(promotion)).toMatchObject({ phase: 'Running' });
+    expect(await testEngine.details(promotion)).toMatchObject({
+      phase: 'Running',
+    });
   });
 
   it('fails terminally on a rejection', async () => {
-    const here = await promoting({ count: 2 });
-    const promotion = await here.promote('1.0.0');
-    await inbox(here);
-    await say(here, promotion.freight[0], UMA);
-    await say(here, promotion.freight[0], RITA, 'reject');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    const testEngine = await promoting({ count: 2 });
+    const promotion = await testEngine.promote('1.0.0');
+    await inbox(testEngine);
+    await submit(testEngine, promotion.freight[0], UMA);
+    await submit(testEngine, promotion.freight[0], RITA, 'reject');
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [
         {
@@ -181,90 +185,92 @@ describeEachDatabase('wait-for-approval', databases => {
   });
 
   it('does not count a withdrawn approval', async () => {
-    const here = await promoting({ count: 2 });
-    const promotion = await here.promote('1.0.0');
+    const testEngine = await promoting({ count: 2 });
+    const promotion = await testEngine.promote('1.0.0');
     const [freight] = promotion.freight;
-    await inbox(here);
-    await say(here, freight, RITA);
-    await here.waitForMessage(promotion, /Approved by rita/);
-    const decision = await here.engine.withdrawApproval(
-      here.id,
+    await inbox(testEngine);
+    await submit(testEngine, freight, RITA);
+    await testEngine.waitForMessage(promotion, /Approved by rita/);
+    const decision = await testEngine.engine.withdrawApproval(
+      testEngine.id,
       { stage: 'dev', freight, gate: 'step:ask' },
       RITA,
     );
     expect(decision.requirements).toMatchObject([{ approval: { missing: 2 } }]);
-    await say(here, freight, UMA);
-    await here.waitForMessage(promotion, /^Approved by uma/);
-    await say(here, freight, RITA);
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    await submit(testEngine, freight, UMA);
+    await testEngine.waitForMessage(promotion, /^Approved by uma/);
+    await submit(testEngine, freight, RITA);
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
     });
   });
 
   it('ignores approvals of earlier promotions of the same freight', async () => {
-    const here = await promoting();
-    const first = await here.promote('1.0.0');
-    await inbox(here);
-    await say(here, first.freight[0]);
-    await here.waitForEnd(first);
-    const other = await here.promote('2.0.0');
-    await inbox(here);
-    await say(here, other.freight[0]);
-    await here.waitForEnd(other);
+    const testEngine = await promoting();
+    const first = await testEngine.promote('1.0.0');
+    await inbox(testEngine);
+    await submit(testEngine, first.freight[0]);
+    await testEngine.waitForEnd(first);
+    const other = await testEngine.promote('2.0.0');
+    await inbox(testEngine);
+    await submit(testEngine, other.freight[0]);
+    await testEngine.waitForEnd(other);
 
-    const again = await here.promote('1.0.0');
+    const again = await testEngine.promote('1.0.0');
     expect(again.id).not.toBe(first.id);
-    await here.waitForMessage(again, /Waiting for 1 approval/);
-    expect(await here.details(again)).toMatchObject({
+    await testEngine.waitForMessage(again, /Waiting for 1 approval/);
+    expect(await testEngine.details(again)).toMatchObject({
       phase: 'Running',
       asks: [{ requirements: [{ approval: { approvals: [] } }] }],
     });
-    await say(here, again.freight[0]);
-    expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
+    await submit(testEngine, again.freight[0]);
+    expect(await testEngine.waitForEnd(again)).toMatchObject({
+      phase: 'Succeeded',
+    });
   });
 
   it('uses a separate gate ID for a task', async () => {
-    const here = await setUp({
-      verification: { tasks: [asking({ from: ['owner'] })] },
+    const testEngine = await setUp({
+      verification: { tasks: [approvalStep({ from: ['owner'] })] },
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    const promotion = await here.promote('1.0.0');
-    const ended = await here.waitForEnd(promotion);
+    const promotion = await testEngine.promote('1.0.0');
+    const ended = await testEngine.waitForEnd(promotion);
     const gate = await until(async () => {
-      const { items } = await here.store.listWaits({
+      const { items } = await testEngine.store.listWaits({
         kind: 'approval',
         limit: 9,
       });
       return items[0]?.gate;
     });
     expect(gate).toMatch(/^task:verification\/ask\//);
-    expect(await inbox(here, RITA, gate)).toMatchObject([
+    expect(await inbox(testEngine, RITA, gate)).toMatchObject([
       { promotion: { id: promotion.id }, gates: [gate] },
     ]);
     await expect(
-      say(here, ended.freight[0], ADA, 'approve', gate),
+      submit(testEngine, ended.freight[0], ADA, 'approve', gate),
     ).rejects.toThrow(/does not allow self-approval/);
-    await say(here, ended.freight[0], RITA, 'approve', gate);
+    await submit(testEngine, ended.freight[0], RITA, 'approve', gate);
     await until(async () => {
-      const { run } = await here.details(promotion);
+      const { run } = await testEngine.details(promotion);
       return run?.verification === 'Succeeded';
     });
   });
 
   it('cancels the request when the promotion is aborted', async () => {
-    const here = await promoting();
-    const promotion = await here.promote('1.0.0');
-    await inbox(here);
-    await here.engine.abortPromotion(promotion.id, ADA);
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    const testEngine = await promoting();
+    const promotion = await testEngine.promote('1.0.0');
+    await inbox(testEngine);
+    await testEngine.engine.abortPromotion(promotion.id, ADA);
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Aborted',
     });
-    const { items } = await here.store.listWaits({
+    const { items } = await testEngine.store.listWaits({
       kind: 'approval',
       limit: 9,
     });
     expect(items).toEqual([]);
-    await expect(say(here, promotion.freight[0])).rejects.toThrow(
+    await expect(submit(testEngine, promotion.freight[0])).rejects.toThrow(
       /unknown gate or freeze step:ask/,
     );
   });

@@ -11,9 +11,9 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { changePipeline, readSnapshot } from '../../../engine/changePipeline';
 import { durationField } from '../../../lib/durationField';
-import { LOOK_AGAIN_MS, StepServices } from '../services';
+import { POLL_INTERVAL_MS, StepServices } from '../services';
 
-const MOST_PEOPLE = 100;
+const MAX_APPROVERS = 100;
 
 const approver = z.string().transform((text, context) => {
   try {
@@ -31,13 +31,13 @@ const config = z.strictObject({
   count: z
     .int()
     .min(1)
-    .max(MOST_PEOPLE)
+    .max(MAX_APPROVERS)
     .default(1)
     .describe('Number of distinct approvers required'),
   from: z
     .array(approver)
     .min(1)
-    .max(MOST_PEOPLE)
+    .max(MAX_APPROVERS)
     .default([])
     .describe(
       'Allowed approvers: users, groups (including subgroups) and `owner`. Defaults to anyone with the permission',
@@ -85,15 +85,15 @@ export function waitForApprovalRunner({
         const message = `The step ID is too long for an approval (${gate.length} characters, maximum ${apiLimits.reference}). Nest fewer bundles, or use shorter IDs.`;
         return { status: 'Errored', message, terminal: true };
       }
-      const asked = askedBy(context.config, promotion);
+      const asked = approvalRequest(context.config, promotion);
       const find = (snapshot: Parameters<typeof stepApprovals>[0]) =>
         stepApprovals(snapshot).find(
           ({ work, step }) =>
             work.id === (task ?? promotion)?.id && step === alias,
         );
       const snapshot = await readSnapshot(access, pipeline.id);
-      const known = find(snapshot);
-      if (!known) {
+      const stored = find(snapshot);
+      if (!stored) {
         return {
           status: 'Running',
           message: 'Waiting for approval.',
@@ -101,7 +101,7 @@ export function waitForApprovalRunner({
           retryAfterMs: 0,
         };
       }
-      const requirement = askStepApproval(snapshot, known, context.now());
+      const requirement = askStepApproval(snapshot, stored, context.now());
       const { approvals = [], rejections = [] } = requirement.approval ?? {};
       if (rejections.length > 0) {
         const { message } = requirement;
@@ -114,14 +114,14 @@ export function waitForApprovalRunner({
           output: { asked, approvedBy: approvals.map(({ by }) => by) },
         };
       }
-      const isKnownToWait = snapshot.waits.some(
+      const isWaitRecorded = snapshot.waits.some(
         wait =>
           wait.kind === 'approval' &&
           wait.gate === gate &&
-          wait.stage === known.stage &&
-          wait.freight === known.freight,
+          wait.stage === stored.stage &&
+          wait.freight === stored.freight,
       );
-      if (requirement.status === 'Waiting' && !isKnownToWait) {
+      if (requirement.status === 'Waiting' && !isWaitRecorded) {
         await changePipeline(access, pipeline.id, () => ({
           result: undefined,
         }));
@@ -130,13 +130,13 @@ export function waitForApprovalRunner({
         status: 'Running',
         message: requirement.message,
         output: { asked },
-        retryAfterMs: LOOK_AGAIN_MS,
+        retryAfterMs: POLL_INTERVAL_MS,
       };
     },
   });
 }
 
-function askedBy(
+function approvalRequest(
   { message, ...gate }: z.output<typeof config>,
   promotion: { requestedBy: string } | undefined,
 ) {

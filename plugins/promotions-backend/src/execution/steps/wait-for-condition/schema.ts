@@ -38,11 +38,11 @@ const comparisons = {
     }),
 };
 
-function isAsked(asked: Record<string, unknown>): boolean {
-  return Object.keys(comparisons).some(key => asked[key] !== undefined);
+function hasComparison(fields: Record<string, unknown>): boolean {
+  return Object.keys(comparisons).some(key => fields[key] !== undefined);
 }
 
-const NOTHING_ASKED = {
+const NO_COMPARISON = {
   message:
     "No expected status. Add `equals`, `notEquals`, `in` or `matches`, such as `equals: 'True'`.",
 };
@@ -75,10 +75,10 @@ export const conditionConfig = z
       .describe('Whether to ignore reports about other freight'),
     failWhen: z
       .strictObject(comparisons)
-      .refine(isAsked, NOTHING_ASKED)
+      .refine(hasComparison, NO_COMPARISON)
       .optional()
       .describe(
         'Comparisons (`equals`, `notEquals`, `in`, `matches`) that fail the step as soon as a status matches them',
       ),
   })
-  .refine(isAsked, NOTHING_ASKED);
+  .refine(hasComparison, NO_COMPARISON);

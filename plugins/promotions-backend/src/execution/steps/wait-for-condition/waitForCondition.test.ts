@@ -22,49 +22,54 @@ describeEachDatabase('wait-for-condition', databases => {
   }
 
   it('succeeds as soon as the condition is reported, without waiting for a poll', async () => {
-    const here = await waitingFor({ type: 'Ready', equals: 'True' });
-    const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /Ready has not been reported for dev/);
-    await here.reportCondition('Ready', 'False');
-    await here.waitForMessage(promotion, /Ready is False in dev/);
-    await here.reportCondition('Ready', 'True');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    const testEngine = await waitingFor({ type: 'Ready', equals: 'True' });
+    const promotion = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(
+      promotion,
+      /Ready has not been reported for dev/,
+    );
+    await testEngine.reportCondition('Ready', 'False');
+    await testEngine.waitForMessage(promotion, /Ready is False in dev/);
+    await testEngine.reportCondition('Ready', 'True');
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
       steps: [{ message: 'Ready is True in dev.', output: { status: 'True' } }],
     });
   });
 
   it('fails terminally if any target matches failWhen', async () => {
-    const here = await waitingFor({
+    const testEngine = await waitingFor({
       type: 'Smoke',
       equals: 'passed',
       failWhen: { in: ['failed', 'cancelled'] },
     });
-    const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /Smoke has not been reported/);
-    await here.reportCondition('Smoke', 'failed', 'us');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    const promotion = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(promotion, /Smoke has not been reported/);
+    await testEngine.reportCondition('Smoke', 'failed', 'us');
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'Smoke is failed in dev/us.' }],
     });
-    await here.reportCondition('Smoke', 'passed', 'eu');
-    const again = await here.promote('2.0.0');
-    expect(await here.waitForEnd(again)).toMatchObject({
+    await testEngine.reportCondition('Smoke', 'passed', 'eu');
+    const again = await testEngine.promote('2.0.0');
+    expect(await testEngine.waitForEnd(again)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'Smoke is failed in dev/us.' }],
     });
   });
 
   it('requires the status to last for the duration', async () => {
-    const here = await waitingFor({
+    const testEngine = await waitingFor({
       type: 'Ready',
       matches: 'T.*',
       for: '2s',
     });
-    await here.reportCondition('Ready', 'True');
-    const promotion = await here.promote('1.0.0');
-    const ended = await here.waitForEnd(promotion);
-    const { conditions } = (await here.store.readSnapshot(here.id))!;
+    await testEngine.reportCondition('Ready', 'True');
+    const promotion = await testEngine.promote('1.0.0');
+    const ended = await testEngine.waitForEnd(promotion);
+    const { conditions } = (await testEngine.store.readSnapshot(
+      testEngine.id,
+    ))!;
     const { lastTransitionAt } = conditions.find(c => c.type === 'Ready')!;
     expect(
       Date.parse(ended.finishedAt!) - Date.parse(lastTransitionAt),
@@ -75,16 +80,16 @@ describeEachDatabase('wait-for-condition', databases => {
   });
 
   it('ignores earlier reports if fresh is set', async () => {
-    const here = await waitingFor({
+    const testEngine = await waitingFor({
       type: 'Ready',
       equals: 'True',
       fresh: true,
     });
-    await here.reportCondition('Ready', 'True');
-    const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /has not been reported/);
-    await here.reportCondition('Ready', 'True');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    await testEngine.reportCondition('Ready', 'True');
+    const promotion = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(promotion, /has not been reported/);
+    await testEngine.reportCondition('Ready', 'True');
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
     });
   });

@@ -4,8 +4,12 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { readSnapshot } from '../../../engine/changePipeline';
 import { WAITING_STEPS } from '../../../engine/wokenSteps';
-import { lookAgainAfter, PATIENCE_MS, StepServices } from '../services';
-import { movedFreight } from '../subject';
+import {
+  nextPollDelay,
+  DEFAULT_WAIT_TIMEOUT_MS,
+  StepServices,
+} from '../services';
+import { subjectFreight } from '../subject';
 import { conditionConfig } from './schema';
 
 /**
@@ -25,15 +29,15 @@ export function waitForConditionRunner({
         status: z.string().optional().describe('Status of the condition'),
       }),
     },
-    defaults: { timeout: PATIENCE_MS },
+    defaults: { timeout: DEFAULT_WAIT_TIMEOUT_MS },
     problems: ({ stage, target }, place) => {
-      const named = stage ?? place.stage;
-      const targets = place.stages.get(named);
+      const stageName = stage ?? place.stage;
+      const targets = place.stages.get(stageName);
       if (!targets) {
         return [
           {
             path: ['stage'],
-            message: `Unknown stage ${named}. Use one of ${[
+            message: `Unknown stage ${stageName}. Use one of ${[
               ...place.stages.keys(),
             ].join(', ')}.`,
           },
@@ -44,19 +48,19 @@ export function waitForConditionRunner({
         : [
             {
               path: ['target'],
-              message: `${named} has no target ${target}. Use one of its targets, or omit \`target\`.`,
+              message: `${stageName} has no target ${target}. Use one of its targets, or omit \`target\`.`,
             },
           ];
     },
     async run(context) {
       const { config, pipeline, stage, startedAt, alias } = context;
-      const { fresh, failWhen, for: held = 0, ...asked } = config;
+      const { fresh, failWhen, for: stableFor = 0, ...comparison } = config;
       const gate: ConditionGate = {
-        ...asked,
+        ...comparison,
         kind: 'condition',
         name: alias,
         stage: config.stage ?? stage.name,
-        for: held,
+        for: stableFor,
       };
       const snapshot = await readSnapshot(access, pipeline.id);
       const now = context.now();
@@ -65,7 +69,7 @@ export function waitForConditionRunner({
         {
           gate,
           failWhen,
-          freight: movedFreight(context)[0]?.id ?? '',
+          freight: subjectFreight(context)[0]?.id ?? '',
           ...(fresh && { observedSince: startedAt }),
         },
         now,
@@ -83,7 +87,7 @@ export function waitForConditionRunner({
           return {
             status: 'Running',
             message,
-            retryAfterMs: lookAgainAfter(now, until),
+            retryAfterMs: nextPollDelay(now, until),
           };
       }
     },

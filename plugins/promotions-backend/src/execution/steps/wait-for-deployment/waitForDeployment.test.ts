@@ -27,17 +27,17 @@ describeEachDatabase('wait-for-deployment', databases => {
   }
 
   it('succeeds when the required number of targets report the freight', async () => {
-    const here = await waiting();
-    const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(
+    const testEngine = await waiting();
+    const promotion = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(
       promotion,
       /Deployed to 0 of 2 targets \(2 required\)/,
     );
-    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
-    await here.waitForMessage(promotion, /Deployed to 1 of 2 targets/);
-    await here.reportDeployment('us', '0.9.0', 'Succeeded');
-    await here.reportDeployment('us', '1.0.0', 'Succeeded');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    await testEngine.reportDeployment('eu', '1.0.0', 'Succeeded');
+    await testEngine.waitForMessage(promotion, /Deployed to 1 of 2 targets/);
+    await testEngine.reportDeployment('us', '0.9.0', 'Succeeded');
+    await testEngine.reportDeployment('us', '1.0.0', 'Succeeded');
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
       steps: [
         {
@@ -49,19 +49,26 @@ describeEachDatabase('wait-for-deployment', databases => {
   });
 
   it('fails terminally when too many targets fail, but ignores earlier failures', async () => {
-    const here = await waiting();
-    const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /0 of 2/);
-    await here.reportDeployment('us', '1.0.0', 'Failed', 'image not found');
-    expect(await here.waitForEnd(promotion)).toMatchObject({
+    const testEngine = await waiting();
+    const promotion = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(promotion, /0 of 2/);
+    await testEngine.reportDeployment(
+      'us',
+      '1.0.0',
+      'Failed',
+      'image not found',
+    );
+    expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'Deployment failed in us (image not found).' }],
     });
-    const again = await here.promote('1.0.0');
-    await here.waitForMessage(again, /0 of 2/);
-    await here.reportDeployment('us', '1.0.0', 'Succeeded');
-    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
-    expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
+    const again = await testEngine.promote('1.0.0');
+    await testEngine.waitForMessage(again, /0 of 2/);
+    await testEngine.reportDeployment('us', '1.0.0', 'Succeeded');
+    await testEngine.reportDeployment('eu', '1.0.0', 'Succeeded');
+    expect(await testEngine.waitForEnd(again)).toMatchObject({
+      phase: 'Succeeded',
+    });
   });
 
   it('honors required, and waits only for its own target when run per target', async () => {

@@ -14,8 +14,12 @@ import {
 import { z } from 'zod';
 import { readSnapshot } from '../../../engine/changePipeline';
 import { WAITING_STEPS } from '../../../engine/wokenSteps';
-import { LOOK_AGAIN_MS, PATIENCE_MS, StepServices } from '../services';
-import { movedFreight } from '../subject';
+import {
+  POLL_INTERVAL_MS,
+  DEFAULT_WAIT_TIMEOUT_MS,
+  StepServices,
+} from '../services';
+import { subjectFreight } from '../subject';
 
 const config = z.strictObject({
   targets: z
@@ -54,14 +58,14 @@ export function waitForDeploymentRunner({
           .describe('Targets that reported the deployment'),
       }),
     },
-    defaults: { timeout: PATIENCE_MS },
+    defaults: { timeout: DEFAULT_WAIT_TIMEOUT_MS },
     problems: ({ targets = [], required }, place) => {
-      const known = place.stages.get(place.stage) ?? [];
-      if (known.length === 0) {
-        return [{ path: [], message: withoutTargets(place.stage) }];
+      const stageTargets = place.stages.get(place.stage) ?? [];
+      if (stageTargets.length === 0) {
+        return [{ path: [], message: noTargetsMessage(place.stage) }];
       }
-      const unknown = targets.findIndex(name => !known.includes(name));
-      const asked = targets.length || known.length;
+      const unknown = targets.findIndex(name => !stageTargets.includes(name));
+      const selected = targets.length || stageTargets.length;
       return [
         ...(unknown < 0
           ? []
@@ -70,14 +74,14 @@ export function waitForDeploymentRunner({
                 path: ['targets', unknown],
                 message: `${place.stage} has no target ${
                   targets[unknown]
-                }. Use one of ${known.join(', ')}.`,
+                }. Use one of ${stageTargets.join(', ')}.`,
               },
             ]),
-        ...(typeof required === 'number' && required > asked
+        ...(typeof required === 'number' && required > selected
           ? [
               {
                 path: ['required'],
-                message: `Cannot require ${required} of ${asked} targets. Use at most ${asked}.`,
+                message: `Cannot require ${required} of ${selected} targets. Use at most ${selected}.`,
               },
             ]
           : []),
@@ -85,29 +89,31 @@ export function waitForDeploymentRunner({
     },
     async run(context) {
       const { stage, pipeline, promotion, task } = context;
-      const asked = askedStage(context);
-      if ('problem' in asked) {
-        return { status: 'Failed', message: asked.problem, terminal: true };
+      const selected = selectTargets(context);
+      if ('problem' in selected) {
+        return { status: 'Failed', message: selected.problem, terminal: true };
       }
       const snapshot = await readSnapshot(access, pipeline.id);
       const { targets } = snapshot;
-      const isThere = ({ name: target }: { name: string }) =>
+      const isDeployed = ({ name: target }: { name: string }) =>
         hasArrived(snapshot, { stage, target }, promotion?.id ?? '');
-      if (!task && asked.targets.every(isThere)) {
+      if (!task && selected.targets.every(isDeployed)) {
         return {
           status: 'Succeeded',
           message: 'There was nothing to change.',
-          output: { targets: asked.targets.map(({ name }) => name) },
+          output: { targets: selected.targets.map(({ name }) => name) },
         };
       }
       const since =
         (task ? undefined : promotion?.startedAt) ?? context.startedAt;
-      const outcomes = movedFreight(context).map(({ id: freight }) =>
+      const outcomes = subjectFreight(context).map(({ id: freight }) =>
         evaluateTargets({
-          stage: asked,
+          stage: selected,
           freight,
           since,
-          targets: task ? targets : sinceThen(targets, freight, since),
+          targets: task
+            ? targets
+            : withoutEarlierFailures(targets, freight, since),
         }),
       );
       const failed = outcomes.find(({ state }) => state === 'Failed');
@@ -119,10 +125,10 @@ export function waitForDeploymentRunner({
         return {
           status: 'Running',
           message: waiting.message,
-          retryAfterMs: LOOK_AGAIN_MS,
+          retryAfterMs: POLL_INTERVAL_MS,
         };
       }
-      const ids = movedFreight(context).map(({ id }) => id);
+      const ids = subjectFreight(context).map(({ id }) => id);
       return {
         status: 'Succeeded',
         message: outcomes[0]?.message,
@@ -131,7 +137,7 @@ export function waitForDeploymentRunner({
             .filter(
               state =>
                 state.stage === stage.name &&
-                asked.targets.some(({ name }) => name === state.target) &&
+                selected.targets.some(({ name }) => name === state.target) &&
                 ids.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
             )
             .map(({ target }) => target),
@@ -142,7 +148,7 @@ export function waitForDeploymentRunner({
 }
 
 /** Returns the stage, narrowed to the selected targets. */
-function askedStage({
+function selectTargets({
   config: { targets, required },
   stage,
   target,
@@ -150,7 +156,7 @@ function askedStage({
   | Pick<Stage, 'name' | 'targets' | 'requiredTargets'>
   | { problem: string } {
   const names = targets ?? (target ? [target.name] : undefined);
-  const asked = names
+  const selected = names
     ? stage.targets.filter(({ name }) => names.includes(name))
     : stage.targets;
   const unknown = names?.find(
@@ -159,20 +165,20 @@ function askedStage({
   if (unknown !== undefined) {
     return { problem: `${stage.name} has no target ${unknown}.` };
   }
-  if (asked.length === 0) {
-    return { problem: withoutTargets(stage.name) };
+  if (selected.length === 0) {
+    return { problem: noTargetsMessage(stage.name) };
   }
   const count = required ?? (names ? 'all' : stage.requiredTargets);
-  const enough = { any: 1, all: asked.length };
+  const enough = { any: 1, all: selected.length };
   const requiredTargets = typeof count === 'number' ? count : enough[count];
-  return requiredTargets > asked.length
+  return requiredTargets > selected.length
     ? {
-        problem: `Cannot require ${requiredTargets} of ${asked.length} targets.`,
+        problem: `Cannot require ${requiredTargets} of ${selected.length} targets.`,
       }
-    : { name: stage.name, targets: asked, requiredTargets };
+    : { name: stage.name, targets: selected, requiredTargets };
 }
 
-function withoutTargets(stage: string): string {
+function noTargetsMessage(stage: string): string {
   return `${stage} has no targets that could report a deployment. Add \`targets\` to the stage, or remove the step.`;
 }
 
@@ -180,7 +186,7 @@ function withoutTargets(stage: string): string {
  * Drops failures of earlier attempts at the same freight, which this promotion
  * retries.
  */
-function sinceThen(
+function withoutEarlierFailures(
   targets: TargetState[],
   freight: string,
   since: string,

@@ -4,17 +4,17 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { durationField } from '../../../lib/durationField';
 
-const SHORTEST_MS = 1_000;
+const MIN_DURATION_MS = 1_000;
 /** One year. A longer wait is probably a mistake in the unit. */
-const LONGEST_MS = 365 * 24 * 60 * 60 * 1000;
+const MAX_DURATION_MS = 365 * 24 * 60 * 60 * 1000;
 
 const config = z
   .strictObject({
     duration: durationField(
       'How long to wait, measured from the first start of the step.',
       {
-        shortest: SHORTEST_MS,
-        longest: LONGEST_MS,
+        shortest: MIN_DURATION_MS,
+        longest: MAX_DURATION_MS,
       },
     ).optional(),
     until: z.iso
@@ -65,13 +65,13 @@ export const waitRunner = createStepRunner({
       until === undefined
         ? Date.parse(startedAt) + (duration ?? 0)
         : Date.parse(until);
-    const left = end - now().getTime();
+    const remainingMs = end - now().getTime();
     const instant = new Date(end).toISOString();
-    return left > 0
+    return remainingMs > 0
       ? {
           status: 'Running',
           message: `Waiting until ${instantName(instant)}.`,
-          retryAfterMs: left,
+          retryAfterMs: remainingMs,
         }
       : {
           status: 'Succeeded',

@@ -9,23 +9,28 @@ import {
   YAMLMap,
   YAMLSeq,
 } from 'yaml';
-import { inTurns } from '../../../lib/inTurns';
+import { runInSlices } from '../../../lib/timeSlices';
 import {
   asNode,
   BYTE_ORDER_MARK,
   emptyDocument,
-  NotYaml,
+  YamlSyntaxError,
   parseDocument,
-  repeatedKey,
+  duplicateKeyError,
 } from '../yaml-update/document';
-import { isOrdinary } from '../yaml-update/isOrdinary';
-import { alone, documentsIn, openItem, partsOf } from '../yaml-update/parts';
+import { isSimpleYaml } from '../yaml-update/isSimpleYaml';
+import {
+  asCollection,
+  splitDocuments,
+  openItem,
+  splitItems,
+} from '../yaml-update/parts';
 
 /** Guards against files that expand exponentially through aliases. */
-const MOST_VALUES = 1_000_000;
+const MAX_VALUES = 1_000_000;
 
 /** Number of characters parsed at a time. */
-const PIECE = 16 * 1024;
+const CHUNK_SIZE = 16 * 1024;
 
 /**
  * Parses all YAML documents of a text. An empty document is null.
@@ -33,7 +38,7 @@ const PIECE = 16 * 1024;
  * @throws TerminalError with the line and column of a syntax error
  */
 export async function readYamlDocuments(text: string): Promise<unknown[]> {
-  const contents = await inTurns(read(text, parsed));
+  const contents = await runInSlices(read(text, parseChunk));
   const document = emptyDocument();
   return contents.map(content => {
     document.contents = content;
@@ -47,7 +52,9 @@ export async function readYamlDocuments(text: string): Promise<unknown[]> {
  * @throws TerminalError with the line and column of a syntax error
  */
 export function* checkYaml(text: string): Generator<void, void> {
-  yield* read(text, piece => (isOrdinary(piece.text) ? null : parsed(piece)));
+  yield* read(text, chunk =>
+    isSimpleYaml(chunk.text) ? null : parseChunk(chunk),
+  );
 }
 
 /** Parses a file in chunks, and yields to the event loop between them. */
@@ -63,38 +70,41 @@ function* read(
   const contents: Array<Node | null> = [];
   let offset = text.startsWith(BYTE_ORDER_MARK) ? 1 : 0;
   try {
-    for (const part of documentsIn(text.slice(offset))) {
-      contents.push(yield* readPieces({ text: part, offset }, parse));
+    for (const part of splitDocuments(text.slice(offset))) {
+      contents.push(yield* readChunks({ text: part, offset }, parse));
       offset += part.length;
     }
   } catch (error) {
-    throw error instanceof NotYaml ? error.in(text) : error;
+    throw error instanceof YamlSyntaxError
+      ? error.toTerminalError(text)
+      : error;
   }
   return contents;
 }
 
 /** A chunk of a file, and its offset. */
-interface Piece {
+interface Chunk {
   text: string;
   offset: number;
 }
 
-type Parse = (piece: Piece) => Node | null;
+type Parse = (piece: Chunk) => Node | null;
 
-function* readPieces(piece: Piece, parse: Parse): Generator<void, Node | null> {
-  const parts = piece.text.length > PIECE ? partsOf(piece.text) : undefined;
+function* readChunks(chunk: Chunk, parse: Parse): Generator<void, Node | null> {
+  const parts =
+    chunk.text.length > CHUNK_SIZE ? splitItems(chunk.text) : undefined;
   if (!parts) {
     yield;
-    return parse(piece);
+    return parse(chunk);
   }
   const collection = parts.names ? new YAMLMap() : new YAMLSeq();
   const [bracket, comma] = parts.brackets ? [1, 1] : [0, 0];
-  let offset = piece.offset + (parts.brackets?.[0].length ?? 0);
+  let offset = chunk.offset + (parts.brackets?.[0].length ?? 0);
   let group: string[] = [];
   let groupStart = offset;
   let length = 0;
   const endGroup = () => {
-    const text = alone(parts, group);
+    const text = asCollection(parts, group);
     const node = parse({ text, offset: groupStart - bracket });
     collection.items.push(...itemsOf(node));
     group = [];
@@ -106,17 +116,19 @@ function* readPieces(piece: Piece, parse: Parse): Generator<void, Node | null> {
     const head = parts.heads[index];
     const name = parts.names?.[index];
     if (name !== undefined && name !== '<<' && seen.has(name)) {
-      throw repeatedKey(name, offset + head);
+      throw duplicateKeyError(name, offset + head);
     }
     seen.add(name ?? '');
     const opened =
-      text.length > PIECE ? openItem(text, head, parts) : undefined;
-    if (opened || length + text.length > PIECE) {
+      text.length > CHUNK_SIZE ? openItem(text, head, parts) : undefined;
+    if (opened || length + text.length > CHUNK_SIZE) {
       endGroup();
       yield;
     }
     if (opened) {
-      collection.items.push(yield* readLong({ text, offset }, opened, parse));
+      collection.items.push(
+        yield* readLargeItem({ text, offset }, opened, parse),
+      );
     } else {
       group.push(text);
       length += text.length;
@@ -130,12 +142,12 @@ function* readPieces(piece: Piece, parse: Parse): Generator<void, Node | null> {
   return collection;
 }
 
-function* readLong(
-  { offset }: Piece,
+function* readLargeItem(
+  { offset }: Chunk,
   { header, rest }: { header: string; rest: string },
   parse: Parse,
 ): Generator<void, any> {
-  const value = yield* readPieces(
+  const value = yield* readChunks(
     { text: rest, offset: offset + header.length },
     parse,
   );
@@ -154,20 +166,20 @@ function itemsOf(node: Node | null): any[] {
   return isCollection(node) ? node.items : [];
 }
 
-function parsed({ text, offset }: Piece): Node | null {
+function parseChunk({ text, offset }: Chunk): Node | null {
   try {
     return asNode(parseDocument(text).contents) ?? null;
   } catch (error) {
-    throw error instanceof NotYaml
-      ? new NotYaml(error.message, offset + error.offset)
+    throw error instanceof YamlSyntaxError
+      ? new YamlSyntaxError(error.message, offset + error.offset)
       : error;
   }
 }
 
 function valueOf(document: Document): unknown {
-  if (sizeOf(document.contents) > MOST_VALUES) {
+  if (sizeOf(document.contents) > MAX_VALUES) {
     throw new TerminalError(
-      `Cannot read the file: it has more than ${MOST_VALUES} values after expanding aliases (*name).`,
+      `Cannot read the file: it has more than ${MAX_VALUES} values after expanding aliases (*name).`,
     );
   }
   try {

@@ -1,5 +1,9 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
-import { parseConfig, parseOutput, putOut } from '../files/parsing';
+import {
+  parseStepConfig,
+  parseStepOutput,
+  extractOutputs,
+} from '../files/parsing';
 import { readYamlDocuments } from './readYaml';
 
 export const yamlParseRunner = createStepRunner({
@@ -8,13 +12,13 @@ export const yamlParseRunner = createStepRunner({
   secretFields: [],
   files: ({ path }) => ({ reads: [path] }),
   schema: {
-    config: parseConfig(['document', 'documents']),
-    output: parseOutput,
+    config: parseStepConfig(['document', 'documents']),
+    output: parseStepOutput,
   },
   pure: true,
   preview: true,
   run: context =>
-    putOut(context, async text => {
+    extractOutputs(context, async text => {
       const documents = await readYamlDocuments(text);
       return { document: documents[0], documents };
     }),

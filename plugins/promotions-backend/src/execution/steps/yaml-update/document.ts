@@ -10,7 +10,7 @@ import {
   parseAllDocuments,
   visit,
 } from 'yaml';
-import { placeOf } from '../files/mistakes';
+import { formatPosition } from '../files/errors';
 
 export const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -28,26 +28,29 @@ const OPTIONS = {
 } as const;
 
 /** No-break spaces, which are often pasted from web pages and chats. */
-const ODD_BLANK = /(?<=^[\t -]*|^[^#\n]*:[\t ]*)[\u00a0\u202f]/m;
+const NO_BREAK_SPACE = /(?<=^[\t -]*|^[^#\n]*:[\t ]*)[\u00a0\u202f]/m;
 
 /** A YAML syntax error and its offset. */
-export class NotYaml extends Error {
+export class YamlSyntaxError extends Error {
   constructor(message: string, readonly offset: number) {
     super(message);
   }
 
   /** @param text - the whole file that `offset` refers to */
-  in(text: string): TerminalError {
-    const odd = ODD_BLANK.exec(text)?.index;
+  toTerminalError(text: string): TerminalError {
+    const spaceOffset = NO_BREAK_SPACE.exec(text)?.index;
     const hint =
-      odd === undefined
+      spaceOffset === undefined
         ? ''
-        : ` There is a no-break space ${placeOf(
+        : ` There is a no-break space ${formatPosition(
             text,
-            odd,
+            spaceOffset,
           )}, which YAML does not treat as a space. Replace it.`;
     return new TerminalError(
-      `Invalid YAML: ${this.message} ${placeOf(text, this.offset)}.${hint}`,
+      `Invalid YAML: ${this.message} ${formatPosition(
+        text,
+        this.offset,
+      )}.${hint}`,
       { cause: this },
     );
   }
@@ -66,12 +69,12 @@ export function parseDocument(text: string): Document {
   const [document, next] = documents;
   const [error] = document.errors;
   if (error || next) {
-    throw new NotYaml(
+    throw new YamlSyntaxError(
       error?.message ?? 'Unexpected start of another document',
       error?.pos[0] ?? next.range[0],
     );
   }
-  refuseRepeatedKeys(document);
+  assertUniqueKeys(document);
   return document;
 }
 
@@ -79,18 +82,21 @@ export function emptyDocument(): Document {
   return new Document(null, OPTIONS);
 }
 
-export function repeatedKey(key: string, offset: number): NotYaml {
-  return new NotYaml(`Duplicate map key '${key}'`, offset);
+export function duplicateKeyError(
+  key: string,
+  offset: number,
+): YamlSyntaxError {
+  return new YamlSyntaxError(`Duplicate map key '${key}'`, offset);
 }
 
-function refuseRepeatedKeys(document: Document) {
+function assertUniqueKeys(document: Document) {
   visit(document, {
     Map(_, map) {
       const seen = new Set<unknown>();
       for (const { key } of map.items) {
         const value = isScalar(key) ? key.value : key;
         if (seen.has(value)) {
-          throw repeatedKey(keyText(key), asNode(key)?.range?.[0] ?? 0);
+          throw duplicateKeyError(keyText(key), asNode(key)?.range?.[0] ?? 0);
         }
         seen.add(value);
       }
@@ -128,7 +134,7 @@ export function isBlock(node: unknown): boolean {
 }
 
 /** The anchors and aliases of a document. */
-export interface Names {
+export interface AnchorUsage {
   /** Nodes by anchor (`&name`). */
   anchors: Map<string, Node>;
   /** Names used in aliases (`*name`) and in merges (`<<: *name`). */
@@ -136,8 +142,8 @@ export interface Names {
   merged: Set<string>;
 }
 
-export function namesIn(document: Document): Names {
-  const names: Names = {
+export function anchorUsageIn(document: Document): AnchorUsage {
+  const names: AnchorUsage = {
     anchors: new Map(),
     aliases: new Set(),
     merged: new Set(),

@@ -1,15 +1,15 @@
 import { KeySegment } from '../files/keyPath';
-import { inTurns } from '../../../lib/inTurns';
+import { runInSlices } from '../../../lib/timeSlices';
 import { checkYaml } from '../yaml-parse/readYaml';
-import { BYTE_ORDER_MARK, NotYaml } from './document';
-import { DocumentChoice, placeOfDocument } from './documentChoice';
-import { PartedText } from './PartedText';
-import { documentsIn } from './parts';
+import { BYTE_ORDER_MARK, YamlSyntaxError } from './document';
+import { DocumentSelector, selectDocument } from './documentSelector';
+import { SplitText } from './SplitText';
+import { splitDocuments } from './parts';
 import { AmbiguousAnchor, Edit, WHOLE } from './region';
 import { removeKey } from './removeKey';
 import { setValue } from './setValue';
 import { Value } from '../files/value';
-import { styleOf } from './write';
+import { detectStyle } from './write';
 
 /** An edit of one key. */
 export interface Change {
@@ -22,7 +22,7 @@ export interface Change {
 
 export interface Options {
   /** Selects the document in a multi-document file. */
-  document?: DocumentChoice;
+  document?: DocumentSelector;
   /** Texts up to this length are parsed in one piece. */
   small?: number;
 }
@@ -38,20 +38,20 @@ export async function editYaml(
   changes: Change[],
   options: Options = {},
 ): Promise<string> {
-  return inTurns(edited(text, changes, options));
+  return runInSlices(applyChanges(text, changes, options));
 }
 
-function* edited(
+function* applyChanges(
   text: string,
   changes: Change[],
-  { document: choice, small }: Options,
+  { document: selector, small }: Options,
 ): Generator<void, string> {
   yield* checkYaml(text);
-  const mark = text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
-  const documents = documentsIn(text.slice(mark.length)).map(
-    part => new PartedText(part, small),
+  const bom = text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
+  const documents = splitDocuments(text.slice(bom.length)).map(
+    part => new SplitText(part, small),
   );
-  const style = styleOf(text);
+  const style = detectStyle(text);
   for (const change of changes) {
     yield;
     const { key, value, create = false } = change;
@@ -63,22 +63,24 @@ function* edited(
           ? removeKey(region, key, style)
           : setValue(region, key, value, { create, style }),
     };
-    const place = yield* placeOfDocument(documents, choice, key);
-    documents[place] = applied(documents[place], edit);
+    const index = yield* selectDocument(documents, selector, key);
+    documents[index] = applyEdit(documents[index], edit);
   }
-  return mark + documents.join('');
+  return bom + documents.join('');
 }
 
-function applied(document: PartedText, edit: Edit): PartedText {
+function applyEdit(document: SplitText, edit: Edit): SplitText {
   try {
     document.edit(edit, WHOLE);
     return document;
   } catch (error) {
-    if (!(error instanceof NotYaml || error instanceof AmbiguousAnchor)) {
+    if (
+      !(error instanceof YamlSyntaxError || error instanceof AmbiguousAnchor)
+    ) {
       throw error;
     }
     // Fall back to parsing the whole document.
-    const whole = new PartedText(document.toString(), Infinity);
+    const whole = new SplitText(document.toString(), Infinity);
     whole.edit(edit, WHOLE);
     return whole;
   }

@@ -8,7 +8,7 @@ export interface Flow extends Bracketed {
   names?: string[];
 }
 
-const BLANK = '(?: |\\r?\\n|(?<=[ \\n])#[^\\n]*)*';
+const WHITESPACE = '(?: |\\r?\\n|(?<=[ \\n])#[^\\n]*)*';
 const WORD = '[\\w./$()+@=-]+(?::[\\w./$()+@=-]+)*';
 const PLAIN = `(?=[\\w./$(+]|-\\w)${WORD}(?: ${WORD})*`;
 const QUOTED = `"[^"\\\\\\n]*"|'[^'\\n]*'`;
@@ -18,7 +18,7 @@ const QUOTED = `"[^"\\\\\\n]*"|'[^'\\n]*'`;
  * colon, or a comma or closing bracket.
  */
 const TOKEN = new RegExp(
-  `(${BLANK})(?:(?:&[\\w-]+ +(?!\\*))?(?:([[{]|\\*[\\w-]+)|(${QUOTED})( *:)?|(${PLAIN})(:(?=[ \\r\\n]))?)|([,\\]}]))`,
+  `(${WHITESPACE})(?:(?:&[\\w-]+ +(?!\\*))?(?:([[{]|\\*[\\w-]+)|(${QUOTED})( *:)?|(${PLAIN})(:(?=[ \\r\\n]))?)|([,\\]}]))`,
   'y',
 );
 
@@ -48,13 +48,14 @@ export function flowAt(
     if (!match) {
       return undefined;
     }
-    const [all, blank, opening, quoted, colon, plain, plainColon, mark] = match;
+    const [all, whitespace, opening, quoted, colon, plain, plainColon, mark] =
+      match;
     const end = TOKEN.lastIndex;
     const level = levels[levels.length - 1];
     const isTop = levels.length === 2;
     const closes = mark === ']' || mark === '}';
     // The closing bracket may align with the line of the opening one.
-    if (!isIndented(blank, isTop && closes ? column - 1 : column)) {
+    if (!isIndented(whitespace, isTop && closes ? column - 1 : column)) {
       return undefined;
     }
     if (mark) {
@@ -83,7 +84,7 @@ export function flowAt(
       return undefined;
     }
     if (isTop && level.next === 'item') {
-      heads.push(end - all.length + blank.length);
+      heads.push(end - all.length + whitespace.length);
     }
     if (key === undefined) {
       level.next = 'mark';
@@ -115,7 +116,7 @@ export function flowAt(
 }
 
 /** Whether the text after a line break is indented beyond the column. */
-function isIndented(blank: string, column: number): boolean {
-  const line = blank.lastIndexOf('\n');
-  return line < 0 || blank.length - line - 1 > column;
+function isIndented(whitespace: string, column: number): boolean {
+  const line = whitespace.lastIndexOf('\n');
+  return line < 0 || whitespace.length - line - 1 > column;
 }

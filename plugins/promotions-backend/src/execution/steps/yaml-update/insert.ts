@@ -1,13 +1,13 @@
 import { isMap, isSeq, Node, YAMLMap, YAMLSeq } from 'yaml';
-import { addWithin } from '../files/brackets';
+import { appendItem } from '../files/brackets';
 import { isBlock } from './document';
 import { columnAt, indented, lineBreakAt } from './lines';
 import { endOfContent } from './replace';
 import { Value } from '../files/value';
-import { inline, lines, member, Style } from './write';
+import { formatInline, formatBlock, member, Style } from './write';
 
 /** An item to add. The key is used only for maps. */
-export interface Added {
+export interface NewItem {
   key: string;
   value: Value;
 }
@@ -16,23 +16,23 @@ export interface Added {
 export function* insertions(
   text: string,
   node: YAMLMap | YAMLSeq,
-  added: Added,
+  added: NewItem,
   style: Style,
 ): Generator<string> {
   if (!isBlock(node)) {
-    yield withinBrackets(text, node, added);
+    yield appendToFlow(text, node, added);
     return;
   }
   const first = isMap(node) ? (node.items[0].key as Node) : node;
   const column = columnAt(text, first.range?.[0] ?? 0);
   const value = isMap(node) ? { [added.key]: added.value } : [added.value];
-  const end = behindComments(
+  const end = afterComments(
     text,
     endOfContent(text, node),
     isMap(node) ? column : column + 1,
   );
   const lineBreak = lineBreakAt(text, end);
-  const block = indented(['', ...lines(value, style)], column);
+  const block = indented(['', ...formatBlock(value, style)], column);
   yield text.slice(0, end) + block.join(lineBreak) + text.slice(end);
 }
 
@@ -40,7 +40,7 @@ export function* insertions(
  * Skips trailing comment lines that belong to the last item, such as a
  * commented-out example below `tls: []`.
  */
-function behindComments(text: string, position: number, column: number) {
+function afterComments(text: string, position: number, column: number) {
   const comment = new RegExp(`\\r?\\n {${column},}#[^\\r\\n]*`, 'y');
   let end = position;
   do {
@@ -50,15 +50,15 @@ function behindComments(text: string, position: number, column: number) {
   return end;
 }
 
-function withinBrackets(
+function appendToFlow(
   text: string,
   node: YAMLMap | YAMLSeq,
-  { key, value }: Added,
+  { key, value }: NewItem,
 ): string {
   const [start, end] = node.range!;
   const written = isMap(node)
     ? member(key, value)
-    : inline(value, { flow: true });
+    : formatInline(value, { flow: true });
   const items = node.items.flatMap(item => {
     const [first, last] = isSeq(node)
       ? [item as Node, item as Node]
@@ -71,19 +71,19 @@ function withinBrackets(
       : [];
   });
   if (items.length > 0) {
-    return addWithin(
+    return appendItem(
       text,
       { start, end, items },
       { write: () => written, comment: /#[^\n]*/ },
     );
   }
   const inner = text.slice(start + 1, end - 1);
-  const blank = isMap(node) ? ' ' : '';
+  const space = isMap(node) ? ' ' : '';
   return [
     text.slice(0, start + 1),
-    blank,
+    space,
     written,
-    /^[ \t]*$/.test(inner) ? blank : inner,
+    /^[ \t]*$/.test(inner) ? space : inner,
     text.slice(end - 1),
   ].join('');
 }

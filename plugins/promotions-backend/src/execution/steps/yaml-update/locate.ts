@@ -13,17 +13,17 @@ import {
 import { formatKey, KeySegment } from '../files/keyPath';
 import { Value } from '../files/value';
 import { asNode, comparable, isEmpty, isMergeKey, keyText } from './document';
-import { anchoredAround, Region } from './region';
+import { findOuterAnchor, Region } from './region';
 
 /** A collection, and the index of the item on the path. */
-export interface Step {
+export interface PathStep {
   within: YAMLMap | YAMLSeq;
   index: number;
 }
 
 /** The result of following a key path. */
 export interface Location {
-  steps: Step[];
+  steps: PathStep[];
   /** The node at the key, or its deepest existing ancestor. */
   node: Node | undefined;
   /** The segments that do not exist. */
@@ -43,13 +43,13 @@ export function locate(
   { from, first }: Pick<Region, 'from' | 'first'>,
   resolve: Resolve,
 ): Location {
-  const steps: Step[] = [];
+  const steps: PathStep[] = [];
   let node = asNode(document.contents);
   for (let position = from; position < key.length; position++) {
-    const here = formatKey(key.slice(0, position)) || 'the document';
+    const path = formatKey(key.slice(0, position)) || 'the document';
     if (isAlias(node)) {
       throw new TerminalError(
-        `'${here}' is an alias (*${node.source}). Change the value at its anchor (&${node.source}), or set '${here}' as a whole.`,
+        `'${path}' is an alias (*${node.source}). Change the value at its anchor (&${node.source}), or set '${path}' as a whole.`,
       );
     }
     const missing = key.slice(position);
@@ -57,7 +57,7 @@ export function locate(
       return { steps, node, missing };
     }
     const offset = position === from ? first : 0;
-    const step = stepInto(node, key[position], here, offset);
+    const step = stepInto(node, key[position], path, offset);
     if (!step) {
       const merged = isMap(node)
         ? membersOf(node, resolve).get(key[position].key)
@@ -76,7 +76,7 @@ export function locate(
   return { steps, node, missing: [] };
 }
 
-export function valueAt({ within, index }: Step): Node | undefined {
+export function valueAt({ within, index }: PathStep): Node | undefined {
   return asNode(
     isMap(within) ? within.items[index].value : within.items[index],
   );
@@ -86,26 +86,26 @@ export function valueAt({ within, index }: Step): Node | undefined {
 function stepInto(
   node: Node | undefined,
   { key, index }: KeySegment,
-  here: string,
+  path: string,
   first: number,
-): Step | undefined {
+): PathStep | undefined {
   if (isSeq(node)) {
     if (!/^\d+$/.test(key)) {
       throw new TerminalError(
-        `'${here}' is a list. Select an element by index, such as ${here}[0].`,
+        `'${path}' is a list. Select an element by index, such as ${path}[0].`,
       );
     }
-    const place = Number(key) - first;
-    return place < node.items.length
-      ? { within: node, index: place }
+    const itemIndex = Number(key) - first;
+    return itemIndex < node.items.length
+      ? { within: node, index: itemIndex }
       : undefined;
   }
   if (!isMap(node)) {
-    throw new TerminalError(`'${here}' is a scalar and has no key '${key}'.`);
+    throw new TerminalError(`'${path}' is a scalar and has no key '${key}'.`);
   }
   if (index) {
     throw new TerminalError(
-      `'${here}' is not a list and has no element [${key}].`,
+      `'${path}' is not a list and has no element [${key}].`,
     );
   }
   const place = node.items.findIndex(item => keyText(item.key) === key);
@@ -118,7 +118,7 @@ export type Resolve = (alias: Alias) => Node | undefined;
 /** Creates a resolver that also finds anchors outside the region. */
 export function resolver(document: Document, region: Region): Resolve {
   return (alias: Alias) =>
-    alias.resolve(document) ?? anchoredAround(region, alias.source);
+    alias.resolve(document) ?? findOuterAnchor(region, alias.source);
 }
 
 /**
@@ -165,21 +165,21 @@ function sourcesOf(value: unknown, resolve: Resolve): YAMLMap[] {
 }
 
 /** Whether the node resolves to this value. */
-export function means(
+export function resolvesTo(
   node: Node | undefined,
   value: Value,
   resolve: Resolve,
 ): boolean {
   if (isAlias(node)) {
     const target = resolve(node);
-    return target !== undefined && means(target, value, resolve);
+    return target !== undefined && resolvesTo(target, value, resolve);
   }
   if (isSeq(node)) {
     return (
       Array.isArray(value) &&
       value.length === node.items.length &&
       value.every((item, index) =>
-        means(asNode(node.items[index]), item, resolve),
+        resolvesTo(asNode(node.items[index]), item, resolve),
       )
     );
   }
@@ -188,12 +188,12 @@ export function means(
       return false;
     }
     const members = membersOf(node, resolve);
-    const wanted = Object.entries(value);
+    const entries = Object.entries(value);
     return (
-      wanted.length === members.size &&
-      wanted.every(
+      entries.length === members.size &&
+      entries.every(
         ([name, member]) =>
-          members.has(name) && means(members.get(name), member, resolve),
+          members.has(name) && resolvesTo(members.get(name), member, resolve),
       )
     );
   }

@@ -91,13 +91,13 @@ describe.each([
   });
 
   it('yields to the event loop', async () => {
-    let turns = 0;
+    let ticks = 0;
     const timer = setInterval(() => {
-      turns += 1;
+      ticks += 1;
     }, 1);
     await readYamlDocuments(text);
     clearInterval(timer);
-    expect(turns).toBeGreaterThan(1);
+    expect(ticks).toBeGreaterThan(1);
   });
 
   it('reports the position of a syntax error', async () => {

@@ -6,7 +6,7 @@ import { flowAt } from './flow';
  * The items of a list or map, split by indentation or brackets without the YAML
  * parser. Each can be parsed on its own.
  */
-export interface Parts extends Form {
+export interface Parts extends CollectionForm {
   /** The text of each item, with its trailing comments. */
   texts: string[];
   /** Offset of the key or dash within each text. */
@@ -14,7 +14,7 @@ export interface Parts extends Form {
 }
 
 /** The kind of a collection. */
-export interface Form {
+export interface CollectionForm {
   /** The keys of a map. Undefined for a list. */
   names?: string[];
   /**
@@ -25,14 +25,17 @@ export interface Form {
 }
 
 /** Joins the texts of adjacent items. */
-export function joined({ brackets }: Form, texts: string[]): string {
+export function joinItems(
+  { brackets }: CollectionForm,
+  texts: string[],
+): string {
   return texts.join(brackets ? ',' : '');
 }
 
 /** Formats some items as a standalone list or map. */
-export function alone(form: Form, texts: string[]): string {
+export function asCollection(form: CollectionForm, texts: string[]): string {
   const [before, after] = form.brackets ?? ['', ''];
-  return before.slice(-1) + joined(form, texts) + after.slice(0, 1);
+  return before.slice(-1) + joinItems(form, texts) + after.slice(0, 1);
 }
 
 /** Keys that can be recognized without the parser. */
@@ -48,7 +51,7 @@ const MARK_LINE = /^(?:---|\.\.\.)[ \t]*(?:#.*)?$/my;
  * @returns undefined if it is not a collection, or cannot be split safely
  * without the parser
  */
-export function partsOf(text: string): Parts | undefined {
+export function splitItems(text: string): Parts | undefined {
   const starts: number[] = [];
   const heads: number[] = [];
   const names: string[] = [];
@@ -103,11 +106,11 @@ export function partsOf(text: string): Parts | undefined {
 }
 
 /** Whitespace, comments and a trailing comma. */
-const NOTHING = /(?:[\s,]|(?<=\s)#.*)*$/y;
+const TRAILING_TRIVIA = /(?:[\s,]|(?<=\s)#.*)*$/y;
 
 function partsInBrackets(text: string, start: number): Parts | undefined {
   const flow = flowAt(text, start);
-  if (!flow?.items.length || !matchAt(NOTHING, text, flow.end)) {
+  if (!flow?.items.length || !matchAt(TRAILING_TRIVIA, text, flow.end)) {
     return undefined;
   }
   const { items, heads, names, end } = flow;
@@ -133,7 +136,7 @@ const BEFORE_VALUE =
 export function openItem(
   text: string,
   head: number,
-  { names, brackets }: Form,
+  { names, brackets }: CollectionForm,
 ): { header: string; rest: string } | undefined {
   if (!names) {
     const rest = `${text.slice(0, head)} ${text.slice(head + 1)}`;
@@ -198,9 +201,9 @@ const END = { index: undefined, 0: '' };
  * Splits a file into documents, each with its leading markers (`---`) and
  * comments.
  */
-export function documentsIn(text: string): string[] {
+export function splitDocuments(text: string): string[] {
   const starts = [0];
-  let isBegun = false;
+  let hasStarted = false;
   let closedAt: number | undefined;
   let from = 0;
   const begin = (at: number) => {
@@ -213,14 +216,14 @@ export function documentsIn(text: string): string[] {
       if (closedAt !== undefined) {
         begin(at);
       }
-      isBegun = true;
+      hasStarted = true;
     }
     if (mark === '---') {
-      if (isBegun) {
+      if (hasStarted) {
         begin(at);
       }
-      isBegun = true;
-    } else if (mark === '...' && isBegun) {
+      hasStarted = true;
+    } else if (mark === '...' && hasStarted) {
       closedAt = nextLine(text, at);
     }
     from = at + mark.length;

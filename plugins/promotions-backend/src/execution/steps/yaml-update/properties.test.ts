@@ -7,13 +7,13 @@ import {
   modelOf,
   read,
   replace,
-  within,
+  descendants,
 } from './__testUtils__/model';
 import { changedLines } from '../__testUtils__/changedLines';
 import { Random } from '../__testUtils__/random';
 import { parseDocument } from './document';
 import { editYaml } from './editYaml';
-import { isOrdinary } from './isOrdinary';
+import { isSimpleYaml } from './isSimpleYaml';
 import { Value } from '../files/value';
 
 const FILES = 300;
@@ -75,9 +75,9 @@ function blankAt(text: string, position: number): number {
 /** Whether the edit would remove an anchor that is used elsewhere. */
 function isNeeded(place: Model, value: Value, root: Model): boolean {
   const isMap = 'members' in modelOf(value);
-  const [, ...inner] = within(place);
+  const [, ...inner] = descendants(place);
   const lost = new Set(inner);
-  const rest = within(root).filter(
+  const rest = descendants(root).filter(
     model => model !== place && !lost.has(model),
   );
   return rest.some(
@@ -124,14 +124,14 @@ describe('setting a value in random YAML files', () => {
       const rest = file.text.slice(to);
       replace(place.model, value);
       const after = await edit.run();
-      const told = { key: place.key, value, before: file.text, after };
+      const details = { key: place.key, value, before: file.text, after };
       expect({
-        ...told,
+        ...details,
         read: readAgain(after),
         above: after.slice(0, from),
         below: after.slice(after.length - rest.length),
       }).toEqual({
-        ...told,
+        ...details,
         read: read(file.root),
         above: file.text.slice(0, from),
         below: rest,
@@ -141,9 +141,9 @@ describe('setting a value in random YAML files', () => {
 
   it('fails if an anchor in use would be lost', async () => {
     for (const { file, place, value, run } of edits().filter(isRefused)) {
-      const told = { key: place.key, value, before: file.text };
-      expect({ ...told, error: await errorOf(run) }).toEqual({
-        ...told,
+      const details = { key: place.key, value, before: file.text };
+      expect({ ...details, error: await errorOf(run) }).toEqual({
+        ...details,
         error: expect.stringContaining('which is used elsewhere in the file'),
       });
     }
@@ -163,12 +163,12 @@ describe('adding a key to random YAML files', () => {
       const key = `${place.key}."new key"`;
       const after = await set(file.text, key, value, true);
       add(place.model, 'new key', value);
-      const told = { key, value, before: file.text, after };
+      const details = { key, value, before: file.text, after };
       expect({
-        ...told,
+        ...details,
         read: readAgain(after),
         isMinimal: changedLines(file.text, after) <= 1,
-      }).toEqual({ ...told, read: read(file.root), isMinimal: true });
+      }).toEqual({ ...details, read: read(file.root), isMinimal: true });
     }
   });
 });
@@ -193,7 +193,7 @@ describe('isSimpleYaml', () => {
       ]);
       return lines.slice(place - random.below(3)).join('\n');
     });
-    const ordinary = texts.filter(isOrdinary);
+    const ordinary = texts.filter(isSimpleYaml);
     expect(ordinary.length).toBeGreaterThan(FILES / 4);
     expect(ordinary.filter(text => !isYaml(text))).toEqual([]);
   });

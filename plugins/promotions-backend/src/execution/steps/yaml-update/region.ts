@@ -1,7 +1,7 @@
 import { isAlias, Node, visit } from 'yaml';
 import { KeySegment } from '../files/keyPath';
-import { Names, parseDocument } from './document';
-import { partsOf } from './parts';
+import { AnchorUsage, parseDocument } from './document';
+import { splitItems } from './parts';
 
 /** The text around a region. */
 export interface Surroundings {
@@ -30,10 +30,10 @@ export interface Edit {
 }
 
 /** The position of a region in its document. */
-export type Place = Omit<Region, 'text'>;
+export type RegionPosition = Omit<Region, 'text'>;
 
 /** The position of a region that is a whole document. */
-export const WHOLE: Place = {
+export const WHOLE: RegionPosition = {
   from: 0,
   first: 0,
   around: () => ({ before: '', after: '' }),
@@ -54,17 +54,17 @@ const MERGED = /<<["']?\s*:\s*(?:\[[^\]]*|\*[^\s,[\]{}]+)/g;
  *
  * @throws AmbiguousAnchor
  */
-export function anchoredAround(
+export function findOuterAnchor(
   { around }: Region,
   name: string,
 ): Node | undefined {
   const { before, after } = around();
-  const isIt = (match: RegExpMatchArray) => match[1] === name;
-  const places = [...before.matchAll(ANCHOR)].filter(isIt);
-  if (places.length + [...after.matchAll(ANCHOR)].filter(isIt).length > 1) {
+  const hasName = (match: RegExpMatchArray) => match[1] === name;
+  const matches = [...before.matchAll(ANCHOR)].filter(hasName);
+  if (matches.length + [...after.matchAll(ANCHOR)].filter(hasName).length > 1) {
     throw new AmbiguousAnchor();
   }
-  return places[0] && nodeAt(before, places[0].index!, name);
+  return matches[0] && nodeAt(before, matches[0].index!, name);
 }
 
 /** Parses only the item that contains the anchor. */
@@ -74,7 +74,7 @@ function nodeAt(
   name: string,
 ): Node | undefined {
   let start = 0;
-  const item = partsOf(text)?.texts.find(part => {
+  const item = splitItems(text)?.texts.find(part => {
     start += part.length;
     return start > position;
   });
@@ -92,9 +92,9 @@ function nodeAt(
 }
 
 /** Returns the aliases used outside the region. May include false positives. */
-export function namesAround({
+export function outerAliases({
   around,
-}: Region): Pick<Names, 'aliases' | 'merged'> {
+}: Region): Pick<AnchorUsage, 'aliases' | 'merged'> {
   const { before, after } = around();
   const text = `${before}\n${after}`;
   const namesOf = (part: string) =>

@@ -4,10 +4,10 @@ import { Span } from '../files/brackets';
 import { formatKey, KeySegment } from '../files/keyPath';
 import { parseDocument } from './document';
 import { lineStart } from './lines';
-import { locate, resolver, Step } from './locate';
+import { locate, resolver, PathStep } from './locate';
 import { Region } from './region';
 import { endOfContent, replacements } from './replace';
-import { firstThatSays, memberName, Shape, shapeOf, shapeWith } from './shape';
+import { firstWithShape, memberName, Shape, shapeOf, shapeWith } from './shape';
 import { Style } from './write';
 
 /**
@@ -36,11 +36,11 @@ export function removeKey(
   }
   const above = steps.slice(0, -1);
   const name = memberName(step.within.items[step.index].key);
-  return firstThatSays(
+  return firstWithShape(
     shapeWith(shapeOf(document.contents), above, shape => without(shape, name)),
     step.within.items.length === 1 && above.length > 0
       ? replacements(text, above, {}, style)
-      : cuts(text, step),
+      : removals(text, step),
     document,
     key,
     region,
@@ -57,7 +57,10 @@ function without(shape: Shape, name: string): Shape {
 }
 
 /** Yields candidate texts without the key. */
-function* cuts(text: string, { within, index }: Step): Generator<string> {
+function* removals(
+  text: string,
+  { within, index }: PathStep,
+): Generator<string> {
   if (!isMap(within)) {
     return;
   }

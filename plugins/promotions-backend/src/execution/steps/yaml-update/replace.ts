@@ -1,9 +1,9 @@
 import { CST, isMap, isScalar, isSeq, Node, Scalar } from 'yaml';
 import { isBlock } from './document';
 import { columnAt, indented, lineBreakAt, lineEnd } from './lines';
-import { Step, valueAt } from './locate';
+import { PathStep, valueAt } from './locate';
 import { Value } from '../files/value';
-import { inline, lines, Style } from './write';
+import { formatInline, formatBlock, Style } from './write';
 
 /** The text around a value. Its comment is part of `after`. */
 interface Gap {
@@ -14,7 +14,7 @@ interface Gap {
 /** Yields candidate texts with the value at the path replaced, best first. */
 export function* replacements(
   text: string,
-  steps: Step[],
+  steps: PathStep[],
   value: Value,
   style: Style,
 ): Generator<string> {
@@ -22,32 +22,35 @@ export function* replacements(
   const node = valueAt(step);
   const flow = steps.some(({ within }) => within.flow);
   const gap = gapAt(text, step, node);
-  if (!flow && takesLines(node, value)) {
-    const [first, ...rest] = below(step, value, style);
+  if (!flow && needsBlockStyle(node, value)) {
+    const [first, ...rest] = blockLines(step, value, style);
     if (isBlock(node) && first === '') {
-      yield inPlaceOf(text, node!, rest);
+      yield replaceBlock(text, node!, rest);
     }
-    yield filled(
+    yield fillGap(
       text,
       gap,
       first,
       indented(['', ...rest], columnOf(text, step)),
     );
   }
-  yield filled(
+  yield fillGap(
     text,
     gap,
-    inline(value, { flow, quotes: isScalar(node) ? node.type : undefined }),
+    formatInline(value, {
+      flow,
+      quotes: isScalar(node) ? node.type : undefined,
+    }),
   );
 }
 
 /** Whether to write the new value in block style. */
-function takesLines(node: Node | undefined, value: Value): boolean {
-  const isText =
+function needsBlockStyle(node: Node | undefined, value: Value): boolean {
+  const isBlockScalar =
     isScalar(node) &&
     (node.type === Scalar.BLOCK_FOLDED || node.type === Scalar.BLOCK_LITERAL);
   if (typeof value === 'string') {
-    return value.includes('\n') && (isText || isBlock(node));
+    return value.includes('\n') && (isBlockScalar || isBlock(node));
   }
   return (
     typeof value === 'object' &&
@@ -61,24 +64,28 @@ function takesLines(node: Node | undefined, value: Value): boolean {
  * Formats what follows `key:` or `-`: the rest of that line, then the lines
  * below.
  */
-function below({ within }: Step, value: Value, style: Style): string[] {
+function blockLines(
+  { within }: PathStep,
+  value: Value,
+  style: Style,
+): string[] {
   const [first, ...rest] = isMap(within)
-    ? lines({ k: value }, style)
-    : lines([value], style);
+    ? formatBlock({ k: value }, style)
+    : formatBlock([value], style);
   return [first.slice(2).trimStart(), ...rest];
 }
 
-function columnOf(text: string, { within, index }: Step): number {
+function columnOf(text: string, { within, index }: PathStep): number {
   const key = isMap(within) ? (within.items[index].key as Node) : within;
   return columnAt(text, key.range?.[0] ?? 0);
 }
 
 /** Replaces one block collection with another. */
-function inPlaceOf(text: string, node: Node, rest: string[]): string {
+function replaceBlock(text: string, node: Node, rest: string[]): string {
   const start = node.range?.[0] ?? 0;
-  const own = rest[0].length - rest[0].trimStart().length;
+  const indent = rest[0].length - rest[0].trimStart().length;
   const moved = indented(
-    rest.map(line => line.slice(own)),
+    rest.map(line => line.slice(indent)),
     columnAt(text, start),
   );
   return (
@@ -88,20 +95,20 @@ function inPlaceOf(text: string, node: Node, rest: string[]): string {
   );
 }
 
-function filled(
+function fillGap(
   text: string,
   { before, after }: Gap,
   first: string,
   rest: string[] = [],
 ): string {
   const head = first === '' ? before.replace(/[ \t]+$/, '') : before;
-  const blank = first !== '' && /\S$/.test(head) && !/[[{,]$/.test(head);
+  const needsSpace = first !== '' && /\S$/.test(head) && !/[[{,]$/.test(head);
   const line = lineEnd(after, 0);
   const comment = after.slice(0, line);
   const lineBreak = lineBreakAt(text, before.length);
   return [
     head,
-    blank ? ' ' : '',
+    needsSpace ? ' ' : '',
     first,
     comment.startsWith('#') ? ' ' : '',
     comment,
@@ -110,7 +117,7 @@ function filled(
   ].join('');
 }
 
-function gapAt(text: string, step: Step, node: Node | undefined): Gap {
+function gapAt(text: string, step: PathStep, node: Node | undefined): Gap {
   const without = (start: number, end: number): Gap => ({
     before: text.slice(0, start),
     after: text.slice(end),
@@ -134,7 +141,7 @@ function gapAt(text: string, step: Step, node: Node | undefined): Gap {
       after: (isLast ? line.trimEnd() : line) + text.slice(end),
     };
   }
-  const indicator = isBlock(node) ? beforeLines(step, node) : undefined;
+  const indicator = isBlock(node) ? endOfIndicators(step, node) : undefined;
   if (indicator === undefined) {
     return without(start, isBlock(node) ? endOfContent(text, node) : end);
   }
@@ -150,7 +157,10 @@ function gapAt(text: string, step: Step, node: Node | undefined): Gap {
  * Returns the offset after the `:` or `-`, anchor and tag of a collection that
  * starts on a later line. Undefined if it starts on the same line.
  */
-function beforeLines({ within, index }: Step, node: Node): number | undefined {
+function endOfIndicators(
+  { within, index }: PathStep,
+  node: Node,
+): number | undefined {
   const tokens = isMap(within)
     ? within.items[index].srcToken?.sep
     : (within.srcToken as CST.BlockSequence).items.find(

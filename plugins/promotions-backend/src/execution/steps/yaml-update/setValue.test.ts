@@ -6,7 +6,7 @@ const set = (text: string, key: string, value: Value, create = false) =>
   editYaml(text, [{ key: parseKey(key), value, create }]);
 
 /** Deliberately irregular formatting, which must be preserved. */
-const odd = `# Values of podinfo
+const irregular = `# Values of podinfo
 
 image:
     repository:   ghcr.io/podinfo   # where
@@ -55,8 +55,10 @@ describe('setValue', () => {
     ['image.tag', 6.1, '6.0.0', '6.1'],
     ['image.tag', null, '6.0.0', 'null'],
   ])('%s = %j changes nothing else', async (key, value, old, expected) => {
-    expect(odd.split(old)).toHaveLength(2);
-    expect(await set(odd, key, value)).toBe(odd.replace(old, () => expected));
+    expect(irregular.split(old)).toHaveLength(2);
+    expect(await set(irregular, key, value)).toBe(
+      irregular.replace(old, () => expected),
+    );
   });
 
   it.each<[string, Value]>([
@@ -66,7 +68,7 @@ describe('setValue', () => {
     ['empty', null],
     ['containers[0]', { name: 'app', image: 'a:1' }],
   ])('%s = %j is a no-op', async (key, value) => {
-    expect(await set(odd, key, value)).toBe(odd);
+    expect(await set(irregular, key, value)).toBe(irregular);
   });
 
   it.each<[string, string, Value, string, string]>([
@@ -167,7 +169,7 @@ describe('setValue', () => {
       ['image.tag.x', "'image.tag' is a scalar and has no key 'x'."],
       ['image[0]', "'image' is not a list and has no element [0]."],
     ])('%s: %s', async (key, message) => {
-      await expect(set(odd, key, 'x')).rejects.toThrow(message);
+      await expect(set(irregular, key, 'x')).rejects.toThrow(message);
     });
 
     it.each<[string, string, Value, string]>([
@@ -220,16 +222,18 @@ zone: eu
 
     it('is added without changing anything else', async () => {
       const line = "    pullPolicy: 'Always'\n";
-      expect(await set(odd, 'image."x.y"', { z: '1' }, true)).toBe(
-        odd.replace(line, `${line}    x.y:\n        z: \"1\"\n`),
+      expect(await set(irregular, 'image."x.y"', { z: '1' }, true)).toBe(
+        irregular.replace(line, `${line}    x.y:\n        z: \"1\"\n`),
       );
-      expect(await set(odd, 'containers[1].tag', 'v1', true)).toBe(
-        odd.replace('    image: b:1\n', '    image: b:1\n    tag: v1\n'),
+      expect(await set(irregular, 'containers[1].tag', 'v1', true)).toBe(
+        irregular.replace('    image: b:1\n', '    image: b:1\n    tag: v1\n'),
       );
-      expect(await set(odd, 'empty.a.b', 1, true)).toBe(
-        `${odd}    a:\n        b: 1\n`,
+      expect(await set(irregular, 'empty.a.b', 1, true)).toBe(
+        `${irregular}    a:\n        b: 1\n`,
       );
-      expect(await set(odd, 'new', 'x', true)).toBe(`${odd}new: x\n`);
+      expect(await set(irregular, 'new', 'x', true)).toBe(
+        `${irregular}new: x\n`,
+      );
     });
 
     it.each([

@@ -1,20 +1,20 @@
 import { isMap, isSeq, Node } from 'yaml';
 import { KeySegment } from '../files/keyPath';
 import {
-  around,
-  noSuchKey,
-  Present,
-  refuseBareDots,
-  refuseGap,
+  nestValue,
+  keyNotFound,
+  ExistingKeys,
+  assertDotsQuoted,
+  assertNoGap,
 } from '../files/missingKeys';
 import { isEmpty, keyText, parseDocument } from './document';
-import { Added, insertions } from './insert';
+import { NewItem, insertions } from './insert';
 import { lineBreakAt } from './lines';
-import { locate, means, resolver } from './locate';
+import { locate, resolvesTo, resolver } from './locate';
 import { Region } from './region';
 import { replacements } from './replace';
 import {
-  firstThatSays,
+  firstWithShape,
   Shape,
   shapeOf,
   shapeOfValue,
@@ -22,7 +22,7 @@ import {
   textName,
 } from './shape';
 import { Value } from '../files/value';
-import { lines, Style } from './write';
+import { formatBlock, Style } from './write';
 
 /**
  * Sets one value, and preserves comments, whitespace, quotes and order. Aliases
@@ -45,21 +45,24 @@ export function setValue(
   const { steps, node, missing, merged } = location;
   const skipped = steps.length === 0 ? first : 0;
   if (missing.length > 0) {
-    const exists = from + steps.length;
-    const present =
-      (steps.length === 0 && region.names) || presentIn(node, skipped);
-    refuseBareDots(key, exists, present);
+    const depth = from + steps.length;
+    const existing =
+      (steps.length === 0 && region.names) || existingKeysIn(node, skipped);
+    assertDotsQuoted(key, depth, existing);
     if (!create && !merged) {
-      throw noSuchKey(key, exists, present);
+      throw keyNotFound(key, depth, existing);
     }
   }
   const old = missing.length > 0 ? merged : node;
-  if ((missing.length === 0 || old) && means(old, value, resolve)) {
+  if ((missing.length === 0 || old) && resolvesTo(old, value, resolve)) {
     return text;
   }
   const before = shapeOf(document.contents);
-  const says = (change: (shape: Shape) => Shape, texts: Iterable<string>) =>
-    firstThatSays(
+  const pickCandidate = (
+    change: (shape: Shape) => Shape,
+    texts: Iterable<string>,
+  ) =>
+    firstWithShape(
       shapeWith(before, steps, change),
       texts,
       document,
@@ -68,27 +71,27 @@ export function setValue(
     );
   if (missing.length > 0 && !isEmpty(node) && (isMap(node) || isSeq(node))) {
     const [{ key: name }, ...inner] = missing;
-    const added = { key: name, value: around(value, inner) };
-    refuseGap(
+    const added = { key: name, value: nestValue(value, inner) };
+    assertNoGap(
       skipped + node.items.length,
       isSeq(node) ? Number(name) : undefined,
     );
-    return says(
-      shape => shapeAnd(shape, added),
+    return pickCandidate(
+      shape => shapeWithItem(shape, added),
       insertions(text, node, added, style),
     );
   }
-  const wanted = around(value, missing);
-  return says(
-    shape => ({ ...marksOf(shape), ...shapeOfValue(wanted) }),
+  const nested = nestValue(value, missing);
+  return pickCandidate(
+    shape => ({ ...anchorAndTag(shape), ...shapeOfValue(nested) }),
     steps.length > 0
-      ? replacements(text, steps, wanted, style)
-      : [atTheEnd(text, wanted, style)],
+      ? replacements(text, steps, nested, style)
+      : [appendToEmpty(text, nested, style)],
   );
 }
 
 /** Whether the key exists and, if a value is given, has that value. */
-export function holds(
+export function hasKey(
   region: Region,
   key: KeySegment[],
   value?: Value,
@@ -99,17 +102,17 @@ export function holds(
   if (missing.length > 0 && !merged) {
     return false;
   }
-  return value === undefined || means(merged ?? node, value, resolve);
+  return value === undefined || resolvesTo(merged ?? node, value, resolve);
 }
 
-function presentIn(node: Node | undefined, skipped: number): Present {
+function existingKeysIn(node: Node | undefined, skipped: number): ExistingKeys {
   if (isMap(node)) {
     return node.items.map(item => keyText(item.key));
   }
   return isSeq(node) ? skipped + node.items.length : undefined;
 }
 
-function shapeAnd(shape: Shape, { key, value }: Added): Shape {
+function shapeWithItem(shape: Shape, { key, value }: NewItem): Shape {
   const added = shapeOfValue(value);
   if ('items' in shape) {
     return { ...shape, items: [...shape.items, added] };
@@ -123,7 +126,7 @@ function shapeAnd(shape: Shape, { key, value }: Added): Shape {
 }
 
 /** Returns the anchor and tag, which are kept when a value changes. */
-function marksOf(shape: Shape): { anchor?: string; tag?: string } {
+function anchorAndTag(shape: Shape): { anchor?: string; tag?: string } {
   if ('alias' in shape) {
     return {};
   }
@@ -135,11 +138,11 @@ function marksOf(shape: Shape): { anchor?: string; tag?: string } {
 }
 
 /** Appends to a document that is empty or has only comments. */
-function atTheEnd(text: string, value: Value, style: Style): string {
+function appendToEmpty(text: string, value: Value, style: Style): string {
   const lineBreak = lineBreakAt(text, text.length);
   return [
     text,
     text === '' || text.endsWith('\n') ? '' : lineBreak,
-    ...lines(value, style).map(line => line + lineBreak),
+    ...formatBlock(value, style).map(line => line + lineBreak),
   ].join('');
 }

@@ -7,11 +7,11 @@ import {
   comparable,
   isMergeKey,
   keyText,
-  namesIn,
+  anchorUsageIn,
   parseDocument,
 } from './document';
-import { Step } from './locate';
-import { namesAround, Region } from './region';
+import { PathStep } from './locate';
+import { outerAliases, Region } from './region';
 
 /**
  * The content of a node without its formatting, for comparison. Aliases are not
@@ -35,16 +35,16 @@ export function shapeOf(node: unknown): Shape {
     for (const { key, value } of node.items) {
       const name = memberName(key);
       // A map may have several merge keys.
-      const times = members.has(name) ? ` ${members.size}` : '';
-      members.set(name + times, shapeOf(value));
+      const suffix = members.has(name) ? ` ${members.size}` : '';
+      members.set(name + suffix, shapeOf(value));
     }
-    return { ...marksOf(node), members };
+    return { ...anchorAndTag(node), members };
   }
   if (isSeq(node)) {
-    return { ...marksOf(node), items: node.items.map(shapeOf) };
+    return { ...anchorAndTag(node), items: node.items.map(shapeOf) };
   }
   if (isScalar(node)) {
-    return { ...marksOf(node), value: comparable(node.value) };
+    return { ...anchorAndTag(node), value: comparable(node.value) };
   }
   return { value: null };
 }
@@ -76,7 +76,7 @@ export function textName(key: string): string {
   return `string ${key} `;
 }
 
-function marksOf(node: { anchor?: string; tag?: string }) {
+function anchorAndTag(node: { anchor?: string; tag?: string }) {
   return {
     ...(node.anchor !== undefined && { anchor: node.anchor }),
     ...(node.tag !== undefined && { tag: node.tag }),
@@ -86,7 +86,7 @@ function marksOf(node: { anchor?: string; tag?: string }) {
 /** Returns the shape with the node at the path changed. */
 export function shapeWith(
   shape: Shape,
-  [step, ...rest]: Step[],
+  [step, ...rest]: PathStep[],
   change: (old: Shape) => Shape,
 ): Shape {
   if (!step) {
@@ -116,7 +116,7 @@ export function shapeWith(
  * @param before - the original document
  * @throws TerminalError if none does
  */
-export function firstThatSays(
+export function firstWithShape(
   after: Shape,
   texts: Iterable<string>,
   before: Document,
@@ -124,9 +124,9 @@ export function firstThatSays(
   region: Region,
 ): string {
   for (const text of texts) {
-    const document = parsed(text);
+    const document = tryParse(text);
     if (document && isDeepStrictEqual(shapeOf(document.contents), after)) {
-      refuseLostAnchors(before, document, key, region);
+      assertAnchorsKept(before, document, key, region);
       return text;
     }
   }
@@ -137,7 +137,7 @@ export function firstThatSays(
   );
 }
 
-function parsed(text: string): Document | undefined {
+function tryParse(text: string): Document | undefined {
   try {
     return parseDocument(text);
   } catch {
@@ -149,17 +149,17 @@ function parsed(text: string): Document | undefined {
  * An anchor that is in use must still exist, and must still be a map if it is
  * merged.
  */
-function refuseLostAnchors(
+function assertAnchorsKept(
   before: Document,
   after: Document,
   key: KeySegment[],
   region: Region,
 ) {
-  const { anchors } = namesIn(before);
+  const { anchors } = anchorUsageIn(before);
   if (anchors.size === 0) {
     return;
   }
-  const [now, around] = [namesIn(after), namesAround(region)];
+  const [now, around] = [anchorUsageIn(after), outerAliases(region)];
   const isIn = (kind: 'aliases' | 'merged', name: string) =>
     now[kind].has(name) || around[kind].has(name);
   for (const [name, old] of anchors) {

@@ -13,7 +13,7 @@ export interface Style {
 /** Matches a list that starts in the same column as its key. */
 const LIST_AT_KEY = /^( *)[^\s#-][^\n]*:[ \t]*\r?\n\1- /m;
 
-export function styleOf(text: string): Style {
+export function detectStyle(text: string): Style {
   return {
     indent: /^( +)[^\s#-]/m.exec(text)?.[1].length ?? 2,
     indentSeq: !LIST_AT_KEY.test(text),
@@ -26,11 +26,11 @@ export function styleOf(text: string): Style {
  */
 function isAmbiguous(text: string): boolean {
   return (['1.1', '1.2'] as const).some(
-    version => !readsAs(text, text, version),
+    version => !parsesAs(text, text, version),
   );
 }
 
-function readsAs(
+function parsesAs(
   written: string,
   value: unknown,
   version: '1.1' | '1.2' = '1.2',
@@ -44,7 +44,7 @@ function readsAs(
 }
 
 /** Formats a string on one line, in the previous quoting style if possible. */
-export function writtenText(
+export function formatString(
   text: string,
   { flow, quotes }: { flow: boolean; quotes?: Scalar['type'] },
 ): string {
@@ -60,19 +60,19 @@ export function writtenText(
     return `'${text.replace(/'/g, "''")}'`;
   }
   const isPlain =
-    !isAmbiguous(text) && readsAs(flow ? `[${text}]` : `- ${text}`, [text]);
+    !isAmbiguous(text) && parsesAs(flow ? `[${text}]` : `- ${text}`, [text]);
   return isPlain ? text : inQuotes;
 }
 
 /** Formats a value on one line. */
-export function inline(
+export function formatInline(
   value: Value,
   options: { flow: boolean; quotes?: Scalar['type'] },
 ): string {
   if (typeof value === 'string') {
-    return writtenText(value, options);
+    return formatString(value, options);
   }
-  const within = (inner: Value) => inline(inner, { flow: true });
+  const within = (inner: Value) => formatInline(inner, { flow: true });
   if (Array.isArray(value)) {
     return `[${value.map(within).join(', ')}]`;
   }
@@ -85,13 +85,16 @@ export function inline(
 
 /** Formats a key and value for a flow map. */
 export function member(key: string, value: Value): string {
-  return `${writtenText(key, { flow: true })}: ${inline(value, {
+  return `${formatString(key, { flow: true })}: ${formatInline(value, {
     flow: true,
   })}`;
 }
 
 /** Formats a value in block style, with quotes where needed. */
-export function lines(value: Value, { indent, indentSeq }: Style): string[] {
+export function formatBlock(
+  value: Value,
+  { indent, indentSeq }: Style,
+): string[] {
   const document = new Document(value);
   visit(document, {
     Scalar(_, scalar) {

@@ -4,21 +4,21 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { isJson } from '../files/json';
-import { NEEDS_VALUES, update, updateFields } from '../files/updates';
+import { REQUIRE_VALUES, updateValues, updateFields } from '../files/updates';
 import { editJson } from '../json-update/editJson';
-import { documentChoice } from './documentChoice';
+import { documentSelector } from './documentSelector';
 import { editYaml } from './editYaml';
 
 const config = z
   .strictObject({
     ...updateFields,
-    document: documentChoice
+    document: documentSelector
       .optional()
       .describe(
         'Document to change in a multi-document file: its zero-based index, or values that it contains, such as `kind: Deployment`. Defaults to the only document that has the key',
       ),
   })
-  .refine(...NEEDS_VALUES);
+  .refine(...REQUIRE_VALUES);
 
 export const yamlUpdateRunner = createStepRunner({
   uses: 'yaml-update',
@@ -33,7 +33,7 @@ export const yamlUpdateRunner = createStepRunner({
   buildsWorkDir: true,
   preview: true,
   run: context =>
-    update(context, (text, settings) => {
+    updateValues(context, (text, settings) => {
       const { document } = context.config;
       return !document && isJson(text)
         ? editJson(text, settings)

@@ -32,7 +32,7 @@ export class Bench {
     run: (context: StepContext<Record<string, unknown>>) => unknown = () => ({
       status: 'Succeeded',
     }),
-    more: Partial<StepRunner> = {},
+    overrides: Partial<StepRunner> = {},
   ): StepRunner {
     return runnerOf(
       uses,
@@ -40,7 +40,7 @@ export class Bench {
         this.ran.push(context.alias);
         return run(context);
       },
-      more,
+      overrides,
     );
   }
 

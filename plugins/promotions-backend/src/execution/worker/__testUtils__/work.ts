@@ -81,14 +81,14 @@ export function promotionOf(
 export function runnerOf(
   uses: string,
   run: (context: StepContext<Record<string, unknown>>) => unknown,
-  more: Partial<StepRunner> = {},
+  overrides: Partial<StepRunner> = {},
 ): StepRunner {
   return createStepRunner({
     uses,
     description: `Test runner ${uses}`,
     schema: { config: z.record(z.string(), z.unknown()) },
     run: async context => (await run(context)) as StepResult,
-    ...(more as {}),
+    ...(overrides as {}),
   });
 }
 

@@ -7,7 +7,7 @@ import {
 import { TestDatabase } from '@promotions/testkit/databases';
 import { component, createTestApi } from '@promotions/testkit/api';
 import { ADA, CLUSTER, linearPipeline } from '@promotions/testkit/engine';
-import { Historian } from '../../../integrations/outbox/Historian';
+import { HistoryArchiver } from '../../../integrations/outbox/HistoryArchiver';
 import { Random } from '../../../execution/steps/__testUtils__/random';
 
 export const HOUR = 3_600_000;
@@ -152,7 +152,7 @@ export async function deliveryWorld(database: TestDatabase) {
       get('/fleet/metrics', query, user),
     /** Archives all finished records except the newest of each stage. */
     archive: () =>
-      new Historian({
+      new HistoryArchiver({
         store,
         limits: { keep: 1, for: 0, batch: 1000 },
         now: () => state.now,
@@ -182,7 +182,7 @@ export type DeliveryWorld = Awaited<ReturnType<typeof deliveryWorld>>;
  * Generates a random history in which versions are skipped, fail, recover, are
  * superseded and are rolled back.
  */
-export async function liveAtRandom(
+export async function generateHistory(
   { api, pipelines }: DeliveryWorld,
   seed: number,
   promotions: number,
@@ -190,7 +190,7 @@ export async function liveAtRandom(
   const random = new Random(seed);
   const failing = (times: number) =>
     random.once(times) ? 'Failed' : 'Succeeded';
-  const wait = (most: number) => api.pass(1_000 + random.below(most));
+  const wait = (maxMs: number) => api.pass(1_000 + random.below(maxMs));
   for (let n = 0; n < promotions; n++) {
     const pipeline = random.pick(pipelines);
     const stage = random.pick(['dev', 'prod']);

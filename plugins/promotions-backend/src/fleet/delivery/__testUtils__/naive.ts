@@ -17,7 +17,7 @@ function deploymentsIn(
   const entries = timeline
     .filter(({ kind }) => kind === 'promotion.succeeded')
     .filter(({ freight }, n, all) => freight !== all[n - 1]?.freight);
-  const stays = entries.map((entry, n) => {
+  const deployments = entries.map((entry, n) => {
     const start = timeline.indexOf(entry);
     const during = timeline.slice(
       start,
@@ -47,20 +47,20 @@ function deploymentsIn(
       broke: during.some(({ kind }) => kind === 'stage.failed'),
     };
   });
-  return stays.map(({ promotionId, at, number, liveAt, broke }, n) => {
-    const rollback = stays[n - 1]?.number > number;
-    const takenBack = stays[n + 1]?.number < number;
+  return deployments.map(({ promotionId, at, number, liveAt, broke }, n) => {
+    const rollback = deployments[n - 1]?.number > number;
+    const rolledBack = deployments[n + 1]?.number < number;
     const reached = Math.max(
       -1,
-      ...stays.slice(0, n).map(one => (one.liveAt ? one.number : -1)),
+      ...deployments.slice(0, n).map(one => (one.liveAt ? one.number : -1)),
     );
     const delivered = !rollback && number > reached && liveAt !== undefined;
     const commit = versions
       .slice(reached < 0 ? number : reached + 1, number + 1)
       .find(one => one.committedAt)?.committedAt;
-    const failed = broke || takenBack;
-    const goodAt = stays
-      .slice(takenBack ? n + 1 : n)
+    const failed = broke || rolledBack;
+    const goodAt = deployments
+      .slice(rolledBack ? n + 1 : n)
       .find(one => one.goodAt)?.goodAt;
     return {
       promotionId,

@@ -1,13 +1,15 @@
-import { KnownSender } from '../Sender';
+import { ConfiguredSender } from '../Sender';
 
-export function aSender(options: Partial<KnownSender> = {}): KnownSender {
+export function aSender(
+  options: Partial<ConfiguredSender> = {},
+): ConfiguredSender {
   return {
     name: 'cluster-eu',
     secrets: ['a secret of the tests'],
     auth: 'hmac',
     format: 'promotions',
     mappings: [],
-    maySpeakFor: () => true,
+    mayReportFor: () => true,
     ...options,
   };
 }

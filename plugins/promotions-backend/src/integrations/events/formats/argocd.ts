@@ -6,10 +6,10 @@ import {
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
 import { EventRefusedError } from '../errors';
-import { KnownSender } from '../Sender';
-import type { Reading } from '.';
-import { placeOf } from './place';
-import { messageOf, stableId } from './text';
+import { ConfiguredSender } from '../Sender';
+import type { ParsedBody } from '.';
+import { resolveLocation } from './location';
+import { sanitizeMessage, stableId } from './text';
 
 /** The length limit of Kubernetes names. */
 const objectName = z.string().min(1).max(253);
@@ -77,7 +77,10 @@ type ArgoCdEvent = z.output<typeof argoCdEvent>;
  *
  * @throws ServiceUnavailableError if Argo CD has to send it again
  */
-export function readArgoCd(body: unknown, sender: KnownSender): Reading {
+export function readArgoCd(
+  body: unknown,
+  sender: ConfiguredSender,
+): ParsedBody {
   const event = parseAs(argoCdEvent, body);
   const { application: name, namespace, finishedAt, at } = event;
   const isJustSynced =
@@ -108,10 +111,10 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
       ignored: `Application ${name} reports no deployment: it ${state.description}`,
     };
   }
-  const { revisionFrom, ...place } = placeOf(
+  const { revisionFrom, ...place } = resolveLocation(
     sender,
     { kind: 'Application', namespace, name },
-    given(event.metadata ?? {}),
+    withoutEmptyValues(event.metadata ?? {}),
   );
   const { deployment, unclear } = argoCdDeployment(state, revisionFrom);
   if (unclear?.from.startsWith('image:')) {
@@ -133,7 +136,7 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
       // Without `argocdUrl` in the context, the value is only a path.
       url: URL.canParse(event.url ?? '') ? event.url! : undefined,
       message:
-        messageOf(
+        sanitizeMessage(
           phase === 'Failed'
             ? `Application ${name} ${state.description}`
             : event.message ?? '',
@@ -153,7 +156,7 @@ function idOf(event: ArgoCdEvent, phase: string): string {
   );
 }
 
-function given(
+function withoutEmptyValues(
   metadata: Record<string, string | null | undefined>,
 ): Record<string, string> {
   return Object.fromEntries(

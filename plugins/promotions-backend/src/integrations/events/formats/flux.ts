@@ -6,10 +6,10 @@ import {
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
 import { EventRefusedError } from '../errors';
-import { KnownSender } from '../Sender';
-import type { Reading } from '.';
-import { placeOf } from './place';
-import { messageOf, stableId } from './text';
+import { ConfiguredSender } from '../Sender';
+import type { ParsedBody } from '.';
+import { resolveLocation } from './location';
+import { sanitizeMessage, stableId } from './text';
 
 /** The length limit of Kubernetes names. */
 const objectName = z.string().min(1).max(253);
@@ -33,8 +33,8 @@ const fluxEvent = z.looseObject({
  * Prefixes that controllers add to their keys. The notification controller
  * strips them.
  */
-const OF_CONTROLLER = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
-const OF_ANNOTATION = /^event\.toolkit\.fluxcd\.io\//;
+const CONTROLLER_PREFIX = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
+const ANNOTATION_PREFIX = /^event\.toolkit\.fluxcd\.io\//;
 
 /** An event does not say whether its revision is new, so `unhealthy` is a failure too. */
 const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
@@ -45,12 +45,12 @@ const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
 };
 
 /** Ends each line in which a deleted Kustomization lists one of its objects. */
-const GONE = / (deleted|skipped)$/;
+const REMOVED_OBJECT = / (deleted|skipped)$/;
 const DELETION_FAILED =
   /^(pruning for deleted resource failed|failed to wait for resources termination|unable to prune objects)/;
 
 /** Reads an event that Flux sends through its `generic-hmac` provider. */
-export function readFlux(body: unknown, sender: KnownSender): Reading {
+export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
   const event = parseAs(fluxEvent, body);
   const { involvedObject, severity, reason, timestamp } = event;
   const phase = phaseOf(event);
@@ -58,7 +58,7 @@ export function readFlux(body: unknown, sender: KnownSender): Reading {
   if (!phase || !metadata.revision) {
     return { ignored: `Flux event ${reason} does not report a deployment.` };
   }
-  const { revisionFrom = 'revision', ...place } = placeOf(
+  const { revisionFrom = 'revision', ...place } = resolveLocation(
     sender,
     involvedObject,
     metadata,
@@ -74,7 +74,7 @@ export function readFlux(body: unknown, sender: KnownSender): Reading {
       at: timestamp,
       revision: revisionOf(metadata, revisionFrom),
       phase,
-      message: messageOf(event.message) || undefined,
+      message: sanitizeMessage(event.message) || undefined,
     },
   };
 }
@@ -97,7 +97,7 @@ function phaseOf(
 /** A deleted Kustomization lists the removed objects, with its last reason. */
 function isDeletion({ reason, message }: z.output<typeof fluxEvent>): boolean {
   return reason === 'ReconciliationSucceeded'
-    ? message.split('\n').every(line => GONE.test(line))
+    ? message.split('\n').every(line => REMOVED_OBJECT.test(line))
     : DELETION_FAILED.test(message);
 }
 
@@ -113,9 +113,9 @@ function metadataOf(
       prefix.test(key) ? [[key.replace(prefix, ''), value] as const] : [],
     );
   return Object.fromEntries([
-    ...of(OF_ANNOTATION),
+    ...of(ANNOTATION_PREFIX),
     ...Object.entries(metadata),
-    ...of(OF_CONTROLLER),
+    ...of(CONTROLLER_PREFIX),
   ]);
 }
 

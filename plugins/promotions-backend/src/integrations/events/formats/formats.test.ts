@@ -300,12 +300,12 @@ describe('an Argo CD notification', () => {
 
   it('reports the health instead of the sync message if it fails after a sync', () => {
     const message = 'successfully synced (all tasks run)';
-    const told = (health: string) =>
+    const withHealth = (health: string) =>
       argoCd(application({ phase: 'Succeeded', health, message }));
-    expect(told('Degraded')).toMatchObject({
+    expect(withHealth('Degraded')).toMatchObject({
       message: 'Application podinfo-prod is Degraded and Synced.',
     });
-    expect(told('Healthy')).toMatchObject({ message });
+    expect(withHealth('Healthy')).toMatchObject({ message });
   });
 
   it.each([['OutOfSync'], ['Unknown'], [null]])(

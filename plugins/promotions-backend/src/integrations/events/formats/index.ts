@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseAs } from '../../../lib/http/parse';
 import type { SeenRevisions } from '../../probes/RevisionMatcher';
-import { EventFormat, KnownSender } from '../Sender';
+import { EventFormat, ConfiguredSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';
 
@@ -23,14 +23,14 @@ export interface ReadEvent<TEvent> {
 /**
  * A parsed body: an unvalidated deployment event, or the reason to ignore it.
  */
-export type Reading = ReadEvent<unknown> | { ignored: string };
+export type ParsedBody = ReadEvent<unknown> | { ignored: string };
 
 /** A parsed body whose event has been validated. */
-export type CheckedReading = ReadEvent<SentEvent> | { ignored: string };
+export type ValidatedBody = ReadEvent<SentEvent> | { ignored: string };
 
 const READERS: Record<
   EventFormat,
-  (body: unknown, sender: KnownSender) => Reading
+  (body: unknown, sender: ConfiguredSender) => ParsedBody
 > = {
   promotions: body => ({ event: body }),
   flux: readFlux,
@@ -38,7 +38,7 @@ const READERS: Record<
 };
 
 /** Keys that identify the body of each controller. */
-const MARKS = [
+const FORMAT_MARKERS = [
   { of: 'flux', key: 'involvedObject', called: 'Flux' },
   { of: 'argocd', key: 'application', called: 'Argo CD' },
 ] as const;
@@ -47,14 +47,14 @@ const MARKS = [
  * @throws InputError if the body has another format than the sender is
  * configured for
  */
-function assertNoOther(
+function assertFormatMatches(
   format: EventFormat,
   body: unknown,
-  { name }: KnownSender,
+  { name }: ConfiguredSender,
 ): void {
   const has = (key: string) =>
     typeof body === 'object' && body !== null && Object.hasOwn(body, key);
-  const found = MARKS.filter(({ key }) => has(key));
+  const found = FORMAT_MARKERS.filter(({ key }) => has(key));
   if (found.length === 1 && found[0].of !== format) {
     const [{ of, called }] = found;
     throw new InputError(
@@ -73,16 +73,16 @@ function assertNoOther(
 export function readFormat(
   format: EventFormat,
   body: unknown,
-  sender: KnownSender,
-): CheckedReading {
-  assertNoOther(format, body, sender);
+  sender: ConfiguredSender,
+): ValidatedBody {
+  assertFormatMatches(format, body, sender);
   const read = READERS[format](body, sender);
   return 'ignored' in read
     ? read
-    : { ...read, event: checkedEvent(read.event) };
+    : { ...read, event: validateEvent(read.event) };
 }
 
 /** @throws InputError naming the invalid field */
-export function checkedEvent(event: unknown): SentEvent {
+export function validateEvent(event: unknown): SentEvent {
   return parseAs(operations.receiveDeploymentEvent.body!, event);
 }

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 
-const MESSAGE_LENGTH = 1000;
+const MAX_MESSAGE_LENGTH = 1000;
 
 /** Removes control characters from a controller's message and truncates it. */
-export function messageOf(text: string): string {
+export function sanitizeMessage(text: string): string {
   return text
     .replace(/(?![\n\r\t])\p{Cc}/gu, '')
-    .slice(0, MESSAGE_LENGTH)
+    .slice(0, MAX_MESSAGE_LENGTH)
     .replace(/[\ud800-\udbff]$/, '')
     .trim();
 }

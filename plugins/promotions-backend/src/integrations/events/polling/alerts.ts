@@ -22,7 +22,7 @@ const alert = z.looseObject({
 type Alert = z.output<typeof alert>;
 
 /** The fields of a Flux object that Alerts select by. */
-interface Chosen {
+interface FluxObject {
   kind: string;
   namespace: string;
   name: string;
@@ -30,7 +30,7 @@ interface Chosen {
 }
 
 /** Returns the active Alerts that add `promotions.*` metadata. */
-export function alertsIn(items: unknown[]): Alert[] {
+export function parseAlerts(items: unknown[]): Alert[] {
   return items.flatMap(item => {
     const { data } = alert.safeParse(item);
     const adds = Object.keys(data?.spec.eventMetadata ?? {});
@@ -46,11 +46,11 @@ export function alertsIn(items: unknown[]): Alert[] {
  * Returns the event metadata of each Alert that selects the object, or one
  * empty record if none does.
  */
-export function addedTo(
-  { kind, namespace, name, labels: own }: Chosen,
+export function alertMetadataFor(
+  { kind, namespace, name, labels: own }: FluxObject,
   alerts: Alert[],
 ): Array<Record<string, string>> {
-  const about = alerts.filter(({ metadata, spec }) =>
+  const matching = alerts.filter(({ metadata, spec }) =>
     spec.eventSources.some(
       source =>
         source.kind === kind &&
@@ -61,5 +61,7 @@ export function addedTo(
         ),
     ),
   );
-  return about.length > 0 ? about.map(({ spec }) => spec.eventMetadata) : [{}];
+  return matching.length > 0
+    ? matching.map(({ spec }) => spec.eventMetadata)
+    : [{}];
 }

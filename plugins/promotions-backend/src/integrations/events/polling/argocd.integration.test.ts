@@ -8,17 +8,18 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import {
   application,
   applications,
-  askable,
+  createPollingFixture,
   stopServers,
-} from '../__testUtils__/askable';
+} from '../__testUtils__/polling';
 
 afterEach(stopServers);
 
 describeSqlite('polling Argo CD', databases => {
   const argoCd = async (
-    answer: Parameters<typeof askable>[2],
-    options?: Parameters<typeof askable>[3],
-  ) => askable(await databases.create(), 'argocd', answer, options);
+    answer: Parameters<typeof createPollingFixture>[2],
+    options?: Parameters<typeof createPollingFixture>[3],
+  ) =>
+    createPollingFixture(await databases.create(), 'argocd', answer, options);
 
   it('trusts the certificate authority in caFile', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'asking-'));
@@ -43,9 +44,9 @@ describeSqlite('polling Argo CD', databases => {
     });
     const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
     try {
-      const careless = await argoCd(() => undefined, { ask: { url } });
-      await careless.ask();
-      expect(careless.logger.warn).toHaveBeenCalledWith(
+      const withoutCa = await argoCd(() => undefined, { ask: { url } });
+      await withoutCa.ask();
+      expect(withoutCa.logger.warn).toHaveBeenCalledWith(
         expect.stringContaining(
           'Set `caFile` to the file with its certificate authority',
         ),

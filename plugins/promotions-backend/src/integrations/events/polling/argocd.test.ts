@@ -1,16 +1,16 @@
-import { automatic } from '@promotions/testkit/api';
+import { autoPromotionPolicy } from '@promotions/testkit/api';
 import {
   describeEachDatabase,
   describeSqlite,
 } from '@promotions/testkit/databases';
-import { Answer } from '@promotions/testkit/net';
+import { TestResponse } from '@promotions/testkit/net';
 import {
   application,
   applications,
-  askable,
+  createPollingFixture,
   HOUR,
   stopServers,
-} from '../__testUtils__/askable';
+} from '../__testUtils__/polling';
 import { ALERT } from '../__testUtils__/bodies';
 
 afterEach(stopServers);
@@ -21,10 +21,12 @@ describeEachDatabase('a stage after downtime', databases => {
       annotations: { ...ALERT, 'promotions.entityRef': 'a:b:c' },
     } as {});
     let items = [application('1.0.0', { phase: 'Running' })];
-    const api = await askable(await databases.create(), 'argocd', () =>
-      applications({ metadata: { name: 'other' } }, unclear, ...items),
+    const api = await createPollingFixture(
+      await databases.create(),
+      'argocd',
+      () => applications({ metadata: { name: 'other' } }, unclear, ...items),
     );
-    api.state.configured.policies.push(automatic('all'));
+    api.state.configured.policies.push(autoPromotionPolicy('all'));
     const { id } = await api.freight('1.0.0');
     await api.settle();
     await api.finish(api.id, 'dev');
@@ -52,7 +54,7 @@ describeEachDatabase('a stage after downtime', databases => {
     await api.ask();
     expect([await api.revision(), api.state.audited.length]).toEqual(before);
     expect(await api.knex('deployment_events').select('*')).toHaveLength(2);
-    const [{ path: asked, headers }] = api.server.asked;
+    const [{ path: asked, headers }] = api.server.recorded;
     expect(asked).toContain('/root/api/v1/applications?fields=items.');
     expect(headers.authorization).toBe('Bearer the-token');
   });
@@ -60,9 +62,10 @@ describeEachDatabase('a stage after downtime', databases => {
 
 describeSqlite('polling Argo CD', databases => {
   const argoCd = async (
-    answer: Parameters<typeof askable>[2],
-    options?: Parameters<typeof askable>[3],
-  ) => askable(await databases.create(), 'argocd', answer, options);
+    answer: Parameters<typeof createPollingFixture>[2],
+    options?: Parameters<typeof createPollingFixture>[3],
+  ) =>
+    createPollingFixture(await databases.create(), 'argocd', answer, options);
 
   it('fetches the full Application to distinguish a dry run from a sync', async () => {
     const { metadata, status } = application('2.0.0');
@@ -164,10 +167,10 @@ describeSqlite('polling Argo CD', databases => {
         application('2.0.0', { name: 'b' } as {}),
       ),
     );
-    const heard = await api.ask();
+    const first = await api.ask();
     const before = await api.revision();
     api.pass(HOUR);
-    expect(await api.ask()).toBe(heard);
+    expect(await api.ask()).toBe(first);
     expect(await api.revision()).toBe(before);
   });
 
@@ -177,7 +180,7 @@ describeSqlite('polling Argo CD', databases => {
     });
     await api.ask();
     expect(
-      api.server.asked.map(({ path: asked }) => {
+      api.server.recorded.map(({ path: asked }) => {
         const { searchParams } = new URL(asked, api.server.url);
         return `${searchParams.get('appNamespace')} ${searchParams.get(
           'selector',
@@ -187,33 +190,35 @@ describeSqlite('polling Argo CD', databases => {
   });
 
   it('logs each failure and the recovery once', async () => {
-    let answer: Answer | undefined = {
+    let answer: TestResponse | undefined = {
       status: 401,
       body: '{"error":"no session","code":16,"message":"no session information"}',
     };
     const api = await argoCd(() => answer);
-    const told = () =>
+    const warnings = () =>
       api.logger.warn.mock.calls.map(([message]) => message as string);
     await api.ask();
     await api.ask();
-    expect(told()).toEqual([
+    expect(warnings()).toEqual([
       expect.stringMatching(
         /^Failed to poll the controller of sender cluster: http:.* returned 401: no session information\. The token is missing, wrong or expired\.$/,
       ),
     ]);
     answer = { body: '<html>Log in</html>' };
     await api.ask();
-    expect(told()[1]).toContain('Check that `url` is the address of the API.');
+    expect(warnings()[1]).toContain(
+      'Check that `url` is the address of the API.',
+    );
     answer = undefined;
     await api.ask({ timeout: 1000 });
-    expect(told()[2]).toContain('did not respond within 1s.');
-    expect(await api.store.readAsked()).toEqual([
+    expect(warnings()[2]).toContain('did not respond within 1s.');
+    expect(await api.store.readSenderPolls()).toEqual([
       expect.objectContaining({ error: expect.stringContaining('1s.') }),
     ]);
     answer = applications(application('1.0.0'));
     await api.ask();
     await api.ask();
-    expect(told()).toHaveLength(3);
+    expect(warnings()).toHaveLength(3);
     expect(api.logger.info.mock.calls).toEqual([
       [
         'Polling the controller of sender cluster succeeded: found 1 deployments.',
@@ -245,9 +250,9 @@ describeSqlite('polling Argo CD', databases => {
     );
     await api.settle();
     const before = await api.revision();
-    const begun = process.cpuUsage();
+    const startUsage = process.cpuUsage();
     await api.ask();
-    const { user } = process.cpuUsage(begun);
+    const { user } = process.cpuUsage(startUsage);
     // CPU time in microseconds, independent of the machine's load.
     expect(user).toBeLessThan(6_000_000);
     expect(await api.revision()).toBe(before);

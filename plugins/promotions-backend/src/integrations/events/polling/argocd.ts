@@ -4,7 +4,7 @@ import {
   argoCdState,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
-import { AskConfig } from '../Sender';
+import { PollConfig } from '../Sender';
 import { list } from './list';
 
 const APPLICATIONS = '/api/v1/applications';
@@ -64,14 +64,14 @@ interface Polled {
 }
 
 /** Returns the state of all Applications as notification bodies. */
-export async function askArgoCd(
-  ask: AskConfig,
+export async function pollArgoCd(
+  ask: PollConfig,
   at: string,
   signal: AbortSignal,
 ): Promise<unknown[]> {
   const read = async (query: Record<string, string | undefined>) => {
     const { items } = await list(ask, APPLICATIONS, query, signal);
-    return items.flatMap(item => polled(item) ?? []);
+    return items.flatMap(item => parseApplication(item) ?? []);
   };
   const all: Polled[] = [];
   const namespaces = ask.namespaces.length > 0 ? ask.namespaces : [undefined];
@@ -102,7 +102,7 @@ export async function askArgoCd(
 }
 
 /** Undefined if the Application is malformed or being deleted. */
-function polled(item: unknown): Polled | undefined {
+function parseApplication(item: unknown): Polled | undefined {
   try {
     const application = applicationSchema.parse(item);
     const { metadata, status } = application;

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
-  askable,
+  createPollingFixture,
   cluster,
   COMMIT,
   helmRelease,
   kustomization,
   podinfoAlert,
   stopServers,
-} from '../__testUtils__/askable';
+} from '../__testUtils__/polling';
 import { ALERT } from '../__testUtils__/bodies';
 
 afterEach(stopServers);
@@ -18,8 +18,14 @@ afterEach(stopServers);
 describeSqlite('polling Flux', databases => {
   const flux = async (
     lists: Record<string, object[]>,
-    options?: Parameters<typeof askable>[3],
-  ) => askable(await databases.create(), 'flux', cluster(lists), options);
+    options?: Parameters<typeof createPollingFixture>[3],
+  ) =>
+    createPollingFixture(
+      await databases.create(),
+      'flux',
+      cluster(lists),
+      options,
+    );
 
   const applied = `main@sha1:${COMMIT}`;
   const newer = `main@sha1:${'a'.repeat(40)}`;
@@ -116,10 +122,10 @@ describeSqlite('polling Flux', databases => {
       },
     );
     expect(await api.ask()).toBe(`Succeeded ${applied}`);
-    expect(api.server.asked.map(({ path: asked }) => asked)).toContain(
+    expect(api.server.recorded.map(({ path: asked }) => asked)).toContain(
       '/root/apis/kustomize.toolkit.fluxcd.io/v1/namespaces/apps/kustomizations?limit=500&continue=2',
     );
-    expect(api.server.asked[0].headers.authorization).toBe(
+    expect(api.server.recorded[0].headers.authorization).toBe(
       'Bearer of-the-service-account',
     );
     rmSync(folder, { recursive: true });

@@ -1,7 +1,7 @@
 import { fluxOutcome } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { AskConfig } from '../Sender';
-import { addedTo, alertsIn } from './alerts';
+import { PollConfig } from '../Sender';
+import { alertMetadataFor, parseAlerts } from './alerts';
 import { list, NoSuchListError } from './list';
 
 /** The relevant fields of a Kustomization or HelmRelease. */
@@ -31,16 +31,16 @@ const KINDS = [
 ] as const;
 
 /** Prefix of the annotations that Flux adds to events. */
-const OF_EVENTS = 'event.toolkit.fluxcd.io/';
+const ANNOTATION_PREFIX = 'event.toolkit.fluxcd.io/';
 
-const PAGE = '500';
+const PAGE_SIZE = '500';
 
 /**
  * Returns the state of all Kustomizations and HelmReleases as events of the
  * notification controller, including the metadata that Alerts add.
  */
-export async function askFlux(
-  ask: AskConfig,
+export async function pollFlux(
+  ask: PollConfig,
   at: string,
   signal: AbortSignal,
 ): Promise<unknown[]> {
@@ -49,29 +49,29 @@ export async function askFlux(
     ['notification.toolkit.fluxcd.io', 'v1beta3', 'alerts'],
     signal,
   );
-  const adding = alertsIn(alerts ?? []);
-  const told: unknown[] = [];
-  let isThere = false;
+  const activeAlerts = parseAlerts(alerts ?? []);
+  const events: unknown[] = [];
+  let isInstalled = false;
   for (const kind of KINDS) {
     const items = await listAll(ask, [kind.group, ...kind.path], signal);
-    isThere ||= items !== undefined;
+    isInstalled ||= items !== undefined;
     for (const item of items ?? []) {
-      told.push(...toldOf(item, kind, adding, at));
+      events.push(...eventsOf(item, kind, activeAlerts, at));
     }
   }
-  if (!isThere) {
+  if (!isInstalled) {
     throw new Error(
       `The cluster at ${ask.url} has neither Kustomizations nor HelmReleases of Flux 2.3 or later. Check that \`url\` is the address of the Kubernetes API.`,
     );
   }
-  return told;
+  return events;
 }
 
 /** Returns one event per Alert, or none if the object has nothing to report. */
-function toldOf(
+function eventsOf(
   item: unknown,
   { kind, group }: (typeof KINDS)[number],
-  alerts: ReturnType<typeof alertsIn>,
+  alerts: ReturnType<typeof parseAlerts>,
   at: string,
 ): unknown[] {
   const { data } = reconciled.safeParse(item);
@@ -81,9 +81,9 @@ function toldOf(
   }
   const { name, namespace, uid, annotations } = data.metadata;
   const annotated = Object.entries(annotations).filter(([key]) =>
-    key.startsWith(OF_EVENTS),
+    key.startsWith(ANNOTATION_PREFIX),
   );
-  return addedTo({ kind, ...data.metadata }, alerts).map(added => ({
+  return alertMetadataFor({ kind, ...data.metadata }, alerts).map(added => ({
     involvedObject: { kind, namespace, name, uid },
     severity: outcome.failed ? 'error' : 'info',
     reason: outcome.reason,
@@ -104,23 +104,23 @@ function toldOf(
 
 /** @returns undefined if the cluster does not serve this resource type */
 async function listAll(
-  ask: AskConfig,
+  ask: PollConfig,
   [group, version, plural]: string[],
   signal: AbortSignal,
 ): Promise<unknown[] | undefined> {
-  const places =
+  const paths =
     ask.namespaces.length > 0
       ? ask.namespaces.map(namespace => `namespaces/${namespace}/${plural}`)
       : [plural];
   const all: unknown[] = [];
   try {
-    for (const place of places) {
+    for (const resourcePath of paths) {
       let next: string | undefined;
       do {
         const page = await list(
           ask,
-          `/apis/${group}/${version}/${place}`,
-          { limit: PAGE, continue: next, labelSelector: ask.selector },
+          `/apis/${group}/${version}/${resourcePath}`,
+          { limit: PAGE_SIZE, continue: next, labelSelector: ask.selector },
           signal,
         );
         all.push(...page.items);

@@ -1,18 +1,18 @@
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { AskConfig } from '../Sender';
+import { PollConfig } from '../Sender';
 import { checkedFetch } from '../../../outbound/fetch';
 import { systemLookup } from '../../../outbound/lookup';
-import { shownUrl } from '../../../outbound/urls';
+import { redactUrl } from '../../../outbound/urls';
 
 /**
  * Maximum size of a response. Ten thousand applications need about half of it.
  */
-const MOST_BYTES = 64 * 1024 * 1024;
+const MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
 /** The list format of both APIs. `items` may be `null` for an empty list. */
-const answer = z.looseObject({
+const listSchema = z.looseObject({
   items: z.array(z.unknown()).nullable(),
   metadata: z.looseObject({ continue: z.string().optional() }).prefault({}),
 });
@@ -31,7 +31,7 @@ export class NoSuchListError extends Error {}
  * @throws NoSuchListError on 404, otherwise an Error that suggests a fix
  */
 export async function list(
-  ask: AskConfig,
+  ask: PollConfig,
   path: string,
   query: Record<string, string | undefined>,
   signal: AbortSignal,
@@ -51,7 +51,7 @@ export async function list(
         accept: 'application/json',
         ...(token && { authorization: `Bearer ${token}` }),
       },
-      maxBytes: MOST_BYTES,
+      maxBytes: MAX_RESPONSE_BYTES,
       timeoutMs: ask.timeout,
       signal,
     },
@@ -61,17 +61,17 @@ export async function list(
       ca: await contentOf(ask.caFile),
     },
   ).catch(error => {
-    throw understood(error, url);
+    throw explainError(error, url);
   });
   if (response.status !== 200) {
-    throw refused(response, url);
+    throw responseError(response, url);
   }
   try {
-    const { items, metadata } = answer.parse(JSON.parse(response.body));
+    const { items, metadata } = listSchema.parse(JSON.parse(response.body));
     return { items: items ?? [], next: metadata.continue || undefined };
   } catch (error) {
     throw new Error(
-      `The response from ${shownUrl(
+      `The response from ${redactUrl(
         url,
       )} is not a JSON list. Check that \`url\` is the address of the API.`,
       { cause: error },
@@ -88,7 +88,7 @@ async function contentOf(file: string | undefined) {
 }
 
 /** Adds a suggested fix to certificate errors. */
-function understood(error: unknown, url: URL): unknown {
+function explainError(error: unknown, url: URL): unknown {
   const { code } = error as { code?: string };
   return UNTRUSTED.test(code ?? '')
     ? new Error(
@@ -103,16 +103,16 @@ const HINTS: Record<number, string> = {
   403: ' Grant this permission to the owner of the token.',
 };
 
-function refused({ status, body }: OutboundResponse, url: URL): Error {
-  const said = messageIn(body);
-  const message = `${shownUrl(url)} returned ${status}${
-    said ? `: ${said}.` : '.'
+function responseError({ status, body }: OutboundResponse, url: URL): Error {
+  const detail = errorMessageOf(body);
+  const message = `${redactUrl(url)} returned ${status}${
+    detail ? `: ${detail}.` : '.'
   }${HINTS[status] ?? ''}`;
   return status === 404 ? new NoSuchListError(message) : new Error(message);
 }
 
 /** Extracts the message from an error response of either API. */
-function messageIn(body: string): string | undefined {
+function errorMessageOf(body: string): string | undefined {
   try {
     const { message } = JSON.parse(body);
     return typeof message === 'string'

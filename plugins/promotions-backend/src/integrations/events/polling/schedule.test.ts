@@ -4,8 +4,12 @@ import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { SharedJobs } from '../../../queue/SharedJobs';
-import { askable, applications, stopServers } from '../__testUtils__/askable';
-import { SenderAsker } from './SenderAsker';
+import {
+  createPollingFixture,
+  applications,
+  stopServers,
+} from '../__testUtils__/polling';
+import { SenderPoller } from './SenderPoller';
 
 afterEach(stopServers);
 
@@ -18,7 +22,7 @@ describeEachDatabase('replicas at startup', databases => {
     const started = new Promise<void>(resolve => {
       allStarted = resolve;
     });
-    const api = await askable(database, 'argocd', async () => {
+    const api = await createPollingFixture(database, 'argocd', async () => {
       await started;
       return applications();
     });
@@ -36,21 +40,21 @@ describeEachDatabase('replicas at startup', databases => {
           addShutdownHook: stop => stops.push(stop),
         }),
       });
-    const asker = new SenderAsker({
+    const poller = new SenderPoller({
       ...api,
       now: () => api.state.now,
       logger: api.logger,
     });
     for (const scheduler of [replica(), replica()]) {
       const jobs = new SharedJobs({ ...api, scheduler });
-      await asker.schedule(jobs, api.senders.values());
+      await poller.schedule(jobs, api.senders.values());
     }
     allStarted();
-    for (let i = 0; i < 200 && api.server.asked.length === 0; i++) {
+    for (let i = 0; i < 200 && api.server.recorded.length === 0; i++) {
       await sleep(100);
     }
     await sleep(1000);
     stops.forEach(stop => stop());
-    expect(api.server.asked).toHaveLength(1);
+    expect(api.server.recorded).toHaveLength(1);
   });
 });

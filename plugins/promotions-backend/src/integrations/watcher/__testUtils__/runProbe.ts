@@ -16,7 +16,7 @@ export async function runProbe(
   return probeOnce(
     {
       ...context,
-      inTurn: ask => ask(),
+      withConcurrencyLimit: ask => ask(),
       extend: async found => (await store.extendConditions([found]))[0],
       forgetInput: id => inputs.forget(id),
     },

@@ -14,7 +14,7 @@ import {
 } from '@opentelemetry/sdk-trace-base';
 
 /** A data point. For a histogram, the value is the count. */
-export interface Measured {
+export interface DataPoint {
   attributes: Record<string, unknown>;
   value: number;
 }
@@ -50,7 +50,7 @@ export class Collector {
   }
 
   /** Returns the data points since the last call, by metric. */
-  async collected(): Promise<Map<string, Measured[]>> {
+  async collected(): Promise<Map<string, DataPoint[]>> {
     this.#measured.reset();
     await this.#reader.forceFlush();
     return new Map(
@@ -73,7 +73,7 @@ export class Collector {
     return this.#spans.getFinishedSpans();
   }
 
-  forgetSpans() {
+  resetSpans() {
     this.#spans.reset();
   }
 }

@@ -200,7 +200,7 @@ export async function startEditedPipelines(names: string[]) {
         paused.set(path, new Promise(resolve => (resume = resolve)));
         try {
           await start();
-          await until(() => server.asked.some(one => one.path === path));
+          await until(() => server.recorded.some(one => one.path === path));
           await meanwhile();
         } finally {
           resume();
@@ -215,7 +215,7 @@ export async function startEditedPipelines(names: string[]) {
             (await latestRun())?.state !== 'Progressing'
           );
         });
-        return server.asked
+        return server.recorded
           .filter(({ path }) => path === `/prod/${name}`)
           .map(({ body }) => body);
       },

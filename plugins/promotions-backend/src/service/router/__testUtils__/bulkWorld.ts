@@ -9,7 +9,7 @@ import {
   ADA,
   component,
   createTestApi,
-  withSteps,
+  threeStagePipeline,
 } from '@promotions/testkit/api';
 
 /**
@@ -17,7 +17,7 @@ import {
  * planning bulk actions.
  */
 export async function bulkWorld(database: TestDatabase, gates: Gate[] = []) {
-  const pipeline = withSteps();
+  const pipeline = threeStagePipeline();
   pipeline.stages = pipeline.stages.map(stage => ({
     ...stage,
     targets: stage.name === 'prod' ? stage.targets : [],

@@ -15,7 +15,7 @@ import {
   createTestApi,
   declared,
 } from '@promotions/testkit/api';
-import { expectAnswer } from './expectAnswer';
+import { expectResponse } from './expectResponse';
 
 const entities = {
   cart: component('cart', 'group:default/web'),
@@ -91,7 +91,7 @@ export async function calendarWorld(database: TestDatabase) {
     },
     async calendar(query = '', user = ADA): Promise<Calendar> {
       const answer = await api.call('get', `/fleet/calendar?${query}`, user);
-      expectAnswer(answer, operations.getCalendar, 200);
+      expectResponse(answer, operations.getCalendar, 200);
       return answer.body;
     },
   };

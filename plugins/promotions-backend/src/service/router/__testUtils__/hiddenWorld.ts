@@ -17,8 +17,8 @@ import { brokenDocument, goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
   ALLOW,
-  asking,
-  automatic,
+  openApprovalGate,
+  autoPromotionPolicy,
   BEN,
   component,
   createTestApi,
@@ -79,7 +79,7 @@ export const bensPolicy: Policy = (permission, user) => {
 };
 
 /** A non-blocking task with one step. */
-function telling(name: string): TaskDefinition {
+function nonBlockingTask(name: string): TaskDefinition {
   const [step] = declared('any', []).promotion.steps;
   return { id: 'tell', name, steps: [step], blocking: false };
 }
@@ -116,9 +116,11 @@ function pipeline(): Pipeline {
     description: 'From dev to prod.',
     origins: [{ name: 'app', subscriptions: [], creation: 'Automatic' }],
     stages: [
-      declared('dev', [], [], { promotionTasks: [telling('Tell everybody')] }),
-      declared('vault', ['dev'], [asking('keys')], {
-        promotionTasks: [telling('Lock up in the dark')],
+      declared('dev', [], [], {
+        promotionTasks: [nonBlockingTask('Tell everybody')],
+      }),
+      declared('vault', ['dev'], [openApprovalGate('keys')], {
+        promotionTasks: [nonBlockingTask('Lock up in the dark')],
       }),
       prod,
       declared(
@@ -134,7 +136,7 @@ function pipeline(): Pipeline {
         ],
       ),
       declared('lab', ['dev'], [{ kind: 'lock', name: 'alone', lock: 'db' }]),
-      declared('sign', ['dev'], [asking('sign-off')]),
+      declared('sign', ['dev'], [openApprovalGate('sign-off')]),
       mirror,
       late,
       // A control-flow stage: eligible freight passes through.
@@ -170,7 +172,7 @@ export async function hiddenWorld(database: TestDatabase) {
   state.policy = bensPolicy;
   state.hidden.set(BEN, 'component:default/ghost-house');
   state.configured.policies = [
-    automatic('ours', { stages: ['mirror'], labels: {} }),
+    autoPromotionPolicy('ours', { stages: ['mirror'], labels: {} }),
   ];
   state.configured.freezes = [
     {
@@ -187,7 +189,7 @@ export async function hiddenWorld(database: TestDatabase) {
   const secret = await api.declare('secretpipe', theirs, {
     stages: [
       declared('prod', [], [{ kind: 'lock', name: 'alone', lock: 'db' }]),
-      declared('audit', [], [asking('audit')]),
+      declared('audit', [], [openApprovalGate('audit')]),
     ],
   });
   const haunted = await api.declare('ghostpipe', ghost);
@@ -200,7 +202,11 @@ export async function hiddenWorld(database: TestDatabase) {
   );
   const ada = { ref: ADA, kind: 'person' } as const;
   const { engine, pass } = api;
-  const make = async (pipelineId: string, version: string, alias: string) => {
+  const createFreight = async (
+    pipelineId: string,
+    version: string,
+    alias: string,
+  ) => {
     pass(1000);
     const { freight } = await engine.createFreight(
       pipelineId,
@@ -235,7 +241,7 @@ export async function hiddenWorld(database: TestDatabase) {
         revision,
         phase: 'Succeeded',
       },
-      { name: 'cluster', maySpeakFor: () => true },
+      { name: 'cluster', mayReportFor: () => true },
     );
     await engine.reconcile(id);
   };
@@ -250,25 +256,25 @@ export async function hiddenWorld(database: TestDatabase) {
       },
     ]);
   /** Fails the only task of the stage's latest run. */
-  const followed = async (stageName: string, said: string) => {
+  const failLatestTask = async (stageName: string, message: string) => {
     const { items } = await store.listRuns(id, { stage: stageName, limit: 1 });
     const [task] = await store.listTasks(items[0].id);
-    await write({ kind: 'task', id: task.id }, said);
-    await api.finishTask(task.id, 'Failed', said);
+    await write({ kind: 'task', id: task.id }, message);
+    await api.finishTask(task.id, 'Failed', message);
     return { runId: items[0].id, taskId: task.id };
   };
 
   // The other team's pipeline holds the lock and waits for an approval.
-  const heron = await make(secret.id, '7.7.7', 'hidden-heron');
+  const heron = await createFreight(secret.id, '7.7.7', 'hidden-heron');
   const theirPromotions = [
     await promote(secret.id, 'prod', heron),
     await promote(secret.id, 'audit', heron, true),
   ];
-  await make(haunted.id, '6.6.6', 'pale-ghost');
+  await createFreight(haunted.id, '6.6.6', 'pale-ghost');
 
   // Our pipeline has activity in every stage.
-  const old = await make(id, '1.0.0', 'old-otter');
-  const young = await make(id, '1.1.0', 'young-yak');
+  const old = await createFreight(id, '1.0.0', 'old-otter');
+  const young = await createFreight(id, '1.1.0', 'young-yak');
   const inAttic = await promote(id, 'attic', old);
   await api.finish(id, 'attic');
   for (const [freight, version] of [
@@ -286,7 +292,7 @@ export async function hiddenWorld(database: TestDatabase) {
   });
   await write({ kind: 'promotion', id: intoDev[0].id }, 'Nothing comes out.');
   const inDev = {
-    ...(await followed('dev', 'It waits for a door to open.')),
+    ...(await failLatestTask('dev', 'It waits for a door to open.')),
     promotionId: intoDev[0].id,
   };
   const inVault = [await promote(id, 'vault', old, true)];
@@ -311,7 +317,7 @@ export async function hiddenWorld(database: TestDatabase) {
     ada,
   );
   await verify('vault', '1.0.0');
-  const inVaultRun = await followed('vault', 'Locked up in the dark.');
+  const inVaultRun = await failLatestTask('vault', 'Locked up in the dark.');
   inVault.push(await promote(id, 'vault', young, true));
   await engine.clearFreight(
     id,

@@ -6,7 +6,7 @@ import { TestDatabase } from '@promotions/testkit/databases';
 import { TestServer } from '@promotions/testkit/net';
 import {
   ADA,
-  automatic,
+  autoPromotionPolicy,
   component,
   createTestApi,
   declared,
@@ -18,7 +18,7 @@ import type { Situation } from './situations';
 const HOUR = 3_600_000;
 
 /** Promotes automatically to `prod`, only in the pipeline under test. */
-const OURS = automatic('ours', {
+const OURS = autoPromotionPolicy('ours', {
   stages: ['prod'],
   entities: { 'metadata.name': 'podinfo' },
 });
@@ -63,7 +63,7 @@ function people(): Entity[] {
 }
 
 /** Points a check gate at the test server. */
-function asked(gate: Gate, server: TestServer): Gate {
+function withTestServer(gate: Gate, server: TestServer): Gate {
   return gate.kind === 'check'
     ? { ...gate, config: { url: `${server.url}/calendar` } }
     : gate;
@@ -81,7 +81,7 @@ function pipelineOf(situation: Situation, server: TestServer): Pipeline {
         declared(
           'prod',
           ['dev'],
-          gates.map(gate => asked(gate, server)),
+          gates.map(gate => withTestServer(gate, server)),
         ),
       ),
     ],
@@ -123,7 +123,7 @@ export async function inSituation(
   const settle = async () => {
     await api.settle();
   };
-  const make = async (pipelineId: string) => {
+  const createFreight = async (pipelineId: string) => {
     const { freight } = await engine.createFreight(
       pipelineId,
       {
@@ -145,12 +145,12 @@ export async function inSituation(
         revision: '1.0.0',
         phase,
       },
-      { name: 'cluster', maySpeakFor: () => true },
+      { name: 'cluster', mayReportFor: () => true },
     );
     await settle();
   };
-  const freight = await make(id);
-  const theirs = await make(other.id);
+  const freight = await createFreight(id);
+  const theirs = await createFreight(other.id);
   const deploy = async (stage: string, phase: 'Succeeded' | 'Failed') => {
     await engine.createPromotion(id, { stage, freight }, ada);
     await api.finish(id, stage);

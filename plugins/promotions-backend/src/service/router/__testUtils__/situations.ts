@@ -5,7 +5,11 @@ import {
   Stage,
   Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
-import { asking, automatic, BEN } from '@promotions/testkit/api';
+import {
+  openApprovalGate,
+  autoPromotionPolicy,
+  BEN,
+} from '@promotions/testkit/api';
 import { SituationWorld } from './situationWorld';
 
 const MINUTE = 60_000;
@@ -183,24 +187,24 @@ export const situations: Situation[] = [
   {
     name: 'it has no approval',
     verdict: 'Waiting',
-    gates: [asking('release')],
+    gates: [openApprovalGate('release')],
   },
   {
     name: 'it has one of two approvals',
     verdict: 'Waiting',
-    gates: [asking('release', { count: 2 })],
+    gates: [openApprovalGate('release', { count: 2 })],
     after: world => world.approve('release', 'user:default/rita'),
   },
   {
     name: 'a member of the group has approved it',
     verdict: 'Eligible',
-    gates: [asking('release', { from: ['group:default/release'] })],
+    gates: [openApprovalGate('release', { from: ['group:default/release'] })],
     after: world => world.approve('release', BEN),
   },
   {
     name: 'the approval has expired',
     verdict: 'Waiting',
-    gates: [asking('release', { expiresAfter: HOUR }), alone],
+    gates: [openApprovalGate('release', { expiresAfter: HOUR }), alone],
     before: world => world.lock(),
     after: async world => {
       await world.approve('release', BEN);
@@ -210,7 +214,7 @@ export const situations: Situation[] = [
   {
     name: 'an approver rejects it',
     verdict: 'Blocked',
-    gates: [asking('release', { count: 2 })],
+    gates: [openApprovalGate('release', { count: 2 })],
     after: async world => {
       await world.approve('release', 'user:default/rita');
       await world.approve('release', BEN, 'reject');
@@ -219,7 +223,7 @@ export const situations: Situation[] = [
   {
     name: 'the approver group is unknown',
     verdict: 'Blocked',
-    gates: [asking('release', { from: ['group:default/nobody'] })],
+    gates: [openApprovalGate('release', { from: ['group:default/nobody'] })],
   },
   {
     name: 'the window is closed',
@@ -314,17 +318,23 @@ export const situations: Situation[] = [
     name: 'a policy requires an approval that the document does not',
     verdict: 'Waiting',
     policies: [
-      automatic('careful', {
+      autoPromotionPolicy('careful', {
         autoPromotion: undefined,
         stages: ['prod'],
-        gates: [asking('four-eyes')],
+        gates: [openApprovalGate('four-eyes')],
       }),
     ],
   },
   {
     name: 'several gates of different kinds are unmet',
     verdict: 'Blocked',
-    gates: [officeHours(18), healthy(), asking('release'), calendar, alone],
+    gates: [
+      officeHours(18),
+      healthy(),
+      openApprovalGate('release'),
+      calendar,
+      alone,
+    ],
     freezes: [frozen],
     before: world => world.reject('prod'),
   },

@@ -6,10 +6,10 @@ import {
   TestDatabase,
 } from '@promotions/testkit/databases';
 import {
-  automatic,
+  autoPromotionPolicy,
   createTestApi,
   TestApi,
-  withSteps,
+  threeStagePipeline,
 } from '@promotions/testkit/api';
 import {
   ALERT,
@@ -26,9 +26,9 @@ const PATH = '/events/deployments';
  * `dev`, and `prod` with three targets of which `requiredTargets` must succeed.
  */
 function threeTargets(requiredTargets: number): Pipeline {
-  const [dev, , prod] = withSteps().stages;
+  const [dev, , prod] = threeStagePipeline().stages;
   return {
-    ...withSteps(),
+    ...threeStagePipeline(),
     stages: [
       dev,
       {
@@ -111,7 +111,7 @@ describeEachDatabase('deployment events, end to end', databases => {
     const api = await open(await databases.create(), {
       pipeline: threeTargets(requiredTargets),
     });
-    api.state.configured.policies.push(automatic('all'));
+    api.state.configured.policies.push(autoPromotionPolicy('all'));
     await api.freight('1.0.0');
     await api.settle();
     await api.finish(api.id, 'dev');
@@ -389,7 +389,7 @@ describeEachDatabase('a sender', databases => {
 
   it('gets 503 and Retry-After when events cannot be stored', async () => {
     const { send, store } = await setUp();
-    store.takeEvents = async () => {
+    store.insertEvents = async () => {
       throw new Error('The database is unavailable.');
     };
     const answer = await send();

@@ -1,7 +1,11 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { ADA, automatic, createTestApi } from '@promotions/testkit/api';
-import { expectAnswer } from '../__testUtils__/expectAnswer';
+import {
+  ADA,
+  autoPromotionPolicy,
+  createTestApi,
+} from '@promotions/testkit/api';
+import { expectResponse } from '../__testUtils__/expectResponse';
 
 const freeze = {
   name: 'holidays',
@@ -26,7 +30,7 @@ const policy = {
 describeEachDatabase('administration routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create());
-    api.state.configured.policies = [automatic('ours')];
+    api.state.configured.policies = [autoPromotionPolicy('ours')];
     return api;
   }
 
@@ -34,7 +38,7 @@ describeEachDatabase('administration routes', databases => {
     const { call, id } = await setUp();
 
     const made = await call('post', '/freezes').send(freeze);
-    expectAnswer(made, operations.createFreeze, 201);
+    expectResponse(made, operations.createFreeze, 201);
     expect(made.body).toMatchObject({
       name: 'holidays',
       source: 'database',
@@ -47,15 +51,15 @@ describeEachDatabase('administration routes', databases => {
       stages: ['*'],
       windows: [{ from: '2026-01-01T00:00:00Z' }],
     });
-    expectAnswer(changed, operations.updateFreeze, 200);
+    expectResponse(changed, operations.updateFreeze, 200);
     const list = await call('get', '/freezes');
-    expectAnswer(list, operations.listFreezes, 200);
+    expectResponse(list, operations.listFreezes, 200);
     expect(list.body.items).toEqual([changed.body]);
 
     const board = await call('get', `/pipelines/${id}/board`);
     expect(board.body.stages[0].freezes).toMatchObject([{ name: 'holidays' }]);
 
-    expectAnswer(await call('delete', path), operations.deleteFreeze, 204);
+    expectResponse(await call('delete', path), operations.deleteFreeze, 204);
     expect((await call('delete', path)).status).toBe(404);
     expect((await call('put', path).send(freeze)).status).toBe(404);
   });
@@ -64,7 +68,7 @@ describeEachDatabase('administration routes', databases => {
     const { call } = await setUp();
 
     const made = await call('post', '/policies').send(policy);
-    expectAnswer(made, operations.createPolicy, 201);
+    expectResponse(made, operations.createPolicy, 201);
     expect(made.body.gates).toMatchObject([
       { kind: 'approval', name: 'four-eyes', count: 2 },
     ]);
@@ -74,14 +78,14 @@ describeEachDatabase('administration routes', databases => {
       autoPromotion: undefined,
       position: 7,
     });
-    expectAnswer(changed, operations.updatePolicy, 200);
+    expectResponse(changed, operations.updatePolicy, 200);
     const list = await call('get', '/policies');
-    expectAnswer(list, operations.listPolicies, 200);
+    expectResponse(list, operations.listPolicies, 200);
     expect(list.body.items.map((item: any) => item.name)).toEqual([
       'ours',
       'careful',
     ]);
-    expectAnswer(await call('delete', path), operations.deletePolicy, 204);
+    expectResponse(await call('delete', path), operations.deletePolicy, 204);
     expect((await call('delete', path)).status).toBe(404);
   });
 

@@ -11,7 +11,7 @@ import { Engine } from '../../../engine/createEngine';
 import { Fleet } from '../../../fleet/scope';
 import { addRoute, RouteContext } from '../route';
 
-const DEFAULT_PAGE = 50;
+const DEFAULT_PAGE_SIZE = 50;
 
 /** Routes for freezes, policies and environments. */
 export function addAdministrationRoutes(
@@ -41,7 +41,7 @@ function addFreezeRoutes(
     operations.listFreezes,
     async ({ caller, query }) => {
       await caller.assert(freezeManagePermission);
-      const limit = query.limit ?? DEFAULT_PAGE;
+      const limit = query.limit ?? DEFAULT_PAGE_SIZE;
       const page = await engine.listFreezes({ ...query, limit });
       const items = await reviewer.review(caller, page.items);
       return { status: 200, body: { ...page, items } };
@@ -101,7 +101,7 @@ function addPolicyRoutes(
     operations.listPolicies,
     async ({ caller, query }) => {
       await caller.assert(policyManagePermission);
-      const limit = query.limit ?? DEFAULT_PAGE;
+      const limit = query.limit ?? DEFAULT_PAGE_SIZE;
       const page = await engine.listPolicies({ ...query, limit });
       const items = await reviewer.review(caller, page.items);
       return { status: 200, body: { ...page, items } };

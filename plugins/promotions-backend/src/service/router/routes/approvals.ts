@@ -8,11 +8,11 @@ import { Router } from 'express';
 import { Engine } from '../../../engine/createEngine';
 import { approve } from '../calls';
 import { listInbox } from './inbox';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 /** Routes for gate approvals and overrides. */
 export function addApprovalRoutes(
@@ -31,7 +31,7 @@ export function addApprovalRoutes(
         { engine, store, caller },
         {
           ...query,
-          limit: query.limit ?? DEFAULT_PAGE,
+          limit: query.limit ?? DEFAULT_PAGE_SIZE,
         },
       ),
     }),

@@ -7,7 +7,7 @@ import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
 import { Store } from '../../../database/Store';
 import { isPostgres, rowsOf } from '../../../database/sql/dialect';
 import { downTo } from '../../../database/__testUtils__/migrations';
-import { termsFound } from '../../../database/versions/VersionStore';
+import { matchingTerms } from '../../../database/versions/VersionStore';
 import { bulkWorld } from '../__testUtils__/bulkWorld';
 
 describeEachDatabase('version search and bulk actions', databases => {
@@ -82,7 +82,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     expect(await where('proxy:bad')).toEqual(['1']);
 
     const steps = await api.knex.transaction(async tx => {
-      const query = termsFound(tx, new VersionSearch('9f2c1ab0'));
+      const query = matchingTerms(tx, new VersionSearch('9f2c1ab0'));
       if (isPostgres(tx)) {
         await tx.raw('set local enable_seqscan = off');
       }
@@ -127,7 +127,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     await ship(await add('2', 'good', 'b'));
     const at = api.state.now.toISOString();
     const event = { at, receivedAt: at, stage: 'prod', target: 'prod' };
-    await api.store.takeEvents(
+    await api.store.insertEvents(
       [pendingEvent(api.id, 1, { ...event, revision: 'bad' })],
       api.state.now,
     );

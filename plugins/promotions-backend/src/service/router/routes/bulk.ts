@@ -4,7 +4,7 @@ import { PipelineAccess } from '../../../engine/changePipeline';
 import { findVersions } from '../../../fleet/bulk/findVersions';
 import { planBulk } from '../../../fleet/bulk/planBulk';
 import { Fleet } from '../../../fleet/scope';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 
 /** Routes for version search and bulk action planning. */

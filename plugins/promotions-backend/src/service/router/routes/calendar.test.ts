@@ -1,7 +1,11 @@
 import { Calendar, Gate } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { asking, automatic, BEN } from '@promotions/testkit/api';
-import { keepPastFreeze } from '../../../database/calendar/pastFreezes';
+import {
+  openApprovalGate,
+  autoPromotionPolicy,
+  BEN,
+} from '@promotions/testkit/api';
+import { savePastFreeze } from '../../../database/calendar/pastFreezes';
 import { queriesOf } from '../../../database/__testUtils__/queries';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
 
@@ -34,7 +38,7 @@ describeEachDatabase('calendar', databases => {
     await declare('cart', mondays('office'));
     await declare('pay', mondays('hours'));
     api.state.configured.policies = [
-      automatic('careful', {
+      autoPromotionPolicy('careful', {
         stages: ['prod'],
         entities: { 'spec.owner': 'group:default/web' },
         gates: [mondays('weekly')],
@@ -96,7 +100,7 @@ describeEachDatabase('calendar', databases => {
     await api.knex.transaction(async tx => {
       for (let n = 0; n < 200; n++) {
         api.pass(HOUR);
-        await keepPastFreeze(tx, holding, api.state.now);
+        await savePastFreeze(tx, holding, api.state.now);
       }
     });
 
@@ -111,7 +115,7 @@ describeEachDatabase('calendar', databases => {
   it('plans requests that only wait for time, and reschedules them for a freeze', async () => {
     const { api, declare, request, freeze, calendar } = await setUp();
     await declare('cart', mondays('office'));
-    await declare('shop', mondays('office'), asking('release'));
+    await declare('shop', mondays('office'), openApprovalGate('release'));
     await request('cart', 'prod');
     await request('shop', 'prod');
     expect(planned(await calendar())).toMatchObject([

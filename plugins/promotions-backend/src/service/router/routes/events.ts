@@ -9,7 +9,10 @@ import PromiseRouter from 'express-promise-router';
 import { EventRefusedError } from '../../../integrations/events/errors';
 import { EventReceiver } from '../../../integrations/events/EventReceiver';
 import { RateLimit } from '../../../integrations/webhooks/RateLimit';
-import { EventSenders, KnownSender } from '../../../integrations/events/Sender';
+import {
+  EventSenders,
+  ConfiguredSender,
+} from '../../../integrations/events/Sender';
 import {
   isSignedWith,
   isToken,
@@ -18,7 +21,7 @@ import { audited } from '../../../lib/audit';
 import { expressPath } from '../route';
 
 /** Value of the Retry-After header when an event cannot be stored. */
-const RETRY_AFTER = 1;
+const RETRY_AFTER_SECONDS = 1;
 
 export interface EventRouterOptions {
   senders: EventSenders;
@@ -53,7 +56,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
         receiver.refused();
         // Use the socket address, because headers can be spoofed.
         const address = request.socket.remoteAddress ?? 'unknown';
-        refuseIfTooMany(failures.take(address), response);
+        throwIfRateLimited(failures.take(address), response);
         await audited(
           auditor,
           {
@@ -69,7 +72,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
         );
         return;
       }
-      refuseIfTooMany(receiver.admit(sender), response);
+      throwIfRateLimited(receiver.admit(sender), response);
       const { status, message } = await receive(
         receiver,
         sender,
@@ -84,7 +87,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
 
 async function receive(
   receiver: EventReceiver,
-  sender: KnownSender,
+  sender: ConfiguredSender,
   body: Buffer,
   response: Response,
 ) {
@@ -92,7 +95,7 @@ async function receive(
     return await receiver.receive(sender, body);
   } catch (error) {
     if (error instanceof ServiceUnavailableError) {
-      response.setHeader('Retry-After', String(RETRY_AFTER));
+      response.setHeader('Retry-After', String(RETRY_AFTER_SECONDS));
     }
     throw error;
   }
@@ -103,17 +106,17 @@ function authenticate(
   senders: EventSenders,
   request: Request,
   body: Buffer,
-): KnownSender | undefined {
+): ConfiguredSender | undefined {
   const sender = senders.get(request.get('x-promotions-sender') ?? '');
-  const isRight =
+  const isValid =
     sender?.auth === 'token'
       ? isToken(sender.secrets, request.get('authorization'))
       : isSignedWith(sender?.secrets ?? [], request.get('x-signature'), body);
-  return isRight ? sender : undefined;
+  return isValid ? sender : undefined;
 }
 
 /** @throws EventRefusedError with status 429 */
-function refuseIfTooMany(waitSeconds: number, response: Response): void {
+function throwIfRateLimited(waitSeconds: number, response: Response): void {
   if (waitSeconds > 0) {
     response.setHeader('Retry-After', String(waitSeconds));
     throw new EventRefusedError(

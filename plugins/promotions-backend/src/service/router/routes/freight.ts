@@ -7,7 +7,7 @@ import { Router } from 'express';
 import { Engine } from '../../../engine/createEngine';
 import { Caller } from '../../../permissions/Caller';
 import { createFreight } from '../calls';
-import { freightOf, RouterStore } from '../lookUp';
+import { requireFreight, RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 import {
@@ -15,7 +15,7 @@ import {
   assertMayReject,
 } from '../../../permissions/rejections';
 
-const DEFAULT_PAGE = 50;
+const DEFAULT_PAGE_SIZE = 50;
 
 export function addFreightRoutes(
   router: Router,
@@ -31,7 +31,7 @@ export function addFreightRoutes(
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
       const page = await store.listFreight(pipeline.id, {
         ...query,
-        limit: query.limit ?? DEFAULT_PAGE,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const narrow = await pipeline.narrowing(undefined);
       return {
@@ -62,7 +62,7 @@ export function addFreightRoutes(
     operations.getFreight,
     async ({ caller, params }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
-      const freight = await freightOf(store, pipeline.id, params.freight);
+      const freight = await requireFreight(store, pipeline.id, params.freight);
       const narrow = await pipeline.narrowing(undefined);
       return { status: 200, body: narrow.freight(freight) };
     },

@@ -8,7 +8,7 @@ import {
 } from '../../../catalog/identity/permissions';
 import { PipelineIdentities } from '../../../catalog/identity/PipelineIdentities';
 import { Caller } from '../../../permissions/Caller';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 
@@ -47,7 +47,7 @@ export function addIdentityRoutes(
           pipeline: isReadable && { id, entityRef, name },
           shared: current.resembles.find(each => each.id === id)!.shared,
           refusal:
-            (await identities.obstacle(current, previous)) ??
+            (await identities.blocker(current, previous)) ??
             (await refusal(previous)),
         });
       }

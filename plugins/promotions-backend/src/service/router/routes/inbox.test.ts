@@ -6,11 +6,11 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { write } from '@promotions/testkit/fixtures';
+import { writeChanges } from '@promotions/testkit/fixtures';
 import {
   ADA,
   ALLOW,
-  asking,
+  openApprovalGate,
   BEN,
   component,
   createTestApi,
@@ -32,7 +32,11 @@ describeEachDatabase('inbox', databases => {
     for (const entity of entities) {
       const { id } = await api.declare(entity.metadata.name, entity, {
         stages: ['dev', 'prod'].map(name =>
-          declared(name, [], [asking('first'), asking('second')]),
+          declared(
+            name,
+            [],
+            [openApprovalGate('first'), openApprovalGate('second')],
+          ),
         ),
       });
       const { freight } = await api.engine.createFreight(
@@ -111,7 +115,7 @@ describeEachDatabase('inbox', databases => {
       const { store, state, engine, knex } = api;
       const first = await api.declare('other-0', others[0]);
       const wait = { key: '', stage: 'prod', freight: 'f', gate: 'first' };
-      await write(
+      await writeChanges(
         store,
         first.id,
         first.revision,
@@ -123,11 +127,11 @@ describeEachDatabase('inbox', databases => {
       const copy = async (
         table: string,
         which: object,
-        made: (name: string) => object,
+        overridesFor: (name: string) => object,
       ) => {
         const rows = await knex(table).where(which);
         const copies = rows.flatMap(row =>
-          rest.map(name => ({ ...row, ...made(name) })),
+          rest.map(name => ({ ...row, ...overridesFor(name) })),
         );
         await knex.batchInsert(table, copies, 30);
       };
@@ -145,7 +149,7 @@ describeEachDatabase('inbox', databases => {
       }
       api.pass(1000);
       const { id } = await api.declare('mine', mine, {
-        stages: [declared('dev', [], [asking('first')])],
+        stages: [declared('dev', [], [openApprovalGate('first')])],
       });
       const by = { ref: ADA, kind: 'person' } as const;
       const { freight } = await engine.createFreight(
@@ -162,15 +166,15 @@ describeEachDatabase('inbox', databases => {
         ['listWaits', 'getPipeline', 'getPipelineDocument'] as const
       ).map(name => jest.spyOn(store, name));
       const opened = jest.spyOn(engine, 'inboxOf');
-      const ask = async () => {
+      const readInbox = async () => {
         const { body } = await api.call('get', '/inbox?limit=1', BEN);
         return { ...body, items: body.items.map((i: any) => i.pipeline.name) };
       };
-      return { state, ask, calls, opened };
+      return { state, ask: readInbox, calls, opened };
     }
 
     it('opens only the pipelines that it returns', async () => {
-      const { state, ask, calls, opened } = await setUpCrowd();
+      const { state, ask: readInbox, calls, opened } = await setUpCrowd();
       const [listed, ...read] = calls;
       const ofTeam = (type: string) =>
         where(type, 'IS_ENTITY_OWNER', { claims: [TEAM] });
@@ -180,7 +184,7 @@ describeEachDatabase('inbox', databases => {
         isPermission(permission, gateApprovePermission)
           ? ofTeam(RESOURCE_TYPE_PROMOTIONS_STAGE)
           : ALLOW;
-      expect(await ask()).toEqual({ items: ['mine'] });
+      expect(await readInbox()).toEqual({ items: ['mine'] });
       expect(listed.mock.calls.length).toBeLessThanOrEqual(5);
       read.forEach(spy => expect(spy).toHaveBeenCalledTimes(1));
       expect(opened).toHaveBeenCalledTimes(1);
@@ -191,7 +195,7 @@ describeEachDatabase('inbox', databases => {
         isPermission(permission, pipelineReadPermission)
           ? ofTeam(RESOURCE_TYPE_PROMOTIONS_PIPELINE)
           : ALLOW;
-      expect(await ask()).toEqual({ items: ['mine'] });
+      expect(await readInbox()).toEqual({ items: ['mine'] });
       calls.forEach(spy => expect(spy).toHaveBeenCalledTimes(1));
       expect(opened).toHaveBeenCalledTimes(1);
     });
@@ -199,11 +203,11 @@ describeEachDatabase('inbox', databases => {
 
   it('is empty, without a query, for a caller who may not approve anywhere', async () => {
     const { walk, state, store } = await setUp();
-    const looked = jest.spyOn(store, 'listWaits');
+    const listWaits = jest.spyOn(store, 'listWaits');
     state.policy = permission =>
       isPermission(permission, gateApprovePermission) ? DENY : ALLOW;
 
     expect(await walk(100)).toEqual([]);
-    expect(looked).not.toHaveBeenCalled();
+    expect(listWaits).not.toHaveBeenCalled();
   });
 });

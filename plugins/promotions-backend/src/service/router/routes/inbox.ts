@@ -7,7 +7,7 @@ import {
 import { Engine } from '../../../engine/createEngine';
 import { Caller } from '../../../permissions/Caller';
 import { WaitInStage } from '../../../database/Store';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { pageOfVisible } from '../../../permissions/visibility/paging';
 import { VisiblePipeline } from '../../../permissions/visibility';
 
@@ -38,11 +38,13 @@ async function approvable(
     waits.map(({ pipelineId: id, entityRef }) => [id, { id, entityRef }]),
   );
   const readable = await caller.readable([...pipelines.values()]);
-  const known = new Map(readable.map(pipeline => [pipeline.id, pipeline]));
-  const environmentOf = await environmentsOf({ caller, store }, known);
-  const may = await Promise.all(
+  const readableById = new Map(
+    readable.map(pipeline => [pipeline.id, pipeline]),
+  );
+  const environmentOf = await environmentsOf({ caller, store }, readableById);
+  const allowed = await Promise.all(
     waits.map(async ({ pipelineId, stage: name, labels }) => {
-      const pipeline = known.get(pipelineId);
+      const pipeline = readableById.get(pipelineId);
       if (!pipeline || !labels) {
         return false;
       }
@@ -54,7 +56,7 @@ async function approvable(
       );
     }),
   );
-  return waits.filter((_, index) => may[index]);
+  return waits.filter((_, index) => allowed[index]);
 }
 
 /**
@@ -106,7 +108,7 @@ class OpenPipelines {
     }
     const items = new Map<string, InboxItem>();
     for (const [pipelineId, names] of stages) {
-      for (const item of await this.#ask(pipelineId, [...names])) {
+      for (const item of await this.#loadItems(pipelineId, [...names])) {
         const { stage, freight, gates } = item;
         items.set(
           keyOf({ pipelineId, stage, freight: freight.id, gate: gates[0] }),
@@ -117,7 +119,7 @@ class OpenPipelines {
     return waits.flatMap(wait => items.get(keyOf(wait)) ?? []);
   }
 
-  async #ask(pipelineId: string, stages: string[]): Promise<InboxItem[]> {
+  async #loadItems(pipelineId: string, stages: string[]): Promise<InboxItem[]> {
     const { engine, caller } = this.sources;
     const pipeline = this.#opened.get(pipelineId);
     const seen = stages.filter(stage => pipeline?.view.sees(stage));

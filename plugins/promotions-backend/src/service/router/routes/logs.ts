@@ -9,7 +9,7 @@ import {
 import { Router } from 'express';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WorkRef } from '../../../database/Store';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { visiblePromotion, visibleTask } from '../visibleWork';
 
@@ -73,7 +73,7 @@ async function readLog(
   { wait = 0, limit = DEFAULT_LINES, ...query }: LogQuery,
   hasEnded: () => Promise<boolean>,
 ): Promise<LogPage> {
-  const until = performance.now() + wait * 1_000;
+  const deadline = performance.now() + wait * 1_000;
   for (;;) {
     // Check this before reading, so that no lines written before the end are
     // missed.
@@ -82,14 +82,14 @@ async function readLog(
       ...query,
       limit,
     });
-    const left = until - performance.now();
-    if (items.length > 0 || isOver || left <= 0) {
+    const remaining = deadline - performance.now();
+    if (items.length > 0 || isOver || remaining <= 0) {
       return {
         items,
         ...(cursor !== undefined && { cursor }),
         ended: isOver && nextCursor === undefined,
       };
     }
-    await sleep(Math.min(POLL_MS, left));
+    await sleep(Math.min(POLL_MS, remaining));
   }
 }

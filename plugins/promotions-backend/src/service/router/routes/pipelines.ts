@@ -5,11 +5,14 @@ import { ChangesAccess } from '../../../integrations/comparison/freightChanges';
 import { Engine } from '../../../engine/createEngine';
 import { boardPermissions } from '../../../permissions/Caller';
 import { getChanges, getDecisions, listPipelines } from '../calls';
-import { freightOf, RouterStore } from '../lookUp';
+import { requireFreight, RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
-import { toldOnBoard, VisiblePipeline } from '../../../permissions/visibility';
+import {
+  boardDecisions,
+  VisiblePipeline,
+} from '../../../permissions/visibility';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 const DEFAULT_BOARD_FREIGHT = 50;
 
 export function addPipelineRoutes(
@@ -59,7 +62,7 @@ export function addPipelineRoutes(
         await caller.permissionsIn(pipeline.summary, pipeline.allStages),
         { ...caller.actor, hidden: await pipeline.hiddenNames() },
       );
-      const narrow = await pipeline.narrowing(toldOnBoard(board));
+      const narrow = await pipeline.narrowing(boardDecisions(board));
       return { status: 200, body: narrow.board(board) };
     },
   );
@@ -107,12 +110,13 @@ export function addPipelineRoutes(
     async ({ caller, params, query }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
       const freight =
-        query.freight && (await freightOf(store, pipeline.id, query.freight));
+        query.freight &&
+        (await requireFreight(store, pipeline.id, query.freight));
       const page = await store.listTimeline(pipeline.id, {
         ...query,
         freight: freight ? freight.id : undefined,
-        stages: pipeline.listed,
-        limit: query.limit ?? DEFAULT_PAGE,
+        stages: pipeline.stageFilter,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const narrow = await pipeline.narrowing(page.items);
       return {
@@ -130,8 +134,8 @@ export function addPipelineRoutes(
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
       const page = await store.listArchive(pipeline.id, {
         ...query,
-        stages: pipeline.listed,
-        limit: query.limit ?? DEFAULT_PAGE,
+        stages: pipeline.stageFilter,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const narrow = await pipeline.narrowing(page.items);
       return {

@@ -8,12 +8,12 @@ import { Engine } from '../../../engine/createEngine';
 import { Previewer } from '../../../execution/preview/Previewer';
 import * as calls from '../calls';
 import { withOutcomes } from '../../../engine/queries/outcomes';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 import { visiblePromotion } from '../visibleWork';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 export function addPromotionRoutes(
   router: Router,
@@ -34,11 +34,11 @@ export function addPromotionRoutes(
       const page = await store.listPromotions({
         ...query,
         pipelineId: pipeline.id,
-        stages: pipeline.listed,
-        limit: query.limit ?? DEFAULT_PAGE,
+        stages: pipeline.stageFilter,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const items = await withOutcomes(store, pipeline.id, page.items);
-      const made = await store.readMade(items.map(({ id }) => id));
+      const made = await store.readCreatedBySteps(items.map(({ id }) => id));
       const narrow = await pipeline.narrowing(items);
       return {
         status: 200,

@@ -81,7 +81,7 @@ async function withRun(databases: TestDatabases) {
       })),
     );
   /** Resolves after the next read of a log. */
-  const looked = () =>
+  const nextLogRead = () =>
     new Promise<void>(resolve => {
       const listLog = store.listLog.bind(store);
       jest.spyOn(store, 'listLog').mockImplementation(async (...args) => {
@@ -98,7 +98,7 @@ async function withRun(databases: TestDatabases) {
     runId,
     task,
     write,
-    looked,
+    looked: nextLogRead,
     get: async (path: string, user?: string) => call('get', path, user),
     post: async (path: string, body: object = {}, user?: string) =>
       call('post', path, user).send(body),
@@ -137,9 +137,9 @@ describeSqlite('run routes', databases => {
     state.policy = benOnlyReads;
     const smoke = await task();
 
-    const told = await get(`/runs/${runId}`);
-    expect(told.status).toBe(200);
-    expect(told.body).toMatchObject({
+    const response = await get(`/runs/${runId}`);
+    expect(response.status).toBe(200);
+    expect(response.body).toMatchObject({
       id: runId,
       pipeline: { id, name: 'podinfo' },
       round: 1,
@@ -262,8 +262,8 @@ describeSqlite('run routes', databases => {
       state.now,
     );
 
-    const told = await get(`/runs/${runId}`);
-    expect(told.body.permissions).toEqual({ rerun: [], abort: true });
+    const response = await get(`/runs/${runId}`);
+    expect(response.body.permissions).toEqual({ rerun: [], abort: true });
     const rerun = await post(`/runs/${runId}/rerun`);
     expect([rerun.status, rerun.body.error.message]).toEqual([
       409,
@@ -319,9 +319,9 @@ describeSqlite('log routes', databases => {
   });
 
   it('long-poll until a line is written', async () => {
-    const { call, task, write, looked } = await withRun(databases);
+    const { call, task, write, looked: nextLogRead } = await withRun(databases);
     const work: WorkRef = { kind: 'task', id: (await task()).id };
-    const found = looked();
+    const found = nextLogRead();
     const waiting = call('get', `/tasks/${work.id}/log?wait=20`).then(
       ({ body }) => body.items.map((line: any) => line.message),
     );
@@ -333,9 +333,14 @@ describeSqlite('log routes', databases => {
   });
 
   it('long-poll until the work ends', async () => {
-    const { call, task, finishTask, looked } = await withRun(databases);
+    const {
+      call,
+      task,
+      finishTask,
+      looked: nextLogRead,
+    } = await withRun(databases);
     const { id } = await task();
-    const found = looked();
+    const found = nextLogRead();
     const waiting = call('get', `/tasks/${id}/log?wait=20`).then(
       ({ body }) => body,
     );

@@ -9,12 +9,12 @@ import { operations } from '@promotions/backstage-plugin-promotions-common/engin
 import { Router } from 'express';
 import { Engine } from '../../../engine/createEngine';
 import { Caller } from '../../../permissions/Caller';
-import { freightOf, RouterStore } from '../lookUp';
+import { requireFreight, RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 import { visibleRun, visibleTask } from '../visibleWork';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 /** Routes for stage runs and their tasks. */
 export function addRunRoutes(
@@ -30,12 +30,13 @@ export function addRunRoutes(
     async ({ caller, params, query }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
       const freight =
-        query.freight && (await freightOf(store, pipeline.id, query.freight));
+        query.freight &&
+        (await requireFreight(store, pipeline.id, query.freight));
       const page = await store.listRuns(pipeline.id, {
         ...query,
         freight: freight ? freight.id : undefined,
-        stages: pipeline.listed,
-        limit: query.limit ?? DEFAULT_PAGE,
+        stages: pipeline.stageFilter,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       return { status: 200, body: page };
     },

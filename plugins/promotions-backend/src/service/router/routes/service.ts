@@ -30,26 +30,26 @@ export function addServiceRoutes(
     },
   );
 
-  const health = rarely(context.health);
+  const health = withShortCache(context.health);
   router.get(expressPath(operations.getHealth), async (_request, response) => {
-    const answer = await health();
-    response.status(answer.status === 'down' ? 503 : 200).json(answer);
+    const result = await health();
+    response.status(result.status === 'down' ? 503 : 200).json(result);
   });
 }
 
 /** How long the result of the unauthenticated health check is cached. */
-const KEPT_MS = 1_000;
+const CACHE_TTL_MS = 1_000;
 
 /**
  * Calls the function at most once per second, and shares the result between
  * callers.
  */
-function rarely<T>(ask: () => Promise<T>): () => Promise<T> {
-  let kept: { answer: Promise<T>; until: number } | undefined;
+function withShortCache<T>(load: () => Promise<T>): () => Promise<T> {
+  let cached: { result: Promise<T>; expiresAt: number } | undefined;
   return () => {
-    if (!kept || performance.now() >= kept.until) {
-      kept = { answer: ask(), until: performance.now() + KEPT_MS };
+    if (!cached || performance.now() >= cached.expiresAt) {
+      cached = { result: load(), expiresAt: performance.now() + CACHE_TTL_MS };
     }
-    return kept.answer;
+    return cached.result;
   };
 }

@@ -1,7 +1,7 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
-import { expectAnswer } from '../__testUtils__/expectAnswer';
+import { expectResponse } from '../__testUtils__/expectResponse';
 
 describeEachDatabase('stage routes', databases => {
   async function setUp() {
@@ -22,7 +22,7 @@ describeEachDatabase('stage routes', databases => {
       reason: 'Investigating.',
     });
 
-    expectAnswer(held, operations.setHold, 200);
+    expectResponse(held, operations.setHold, 200);
     expect(held.body).toMatchObject({
       stage: 'dev',
       origin: 'app',
@@ -54,7 +54,7 @@ describeEachDatabase('stage routes', databases => {
     await report({ status: 'False', reason: 'Down', ttl: '10m' });
     await report({ status: 'False', reason: 'Down', ttl: '10m' });
 
-    expectAnswer(first, operations.reportCondition, 200);
+    expectResponse(first, operations.reportCondition, 200);
     expect(first.body).toMatchObject({
       type: 'Healthy',
       stage: 'dev',
@@ -63,7 +63,7 @@ describeEachDatabase('stage routes', databases => {
     });
     const path = at('dev/conditions/Healthy/transitions');
     const page = await call('get', `${path}?limit=1`);
-    expectAnswer(page, operations.listConditionTransitions, 200);
+    expectResponse(page, operations.listConditionTransitions, 200);
     expect(page.body.items).toMatchObject([
       { from: 'True', to: 'False', reason: 'Down' },
     ]);

@@ -5,11 +5,11 @@ import {
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../../../engine/createEngine';
-import { RouterStore } from '../lookUp';
+import { RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import { VisiblePipeline } from '../../../permissions/visibility';
 
-const DEFAULT_PAGE = 25;
+const DEFAULT_PAGE_SIZE = 25;
 
 /** Routes for a stage's holds and conditions. */
 export function addStageRoutes(
@@ -24,7 +24,7 @@ export function addStageRoutes(
     operations.setHold,
     async ({ caller, params, body }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
-      const stage = pipeline.addressedStage(params.stage);
+      const stage = pipeline.stageFromPath(params.stage);
       await caller.assertInStage(holdManagePermission, pipeline.summary, stage);
       const hold = await engine.setHold(
         pipeline.id,
@@ -37,7 +37,7 @@ export function addStageRoutes(
 
   addRoute(router, context, operations.liftHold, async ({ caller, params }) => {
     const pipeline = await VisiblePipeline.open(store, caller, params.id);
-    const stage = pipeline.addressedStage(params.stage);
+    const stage = pipeline.stageFromPath(params.stage);
     await caller.assertInStage(holdManagePermission, pipeline.summary, stage);
     await engine.liftHold(
       pipeline.id,
@@ -53,7 +53,7 @@ export function addStageRoutes(
     operations.reportCondition,
     async ({ caller, params, body }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
-      const stage = pipeline.addressedStage(params.stage);
+      const stage = pipeline.stageFromPath(params.stage);
       await caller.assertInStage(
         conditionReportPermission,
         pipeline.summary,
@@ -76,12 +76,12 @@ export function addStageRoutes(
     operations.listConditionTransitions,
     async ({ caller, params, query }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
-      const stage = pipeline.addressedStage(params.stage);
+      const stage = pipeline.stageFromPath(params.stage);
       const page = await store.listConditionTransitions(pipeline.id, {
         ...query,
         stage: stage.name,
         type: params.type,
-        limit: query.limit ?? DEFAULT_PAGE,
+        limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       return { status: 200, body: page };
     },

@@ -13,7 +13,7 @@ import {
   listTemplates,
   previewRollout,
 } from '../../../catalog/templates/reports';
-import { addRoute, Answer, Call, RouteContext } from '../route';
+import { addRoute, RouteResponse, Call, RouteContext } from '../route';
 
 /** Routes for administering pipeline templates. */
 export function addTemplateRoutes(
@@ -23,7 +23,7 @@ export function addTemplateRoutes(
   const { templates } = context;
   const add = <O extends Operation>(
     operation: O,
-    handler: (call: Call<O>) => Promise<Answer<O>>,
+    handler: (call: Call<O>) => Promise<RouteResponse<O>>,
   ) =>
     addRoute(router, context, operation, async call => {
       await call.caller.assert(templateManagePermission);

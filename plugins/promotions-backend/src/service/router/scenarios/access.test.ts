@@ -312,8 +312,8 @@ describeSqlite('authorization', databases => {
       const list = async () => {
         listed.mockClear();
         const { body } = await call('get', '/pipelines');
-        const asked = listed.mock.calls[0]?.[0].entityRefs;
-        return [body.items.map((item: any) => item.name), asked?.sort()];
+        const queried = listed.mock.calls[0]?.[0].entityRefs;
+        return [body.items.map((item: any) => item.name), queried?.sort()];
       };
 
       for (const [conditions, expected] of [

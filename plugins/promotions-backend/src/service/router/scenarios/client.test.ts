@@ -125,11 +125,11 @@ describeSqlite('PromotionsClient against the REST API', databases => {
       artifacts: [{ kind: 'image', repository: 'ghcr.io/a/b', tag: '2.0.0' }],
     });
     const wanted = { stage: 'dev', freight: other.id };
-    const kept = await client.createPromotion(id, {
+    const pending = await client.createPromotion(id, {
       ...wanted,
       request: true,
     });
-    expect(kept.promotion?.phase).toBe('Pending');
+    expect(pending.promotion?.phase).toBe('Pending');
     expect((await client.listInbox()).items).toEqual([]);
     const gate = 'careful/four-eyes';
     await expect(

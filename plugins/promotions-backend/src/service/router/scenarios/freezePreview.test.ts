@@ -6,7 +6,7 @@ import { operations } from '@promotions/backstage-plugin-promotions-common/engin
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { BEN } from '@promotions/testkit/api';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
-import { expectAnswer } from '../__testUtils__/expectAnswer';
+import { expectResponse } from '../__testUtils__/expectResponse';
 
 const PREVIEW = '/fleet/freeze-preview';
 
@@ -63,7 +63,7 @@ describeEachDatabase('a freeze with a selection', databases => {
     await api.settle();
 
     const answer = await api.call('post', PREVIEW).send(scope);
-    expectAnswer(answer, operations.previewFreeze, 200);
+    expectResponse(answer, operations.previewFreeze, 200);
     const { items }: FreezePreview = answer.body;
     expect(
       items.flatMap(({ name, stages }) => stages.map(one => `${name} ${one}`)),

@@ -2,12 +2,12 @@ import { operations } from '@promotions/backstage-plugin-promotions-common/engin
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
-  asking,
+  openApprovalGate,
   BEN,
   createTestApi,
   declared,
 } from '@promotions/testkit/api';
-import { expectAnswer } from '../__testUtils__/expectAnswer';
+import { expectResponse } from '../__testUtils__/expectResponse';
 
 const HOUR = 3_600_000;
 
@@ -22,7 +22,10 @@ describeEachDatabase('gate API', databases => {
             'dev',
             [],
             [
-              asking('release', { count: 2, preventSelfApproval: true }),
+              openApprovalGate('release', {
+                count: 2,
+                preventSelfApproval: true,
+              }),
               { kind: 'lock', name: 'alone', lock: 'db' },
             ],
           ),
@@ -65,7 +68,7 @@ describeEachDatabase('gate API', databases => {
     const wanted = { stage: 'dev', freight: made.id };
 
     const refused = await call('post', at('/promotions')).send(wanted);
-    const kept = await call('post', at('/promotions')).send({
+    const pending = await call('post', at('/promotions')).send({
       ...wanted,
       request: true,
     });
@@ -73,29 +76,32 @@ describeEachDatabase('gate API', databases => {
       409,
       'Waiting',
     ]);
-    expectAnswer(kept, operations.createPromotion, 201);
-    expect(kept.body.promotion).toMatchObject({ phase: 'Pending' });
+    expectResponse(pending, operations.createPromotion, 201);
+    expect(pending.body.promotion).toMatchObject({ phase: 'Pending' });
 
     const inbox = await call('get', '/inbox', BEN);
-    expectAnswer(inbox, operations.listInbox, 200);
+    expectResponse(inbox, operations.listInbox, 200);
     expect(inbox.body.items).toMatchObject([
       {
         stage: 'dev',
         freight: { id: made.id },
-        promotion: { id: kept.body.promotion.id, requestedBy: ADA },
+        promotion: { id: pending.body.promotion.id, requestedBy: ADA },
         gates: ['release'],
       },
     ]);
 
     const first = await approve(BEN, { comment: 'Looks good.' });
-    expectAnswer(first, operations.approve, 200);
+    expectResponse(first, operations.approve, 200);
     expect(first.body).toMatchObject({ verdict: 'Waiting' });
     expect((await call('get', '/inbox', BEN)).body.items).toEqual([]);
     // Requesters cannot approve their own request.
     expect((await approve(ADA)).status).toBe(403);
     const second = await approve('user:default/rita');
     expect(second.body).toMatchObject({ verdict: 'Eligible' });
-    const { body } = await call('get', `/promotions/${kept.body.promotion.id}`);
+    const { body } = await call(
+      'get',
+      `/promotions/${pending.body.promotion.id}`,
+    );
     expect(body).toMatchObject({ phase: 'Running' });
   });
 
@@ -112,7 +118,7 @@ describeEachDatabase('gate API', databases => {
     ).toHaveLength(1);
     const path = at(`/approvals?stage=dev&freight=${made.alias}&gate=release`);
     const taken = await call('delete', path, BEN);
-    expectAnswer(taken, operations.withdrawApproval, 200);
+    expectResponse(taken, operations.withdrawApproval, 200);
     expect(taken.body.requirements.at(-2).approval).toMatchObject({
       missing: 2,
       approvals: [],
@@ -151,14 +157,14 @@ describeEachDatabase('gate API', databases => {
       (await call('get', at(`/decisions?stage=dev&freight=${made.id}`))).body
         .items[0];
 
-    const made1 = await override();
-    expectAnswer(made1, operations.overrideGates, 201);
+    const created = await override();
+    expectResponse(created, operations.overrideGates, 201);
     expect(await decision()).toMatchObject({ verdict: 'Eligible' });
     // Repeating the request returns the existing override.
-    expect((await override()).body).toEqual(made1.body);
+    expect((await override()).body).toEqual(created.body);
 
-    const path = at(`/overrides/${made1.body[0].id}`);
-    expectAnswer(await call('delete', path), operations.revokeOverride, 204);
+    const path = at(`/overrides/${created.body[0].id}`);
+    expectResponse(await call('delete', path), operations.revokeOverride, 204);
     expect(await decision()).toMatchObject({ verdict: 'Waiting' });
     expect((await call('delete', path)).status).toBe(404);
   });
@@ -205,7 +211,11 @@ describeEachDatabase('gate API', databases => {
     await call('post', at('/clearings')).send(wanted);
     const path = at(`/clearings?${new URLSearchParams(wanted)}`);
 
-    expectAnswer(await call('delete', path), operations.withdrawClearing, 204);
+    expectResponse(
+      await call('delete', path),
+      operations.withdrawClearing,
+      204,
+    );
     expect((await call('delete', path)).status).toBe(404);
   });
 

@@ -11,7 +11,7 @@ import {
 } from '../__testUtils__/hiddenWorld';
 
 /** A request for an operation. */
-interface Asked {
+interface ApiRequest {
   params?: Record<string, string>;
   query?: Record<string, string>;
   body?: object;
@@ -20,20 +20,20 @@ interface Asked {
 type OperationId = keyof typeof operations;
 
 /** Operations that users do not call. */
-const UNASKED: OperationId[] = ['receiveDeploymentEvent'];
+const SKIPPED: OperationId[] = ['receiveDeploymentEvent'];
 
 /**
  * Requests for every operation, using only names that Ben may know. A new
  * operation must be added here, or the test fails.
  */
-function askedOf({
+function requestsFor({
   id,
   brokenId,
   hidden,
   young,
   waiting,
   inDev,
-}: HiddenWorld): Record<OperationId, Asked[]> {
+}: HiddenWorld): Record<OperationId, ApiRequest[]> {
   const pipeline = { id };
   const stageOf = (stage: string) => ({ id, stage });
   const inEach = <T>(make: (stage: string) => T): T[] => VISIBLE.map(make);
@@ -261,7 +261,10 @@ function askedOf({
   };
 }
 
-function addressOf(path: string, { params = {}, query = {} }: Asked): string {
+function addressOf(
+  path: string,
+  { params = {}, query = {} }: ApiRequest,
+): string {
   const address = path.replace(/\{(\w+)\}/g, (_, name) =>
     encodeURIComponent(params[name]),
   );
@@ -269,28 +272,28 @@ function addressOf(path: string, { params = {}, query = {} }: Asked): string {
 }
 
 /** Sends a request and returns the responses of all pages. */
-async function ask(
+async function fetchAll(
   { api }: HiddenWorld,
   { method, path }: Operation,
-  asked: Asked,
+  apiRequest: ApiRequest,
   user: string,
 ): Promise<Array<{ status: number; text: string; body: any }>> {
-  const answers = [];
-  let { query } = asked;
+  const responses = [];
+  let { query } = apiRequest;
   for (;;) {
-    const address = addressOf(path, { ...asked, query });
-    const answer = await api.call(method, address, user).send(asked.body);
-    answers.push(answer);
+    const address = addressOf(path, { ...apiRequest, query });
+    const answer = await api.call(method, address, user).send(apiRequest.body);
+    responses.push(answer);
     const cursor = answer.body?.nextCursor;
     if (cursor === undefined) {
-      return answers;
+      return responses;
     }
     query = { ...query, cursor };
   }
 }
 
 /** Returns the response text together with its decoded cursors. */
-function told({ text, body }: { text: string; body: any }): string {
+function searchableText({ text, body }: { text: string; body: any }): string {
   const cursors = [body?.nextCursor, body?.nextFreightCursor].filter(Boolean);
   return [
     text,
@@ -306,22 +309,27 @@ describeSqlite(
     it('learns nothing about the others from any operation', async () => {
       const world = await setUp();
       const leaks: string[] = [];
-      const answered = new Set<string>();
+      const succeeded = new Set<string>();
 
-      for (const [id, calls] of Object.entries(askedOf(world))) {
+      for (const [id, calls] of Object.entries(requestsFor(world))) {
         const operation: Operation = operations[id as OperationId];
-        for (const asked of calls) {
-          for (const answer of await ask(world, operation, asked, BEN)) {
+        for (const apiRequest of calls) {
+          for (const answer of await fetchAll(
+            world,
+            operation,
+            apiRequest,
+            BEN,
+          )) {
             if (answer.status < 300) {
-              answered.add(id);
+              succeeded.add(id);
             }
-            const text = told(answer);
+            const text = searchableText(answer);
             leaks.push(
               ...world.secrets
                 .filter(secret => text.includes(secret))
                 .map(
                   secret =>
-                    `${id} ${JSON.stringify(asked)} leaks ${secret}: ${text
+                    `${id} ${JSON.stringify(apiRequest)} leaks ${secret}: ${text
                       .split(secret)[0]
                       .slice(-120)}…`,
                 ),
@@ -335,17 +343,17 @@ describeSqlite(
       expect(
         Object.values<Operation>(operations)
           .filter(
-            ({ tag, id }) => tag !== 'administration' && !answered.has(id),
+            ({ tag, id }) => tag !== 'administration' && !succeeded.has(id),
           )
           .map(({ id }) => id)
           .sort(),
-      ).toEqual(['confirmPipeline', ...UNASKED, 'revokeOverride']);
+      ).toEqual(['confirmPipeline', ...SKIPPED, 'revokeOverride']);
     });
 
     it('would see all hidden data with full access', async () => {
       const world = await setUp();
       const texts: string[] = [];
-      const calls = askedOf(world);
+      const calls = requestsFor(world);
       const lists: OperationId[] = [
         'listPipelines',
         'getBoard',
@@ -359,16 +367,20 @@ describeSqlite(
       ];
 
       for (const id of lists) {
-        for (const asked of calls[id]) {
+        for (const apiRequest of calls[id]) {
           texts.push(
-            ...(await ask(world, operations[id], asked, ADA)).map(told),
+            ...(await fetchAll(world, operations[id], apiRequest, ADA)).map(
+              searchableText,
+            ),
           );
         }
       }
       for (const id of world.hidden.pipelines) {
         const board = { params: { id } };
         texts.push(
-          ...(await ask(world, operations.getBoard, board, ADA)).map(told),
+          ...(await fetchAll(world, operations.getBoard, board, ADA)).map(
+            searchableText,
+          ),
         );
       }
 
@@ -379,10 +391,11 @@ describeSqlite(
     it('gets the same responses for hidden and unknown resources', async () => {
       const world = await setUp();
       const { id, young, hidden } = world;
-      const pairs: Array<[OperationId, (name: string) => Asked, string]> = [];
+      const pairs: Array<[OperationId, (name: string) => ApiRequest, string]> =
+        [];
       const both = (
         operation: OperationId,
-        make: (name: string) => Asked,
+        make: (name: string) => ApiRequest,
         name: string,
       ) => pairs.push([operation, make, name]);
       for (const stage of ['vault', 'attic']) {
@@ -543,22 +556,22 @@ describeSqlite(
 
       for (const [operation, make, name] of pairs) {
         const nowhere = 'nowhere';
-        const answers = [];
+        const responses = [];
         for (const each of [name, nowhere]) {
-          const [{ status, body }] = await ask(
+          const [{ status, body }] = await fetchAll(
             world,
             operations[operation],
             make(each),
             BEN,
           );
           const { request: _request, ...rest } = body;
-          answers.push({
+          responses.push({
             operation,
             status,
             text: JSON.stringify(rest).replaceAll(each, 'it'),
           });
         }
-        expect(answers[0]).toEqual(answers[1]);
+        expect(responses[0]).toEqual(responses[1]);
       }
     });
 

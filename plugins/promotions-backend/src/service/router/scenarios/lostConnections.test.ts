@@ -3,7 +3,7 @@ import { ADA, ALLOW, createTestApi } from '@promotions/testkit/api';
 
 const ADDRESS = 'http://localhost:7007/api/permission/authorize';
 
-function lost(code: string): never {
+function throwConnectionError(code: string): never {
   const cause = Object.assign(new Error(`read ${code}`), { code });
   throw new Error(`request to ${ADDRESS} failed, reason: read ${code}`, {
     cause,
@@ -15,10 +15,10 @@ describeSqlite('a connection to another Backstage service', databases => {
 
   it('is retried if it was closed while idle', async () => {
     const { call, id, state } = await setUp();
-    let asked = 0;
+    let attempts = 0;
     state.policy = () => {
-      asked += 1;
-      return asked === 1 ? lost('ECONNRESET') : ALLOW;
+      attempts += 1;
+      return attempts === 1 ? throwConnectionError('ECONNRESET') : ALLOW;
     };
     const { status, body } = await call(
       'post',
@@ -32,7 +32,7 @@ describeSqlite('a connection to another Backstage service', databases => {
     'that keeps failing with %s returns 503 without the address',
     async code => {
       const { call, id, state } = await setUp();
-      state.policy = () => lost(code);
+      state.policy = () => throwConnectionError(code);
       const { status, text, body } = await call('get', `/pipelines/${id}`, ADA);
       expect([status, body.error.message]).toEqual([
         503,

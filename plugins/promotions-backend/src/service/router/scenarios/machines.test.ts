@@ -79,25 +79,25 @@ describeSqlite('a service with a restricted token', databases => {
       },
     });
     const send = (
-      who: keyof typeof MACHINES,
+      service: keyof typeof MACHINES,
       method: 'get' | 'post' | 'put',
       path: string,
       body?: object,
     ) =>
       request(backend.server)
         [method](`/api/promotions${path}`)
-        .set('Authorization', `Bearer ${tokenOf(who)}`)
+        .set('Authorization', `Bearer ${tokenOf(service)}`)
         .send(body);
     const call = async (...args: Parameters<typeof send>) =>
       (await send(...args)).status;
-    const errorsFor = async (who: keyof typeof MACHINES, stage: string) =>
+    const errorsFor = async (service: keyof typeof MACHINES, stage: string) =>
       [
-        await send(who, 'post', `/pipelines/${id}/promotions`, {
+        await send(service, 'post', `/pipelines/${id}/promotions`, {
           stage,
           freight: 'any',
         }),
         await send(
-          who,
+          service,
           'put',
           `/pipelines/${id}/stages/${stage}/conditions/Healthy`,
           { status: 'True' },
@@ -109,20 +109,20 @@ describeSqlite('a service with a restricted token', databases => {
     const condition = `/pipelines/${id}/stages/dev/conditions/Healthy`;
     const policy = { name: 'all', autoPromotion: true };
     try {
-      const did: Record<string, number[]> = {};
-      for (const who of ['build', 'monitor', 'agent'] as const) {
-        did[who] = [
-          await call(who, 'get', `/pipelines/${id}/board`),
-          await call(who, 'post', `/pipelines/${id}/freight`, freight),
-          await call(who, 'put', condition, { status: 'True' }),
-          await call(who, 'post', '/policies', policy),
-          await call(who, 'post', `/pipelines/${id}/promotions`, {
+      const statuses: Record<string, number[]> = {};
+      for (const service of ['build', 'monitor', 'agent'] as const) {
+        statuses[service] = [
+          await call(service, 'get', `/pipelines/${id}/board`),
+          await call(service, 'post', `/pipelines/${id}/freight`, freight),
+          await call(service, 'put', condition, { status: 'True' }),
+          await call(service, 'post', '/policies', policy),
+          await call(service, 'post', `/pipelines/${id}/promotions`, {
             stage: 'dev',
             freight: 'any',
           }),
         ];
       }
-      expect(did).toEqual({
+      expect(statuses).toEqual({
         build: [200, 201, 404, 403, 400],
         monitor: [200, 403, 200, 403, 403],
         agent: [200, 403, 403, 403, 403],

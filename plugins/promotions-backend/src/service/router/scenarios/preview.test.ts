@@ -8,7 +8,7 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
-  asking,
+  openApprovalGate,
   BEN,
   component,
   createTestApi,
@@ -34,8 +34,8 @@ describeSqlite('an approver who may not promote', databases => {
     const { id } = await api.declare('shop', entity, {
       stages: [
         declared('dev', []),
-        declared('prod', [], [asking('release', { count: 2 })]),
-        declared('vault', [], [asking('release', { from: [ADA] })]),
+        declared('prod', [], [openApprovalGate('release', { count: 2 })]),
+        declared('vault', [], [openApprovalGate('release', { from: [ADA] })]),
       ],
     });
     const ada = { ref: ADA, kind: 'person' } as const;

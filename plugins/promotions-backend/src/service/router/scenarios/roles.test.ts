@@ -18,7 +18,7 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
-  asking,
+  openApprovalGate,
   BEN,
   component,
   createTestApi,
@@ -100,7 +100,7 @@ const policy: Policy = (permission, user) => {
 
 describeSqlite('users with different roles', databases => {
   async function setUp() {
-    const gate = asking('release', {
+    const gate = openApprovalGate('release', {
       from: ['owner', RITA],
       preventSelfApproval: true,
     });

@@ -34,10 +34,10 @@ describeSqlite('signals for hidden pipelines', databases => {
     }
     await sender.stop();
 
-    const told = new Map(
+    const byChannel = new Map(
       sent.map(signal => [JSON.stringify(signal.channel), signal]),
     );
-    expect([...told.keys()].sort()).toEqual(
+    expect([...byChannel.keys()].sort()).toEqual(
       [id, brokenId, ...hidden.pipelines]
         .map(pipelineId => JSON.stringify(signalsChannel(pipelineId)))
         .sort(),

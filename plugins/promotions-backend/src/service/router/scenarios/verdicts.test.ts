@@ -19,7 +19,7 @@ const OUTCOMES = {
  * Replaces generated IDs, so that decisions of different pipelines can be
  * compared.
  */
-function told(decision: unknown) {
+function normalize(decision: unknown) {
   return JSON.parse(
     JSON.stringify(decision ?? null).replace(ULID, 'id'),
   ) as any;
@@ -71,7 +71,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
       const agent = await act('promote', {}).catch(refused => refused);
       const kept = await post({ ...request, request: true });
 
-      const expected = told(page.suggestion);
+      const expected = normalize(page.suggestion);
       expect(expected).toMatchObject({
         ...request,
         verdict: situation.verdict,
@@ -79,13 +79,13 @@ describeSqlite('the board, the API, policies and agents', databases => {
       // Only previews carry the digest that an approval refers to.
       const recorded = { ...expected, plan: undefined };
       expect({
-        asked: told(asked.items),
-        dry: told(dry.body.decision),
-        explained: told(explained.items),
-        agentDry: told(agentDry.decision),
-        promoted: told(promoted.body.decision),
-        agent: told(agent.decision),
-        kept: told(kept.body.decision),
+        asked: normalize(asked.items),
+        dry: normalize(dry.body.decision),
+        explained: normalize(explained.items),
+        agentDry: normalize(agentDry.decision),
+        promoted: normalize(promoted.body.decision),
+        agent: normalize(agent.decision),
+        kept: normalize(kept.body.decision),
       }).toEqual({
         asked: [expected],
         dry: expected,
@@ -123,7 +123,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
       expect(autoPromotion.reason).toBe(
         promotes ? 'inFlight' : situation.skipped ?? 'none',
       );
-      expect(told(items[0]?.decision ?? decided)).toEqual(
+      expect(normalize(items[0]?.decision ?? decided)).toEqual(
         promotes ? recorded : expected,
       );
     },

@@ -6,7 +6,7 @@ import {
 import { createServer, request as httpRequest, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { run, task, write } from '@promotions/testkit/fixtures';
+import { run, task, writeChanges } from '@promotions/testkit/fixtures';
 import { ADA, createTestApi, DENY, TestApi } from '@promotions/testkit/api';
 
 /** From the OpenAPI document, so that the test covers the published API. */
@@ -37,7 +37,7 @@ async function describedOperations(
 }
 
 /** Returns a valid request for an operation. */
-function rightRequest(
+function validRequest(
   operationId: string,
   given: { id: string; freight: string; promotionId: string },
 ): { params: Record<string, string>; query: string; body?: object } {
@@ -182,7 +182,7 @@ describeEachDatabase('published operations', databases => {
       .call('post', `/pipelines/${api.id}/promotions`)
       .send({ stage: 'dev', freight: second.id });
     const ended = run('R1', { freight: first.id });
-    await write(
+    await writeChanges(
       api.store,
       api.id,
       (await api.store.getPipeline(api.id))!.revision,
@@ -220,7 +220,7 @@ describeEachDatabase('published operations', databases => {
     const before = await contents(api);
 
     for (const { path, method, operationId, security } of described) {
-      const { params, query, body } = rightRequest(operationId, given);
+      const { params, query, body } = validRequest(operationId, given);
       const address = addressOf(path, params) + query;
       const response = await api.call(method, address, null).send(body);
       const isPublic = security?.length === 0;
@@ -257,7 +257,7 @@ describeEachDatabase('published operations', databases => {
       // The OpenAPI document contains no pipeline data.
       ({ security, operationId: id }) => !security && id !== 'getOpenApi',
     )) {
-      const { params, query, body } = rightRequest(operationId, given);
+      const { params, query, body } = validRequest(operationId, given);
       const address = addressOf(path, params) + query;
       const response = await api.call(method, address).send(body);
       expect([operationId, response.status]).toEqual([
@@ -322,7 +322,7 @@ describeEachDatabase('published operations', databases => {
 
       const outcomes: string[] = [];
       for (const { path, method, operationId, parameters } of described) {
-        const { params, query, body } = rightRequest(operationId, given);
+        const { params, query, body } = validRequest(operationId, given);
         for (const { name, in: place } of parameters.filter(
           parameter => parameter.in !== 'header',
         )) {
@@ -365,7 +365,7 @@ describeEachDatabase('published operations', databases => {
     const outcomes: string[] = [];
 
     for (const { path, method, operationId } of described) {
-      const { params, query, body = {} } = rightRequest(operationId, given);
+      const { params, query, body = {} } = validRequest(operationId, given);
       for (const field of Object.keys(body)) {
         const { status } = await api
           .call(method, addressOf(path, params) + query)
@@ -445,7 +445,7 @@ describeEachDatabase('published operations', databases => {
         requestBody &&
         !(['setHold', 'previewFreeze'].includes(called) && body === ''),
     )) {
-      const { params } = rightRequest(operationId, given);
+      const { params } = validRequest(operationId, given);
       const response = await api
         .call(method, addressOf(path, params))
         .set('Content-Type', 'application/json')

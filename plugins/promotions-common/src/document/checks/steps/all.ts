@@ -4,7 +4,7 @@ import { targetNames } from '../targets';
 import { originNames } from '../upstreams';
 import { checkBundles } from './bundles';
 import { checkStageSteps } from './promotion';
-import { Checks } from './surroundings';
+import { Checks } from './context';
 
 /**
  * Maximum number of steps in a pipeline after expanding bundles. Every pass

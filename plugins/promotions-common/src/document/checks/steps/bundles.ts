@@ -2,12 +2,12 @@ import { stepScopeIn } from '../../../expression';
 import { Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { defaultStepId, MAX_NESTING } from '../../normalizeSteps';
-import { shown } from '../../suggest';
+import { formatValue } from '../../suggest';
 import { checkExpressions } from '../configuration';
-import { Edge, findCycles, wayAlong } from '../cycles';
-import { unique } from '../unique';
+import { Edge, findCycles, formatCycle } from '../cycles';
+import { checkUnique } from '../unique';
 import { checkSteps } from './steps';
-import { asWritten, Checks, usedBundle } from './surroundings';
+import { declaredSteps, Checks, usedBundle } from './context';
 
 /** Checks each bundle independently of its uses. */
 export function* checkBundles(checks: Checks): Work {
@@ -16,13 +16,13 @@ export function* checkBundles(checks: Checks): Work {
     yield { path: bundle.path };
     const steps = bundle.get('steps').items();
     const parameters = bundle.get('parameters').entries();
-    unique(steps, report, {
-      what: 'step',
+    checkUnique(steps, report, {
+      noun: 'step',
       key: 'id',
-      otherwise: (_, index) => defaultStepId(index),
+      defaultName: (_, index) => defaultStepId(index),
     });
     parameters.forEach(([, parameter]) => checkParameter(parameter, checks));
-    yield* checkSteps(asWritten(steps), {
+    yield* checkSteps(declaredSteps(steps), {
       ...checks,
       known: {},
       // Whether a target exists is only known where the bundle is used.
@@ -35,8 +35,8 @@ export function* checkBundles(checks: Checks): Work {
 }
 
 function checkParameter(parameter: Cursor, { report, reach, origins }: Checks) {
-  const given = parameter.get('default');
-  if (given.exists && parameter.get('required').value === true) {
+  const defaultValue = parameter.get('default');
+  if (defaultValue.exists && parameter.get('required').value === true) {
     report.add(
       parameter.get('required').path,
       'A parameter with a `default` cannot be `required`. Remove one of the two.',
@@ -49,7 +49,7 @@ function checkParameter(parameter: Cursor, { report, reach, origins }: Checks) {
   });
   // The available outputs depend on where the bundle is used.
   const known = variables?.filter(name => name !== 'outputs');
-  checkExpressions(given, { ...scope, variables: known }, report);
+  checkExpressions(defaultValue, { ...scope, variables: known }, report);
 }
 
 /** Checks that bundles have no cycles and are not nested too deeply. */
@@ -63,8 +63,10 @@ function checkNesting({ bundles, report }: Checks) {
     report.add(
       cycle[0].path,
       cycle.length === 1
-        ? `Bundle ${shown(cycle[0].from)} uses itself. Use another bundle.`
-        : `The bundles form a cycle: ${wayAlong(
+        ? `Bundle ${formatValue(
+            cycle[0].from,
+          )} uses itself. Use another bundle.`
+        : `The bundles form a cycle: ${formatCycle(
             cycle,
           )}. Remove one of these steps.`,
     );
@@ -108,10 +110,10 @@ function depthOf(
   if (known !== undefined) {
     return known;
   }
-  const below = (edges.get(name) ?? []).map(({ to }) =>
+  const childDepths = (edges.get(name) ?? []).map(({ to }) =>
     edges.has(to) ? depthOf(to, edges, depths) : 0,
   );
-  const depth = 1 + Math.max(0, ...below);
+  const depth = 1 + Math.max(0, ...childDepths);
   depths.set(name, depth);
   return depth;
 }

@@ -4,20 +4,20 @@ import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
 import { Report } from '../../Report';
 import {
-  FIELDS_OF,
+  STRATEGY_KEYS,
   STRATEGIES,
   Strategy,
   StrategyField,
   strategyFields,
 } from '../../schema/strategies';
-import { placeInStrategy, strategySteps } from '../../strategies';
-import { listed, shown } from '../../suggest';
+import { strategyErrorPath, strategySteps } from '../../strategies';
+import { formatList, formatValue } from '../../suggest';
 import { checkExpressions } from '../configuration';
 import { phasesOf } from '../phases';
 import { requestedOrigins } from '../upstreams';
 import { checkSteps } from './steps';
-import { asWritten, Checks, StepCursor, Surroundings } from './surroundings';
-import { checkWrittenOut } from './writtenOut';
+import { declaredSteps, Checks, StepCursor, StepCheckContext } from './context';
+import { checkExpandedSteps } from './expandedSteps';
 
 /**
  * Maximum number of steps per promotion after expanding bundles and targets.
@@ -38,7 +38,7 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
   checkExpressions(vars, varsScopeIn({ target, origins }), checks.report);
   checkStrategy(promotion, checks.report);
   checkTargets(stage, checks.report);
-  const surroundings: Surroundings = {
+  const context: StepCheckContext = {
     ...checks,
     origins,
     target,
@@ -52,46 +52,44 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
     },
   };
   const steps = stepsOf(promotion);
-  yield* checkSteps(steps, surroundings);
-  const count = yield* checkWrittenOut(
-    steps,
-    surroundings,
-    MAX_PROMOTION_STEPS,
-  );
+  yield* checkSteps(steps, context);
+  const count = yield* checkExpandedSteps(steps, context, MAX_PROMOTION_STEPS);
   checkCount(stage, count, checks.report);
-  return count + (yield* checkTasks(stage, surroundings));
+  return count + (yield* checkTasks(stage, context));
 }
 
-function* checkTasks(stage: Cursor, surroundings: Surroundings): Work<number> {
+function* checkTasks(stage: Cursor, context: StepCheckContext): Work<number> {
   const tasks = phasesOf(stage).flatMap(({ key, tasks: all }) => {
     const patience = durationAt(key.get('timeout'), Infinity);
-    return asWritten(all).map(task => ({ ...task, task: true, patience }));
+    return declaredSteps(all).map(task => ({ ...task, task: true, patience }));
   });
-  const { stands } = surroundings;
-  const around = {
-    ...surroundings,
+  const { stands } = context;
+  const taskContext = {
+    ...context,
     target: false,
     order: 'parallel' as const,
     stands: stands && { ...stands, task: true },
   };
-  yield* checkSteps(tasks, around);
-  return yield* checkWrittenOut(tasks, around, MAX_PROMOTION_STEPS);
+  yield* checkSteps(tasks, taskContext);
+  return yield* checkExpandedSteps(tasks, taskContext, MAX_PROMOTION_STEPS);
 }
 
 /** Returns the declared steps, or those that the strategy expands to. */
 function stepsOf(promotion: Cursor): StepCursor[] {
   const strategy = strategyOf(promotion);
   if (promotion.get('steps').exists || strategy === undefined) {
-    return asWritten(promotion.get('steps').items());
+    return declaredSteps(promotion.get('steps').items());
   }
-  if (FIELDS_OF[strategy].needs.some(field => !promotion.get(field).exists)) {
+  if (
+    STRATEGY_KEYS[strategy].needs.some(field => !promotion.get(field).exists)
+  ) {
     return [];
   }
   return strategySteps({ ...(promotion.value as object), strategy }).map(
     step => ({
       step: new Cursor(step),
       strategy,
-      place: path => [...promotion.path, ...placeInStrategy(step.id, path)],
+      place: path => [...promotion.path, ...strategyErrorPath(step.id, path)],
     }),
   );
 }
@@ -115,33 +113,40 @@ function checkStrategy(promotion: Cursor, report: Report) {
     return;
   }
   const { needs, takes } = strategy
-    ? FIELDS_OF[strategy]
+    ? STRATEGY_KEYS[strategy]
     : { needs: [], takes: [] };
   for (const field of Object.keys(strategyFields) as StrategyField[]) {
     const { path, exists } = promotion.get(field);
     if (!exists && needs.includes(field)) {
       report.add(
         path,
-        `Strategy ${shown(strategy ?? '')} requires the key ${shown(field)}.`,
+        `Strategy ${formatValue(strategy ?? '')} requires the key ${formatValue(
+          field,
+        )}.`,
       );
     } else if (exists && ![...needs, ...takes].includes(field)) {
-      report.add(path, misplaced(field, strategy), 'key');
+      report.add(path, misplacedFieldMessage(field, strategy), 'key');
     }
   }
 }
 
-function misplaced(field: StrategyField, strategy?: Strategy): string {
+function misplacedFieldMessage(
+  field: StrategyField,
+  strategy?: Strategy,
+): string {
   const others = STRATEGIES.filter(other =>
-    [...FIELDS_OF[other].needs, ...FIELDS_OF[other].takes].includes(field),
+    [...STRATEGY_KEYS[other].needs, ...STRATEGY_KEYS[other].takes].includes(
+      field,
+    ),
   );
-  const whose = `${shown(field)} applies only to ${
+  const prefix = `${formatValue(field)} applies only to ${
     others.length > 1 ? 'strategies' : 'strategy'
-  } ${listed(others)}`;
+  } ${formatList(others)}`;
   return strategy
-    ? `${whose}, not to ${shown(
+    ? `${prefix}, not to ${formatValue(
         strategy,
       )}. Remove it, or choose another strategy.`
-    : `${whose}. Add \`strategy\`, or remove it.`;
+    : `${prefix}. Add \`strategy\`, or remove it.`;
 }
 
 function checkTargets(stage: Cursor, report: Report) {

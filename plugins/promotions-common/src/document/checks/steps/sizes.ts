@@ -9,7 +9,7 @@ import { Report } from '../../Report';
 const MAX_SIZE = 4 * 1024 * 1024;
 
 /** Measures shared objects once, but counts them at every occurrence. */
-class Sizes {
+class SizeCache {
   readonly #known = new WeakMap<object, number>();
 
   of(steps: StepDefinition[]): number {
@@ -39,7 +39,7 @@ class Sizes {
 
 /** Checks the size of the steps after expanding bundles and targets. */
 export function* checkSizes(pipeline: Pipeline, report: Report): Work {
-  const sizes = new Sizes();
+  const sizes = new SizeCache();
   let total = 0;
   for (const [index, stage] of pipeline.stages.entries()) {
     yield { path: ['spec', 'stages', index] };

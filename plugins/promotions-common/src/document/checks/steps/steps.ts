@@ -5,19 +5,19 @@ import {
   stepScopeIn,
 } from '../../../expression';
 import { Work } from '../../../support/budget';
-import { shown } from '../../suggest';
-import { checkExpressions, checkFilledIn } from '../configuration';
-import { unknownKind } from '../lookUp';
+import { formatValue } from '../../suggest';
+import { checkExpressions, checkKnownValues } from '../configuration';
+import { unknownKind } from '../resolveKind';
 import {
   beginStep,
   earlierIds,
   idsOf,
   placeFor,
   StepCursor,
-  Surroundings,
+  StepCheckContext,
   usedBundle,
-} from './surroundings';
-import { checkUse } from './uses';
+} from './context';
+import { checkBundleUse } from './uses';
 
 /**
  * Checks that each step uses an existing kind or bundle, that its expressions
@@ -26,27 +26,27 @@ import { checkUse } from './uses';
  */
 export function* checkSteps(
   steps: readonly StepCursor[],
-  surroundings: Surroundings,
+  context: StepCheckContext,
 ): Work {
   const ids = idsOf(steps);
   for (const [index, step] of steps.entries()) {
-    yield* beginStep(step, surroundings);
-    const earlier = surroundings.order && earlierIds(ids, index, surroundings);
-    checkStepExpressions(step, { ...surroundings, earlier });
+    yield* beginStep(step, context);
+    const earlier = context.order && earlierIds(ids, index, context);
+    checkStepExpressions(step, { ...context, earlier });
     if (usedBundle(step.step) === undefined) {
-      checkStep(step, surroundings);
+      checkStep(step, context);
     } else {
-      checkUse(step, surroundings);
+      checkBundleUse(step, context);
     }
   }
 }
 
 function checkStepExpressions(
   { step, place }: StepCursor,
-  surroundings: Surroundings,
+  context: StepCheckContext,
 ) {
-  const { report, reach } = surroundings;
-  const scope = stepScopeIn({ ...surroundings, secret: reach?.secret });
+  const { report, reach } = context;
+  const scope = stepScopeIn({ ...context, secret: reach?.secret });
   checkExpressions(step.get('with'), scope, report, path =>
     place(['with', ...path]),
   );
@@ -55,7 +55,7 @@ function checkStepExpressions(
     return;
   }
   try {
-    checkExpression(condition, stepConditionScopeIn(surroundings));
+    checkExpression(condition, stepConditionScopeIn(context));
   } catch (error) {
     if (!(error instanceof ExpressionError)) {
       throw error;
@@ -65,20 +65,21 @@ function checkStepExpressions(
 }
 
 function checkStep(
-  whole: StepCursor,
-  { registry, reach, report, known, stands }: Surroundings,
+  cursor: StepCursor,
+  { registry, reach, report, known, stands }: StepCheckContext,
 ) {
-  const { step, place, strategy } = whole;
-  const stood = stands && placeFor(step, whole, stands);
+  const { step, place, strategy } = cursor;
+  const stepPlace = stands && placeFor(step, cursor, stands);
   const uses = step.get('uses').text;
   const runner = uses === undefined ? undefined : registry.steps.get(uses);
   if (runner) {
-    checkFilledIn({
+    checkKnownValues({
       config: step.get('with'),
       schema: runner.schema.config,
       secretFields: runner.secretFields,
       needs: runner.needs?.bind(runner),
-      problems: config => (stood && runner.problems?.(config, stood)) ?? [],
+      problems: config =>
+        (stepPlace && runner.problems?.(config, stepPlace)) ?? [],
       reach,
       report,
       known,
@@ -89,7 +90,7 @@ function checkStep(
       place(['uses']),
       strategy === undefined
         ? unknownKind('step', uses, registry.steps)
-        : `Strategy ${shown(strategy)} requires the step ${shown(
+        : `Strategy ${formatValue(strategy)} requires the step ${formatValue(
             uses,
           )}, which is not installed. Ask an administrator to install its module, or use \`steps\` instead.`,
     );

@@ -1,41 +1,46 @@
 import { Cursor } from '../../Cursor';
-import { noSuch, shown } from '../../suggest';
-import { StepCursor, Surroundings, usedBundle } from './surroundings';
+import { unknownNameMessage, formatValue } from '../../suggest';
+import { StepCursor, StepCheckContext, usedBundle } from './context';
 
 /** Checks a step that uses a bundle against the bundle's definition. */
-export function checkUse(
+export function checkBundleUse(
   { step, place, task }: StepCursor,
-  { bundles, report }: Surroundings,
+  { bundles, report }: StepCheckContext,
 ) {
   const name = usedBundle(step) ?? '';
   const bundle = bundles.get(name);
   if (!bundle) {
     report.add(
       place(['uses']),
-      noSuch('step bundle', name, bundles.keys(), 'Add it to `spec.tasks`.'),
+      unknownNameMessage(
+        'step bundle',
+        name,
+        bundles.keys(),
+        'Add it to `spec.tasks`.',
+      ),
     );
     return;
   }
   if (step.get('retry').exists && !task) {
     report.add(
       place(['retry']),
-      `\`retry\` applies only to single steps. Add it to the steps of bundle ${shown(
+      `\`retry\` applies only to single steps. Add it to the steps of bundle ${formatValue(
         name,
       )}.`,
       'key',
     );
   }
   const declared = new Map(bundle.get('parameters').entries());
-  const given = step.get('with');
-  for (const [key] of given.entries()) {
+  const args = step.get('with');
+  for (const [key] of args.entries()) {
     if (!declared.has(key)) {
       report.add(
         place(['with', key]),
-        noSuch(
+        unknownNameMessage(
           'parameter',
           key,
           declared.keys(),
-          `Remove it, or add it to the \`parameters\` of bundle ${shown(
+          `Remove it, or add it to the \`parameters\` of bundle ${formatValue(
             name,
           )}.`,
         ),
@@ -44,10 +49,10 @@ export function checkUse(
     }
   }
   for (const [key, parameter] of declared) {
-    if (isRequired(parameter) && !given.get(key).exists) {
+    if (isRequired(parameter) && !args.get(key).exists) {
       report.add(
         place(['with', key]),
-        `Bundle ${shown(name)} requires the parameter ${shown(
+        `Bundle ${formatValue(name)} requires the parameter ${formatValue(
           key,
         )}. Add it to \`with\`.`,
       );

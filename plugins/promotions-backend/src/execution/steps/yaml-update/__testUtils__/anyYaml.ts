@@ -189,7 +189,7 @@ export class AnyYaml {
     return { value: lines.join('\n') + (mark === '|' ? '\n' : '') };
   }
 
-  private flowValue(path: string, name?: string, least = 0): Model {
+  private flowValue(path: string, name?: string, min = 0): Model {
     if (!name && this.anchors.length > 0 && this.random.once(5)) {
       const anchor = this.random.pick(this.anchors);
       this.text += ' ';
@@ -198,8 +198,8 @@ export class AnyYaml {
         return { alias: anchor.model };
       });
     }
-    const most = path.split(/[.[]/).length > 5 ? 6 : 8;
-    const kind = least + this.random.below(most - least);
+    const max = path.split(/[.[]/).length > 5 ? 6 : 8;
+    const kind = min + this.random.below(max - min);
     if (kind === 0) {
       return this.placed(path, true, () => ({ value: null }), name);
     }

@@ -55,8 +55,8 @@ export function add(model: Model, key: string, value: Value) {
 }
 
 /** Returns a model and all its descendants. */
-export function within(model: Model): Model[] {
+export function descendants(model: Model): Model[] {
   const items = 'items' in model ? model.items : [];
   const members = 'members' in model ? [...model.members.values()] : [];
-  return [model, ...[...items, ...members].flatMap(within)];
+  return [model, ...[...items, ...members].flatMap(descendants)];
 }

@@ -1,0 +1,87 @@
+import {
+  PullRequest,
+  StepContext,
+  stepOwner,
+} from '@promotions/backstage-plugin-promotions-node';
+import { createHash } from 'node:crypto';
+
+/*
+ * The context from which markers are built: hidden comments in the body that
+ * identify the pull requests opened by promotions.
+ */
+
+type MarkerContext = Pick<
+  StepContext<unknown>,
+  | 'freight'
+  | 'idempotencyKey'
+  | 'pipeline'
+  | 'promotion'
+  | 'stage'
+  | 'target'
+  | 'task'
+>;
+
+/** Whether any attempt of this step opened the pull request. */
+export function isOwn(
+  { body }: Pick<PullRequest, 'body'>,
+  context: MarkerContext,
+): boolean {
+  return body.includes(stepMarker(context));
+}
+
+/**
+ * Whether a promotion opened the pull request for the same destination: the
+ * same stage, target and freight origin.
+ */
+export function hasSameDestination(
+  { body, sourceBranch }: Pick<PullRequest, 'body' | 'sourceBranch'>,
+  context: MarkerContext,
+): boolean {
+  return body.includes(destinationMarker(context, sourceBranch));
+}
+
+/** Whether any step of the same promotion or task opened the pull request. */
+export function hasSameOwner(
+  { body }: Pick<PullRequest, 'body'>,
+  context: MarkerContext,
+): boolean {
+  return body.includes(`<!-- Promotion-Step: ${stepOwner(context).id}/`);
+}
+
+export function withMarkers(
+  text: string,
+  context: MarkerContext,
+  sourceBranch: string,
+): string {
+  return `${text.trim()}\n\n${stepMarker(context)}\n${destinationMarker(
+    context,
+    sourceBranch,
+  )}\n`;
+}
+
+function stepMarker({ idempotencyKey }: MarkerContext): string {
+  return `<!-- Promotion-Step: ${idempotencyKey} -->`;
+}
+
+/**
+ * Includes the branch, so that a body copied into another pull request does not
+ * match.
+ */
+function destinationMarker(
+  context: MarkerContext,
+  sourceBranch: string,
+): string {
+  const { pipeline, stage, target, task, freight } = context;
+  const promoted = stepOwner(context).freight;
+  const place = [
+    pipeline.id,
+    stage.name,
+    target?.name,
+    task?.name,
+    // Promoting a single member must not close the pull request of a set.
+    ...promoted.map(one => freight.find(({ id }) => id === one)?.origin),
+    sourceBranch,
+  ];
+  const hash = createHash('sha256').update(JSON.stringify(place));
+  return `<!-- Promotion-Place: ${hash.digest('hex').slice(0, 32)} -->`;
+}

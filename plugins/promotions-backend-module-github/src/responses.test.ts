@@ -1,0 +1,67 @@
+import type { components } from '@octokit/openapi-types';
+import { z } from 'zod';
+import {
+  branchRulesSchema,
+  branchSchema,
+  checkRunsSchema,
+  combinedStatusSchema,
+  commentsSchema,
+  deploymentSchema,
+  deploymentStatusSchema,
+  listedSchema,
+  mergedSchema,
+  pullRequestSchema,
+  toPullRequest,
+} from './responses';
+
+type Schemas = components['schemas'];
+
+/** Fails to compile if the schema rejects a response that GitHub may send. */
+function accepts<TResponse>() {
+  return <TSchema extends z.ZodType>(
+    schema: TSchema,
+    _same: TResponse extends z.input<TSchema> ? true : never,
+  ) => schema;
+}
+
+describe('GitHub response schemas', () => {
+  it('match the published OpenAPI types', () => {
+    accepts<Schemas['pull-request']>()(pullRequestSchema, true);
+    accepts<Schemas['pull-request-simple']>()(listedSchema, true);
+    accepts<Schemas['pull-request-merge-result']>()(mergedSchema, true);
+    accepts<Schemas['combined-commit-status']>()(combinedStatusSchema, true);
+    accepts<{ check_runs: Schemas['check-run'][] }>()(checkRunsSchema, true);
+    accepts<Schemas['branch-with-protection']>()(branchSchema, true);
+    accepts<Schemas['repository-rule-required-status-checks'][]>()(
+      branchRulesSchema,
+      true,
+    );
+    accepts<Schemas['issue-comment'][]>()(commentsSchema, true);
+    accepts<Schemas['deployment']>()(deploymentSchema, true);
+    accepts<Schemas['deployment-status']>()(deploymentStatusSchema, true);
+    expect.assertions(0);
+  });
+
+  it('distinguish a test merge commit from the real one', () => {
+    const response = {
+      node_id: 'PR_1',
+      number: 1,
+      html_url: 'https://github.com/acme/deploy/pull/1',
+      state: 'open',
+      title: 'Two',
+      body: null,
+      merged_at: null,
+      merge_commit_sha: 'f'.repeat(40),
+      head: { ref: 'change', sha: 'a'.repeat(40) },
+      base: { ref: 'main', sha: 'b'.repeat(40) },
+    };
+    expect(toPullRequest(response)).not.toHaveProperty('mergeCommit');
+    expect(
+      toPullRequest({
+        ...response,
+        state: 'closed',
+        merged_at: '2026-01-02T03:04:05Z',
+      }),
+    ).toMatchObject({ state: 'merged', mergeCommit: 'f'.repeat(40), body: '' });
+  });
+});

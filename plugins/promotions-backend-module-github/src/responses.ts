@@ -1,0 +1,125 @@
+import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+
+/* Schemas of the REST API responses. Unknown fields are ignored. */
+
+const branch = z.object({ ref: z.string(), sha: z.string() });
+
+/** A pull request in a list response. */
+export const listedSchema = z.object({
+  node_id: z.string(),
+  number: z.number(),
+  html_url: z.string(),
+  state: z.string(),
+  title: z.string(),
+  body: z.string().nullish(),
+  draft: z.boolean().optional(),
+  merged_at: z.string().nullish(),
+  merge_commit_sha: z.string().nullish(),
+  head: branch,
+  base: branch,
+});
+
+/** A single pull request, including its mergeability. */
+export const pullRequestSchema = listedSchema.extend({
+  merged: z.boolean(),
+  mergeable: z.boolean().nullable(),
+  mergeable_state: z.string(),
+});
+
+export const listSchema = z.array(listedSchema);
+
+export const mergedSchema = z.object({ sha: z.string(), merged: z.boolean() });
+
+export const checkRunsSchema = z.object({
+  check_runs: z.array(
+    z.object({
+      name: z.string(),
+      status: z.string(),
+      conclusion: z.string().nullable(),
+      html_url: z.string().nullish(),
+    }),
+  ),
+});
+
+export const combinedStatusSchema = z.object({
+  statuses: z.array(
+    z.object({
+      context: z.string(),
+      state: z.string(),
+      target_url: z.string().nullish(),
+    }),
+  ),
+});
+
+/** A branch with its classic protection rules. */
+export const branchSchema = z.object({
+  protection: z
+    .object({
+      required_status_checks: z
+        .object({ contexts: z.array(z.string()) })
+        .optional(),
+    })
+    .optional(),
+});
+
+/** The ruleset rules that apply to a branch. */
+export const branchRulesSchema = z.array(
+  z.object({
+    type: z.string(),
+    parameters: z
+      .object({
+        required_status_checks: z
+          .array(z.object({ context: z.string() }))
+          .optional(),
+      })
+      .optional(),
+  }),
+);
+
+export const commentSchema = z.object({ body: z.string().optional() });
+
+export const commentsSchema = z.array(commentSchema);
+
+const id = z.union([z.number(), z.bigint()]).transform(Number);
+
+export const deploymentSchema = z.object({ id, payload: z.unknown() });
+
+export const deploymentStatusSchema = z.object({ id, state: z.string() });
+
+export const errorSchema = z.object({
+  message: z.string().optional(),
+  errors: z
+    .array(
+      z.union([
+        z.string(),
+        z.object({ message: z.string().nullish() }).loose(),
+      ]),
+    )
+    .optional()
+    .catch(undefined),
+});
+
+export type ListedPullRequest = z.infer<typeof listedSchema>;
+export type GithubPullRequest = z.infer<typeof pullRequestSchema>;
+
+/** Converts a GitHub pull request to the provider-independent type. */
+export function toPullRequest(response: ListedPullRequest): PullRequest {
+  const { number, title, head, base } = response;
+  const merged = Boolean(response.merged_at);
+  const unmerged = response.state === 'open' ? 'open' : 'closed';
+  return {
+    id: response.node_id,
+    number,
+    url: response.html_url,
+    state: merged ? 'merged' : unmerged,
+    title,
+    body: response.body ?? '',
+    sourceBranch: head.ref,
+    targetBranch: base.ref,
+    head: head.sha,
+    // Before the merge, this is only a test merge commit.
+    ...(merged &&
+      response.merge_commit_sha && { mergeCommit: response.merge_commit_sha }),
+  };
+}

@@ -1,6 +1,0 @@
-import { ConfigReader } from '@backstage/config';
-import { JsonObject } from '@backstage/types';
-import { readAllowances } from '../jobs/allowances';
-
-export const allowing = (jobs: JsonObject[]) =>
-  readAllowances(new ConfigReader({ promotions: { kubernetes: { jobs } } }));

@@ -1,0 +1,78 @@
+import { Address } from '../registry/address';
+import { Build, Builds } from '../registry/Builds';
+import { Session } from '../registry/Session';
+import { listTags } from '../registry/tags';
+import { Selection } from './config';
+
+/**
+ * Looks up builds by tag, in a registry or in the index of a chart repository.
+ */
+export interface BuildIndex {
+  tags(): Promise<string[]>;
+  /**
+   * @param previous - returned without a download if the tag still points at it
+   */
+  build(tag: string, previous?: Build): Promise<Build | undefined>;
+}
+
+export interface TaggedBuild extends Build {
+  tag: string;
+}
+
+/** The state stored between polls. */
+export interface Progress {
+  /** The last build that became freight. */
+  newest?: TaggedBuild;
+  /** Short hashes of the tags that were read. */
+  seen?: string;
+  /** Tags that may qualify later and are read again, in order of discovery. */
+  unfinished?: string[];
+  /** The newest builds so far, while some tags are still unread. */
+  waiting?: TaggedBuild[];
+}
+
+/** The result of a selection strategy. */
+export interface Selected extends Omit<Progress, 'newest'> {
+  /** Oldest first. */
+  builds: TaggedBuild[];
+  message?: string;
+  /** More builds were found than the limit allows. */
+  isCut?: boolean;
+}
+
+export function registryIndex(session: Session, { api }: Address): BuildIndex {
+  const builds = new Builds(session, api);
+  return {
+    tags: () => listTags(session, api),
+    async build(tag, known) {
+      const digest = await builds.digestOf(tag);
+      if (!digest) {
+        return undefined;
+      }
+      return digest === known?.digest ? known : builds.read(digest);
+    },
+  };
+}
+
+/**
+ * Explains why a tag's build does not qualify. Returns undefined if it does.
+ */
+export function skipReasonOf(
+  tag: string,
+  build: Build | undefined,
+  { kind, platforms }: Selection,
+): string | undefined {
+  if (!build) {
+    return `Tag ${tag} is missing from the registry, incomplete, or blocked by a policy.`;
+  }
+  if (build.kind !== kind) {
+    return `Tag ${tag} is not a supported ${kind}.`;
+  }
+  const missing = platforms.filter(
+    required =>
+      !build.platforms.some(has => `${has}/`.startsWith(`${required}/`)),
+  );
+  return missing.length > 0
+    ? `Tag ${tag} has no image for ${missing.join(', ')}.`
+    : undefined;
+}

@@ -1,0 +1,149 @@
+import {
+  Entity,
+  RELATION_HAS_MEMBER,
+  RELATION_PARENT_OF,
+} from '@backstage/catalog-model';
+import { ServiceUnavailableError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
+import { resultWithin, withTimeoutMessage } from '../lib/timeout';
+import type { CatalogPeopleOptions } from './people';
+
+/** A user or group that exists in the catalog. */
+export interface CachedPerson {
+  /** Direct members and child groups of a group. */
+  members: string[];
+}
+
+interface Entry {
+  /** When the entry was fetched, in epoch milliseconds. */
+  at: number;
+  /** Undefined if the catalog has no such entity. */
+  person: CachedPerson | undefined;
+}
+
+const BATCH_SIZE = 200;
+const MAX_ENTRIES = 20_000;
+const MAX_STALE_MS = 10 * 60_000;
+const TIMEOUT_MS = 5_000;
+/** Minimum delay before the catalog is queried again after a failure. */
+const RETRY_MS = 5_000;
+/** Maximum time that callers wait for a retry after a failure. */
+const RETRY_WAIT_MS = 500;
+
+const FIELDS = ['kind', 'metadata.name', 'metadata.namespace', 'relations'];
+const CHILD_RELATIONS = [RELATION_HAS_MEMBER, RELATION_PARENT_OF];
+
+/**
+ * Caches users and groups from the catalog. While the catalog is unavailable,
+ * stale entries are served for some minutes and callers wait only briefly for
+ * retries, so that work that needs no group data is not held up.
+ */
+export class PeopleCache {
+  readonly #entries = new LRUCache<string, Entry>({ max: MAX_ENTRIES });
+  readonly #loading = new Map<string, Promise<void>>();
+  /** When the last request failed, in epoch milliseconds. Unset on success. */
+  #failedAt: number | undefined;
+
+  constructor(private readonly options: CatalogPeopleOptions) {}
+
+  /**
+   * @param refs - full entity refs, in lower case
+   * @throws ServiceUnavailableError if the catalog is unavailable and no usable
+   * entry is cached
+   */
+  async lookUp(refs: string[]): Promise<Map<string, CachedPerson | undefined>> {
+    await this.#refresh(refs);
+    return new Map(
+      refs.map(ref => {
+        const entry = this.#entries.get(ref);
+        if (!entry || !this.#isUsable(entry)) {
+          throw new ServiceUnavailableError('The catalog is unavailable.');
+        }
+        return [ref, entry.person];
+      }),
+    );
+  }
+
+  /**
+   * Logs failures instead of throwing; the entries then stay stale or missing.
+   */
+  async #refresh(refs: string[]): Promise<void> {
+    const expired = refs.filter(ref =>
+      this.#needsRefresh(this.#entries.get(ref)),
+    );
+    const toLoad = expired.filter(ref => !this.#loading.has(ref));
+    for (let start = 0; start < toLoad.length; start += BATCH_SIZE) {
+      const batch = toLoad.slice(start, start + BATCH_SIZE);
+      const loading = this.#load(batch).finally(() =>
+        batch.forEach(ref => this.#loading.delete(ref)),
+      );
+      batch.forEach(ref => this.#loading.set(ref, loading));
+    }
+    const loaded = Promise.all(expired.map(ref => this.#loading.get(ref)));
+    if (this.#failedAt === undefined) {
+      await loaded;
+    } else {
+      await resultWithin(RETRY_WAIT_MS, loaded).catch(() => {});
+    }
+  }
+
+  #needsRefresh(entry: Entry | undefined): boolean {
+    const { maxAgeMs, now } = this.options;
+    const failedRecently =
+      this.#failedAt !== undefined &&
+      now().getTime() - this.#failedAt <= RETRY_MS;
+    return !failedRecently && (!entry || this.#ageOf(entry) > maxAgeMs);
+  }
+
+  #isUsable(entry: Entry): boolean {
+    const { maxAgeMs, maxStaleMs = MAX_STALE_MS } = this.options;
+    return this.#ageOf(entry) <= maxAgeMs + maxStaleMs;
+  }
+
+  #ageOf(entry: Entry): number {
+    return this.options.now().getTime() - entry.at;
+  }
+
+  async #load(refs: string[]): Promise<void> {
+    const { auth, catalog, logger, now, timeoutMs = TIMEOUT_MS } = this.options;
+    const at = now().getTime();
+    try {
+      const credentials = await auth.getOwnServiceCredentials();
+      const { items } = await withTimeoutMessage(
+        timeoutMs,
+        `Timed out after ${timeoutMs} ms`,
+        () =>
+          catalog.getEntitiesByRefs(
+            { entityRefs: refs, fields: FIELDS },
+            { credentials },
+          ),
+      );
+      refs.forEach((ref, index) => {
+        this.#entries.set(ref, { at, person: toPerson(items[index]) });
+      });
+      this.#failedAt = undefined;
+    } catch (error) {
+      this.#failedAt = now().getTime();
+      logger.warn(
+        'Failed to read the members of approval gate groups from the catalog',
+        error as Error,
+      );
+    }
+  }
+}
+
+function toPerson(entity: Entity | undefined): CachedPerson | undefined {
+  if (!entity) {
+    return undefined;
+  }
+  const children = (entity.relations ?? []).filter(({ type }) =>
+    CHILD_RELATIONS.includes(type),
+  );
+  return {
+    members: [
+      ...new Set(
+        children.map(({ targetRef }) => targetRef.toLocaleLowerCase('en-US')),
+      ),
+    ],
+  };
+}

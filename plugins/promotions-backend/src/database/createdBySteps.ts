@@ -1,0 +1,30 @@
+import { MadeBySteps } from '@promotions/backstage-plugin-promotions-common';
+import { madeBySteps } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn } from './sql/dialect';
+import { COLUMNS, StepColumns, STEPS, toSteps } from './promotions/steps';
+
+/**
+ * Returns the commits and change requests that each promotion's steps created,
+ * by promotion ID, in one query.
+ */
+export async function readCreatedBySteps(
+  tx: Knex,
+  promotionIds: string[],
+): Promise<Map<string, MadeBySteps | undefined>> {
+  const { table, owner } = STEPS.promotion;
+  const rows: Array<StepColumns & { [owner]: string }> = await tx(table)
+    .where(keyIn(tx, owner, promotionIds))
+    // Skip other outputs, which can be large.
+    .whereRaw('(output like ? or output like ?)', [
+      '%"commit":%',
+      '%"number":%',
+    ])
+    .select(owner, ...COLUMNS);
+  return new Map(
+    promotionIds.map(id => [
+      id,
+      madeBySteps(toSteps(rows.filter(row => row[owner] === id))),
+    ]),
+  );
+}

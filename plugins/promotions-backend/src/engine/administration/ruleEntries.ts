@@ -1,0 +1,83 @@
+import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
+import { DescribeStage } from '../../database/Store';
+
+/** Who changed a rule, and when. */
+interface ChangeContext {
+  actor: string;
+  now: Date;
+}
+
+/**
+ * Builds the stage timeline entries for a freeze that was created, changed or
+ * ended.
+ */
+export function freezeEntries(
+  freeze: Pick<Freeze, 'name' | 'reason'>,
+  context: ChangeContext,
+): DescribeStage {
+  return ruleEntries('freeze', freeze.name, freeze.reason, context);
+}
+
+/**
+ * Builds the stage timeline entries for a policy that was created, changed or
+ * deleted.
+ */
+export function policyEntries(
+  policy: Pick<Policy, 'name' | 'autoPromotion' | 'autoRollback' | 'gates'>,
+  context: ChangeContext,
+): DescribeStage {
+  return ruleEntries('policy', policy.name, summarizePolicy(policy), context);
+}
+
+function ruleEntries(
+  label: 'freeze' | 'policy',
+  name: string,
+  summary: string,
+  { actor, now }: ChangeContext,
+): DescribeStage {
+  return (stage, { was, is }) => {
+    const entry = {
+      at: now.toISOString(),
+      actor,
+      stage,
+      data: { [label]: name },
+    };
+    const rule = `The ${label} ${name}`;
+    if (!is) {
+      return {
+        ...entry,
+        kind: `${label}.ended`,
+        message: `${rule} no longer applies to ${stage}.`,
+      };
+    }
+    return was
+      ? {
+          ...entry,
+          kind: `${label}.changed`,
+          message: `${rule} for ${stage} was changed: ${summary}`,
+        }
+      : {
+          ...entry,
+          kind: `${label}.set`,
+          message: `${rule} now applies to ${stage}: ${summary}`,
+        };
+  };
+}
+
+/** Summarizes a policy's effect, as text that follows a colon. */
+function summarizePolicy(
+  policy: Pick<Policy, 'autoPromotion' | 'autoRollback' | 'gates'>,
+): string {
+  const parts = [
+    ...describeSwitch('automatic promotion', policy.autoPromotion),
+    ...describeSwitch('automatic rollback', policy.autoRollback),
+    ...(policy.gates.length > 0
+      ? [`mandatory gates: ${policy.gates.map(({ name }) => name).join(', ')}`]
+      : []),
+  ];
+  return `${parts.join('; ')}.`;
+}
+
+function describeSwitch(label: string, on: boolean | undefined): string[] {
+  return on === undefined ? [] : [`${label} is ${on ? 'on' : 'off'}`];
+}

@@ -1,0 +1,165 @@
+import {
+  Freight,
+  Promotion,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  askStepApproval,
+  decideForApprovers,
+  setForApprovers,
+  StepApproval,
+  stepApprovals,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  EngineSnapshot,
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../changePipeline';
+import { otherMembers } from '../lookup';
+
+/** The approvals that freight is waiting for. */
+export interface PendingApproval {
+  /** The current state of the waiting approval gates. */
+  requirements: Requirement[];
+  /** The running step that requests the approval. Absent for a gate. */
+  step?: StepApproval;
+  /**
+   * The waiting promotion. Absent if the freight is only a candidate for
+   * automatic promotion.
+   */
+  promotion?: Promotion;
+  /** The other members of its set. */
+  with?: Freight[];
+  /**
+   * Entity refs of users to exclude, because they have already decided or may
+   * not approve.
+   */
+  except: string[];
+}
+
+/**
+ * Returns the approvals that are needed now, which may have changed since the
+ * wait began.
+ *
+ * @returns undefined if nothing is waiting any more
+ */
+export async function pendingApproval(
+  access: PipelineAccess,
+  pipelineId: string,
+  stageName: string,
+  freightId: string,
+): Promise<PendingApproval | undefined> {
+  const snapshot = await readSnapshotIfDeclared(access, pipelineId, {
+    freight: [freightId],
+  });
+  const stage = snapshot?.pipeline.stages.find(s => s.name === stageName);
+  const freight = snapshot?.freight.find(f => f.id === freightId);
+  if (
+    !snapshot ||
+    !stage ||
+    !freight ||
+    snapshot.summary.state === 'Archived'
+  ) {
+    return undefined;
+  }
+  const waits = snapshot.waits.some(
+    wait =>
+      wait.kind === 'approval' &&
+      wait.stage === stageName &&
+      wait.freight === freightId,
+  );
+  if (!waits) {
+    return undefined;
+  }
+  const ofStep = pendingStepApproval(
+    snapshot,
+    stepApprovals(snapshot).filter(
+      stepRequests =>
+        stepRequests.stage === stageName && stepRequests.freight === freightId,
+    ),
+    access.now(),
+  );
+  if (ofStep) {
+    return {
+      ...ofStep,
+      with: otherMembers(snapshot, ofStep.promotion?.freight, freightId),
+    };
+  }
+  const promotion = snapshot.promotions.find(
+    ({ phase, stage: into, freight: moved }) =>
+      phase === 'Pending' && into === stageName && moved.includes(freightId),
+  );
+  const requirements = decideForApprovers({
+    snapshot,
+    stage,
+    freight,
+    now: access.now(),
+  }).requirements.filter(
+    ({ kind, status }) => kind === 'approval' && status === 'Waiting',
+  );
+  const voters = votersIn(requirements);
+  const gates = [
+    ...stage.gates,
+    ...(snapshot.mandatoryGates[stageName] ?? []).map(({ gate }) => gate),
+  ];
+  const selfApproval = gates.some(
+    gate => gate.kind === 'approval' && !gate.preventSelfApproval,
+  );
+  return {
+    requirements,
+    promotion,
+    with: otherMembers(
+      snapshot,
+      setForApprovers(snapshot, stage, freightId),
+      freightId,
+    ),
+    except: [
+      ...new Set([
+        ...voters,
+        ...(promotion && !selfApproval ? [promotion.requestedBy] : []),
+      ]),
+    ],
+  };
+}
+
+/** Approvals of running steps take precedence over those of gates. */
+function pendingStepApproval(
+  snapshot: EngineSnapshot,
+  stepRequests: StepApproval[],
+  now: Date,
+): PendingApproval | undefined {
+  const open = stepRequests
+    .map(step => ({ step, requirement: askStepApproval(snapshot, step, now) }))
+    .filter(({ requirement }) => requirement.status === 'Waiting');
+  if (open.length === 0) {
+    return undefined;
+  }
+  const requirements = open.map(({ requirement }) => requirement);
+  const [{ step }] = open;
+  const mayApproveThemselves = open.some(
+    each => !each.step.gate.preventSelfApproval,
+  );
+  return {
+    requirements,
+    step,
+    promotion: snapshot.promotions.find(
+      ({ id, phase }) => phase === 'Running' && id === step.work.id,
+    ),
+    except: [
+      ...new Set([
+        ...votersIn(requirements),
+        ...(step.requestedBy && !mayApproveThemselves
+          ? [step.requestedBy]
+          : []),
+      ]),
+    ],
+  };
+}
+
+function votersIn(requirements: Requirement[]): string[] {
+  return requirements.flatMap(({ approval }) =>
+    [...(approval?.approvals ?? []), ...(approval?.rejections ?? [])].map(
+      ({ by }) => by,
+    ),
+  );
+}

@@ -1,0 +1,115 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  CreatePromotionRequest,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  hasStageMoved,
+  PipelineSnapshot,
+  versionIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** Whether one of the IDs or aliases refers to the freight. */
+function isAmong(
+  { freight }: PipelineSnapshot,
+  refs: Array<string | null>,
+  id: string,
+): boolean {
+  const alias = freight.find(it => it.id === id)?.alias;
+  return refs.some(ref => ref === id || ref === alias);
+}
+
+/**
+ * Returns the ID of a promotion that has fulfilled the request since the caller
+ * read the stage.
+ */
+export function fulfillingPromotionId(
+  snapshot: PipelineSnapshot,
+  members: Freight[],
+  { stage, seen }: CreatePromotionRequest,
+): string | undefined {
+  const currentEntries = snapshot.current.filter(
+    it => it.stage === stage && members.some(({ id }) => id === it.freight),
+  );
+  return seen && currentEntries.length === members.length
+    ? currentEntries.find(it => !isAmong(snapshot, seen, it.freight))
+        ?.promotionId
+    : undefined;
+}
+
+/**
+ * Returns why promoting the members would undo a promotion that is ahead of it.
+ * One that waits for approvals or time, or will never start, does not count,
+ * because others may overtake it.
+ */
+export function inFlightConflict(
+  snapshot: PipelineSnapshot,
+  stage: string,
+  members: string[],
+  expected: Array<string | null> = [],
+): string | undefined {
+  const originOf = (id: string) =>
+    snapshot.freight.find(it => it.id === id)?.origin;
+  const origins = members.map(originOf);
+  const incoming = snapshot.promotions
+    .filter(it => it.stage === stage)
+    .filter(
+      it =>
+        it.phase === 'Running' ||
+        (it.phase === 'Pending' &&
+          it.decision.verdict === 'Eligible' &&
+          !hasStageMoved(snapshot, it)),
+    )
+    .flatMap(it => it.freight)
+    .find(
+      id => origins.includes(originOf(id)) && !isAmong(snapshot, expected, id),
+    );
+  const version = incoming && versionIn(snapshot, incoming);
+  return (
+    version &&
+    `${version} is being promoted to ${stage}. Wait for that promotion, or abort it.`
+  );
+}
+
+/**
+ * Prevents replacing freight that the caller has not seen, whether it is
+ * current in the stage or being promoted to it. `seen` covers the origins of
+ * all members, and `replaces` covers the origin of `named`.
+ *
+ * @throws ConflictError
+ */
+export function assertStageUnchanged(
+  snapshot: PipelineSnapshot,
+  named: Freight,
+  members: Freight[],
+  { stage, seen, replaces }: CreatePromotionRequest,
+): void {
+  const ids = members.map(({ id }) => id);
+  /** `null` in `expected` allows the stage to be empty. */
+  const assertExpected = (
+    replacing: Freight[],
+    expected: Array<string | null>,
+  ) => {
+    const conflict = inFlightConflict(snapshot, stage, ids, expected);
+    if (conflict) {
+      throw new ConflictError(conflict);
+    }
+    for (const { origin } of replacing) {
+      const id = snapshot.current.find(
+        it => it.stage === stage && it.origin === origin,
+      )?.freight;
+      if (id ? !isAmong(snapshot, expected, id) : !expected.includes(null)) {
+        const running = id ? versionIn(snapshot, id) : 'nothing';
+        throw new ConflictError(
+          `The stage ${stage} has changed and now runs ${running}. Review it and try again.`,
+        );
+      }
+    }
+  };
+  if (seen) {
+    assertExpected(members, [...seen, ...ids, null]);
+  }
+  if (replaces !== undefined) {
+    assertExpected([named], [replaces]);
+  }
+}

@@ -1,0 +1,173 @@
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  compareFreight,
+  Freight,
+  freightVersion,
+  FreightWithStatus,
+  type PreviewRequest,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  inStageOrder,
+  isControlFlow,
+  memberName,
+  originName,
+  PipelineSnapshot,
+  StageGate,
+  stageGates,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EngineSnapshot } from './administration/rules';
+
+/* Finds the stages, freight and gates that requests refer to. */
+
+/** @throws InputError */
+export function findStage(snapshot: PipelineSnapshot, name: string): Stage {
+  const stage = snapshot.pipeline.stages.find(s => s.name === name);
+  if (!stage) {
+    // Does not list the other stages, which may be hidden from the caller.
+    throw new InputError(`stage: unknown stage ${name}.`);
+  }
+  return stage;
+}
+
+/** Like {@link findFreight}, but returns undefined instead of throwing. */
+export function freightNamed(
+  { freight }: PipelineSnapshot,
+  idOrAlias: string,
+): FreightWithStatus | undefined {
+  // IDs take precedence, so that an alias cannot shadow other freight.
+  return (
+    freight.find(f => f.id === idOrAlias) ??
+    freight.find(f => f.alias === idOrAlias)
+  );
+}
+
+/** @throws InputError for a control-flow stage */
+export function assertHasSteps(stage: Stage): void {
+  if (isControlFlow(stage)) {
+    throw new InputError(
+      `stage: ${stage.name} is a control-flow stage. Versions pass through it automatically.`,
+    );
+  }
+}
+
+/**
+ * Finds freight by ID or alias. The caller must have requested it in the
+ * snapshot, because old freight is otherwise omitted.
+ *
+ * @throws InputError
+ */
+export function findFreight(
+  snapshot: PipelineSnapshot,
+  idOrAlias: string,
+  field = 'freight',
+): FreightWithStatus {
+  const found = freightNamed(snapshot, idOrAlias);
+  if (!found) {
+    throw new InputError(
+      `${field}: no freight with the ID or alias ${idOrAlias} in the pipeline.`,
+    );
+  }
+  return found;
+}
+
+/** Returns the IDs or aliases of all freight in a request. */
+export function namedIn(request: PreviewRequest): string[] {
+  return [request.freight, ...(request.with ?? [])];
+}
+
+/**
+ * Returns the freight of a promotion request, in the order of the stage's
+ * origins.
+ *
+ * @throws InputError
+ */
+export function findMembers(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  request: PreviewRequest,
+): FreightWithStatus[] {
+  const members = [findFreight(snapshot, request.freight)];
+  request.with?.forEach((name, n) => {
+    const member = findFreight(snapshot, name, `with[${n}]`);
+    const same = members.find(({ origin }) => origin === member.origin);
+    if (same) {
+      throw new InputError(
+        `with[${n}]: the promotion already has ${memberName(
+          same,
+        )}. Specify at most one version per origin.`,
+      );
+    }
+    members.push(member);
+  });
+  return inStageOrder(stage, members);
+}
+
+/**
+ * Finds a gate or freeze by its requirement ID.
+ *
+ * @param field - the request field, for the error message
+ * @throws InputError
+ */
+export function findGate(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  id: string,
+  field = 'gate',
+): StageGate {
+  const gates = stageGates(snapshot, stage);
+  const gate = gates.find(g => g.id === id);
+  if (!gate) {
+    throw new InputError(
+      `${field}: unknown gate or freeze ${id} in ${stage.name}. Available: ${
+        gates.map(g => g.id).join(', ') || 'none'
+      }.`,
+    );
+  }
+  return gate;
+}
+
+/** @throws ConflictError */
+export function assertActive({ summary }: EngineSnapshot): void {
+  if (summary.state === 'Archived') {
+    throw new ConflictError(
+      'The pipeline is archived: the catalog no longer declares it. Declare it again to promote.',
+    );
+  }
+}
+
+/**
+ * Approvals and overrides would never apply to freight whose origin the stage
+ * no longer requests.
+ *
+ * @throws ConflictError
+ */
+export function assertRequested(stage: Stage, freight: Freight): void {
+  if (!stage.freight.some(request => request.origin === freight.origin)) {
+    throw new ConflictError(
+      `${stage.name} no longer accepts versions of ${originName(
+        freight.origin,
+      )}, so ${freightVersion(freight)} can never enter it.`,
+    );
+  }
+}
+
+export function withoutStatus(freight: FreightWithStatus): Freight {
+  const { status: _status, ...rest } = freight;
+  return rest;
+}
+
+export function newestFirst(freight: FreightWithStatus[]): FreightWithStatus[] {
+  return [...freight].sort(compareFreight);
+}
+
+/** Returns the members of a set other than the given freight. */
+export function otherMembers(
+  snapshot: { freight: readonly FreightWithStatus[] },
+  set: string[] | undefined,
+  freight: string,
+): FreightWithStatus[] {
+  return (set ?? [])
+    .filter(id => id !== freight)
+    .flatMap(id => snapshot.freight.find(each => each.id === id) ?? []);
+}

@@ -1,0 +1,58 @@
+import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Store, TaskLease } from '../../database/Store';
+import { withdrawalOf } from './finish';
+import { createPass, WorkHost } from './pass';
+import { stepsToWithdraw, withdraw } from '../pullRequests/withdraw';
+import { Work } from '../../engine/work/work';
+
+/** A fencing token for which the database accepts no writes. */
+const NO_FENCE = -1;
+
+/**
+ * Loads a task that was aborted by a user, a timeout, another task or newer
+ * freight. Unlike a promotion, it ends immediately and cannot be leased.
+ */
+export async function loadAbortedTask(
+  store: Pick<Store, 'getTask' | 'getPromotion'>,
+  id: string,
+): Promise<TaskLease | undefined> {
+  const found = await store.getTask(id);
+  if (!found?.task.abortRequestedBy || isUnfinished(found.task)) {
+    return undefined;
+  }
+  const { promotionId } = found.task;
+  const stored = promotionId
+    ? await store.getPromotion(promotionId)
+    : undefined;
+  return {
+    ...found,
+    kind: 'task',
+    promotion: stored?.promotion,
+    fence: NO_FENCE,
+  };
+}
+
+/**
+ * Asks the task's steps to close what they left open. This is idempotent, so it
+ * needs no lease. The task can no longer report conditions.
+ */
+export async function withdrawAbortedTask(
+  work: Work,
+  host: WorkHost,
+): Promise<void> {
+  const open = stepsToWithdraw({ ...work, host }, 'Aborted');
+  if (open.length > 0) {
+    const noop = async () => {};
+    const pass = await createPass(work, {
+      ...host,
+      beforeEffect: noop,
+      report: noop,
+    });
+    // The engine usually aborts the task, so do not name an actor.
+    await withdraw(
+      pass,
+      open,
+      withdrawalOf({ ...pass, abortRequestedBy: undefined }),
+    );
+  }
+}

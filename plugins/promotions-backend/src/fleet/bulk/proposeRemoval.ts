@@ -1,0 +1,73 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  memberDecisions,
+  reportAbout,
+  suggestRollback,
+  versionIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  freightOfPromotions,
+  promotion,
+  Proposal,
+  StageContext,
+} from './proposals';
+
+/**
+ * Proposes rollbacks for all bad freight in a stage, and reports bad freight
+ * that a rollback cannot remove.
+ */
+export function proposeRemoval(
+  context: StageContext,
+  isBad: (freight: Freight) => boolean,
+): Proposal[] {
+  const { snapshot } = context;
+  const stage = context.stage.name;
+  const offered = new Set<string>();
+  return snapshot.freight.flatMap((freight): Proposal[] => {
+    const { id } = freight;
+    const runs = snapshot.current.some(
+      it => it.stage === stage && it.freight === id,
+    );
+    const message = runs
+      ? 'No earlier good version in this stage is unaffected. Promote a fixed version.'
+      : whyStillPresent(context, id);
+    if (!message || !isBad(freight)) {
+      return [];
+    }
+    const rollback =
+      runs && suggestRollback({ ...context, from: id, avoid: isBad });
+    if (rollback) {
+      // A set needs only one rollback, however many of its members are bad.
+      if (offered.has(rollback.freight)) {
+        return [];
+      }
+      memberDecisions(rollback).forEach(own => offered.add(own.freight));
+      return [promotion(context, rollback)];
+    }
+    const replaces = { id, version: versionIn(snapshot, id) };
+    return [{ stage, offer: 'refused', replaces, message }];
+  });
+}
+
+/** Explains how freight that is not current still affects the stage. */
+function whyStillPresent(
+  context: StageContext,
+  id: string,
+): string | undefined {
+  const { snapshot, stage } = context;
+  if (freightOfPromotions(context, 'Running').includes(id)) {
+    return 'A promotion of this version is running. Abort it, or roll back after it finishes.';
+  }
+  const targets = snapshot.targets
+    .filter(it => it.stage === stage.name && reportAbout(it, id))
+    .map(it => it.target)
+    .filter(target => stage.targets.some(({ name }) => name === target));
+  if (targets.length > 0) {
+    return `Not the current version of this stage, but last reported by ${targets.join(
+      ', ',
+    )}. Check the deployment there.`;
+  }
+  return freightOfPromotions(context, 'Pending').includes(id)
+    ? 'A promotion of this version is pending. Abort it, or reject the version.'
+    : undefined;
+}

@@ -1,0 +1,153 @@
+import { DeclaredPipelines } from '../../../engine/events/DeclaredPipelines';
+import { validateEvent } from '../../../engine/events/validateEvent';
+import { Environments } from '../../../outbound/environments/Environments';
+import { LatestReport, Store } from '../../../database/Store';
+import { SentEvent } from '../formats';
+import { stableId } from '../formats/text';
+import { ConfiguredSender } from '../Sender';
+
+/**
+ * Grace period in which polling does not override a report. Controllers respond
+ * from a cache, which may be slightly stale.
+ */
+const SETTLED_MS = 10_000;
+
+/** Number of events compared with stored reports per batch. */
+const BATCH_SIZE = 500;
+
+/** Finds the polled events that differ from the stored reports. */
+export class ChangeDetector {
+  readonly #pipelines: DeclaredPipelines;
+
+  constructor(
+    private readonly store: Pick<
+      Store,
+      'findDeclared' | 'readDeclared' | 'readReported'
+    >,
+    environments?: () => Promise<Environments>,
+  ) {
+    this.#pipelines = new DeclaredPipelines(store, environments);
+  }
+
+  /**
+   * Yields the events that differ from the last report, each timestamped after
+   * that report. Skips events that would be rejected. If several objects map to
+   * one target and one of them matches the last report, nothing was missed.
+   *
+   * @param polled - all events of one poll
+   * @param polledAt - start of the poll; reports received since then are newer
+   * @returns batches of at most {@link BATCH_SIZE} events
+   */
+  async *detect(
+    sender: ConfiguredSender,
+    polled: SentEvent[],
+    polledAt: Date,
+  ): AsyncGenerator<SentEvent[]> {
+    const polledKeys = new Set(polled.map(event => reportKey(event, event)));
+    for (let start = 0; start < polled.length; start += BATCH_SIZE) {
+      const compared = await this.#compare(
+        sender,
+        polled.slice(start, start + BATCH_SIZE),
+      );
+      yield compared
+        .filter(
+          ({ event, known }) =>
+            !known ||
+            (isSettled(known, polledAt) && isChange(event, known, polledKeys)),
+        )
+        .map(one => stampAfterReport(one, polledAt));
+    }
+  }
+
+  /**
+   * Pairs each event with its target's stored report. Skips events that would
+   * be rejected.
+   */
+  async #compare(
+    sender: ConfiguredSender,
+    events: SentEvent[],
+  ): Promise<Compared[]> {
+    const found = await this.#pipelines.find(events);
+    const possible = events.flatMap((event, index) => {
+      const judged = validateEvent(event, sender, found[index]);
+      return judged.refused ? [] : [{ event, pipelineId: judged.pipelineId }];
+    });
+    const known = await this.store.readTargetReports(
+      possible.map(({ event: { stage, target }, pipelineId }) => ({
+        pipelineId,
+        stage,
+        target,
+      })),
+    );
+    return possible.map((one, index) => ({ ...one, known: known[index] }));
+  }
+}
+
+interface Compared<TEvent = SentEvent> {
+  event: TEvent;
+  pipelineId: string;
+  known?: LatestReport;
+}
+
+/** Returns a key that identifies a target, revision and phase. */
+function reportKey(
+  { entityRef, pipeline, stage, target }: SentEvent,
+  { revision, phase }: Pick<SentEvent, 'revision' | 'phase'>,
+): string {
+  return JSON.stringify([entityRef, pipeline, stage, target, revision, phase]);
+}
+
+/** Whether the event adds nothing to the report. */
+export function repeats(
+  event: SentEvent,
+  { revision, phase }: Pick<LatestReport, 'revision' | 'phase'>,
+): boolean {
+  return (
+    revision === event.revision &&
+    // Only the outcome matters: `Started` adds nothing for a reported revision.
+    (phase === event.phase || event.phase === 'Started')
+  );
+}
+
+/** Whether the event repeats the target's latest report for any origin. */
+export function isReported(event: SentEvent, known: LatestReport): boolean {
+  return [known, ...(known.reports ?? [])].some(one => repeats(event, one));
+}
+
+/** @param polledKeys - the keys of all events of one poll */
+function isChange(
+  event: SentEvent,
+  known: LatestReport,
+  polledKeys: Set<string>,
+): boolean {
+  const { reports, revision } = known;
+  const isStillReported = polledKeys.has(reportKey(event, known));
+  // Each origin has its own report. These reports outlast an unknown revision,
+  // so the end of that revision is a change even though they are the same as
+  // before.
+  return reports &&
+    (isStillReported || reports.some(one => one.revision === revision))
+    ? !isReported(event, known)
+    : !isStillReported && !repeats(event, known);
+}
+
+function isSettled({ receivedAt }: LatestReport, polledAt: Date): boolean {
+  return Date.parse(receivedAt) <= polledAt.getTime() - SETTLED_MS;
+}
+
+/**
+ * Timestamps an event after the last report. Its ID is stable until the next
+ * report.
+ */
+export function stampAfterReport(
+  { event, pipelineId, known }: Compared<Omit<SentEvent, 'id' | 'at'>>,
+  polledAt: Date,
+): SentEvent {
+  const { stage, target, revision, phase } = event;
+  const at = Math.max(polledAt.getTime(), known ? Date.parse(known.at) + 1 : 0);
+  return {
+    ...event,
+    id: stableId(pipelineId, stage, target, revision, phase, known?.at),
+    at: new Date(at).toISOString(),
+  };
+}

@@ -1,0 +1,185 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { SharedJobs } from '../../../queue/SharedJobs';
+import { canonicalRef } from '../../../lib/entityRef';
+import { Store } from '../../../database/Store';
+import { messageOf } from '../../../lib/messageOf';
+import { EventReceiver } from '../EventReceiver';
+import { Environments } from '../../../outbound/environments/Environments';
+import { readFormat, SentEvent } from '../formats';
+import { PollConfig, ConfiguredSender } from '../Sender';
+import { pollArgoCd } from './argocd';
+import { pollFlux } from './flux';
+import { ChangeDetector } from './ChangeDetector';
+
+/** Number of bodies to parse before yielding to the event loop. */
+const YIELD_EVERY = 100;
+
+/** Added to the request timeout, for comparing and storing the results. */
+const PROCESSING_MS = 30_000;
+
+/** A sender whose controller is polled. */
+type PolledSender = ConfiguredSender & { poll: PollConfig };
+
+const CONTROLLERS = { argocd: pollArgoCd, flux: pollFlux };
+
+export interface SenderPollerOptions {
+  store: Pick<
+    Store,
+    'findDeclared' | 'readDeclared' | 'readReported' | 'noteAsked'
+  >;
+  environments?: () => Promise<Environments>;
+  receiver: Pick<EventReceiver, 'observe' | 'resolve'>;
+  now: () => Date;
+  logger: LoggerService;
+}
+
+/**
+ * Polls the controllers of senders, so that deployments are detected without
+ * events. Results are processed like received events; those already stored have
+ * no effect.
+ */
+export class SenderPoller {
+  readonly #changeDetector: ChangeDetector;
+
+  constructor(private readonly options: SenderPollerOptions) {
+    this.#changeDetector = new ChangeDetector(
+      options.store,
+      options.environments,
+    );
+  }
+
+  /** Polls immediately and then on a schedule, on one replica at a time. */
+  async schedule(
+    jobs: Pick<SharedJobs, 'schedule' | 'trigger'>,
+    senders: Iterable<ConfiguredSender>,
+  ): Promise<void> {
+    for (const sender of senders) {
+      if (isPolled(sender)) {
+        const { every, timeout } = sender.poll;
+        const id = `ask-${sender.name}`;
+        await jobs.schedule({
+          id,
+          frequency: { milliseconds: every },
+          timeout: { milliseconds: timeout + PROCESSING_MS },
+          fn: signal => this.poll(sender, signal),
+        });
+        // Poll even if the last scheduled run was just before a restart.
+        await jobs.trigger(id);
+      }
+    }
+  }
+
+  /** Never throws. A failure is logged once and stored for display. */
+  async poll(sender: PolledSender, signal?: AbortSignal): Promise<void> {
+    const { store, now, logger } = this.options;
+    let error: string | undefined;
+    let reported = 0;
+    try {
+      reported = await this.#poll(sender, signal);
+    } catch (thrown) {
+      if (signal?.aborted) {
+        return;
+      }
+      error = messageOf(thrown);
+    }
+    try {
+      if (await store.saveSenderPoll(sender.name, error, now())) {
+        if (error === undefined) {
+          logger.info(
+            `Polling the controller of sender ${sender.name} succeeded: found ${reported} deployments.`,
+          );
+        } else {
+          logger.warn(
+            `Failed to poll the controller of sender ${sender.name}: ${error}`,
+          );
+        }
+      }
+    } catch (thrown) {
+      logger.warn(
+        `Failed to store the poll result of sender ${sender.name}`,
+        thrown as Error,
+      );
+    }
+  }
+
+  /** @returns the number of deployments that the controller reported */
+  async #poll(sender: PolledSender, signal?: AbortSignal): Promise<number> {
+    const polledAt = this.options.now();
+    const bodies = await fetchBodies(sender, polledAt, signal);
+    const reported: SentEvent[] = [];
+    for (const [index, body] of bodies.entries()) {
+      if (index % YIELD_EVERY === 0) {
+        await nextTurn();
+      }
+      const read = parseEvent(body, sender);
+      const event = read && (await this.options.receiver.resolve(sender, read));
+      if (event) {
+        reported.push(event);
+      }
+    }
+    for await (const changeDetector of this.#changeDetector.detect(
+      sender,
+      reported,
+      polledAt,
+    )) {
+      signal?.throwIfAborted();
+      await Promise.all(
+        changeDetector.map(event =>
+          this.options.receiver.observe(sender, event),
+        ),
+      );
+    }
+    return reported.length;
+  }
+}
+
+/** All requests of a poll share one timeout. */
+async function fetchBodies(
+  { poll, format }: PolledSender,
+  polledAt: Date,
+  signal?: AbortSignal,
+): Promise<unknown[]> {
+  const timeoutSignal = AbortSignal.timeout(poll.timeout);
+  try {
+    return await CONTROLLERS[format as keyof typeof CONTROLLERS](
+      poll,
+      polledAt.toISOString(),
+      signal ? AbortSignal.any([signal, timeoutSignal]) : timeoutSignal,
+    );
+  } catch (error) {
+    throw timeoutSignal.aborted
+      ? new Error(
+          `${poll.url} did not respond within ${formatDuration(poll.timeout)}.`,
+        )
+      : error;
+  }
+}
+
+function isPolled(sender: ConfiguredSender): sender is PolledSender {
+  return sender.ask !== undefined;
+}
+
+/**
+ * Ignores invalid and unmapped objects: most of a cluster is unrelated to
+ * promotions.
+ */
+function parseEvent(body: unknown, sender: ConfiguredSender) {
+  try {
+    const read = readFormat(sender.format, body, sender);
+    if ('ignored' in read) {
+      return undefined;
+    }
+    const { entityRef } = read.event;
+    return {
+      ...read,
+      event: {
+        ...read.event,
+        entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
+      },
+    };
+  } catch {
+    return undefined;
+  }
+}

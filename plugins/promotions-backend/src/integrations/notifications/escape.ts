@@ -1,0 +1,23 @@
+/** A zero-width space, which breaks up any markup. */
+const ZERO_WIDTH_SPACE = '\u200b';
+
+/**
+ * Neutralizes HTML tags. Backstage renders a description as text, but its email
+ * processor inserts it into HTML unescaped, so escaping cannot work for both.
+ */
+export function withoutTags(text: string): string {
+  return text.replace(/<(?=[a-z/!?@#])/gi, `<${ZERO_WIDTH_SPACE}`);
+}
+
+/**
+ * Escapes text for chats. Slack turns angle brackets into mentions and links;
+ * compatible chats also interpret `@all` and Markdown.
+ */
+export function asChatText(text: string): string {
+  return text
+    .replace(/&/g, '&amp;')
+    .replace(/</g, '&lt;')
+    .replace(/>/g, '&gt;')
+    .replace(/[@`]|\](?=[([:])/g, `$&${ZERO_WIDTH_SPACE}`)
+    .replace(/\s+/g, ' ');
+}

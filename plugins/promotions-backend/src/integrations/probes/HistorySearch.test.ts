@@ -1,0 +1,58 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { outboundTo } from '@promotions/testkit/engine';
+import { HistorySearch } from './HistorySearch';
+
+/** The first search never finishes. */
+async function setUp() {
+  const held = jest
+    .fn()
+    .mockReturnValueOnce(new Promise(() => {}))
+    .mockResolvedValue(['old']);
+  const logger = mockServices.logger.mock();
+  const histories = new HistorySearch({
+    store: {
+      readSnapshot: jest.fn().mockResolvedValue({ pipeline: pipeline() }),
+    },
+    known: () => [{ held }],
+    outboundFor: () => outboundTo(),
+    answered: () => {},
+    timeoutMs: 1_000,
+    logger,
+  });
+  const ask = async () => {
+    histories.ask('p', [
+      { commit: 'new', among: [{ repository: 'shop', commit: 'old' }] },
+    ]);
+    await jest.advanceTimersByTimeAsync(0);
+  };
+  await ask();
+  return { histories, ask, logger, signal: held.mock.calls[0][0].signal };
+}
+
+describe('a history search that ignores its signal', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  it('is retried after the timeout', async () => {
+    const { histories, ask, logger, signal } = await setUp();
+    await ask();
+    expect(histories.answersFor('p')).toBeUndefined();
+    await jest.advanceTimersByTimeAsync(1_000);
+    expect(signal.aborted).toBe(true);
+    expect(logger.warn).toHaveBeenCalledWith(
+      expect.any(String),
+      new Error('Timed out after 1000 ms.'),
+    );
+    await ask();
+    expect(histories.answersFor('p')).toEqual({ new: ['old'] });
+  });
+
+  it('clears its timer on stop', async () => {
+    const { histories, signal } = await setUp();
+    histories.stop();
+    await jest.advanceTimersByTimeAsync(0);
+    expect(signal.aborted).toBe(true);
+    expect(jest.getTimerCount()).toBe(0);
+  });
+});

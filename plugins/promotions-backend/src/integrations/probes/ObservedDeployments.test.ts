@@ -1,0 +1,167 @@
+import { NotAllowedError } from '@backstage/errors';
+import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
+import { LatestReport } from '../../database/Store';
+import { ObservedDeployments, withReporters } from './ObservedDeployments';
+
+const watch = {
+  type: 'Healthy',
+  uses: 'seeing',
+  config: {},
+  every: 1,
+  timeout: 1,
+  ttl: 1,
+};
+const asked = { stage: 'dev', watch, askedBy: 'probe' as const };
+
+const source = () => ({ reportsDeployments: true } as ConditionSource);
+const twoTargets = pipeline({
+  stages: [
+    {
+      ...stage('dev'),
+      targets: ['eu', 'us'].map(name => ({ name, labels: {} })),
+    },
+  ],
+});
+
+function seen(revisions: string[]) {
+  const deployment = { place: 'here', phase: 'Succeeded' as const, revisions };
+  return {
+    askedAt: new Date(),
+    asked: { report: { status: 'True', deployment } },
+  };
+}
+
+function setUp(refusal?: Error) {
+  const reported: LatestReport[] = [];
+  const deployments = new ObservedDeployments(
+    { readTargetReports: async () => [reported.at(-1)] },
+    {
+      async observe({ name: sender }, { revision = '', phase, at }) {
+        if (refusal) {
+          throw refusal;
+        }
+        reported.push({ revision, phase, at, receivedAt: at, sender });
+        return { status: 202, message: '' };
+      },
+    },
+    {
+      select: async (_, { revisions }) => revisions,
+      isCurrent: async (_, [{ revision }]) => revision === 'current',
+      isOverdue: async (_, { sender }) => sender === 'silent',
+    },
+  );
+  const see = async (cached: string[], real = cached) => {
+    await deployments.observe(
+      { ...asked, pipelineId: 'shop', reportsFor: 'eu' },
+      async fresh => seen(fresh ? real : cached),
+    );
+    return reported.map(({ revision }) => revision);
+  };
+  return { see, told: reported, deployments };
+}
+
+describe('an observed deployment', () => {
+  it('is not reverted by a stale cache', async () => {
+    const { see } = setUp();
+    await see(['2']);
+    expect(await see(['1'], ['2'])).toEqual(['2']);
+    expect(await see(['1'])).toEqual(['2', '1']);
+  });
+
+  it('is reported once, although the target stores only one revision', async () => {
+    const { see } = setUp();
+    await see(['a', 'b']);
+    expect(await see(['a', 'b'])).toEqual(['a', 'b']);
+    expect(await see(['c', 'b'])).toContain('c');
+  });
+
+  it('is reported again after another replica contradicts it', async () => {
+    const { see, told: reported } = setUp();
+    await see(['a', 'b']);
+    reported[1].reports = [
+      {
+        ...reported[0],
+        revision: 'c',
+        origin: 'image',
+        drift: false,
+        sender: 'other',
+      },
+    ];
+    expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
+  });
+
+  it('suggests setting a target if the stage has several', async () => {
+    const { deployments, told: reported } = setUp();
+    const [probe] = withReporters(twoTargets, [asked], { source });
+    const answer = await deployments.observe(
+      { ...probe, pipelineId: 'shop' },
+      async () => seen(['a']),
+    );
+    expect(answer.asked).toMatchObject({
+      report: {
+        status: 'True',
+        message: expect.stringContaining('`target` to eu or us'),
+      },
+    });
+    expect(reported).toEqual([]);
+  });
+
+  it("is reported by the document's condition rather than a step's", () => {
+    const declared = { ...asked, watch: { ...watch, target: 'eu' } };
+    expect(
+      withReporters(twoTargets, [{ ...declared, askedBy: 'step' }, declared], {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual([undefined, 'eu']);
+  });
+
+  it('is reported by one condition for each target', () => {
+    const watches = ['eu', 'eu', 'us'].map(target => ({
+      ...asked,
+      watch: { ...watch, target },
+    }));
+    expect(
+      withReporters(pipeline({ stages: [stage('dev')] }), watches, {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual(['eu', undefined, 'us']);
+  });
+});
+
+describe("a step's health check", () => {
+  const check = {
+    ...asked,
+    askedBy: 'step' as const,
+    pipelineId: 'shop',
+    reportsFor: 'eu',
+  };
+
+  it('reports for a target unless another sender does', async () => {
+    const { deployments, told: reported } = setUp();
+    await deployments.observe(check, async () => seen(['a']));
+    await deployments.observe(check, async () => seen(['b']));
+    reported[1].sender = 'ci';
+    await deployments.observe(check, async () => seen(['c']));
+    reported[1].sender = 'silent';
+    await deployments.observe(check, async () => seen(['d']));
+    expect(reported.map(({ revision }) => revision)).toEqual(['a', 'b', 'd']);
+  });
+
+  it('keeps its status if the environment accepts only other senders', async () => {
+    const { deployments } = setUp(new NotAllowedError());
+    const answer = await deployments.observe(check, async () => seen(['a']));
+    expect(answer.asked).toMatchObject({ report: { status: 'True' } });
+  });
+
+  it.each([
+    ['current', 'False'],
+    ['other', 'Unknown'],
+  ])('about the %s revision is %s', async (revision, status) => {
+    const answer = await setUp().deployments.observe(check, async () => ({
+      askedAt: new Date(),
+      asked: { report: { status: 'False', about: [{ revision }] } },
+    }));
+    expect(answer.asked).toMatchObject({ report: { status } });
+  });
+});

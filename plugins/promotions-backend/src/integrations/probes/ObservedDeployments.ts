@@ -1,0 +1,268 @@
+import { NotAllowedError } from '@backstage/errors';
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import DataLoader from 'dataloader';
+import {
+  stampAfterReport,
+  isReported,
+  repeats,
+} from '../events/polling/ChangeDetector';
+import { EventReceiver } from '../events/EventReceiver';
+import { validateEvent, SentEvent } from '../events/formats';
+import { sanitizeMessage as eventMessage } from '../events/formats/text';
+import { LatestReport, Store } from '../../database/Store';
+import { messageOf } from '../../lib/messageOf';
+import { QueryContext, querySource } from '../watcher/querySource';
+import { StageWatch } from './healthChecks';
+import type { Probe } from './probes';
+import type { RevisionMatcher } from './RevisionMatcher';
+
+interface ProbeResult {
+  askedAt: Date;
+  asked: Awaited<ReturnType<typeof querySource>>;
+}
+
+type Place = Parameters<Store['readTargetReports']>[0][number];
+
+/**
+ * Assigns at most one reporting watch to each target, because two could keep
+ * contradicting each other. Watches in the document take precedence over those
+ * of steps.
+ */
+export function withReporters(
+  { stages }: Pipeline,
+  watches: StageWatch[],
+  sources: Pick<QueryContext, 'source'>,
+): Array<Omit<Probe, 'pipelineId'>> {
+  const candidates = (['probe', 'step'] as const).flatMap(by =>
+    watches.filter(
+      ({ askedBy, watch }) =>
+        askedBy === by && sources.source(watch.uses)?.reportsDeployments,
+    ),
+  );
+  return watches.map(asked => {
+    if (!candidates.includes(asked)) {
+      return asked;
+    }
+    const targets =
+      stages
+        .find(({ name }) => name === asked.stage)
+        ?.targets.map(({ name }) => name) ?? [];
+    const targetOf = ({ watch }: StageWatch) =>
+      watch.target ?? (targets.length === 1 ? targets[0] : undefined);
+    const reporterOf = (name: string) =>
+      candidates.find(
+        one => one.stage === asked.stage && targetOf(one) === name,
+      );
+    const target = targetOf(asked);
+    if (!target) {
+      return asked.askedBy === 'step'
+        ? asked
+        : {
+            ...asked,
+            couldReportFor: targets.filter(name => !reporterOf(name)),
+          };
+    }
+    return reporterOf(target) === asked
+      ? { ...asked, reportsFor: target }
+      : asked;
+  });
+}
+
+/**
+ * Adds a hint but keeps the status, because events may report for the targets.
+ */
+function withTargetHint(
+  answer: ProbeResult,
+  { couldReportFor = [] }: Probe,
+): ProbeResult {
+  const { asked } = answer;
+  if (
+    'error' in asked ||
+    !asked.report.deployment?.revisions.length ||
+    couldReportFor.length === 0
+  ) {
+    return answer;
+  }
+  const hint = `This condition reports no deployments, because the stage has several targets. Set its \`target\` to ${couldReportFor.join(
+    ' or ',
+  )}.`;
+  const message = `${hint} ${asked.report.message ?? ''}`.trim();
+  return { ...answer, asked: { report: { ...asked.report, message } } };
+}
+
+/**
+ * Creates deployment events from the results of condition sources. Compares
+ * them with the stored state, so a missed change does no harm.
+ */
+export class ObservedDeployments {
+  readonly #reported: DataLoader<Place, LatestReport | undefined>;
+  /**
+   * The last report per target. Only one unknown revision is stored per target,
+   * so the others would otherwise be reported on every probe.
+   */
+  readonly #lastReported = new Map<string, Record<string, string>>();
+
+  constructor(
+    store: Pick<Store, 'readReported'>,
+    private readonly receiver: Pick<EventReceiver, 'observe'>,
+    private readonly matcher: Pick<
+      RevisionMatcher,
+      'select' | 'isCurrent' | 'isOverdue'
+    >,
+  ) {
+    this.#reported = new DataLoader(
+      places => store.readTargetReports([...places]),
+      {
+        cache: false,
+        maxBatchSize: 500,
+      },
+    );
+  }
+
+  /**
+   * Queries the source and reports changes. A rejected report becomes the error
+   * of the result.
+   */
+  async observe(
+    probe: Probe,
+    ask: (fresh: boolean) => Promise<ProbeResult>,
+  ): Promise<ProbeResult> {
+    return this.#ifCurrent(probe, await this.#report(probe, ask));
+  }
+
+  async #report(
+    probe: Probe,
+    ask: (fresh: boolean) => Promise<ProbeResult>,
+  ): Promise<ProbeResult> {
+    const first = await ask(false);
+    const { pipelineId, stage, reportsFor: target } = probe;
+    if (!target) {
+      return withTargetHint(first, probe);
+    }
+    const place = { pipelineId, stage, target };
+    try {
+      if (!(await this.#findChanges(probe, place, first))) {
+        return first;
+      }
+      // Bypass this replica's cache, which may be older than another replica's
+      // report.
+      const confirmed = await ask(true);
+      const findChanges = await this.#findChanges(probe, place, confirmed);
+      if (findChanges) {
+        // The source has already passed the pipeline's grant checks.
+        const sender = {
+          name: `${probe.watch.uses}:${findChanges.from}`,
+          maySpeakFor: () => true,
+        };
+        for (const event of findChanges.events) {
+          await this.receiver.observe(sender, validateEvent(event));
+        }
+        this.#lastReported.set(pipelineId, {
+          ...this.#lastReported.get(pipelineId),
+          [findChanges.key]: findChanges.said,
+        });
+      }
+      return confirmed;
+    } catch (error) {
+      // The environment only accepts other senders, which report instead.
+      if (probe.askedBy === 'step' && error instanceof NotAllowedError) {
+        return first;
+      }
+      return {
+        ...first,
+        asked: {
+          error: `Failed to report the deployment. ${messageOf(error)}`,
+        },
+      };
+    }
+  }
+
+  forget(pipelineId: string) {
+    this.#lastReported.delete(pipelineId);
+  }
+
+  /** Discards a status that is about another version than the stage should run. */
+  async #ifCurrent(probe: Probe, answer: ProbeResult): Promise<ProbeResult> {
+    const { asked } = answer;
+    if ('error' in asked || !asked.report.about) {
+      return answer;
+    }
+    const { pipelineId, stage, watch } = probe;
+    const { about, deployment } = asked.report;
+    const isCurrent = await this.matcher.isCurrent(
+      { pipelineId, stage, target: watch.target },
+      about,
+      watch.config,
+    );
+    if (isCurrent) {
+      return answer;
+    }
+    const revisions = about.map(({ revision }) => revision).join(' and ');
+    const report = {
+      status: 'Unknown',
+      reason: 'OtherRevision',
+      message:
+        isCurrent === undefined
+          ? `Checking whether ${revisions} contains the promoted commit.`
+          : `The deployed revision ${revisions} is not the promoted one.`,
+      deployment,
+    };
+    return { ...answer, asked: { report } };
+  }
+
+  async #findChanges(
+    { askedBy, watch }: Probe,
+    place: Place,
+    { asked, askedAt }: ProbeResult,
+  ) {
+    if ('error' in asked || !asked.report.deployment) {
+      return undefined;
+    }
+    const { pipelineId, stage, target } = place;
+    const { deployment, message = '', url } = asked.report;
+    const revisions = await this.matcher.select(place, deployment);
+    if (revisions.length === 0) {
+      return undefined;
+    }
+    const reported = await this.#reported.load(place);
+    // A step's health check leaves a target to another sender while that reports.
+    if (
+      askedBy === 'step' &&
+      reported?.sender?.startsWith(`${watch.uses}:`) === false &&
+      !(await this.matcher.isOverdue(place, reported))
+    ) {
+      return undefined;
+    }
+    const events = revisions.map(
+      (revision): SentEvent =>
+        stampAfterReport(
+          {
+            event: {
+              pipeline: pipelineId,
+              stage,
+              target,
+              revision,
+              phase: deployment.phase,
+              message: eventMessage(message) || undefined,
+              url,
+            },
+            pipelineId,
+            known: reported,
+          },
+          askedAt,
+        ),
+    );
+    const key = `${stage}/${target}`;
+    // Report the same state again if another replica has contradicted it since.
+    const contrary = reported?.reports?.filter(
+      report => !events.some(event => repeats(event, report)),
+    );
+    const said = JSON.stringify([deployment, contrary ?? []]);
+    const isKnown =
+      reported &&
+      events.some(event => repeats(event, reported)) &&
+      (this.#lastReported.get(pipelineId)?.[key] === said ||
+        events.every(event => isReported(event, reported)));
+    return isKnown ? undefined : { events, key, said, from: deployment.place };
+  }
+}

@@ -1,0 +1,155 @@
+import { STATUS_CODES } from 'node:http';
+import {
+  Comparison,
+  comparisonsOf,
+  formatList,
+  pathsOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import { responseVariables, SECRET_NAME } from './httpResponse';
+
+/*
+ * Maximum number of fields in a message. Every viewer of the stage can read
+ * these messages.
+ */
+
+const MAX_FIELDS = 3;
+
+/** A few short words, or a version. Other text may be a URL or a secret. */
+const SAFE_TO_SHOW =
+  /^([a-z]{1,15}([ _-][a-z]{1,15}){0,2}|v?\d{1,4}(\.\d{1,4}){0,2})$/i;
+
+/** A tag, a prerelease, a commit or a digest. */
+const VERSION = /^(?=.*\d)[\w.+:@-]{1,128}$/;
+
+const VERBS: Record<Comparison['operator'], string> = {
+  '==': 'is',
+  '!=': 'is not',
+  '<': 'is less than',
+  '<=': 'is at most',
+  '>': 'is greater than',
+  '>=': 'is at least',
+};
+
+/** Example: `returned 503 (Service Unavailable) instead of 2xx`. */
+export function describeUnexpectedStatus(
+  status: number,
+  expected: number | number[] | undefined,
+): string {
+  const expectedText =
+    expected === undefined
+      ? '2xx'
+      : formatList([expected].flat().map(statusText), 'or');
+  return `returned ${statusText(status)} instead of ${expectedText}`;
+}
+
+/**
+ * Describes the response fields that the expression reads. Example:
+ * `responded that "state" is "broken"`.
+ */
+export function describeResponse(
+  expression: string,
+  response: OutboundResponse,
+): string {
+  const parsed = responseVariables(response).response;
+  const showsVersions = pathsOf(expression, 'freight').length > 0;
+  const facts = firstDistinct(
+    pathsOf(expression, 'response').flatMap(
+      path =>
+        describeField(
+          path,
+          'is',
+          path.reduce(memberOf, parsed),
+          showsVersions,
+        ) ?? [],
+    ),
+  );
+  return `responded ${
+    facts.length > 0
+      ? `that ${formatList(facts)}`
+      : `with ${statusText(response.status)}`
+  }`;
+}
+
+/**
+ * Example: `Expected: "state" is "done"`. For a complex expression, only names
+ * the fields that it reads.
+ */
+export function describeExpectation(
+  expression: string,
+  { waits = false } = {},
+): string {
+  const facts = comparisonsOf(expression, 'response')?.map(
+    ({ path, operator, value }) => describeField(path, VERBS[operator], value),
+  );
+  if (facts?.every(text => text !== undefined)) {
+    return `${waits ? 'Waiting until' : 'Expected:'} ${facts.join(' and ')}`;
+  }
+  const names = firstDistinct(
+    pathsOf(expression, 'response').flatMap(path => nameOf(path) ?? []),
+  );
+  return `${waits ? 'Waiting for' : 'Expected:'} another ${
+    names.length > 0 ? `value of ${formatList(names, 'or')}` : 'response'
+  }`;
+}
+
+/** `freight.version is "2.0.0"`, or undefined if the expression reads no such value. */
+export function freightValues(
+  expression: string,
+  freight: unknown,
+): string | undefined {
+  const facts = firstDistinct(
+    pathsOf(expression, 'freight').flatMap(path => {
+      const value = path.reduce(memberOf, freight);
+      return ['string', 'number', 'boolean'].includes(typeof value)
+        ? `freight.${path.join('.')} is ${JSON.stringify(value)}`
+        : [];
+    }),
+  );
+  return facts.length > 0 ? formatList(facts) : undefined;
+}
+
+function statusText(status: number): string {
+  const reasonPhrase = STATUS_CODES[status];
+  return reasonPhrase ? `${status} (${reasonPhrase})` : String(status);
+}
+
+function describeField(
+  path: string[],
+  verb: string,
+  value: unknown,
+  showsVersions = false,
+): string | undefined {
+  const name = nameOf(path);
+  if (name && value === undefined) {
+    return `${name} is missing`;
+  }
+  const isPlain =
+    typeof value === 'number' ||
+    (typeof value === 'string' &&
+      (SAFE_TO_SHOW.test(value) || (showsVersions && VERSION.test(value))));
+  const isShown =
+    value === null ||
+    typeof value === 'boolean' ||
+    (isPlain && !SECRET_NAME.test(path.join()));
+  return name && isShown
+    ? `${name} ${verb} ${JSON.stringify(value)}`
+    : undefined;
+}
+
+function nameOf([part = 'response', ...rest]: string[]): string | undefined {
+  if (![part, ...rest].every(name => /^[\w-]{1,40}$/.test(name))) {
+    return undefined;
+  }
+  return rest.length > 0 ? `"${rest.join('.')}"` : `the ${part}`;
+}
+
+function memberOf(value: unknown, name: string): unknown {
+  return value && typeof value === 'object' && Object.hasOwn(value, name)
+    ? Reflect.get(value, name)
+    : undefined;
+}
+
+function firstDistinct(texts: string[]): string[] {
+  return [...new Set(texts)].slice(0, MAX_FIELDS);
+}

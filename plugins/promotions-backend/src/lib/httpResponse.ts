@@ -1,0 +1,113 @@
+import {
+  checkExpression,
+  evaluateExpression,
+  ExpressionScope,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+
+/** Shared by the steps and condition sources that send HTTP requests. */
+
+export const urlField = z
+  .string()
+  .regex(/^https?:\/\/./i, {
+    error: 'Use a URL that starts with https:// or http://.',
+  })
+  .describe('Request URL');
+
+export const headersField = z
+  .record(z.string(), z.string())
+  .default({})
+  .describe('Request headers');
+
+const status = z.int().min(100).max(599);
+
+export const expectField = z
+  .union([status, z.array(status).min(1)])
+  .optional()
+  .describe('Expected status code, or a list of them. Defaults to 200–299');
+
+/** Schema of a CEL expression, validated against the scope. */
+export function expressionField(scope: ExpressionScope) {
+  return z.string().superRefine((value, context) => {
+    try {
+      checkExpression(value, scope);
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      context.addIssue({ code: 'custom', message });
+    }
+  });
+}
+
+/** An expression over `response`: `status`, `headers` and `body`. */
+export const responseExpression = expressionField({ variables: ['response'] });
+
+/** Returns the `response` variable for expressions, with a JSON body parsed. */
+export function responseVariables(
+  response: OutboundResponse,
+): Record<string, unknown> {
+  return { response: { ...response, body: bodyOf(response) } };
+}
+
+/** Names of headers and fields that may contain credentials. */
+export const SECRET_NAME =
+  /auth|cookie|credential|csrf|xsrf|key|nonce|pass(code|phrase|wd|word)|pwd|secret|session|signature|token|(?<![a-z])(pin|t?otp)(?![a-z])/i;
+
+/**
+ * Returns the response to store and display, without headers that may contain
+ * secrets.
+ */
+export function storableResponse(
+  response: OutboundResponse,
+): Record<string, unknown> {
+  return {
+    status: response.status,
+    headers: Object.fromEntries(
+      Object.entries(response.headers).filter(
+        ([name]) => !SECRET_NAME.test(name),
+      ),
+    ),
+    body: bodyOf(response),
+  };
+}
+
+/** @throws ExpressionError, or Error if the result is not a boolean */
+export function evaluateBoolean(
+  expression: string,
+  context: Record<string, unknown>,
+): boolean {
+  const result = evaluateExpression(expression, context);
+  if (typeof result !== 'boolean') {
+    throw new Error(
+      `The expression \`${expression}\` must return a boolean, but returned ${
+        JSON.stringify(result)?.slice(0, 100) ?? 'nothing'
+      }.`,
+    );
+  }
+  return result;
+}
+
+export function isExpected(
+  actual: number,
+  expected: number | number[] | undefined,
+): boolean {
+  return expected === undefined
+    ? actual >= 200 && actual < 300
+    : [expected].flat().includes(actual);
+}
+
+/**
+ * Also parses JSON without a JSON content type, which many servers omit.
+ * Invalid JSON stays text.
+ */
+function bodyOf({ headers, body }: OutboundResponse): unknown {
+  const isJson = /[/+]json\b/i.test(headers['content-type'] ?? '');
+  if (!isJson && !/^\s*[[{]/.test(body)) {
+    return body;
+  }
+  try {
+    return JSON.parse(body);
+  } catch {
+    return body;
+  }
+}

@@ -1,0 +1,185 @@
+import { decideTogether } from '../../decision';
+import { stagesOfRequirement } from '../../decision/hideStages';
+import { snapshotIndex } from '../../decision/SnapshotIndex';
+import { toldHere } from '../../decision/redactedMessage';
+import { runningOn } from '../../deployments/reports';
+import { originName, versionsIn } from '../../freight';
+import { isVerifiedIn } from '../../lifecycle';
+import {
+  CurrentFreight,
+  Decision,
+  FreightWithStatus,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
+import { compareInstants } from '../../time/instant';
+import { PassContext } from '../context';
+import { isOpen } from '../gates';
+import { lastRollback } from './history';
+import { hasFailedByItself, Incident } from './incidents';
+import { verifiedBefore } from './verifiedBefore';
+
+/** The freight to roll back to, and the decision for it. */
+export interface RollbackTarget {
+  /** One for each entry of the incident. */
+  members: FreightWithStatus[];
+  decision: Decision;
+}
+
+interface Refusal {
+  why: string;
+}
+
+/** Chooses where a policy rolls back to, or explains why it must not. */
+export function chooseRollbackTarget(
+  { snapshot, now }: PassContext,
+  stage: Stage,
+  incident: Incident,
+  requestedBy: string,
+): RollbackTarget | Refusal {
+  const why = whyNotAutomatic(snapshot, stage, incident);
+  if (why !== undefined) {
+    return { why };
+  }
+  const members: FreightWithStatus[] = [];
+  for (const entry of incident.entries) {
+    const freight = lastGood(snapshot, incident, entry);
+    if (!freight) {
+      return {
+        why: `${stage.name} has no other verified version of ${originName(
+          entry.origin,
+        )} that is not rejected or rolled back.`,
+      };
+    }
+    members.push(freight);
+  }
+  const nameOf = (id: string) =>
+    versionsIn(snapshot, [id, ...incident.from])[0];
+  const index = snapshotIndex(snapshot);
+  // Skipping it would take the stage further back than the failure justifies.
+  const suspect = members.find(
+    member => index.isSuspect(member) && !isRunning(snapshot, incident, member),
+  );
+  if (suspect) {
+    return { why: `${nameOf(suspect.id)} was rolled back in another stage.` };
+  }
+  const waiting = members.find(
+    ({ id }) => index.inFlight(stage.name, id).length > 0,
+  );
+  if (waiting) {
+    return { why: `A promotion of ${nameOf(waiting.id)} is already pending.` };
+  }
+  const decision = decideTogether({
+    snapshot,
+    stage,
+    members,
+    now,
+    requestedBy,
+  });
+  if (decision.verdict !== 'Blocked') {
+    return { members, decision };
+  }
+  const [open] = decision.requirements.filter(isOpen);
+  // The message is stored, and shown to users who may only view this stage.
+  const blocker =
+    stagesOfRequirement(open).length === 0
+      ? toldHere(open)
+      : `Requirement ${open.id} is not met.`;
+  return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
+}
+
+/** Restoring what the stage runs promotes nothing new. */
+function isRunning(
+  { targets }: PipelineSnapshot,
+  { entries }: Incident,
+  { id, origin }: FreightWithStatus,
+): boolean {
+  return entries.some(
+    ({ stage, freight }) =>
+      freight === id ||
+      targets.some(
+        state => state.stage === stage && runningOn(state, origin) === id,
+      ),
+  );
+}
+
+function whyNotAutomatic(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  { entries, evidence, doubt }: Incident,
+): string | undefined {
+  if (stage.promotion.manual) {
+    return `The pipeline document allows only manual promotion to ${stage.name}.`;
+  }
+  // Health belongs to the whole stage, so a rollback of any origin answers it.
+  const earlier = lastRollback(
+    snapshot,
+    stage,
+    evidence.cause === 'health'
+      ? snapshot.current.filter(entry => entry.stage === stage.name)
+      : entries,
+  );
+  if (earlier) {
+    return earlier.phase === 'Succeeded'
+      ? `${stage.name} has already been rolled back once.`
+      : `The rollback of ${stage.name} ended as ${earlier.phase}.`;
+  }
+  const hold = snapshot.holds.find(({ stage: name, origin, by, at }) =>
+    entries.some(
+      entry =>
+        name === stage.name &&
+        origin === entry.origin &&
+        !by.startsWith('policy:') &&
+        compareInstants(at, changedAt(snapshot, entry, evidence)) >= 0,
+    ),
+  );
+  return hold
+    ? `The stage is on hold${hold.reason ? `: ${hold.reason}` : '.'}`
+    : doubt;
+}
+
+/** A hold from before the release was not meant to prevent its rollback. */
+function changedAt(
+  { promotions }: PipelineSnapshot,
+  entry: CurrentFreight,
+  { promotionId }: Incident['evidence'],
+): string {
+  return (
+    promotions.find(({ id }) => id === promotionId)?.finishedAt ?? entry.since
+  );
+}
+
+/** Never goes below a version that runs, unless that version has failed. */
+function lastGood(
+  snapshot: PipelineSnapshot,
+  { from, evidence }: Incident,
+  entry: CurrentFreight,
+): FreightWithStatus | undefined {
+  const index = snapshotIndex(snapshot);
+  if (!from.includes(entry.freight)) {
+    return index.freight(entry.freight);
+  }
+  // A version that drifted in has passed no gate.
+  const wasReleased = ({ id, status }: FreightWithStatus) =>
+    isVerifiedIn(status, entry.stage) ||
+    index
+      .promotions(entry.stage)
+      .some(one => one.phase === 'Succeeded' && one.freight.includes(id));
+  const stillRunning = snapshot.targets
+    .filter(({ stage }) => stage === entry.stage)
+    .flatMap(state => index.freight(runningOn(state, entry.origin) ?? '') ?? [])
+    .filter(
+      freight =>
+        evidence.cause === 'deployment' &&
+        !from.includes(freight.id) &&
+        wasReleased(freight) &&
+        !hasFailedByItself(index.newestRun(entry.stage, freight.id)) &&
+        !index.rollbacks(freight).some(({ stage }) => stage === entry.stage),
+    );
+  const [newest] = index
+    .newestFirst(entry.origin)
+    .filter(freight => stillRunning.includes(freight));
+  return (
+    newest ?? verifiedBefore(snapshot, entry).find(f => !from.includes(f.id))
+  );
+}

@@ -1,0 +1,166 @@
+import { Button } from '@backstage/ui';
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  Artifact,
+  artifactVersion,
+  Board,
+  freightVersion,
+  FreightWithStatus,
+  Rejection,
+  repositoryName,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../../api';
+import { useAction } from '../../hooks/useAction';
+import { useTexts } from '../../hooks/useTexts';
+import { freightMarks } from '../../lib/freightMarks';
+import {
+  ActionError,
+  Actor,
+  ReasonForm,
+  RelativeTime,
+  StatusBadge,
+} from '../common';
+import styles from './FreightStrip.module.css';
+
+export interface SelectedFreightProps {
+  board: Board;
+  freight: FreightWithStatus;
+  onChanged(): void;
+  onClear(): void;
+}
+
+/** Shows the artifacts, status and actions of the selected freight. */
+export function SelectedFreight(props: SelectedFreightProps) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const { board, freight } = props;
+  const { rejections } = freight.status;
+  // The tile shows only the first stage; the others are in a tooltip.
+  const { verifiedIn } = freightMarks(freight, board.stages);
+  const rejected = rejections.some(({ stage }) => !stage);
+  return (
+    <div className={styles.chosen}>
+      <div className={styles.chosenText} role="status">
+        <span>{t('freight.chosen', { freight: freightVersion(freight) })}</span>
+        {verifiedIn.length > 0 && (
+          <span>{t('freight.wentTo', { stages: verifiedIn.join(', ') })}</span>
+        )}
+        <ul className={styles.chosenArtifacts}>
+          {freight.artifacts.map(artifact => (
+            <li key={`${artifact.kind} ${artifact.name}`}>
+              {artifactLabel(artifact)}{' '}
+              <span className={styles.version}>
+                {artifactVersion(artifact)}
+              </span>
+            </li>
+          ))}
+        </ul>
+      </div>
+      {Object.entries(freight.status.rolledBackFrom ?? {}).map(
+        ([stage, { by, at, reason }]) => (
+          <div key={stage} className={styles.rejection}>
+            <StatusBadge tone="warning" plain>
+              {t('freight.rolledBackIn')} {stage} {t('freight.by')}{' '}
+              <Actor actor={by} />, <RelativeTime at={at} />
+              {reason && `: ${reason}`}
+            </StatusBadge>
+          </div>
+        ),
+      )}
+      {rejections.map(rejection => (
+        <RejectionLine
+          key={rejection.stage ?? ''}
+          {...props}
+          rejection={rejection}
+        />
+      ))}
+      <div className={styles.chosenActions}>
+        {board.permissions.reject && !rejected && (
+          <ReasonForm
+            label={t('freight.reject')}
+            name={t('freight.rejectOf', { freight: freightVersion(freight) })}
+            help={t('freight.rejectHelp')}
+            confirm={t('freight.rejectConfirm')}
+            required
+            destructive
+            onSubmit={async reason => {
+              await api.rejectFreight(board.pipeline.id, {
+                freight: freight.id,
+                reason: reason ?? '',
+              });
+              props.onChanged();
+            }}
+            onFailed={props.onChanged}
+          />
+        )}
+        <Button size="small" variant="tertiary" onPress={props.onClear}>
+          {t('freight.clear')}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Display name of an artifact. Images use the full repository, which is needed
+ * to pull them.
+ */
+function artifactLabel(artifact: Artifact): string {
+  switch (artifact.kind) {
+    case 'generic':
+      return artifact.name;
+    case 'image':
+      return artifact.repository;
+    default:
+      return repositoryName(artifact.repository);
+  }
+}
+
+/** Shows the reason and stage of a rejection, with a button to lift it. */
+function RejectionLine(props: SelectedFreightProps & { rejection: Rejection }) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const { busy, error, run } = useAction();
+  const { board, freight, rejection } = props;
+  const { stage } = rejection;
+  const permitted = stage
+    ? board.stages.some(
+        ({ name, permissions }) => name === stage && permissions.reject,
+      )
+    : board.permissions.reject;
+  const lift = async () => {
+    await run(() =>
+      api.liftRejection(board.pipeline.id, { stage, freight: freight.id }),
+    );
+    props.onChanged();
+  };
+  return (
+    <div className={styles.rejection}>
+      <StatusBadge tone="danger" plain>
+        {stage && `${stage}: `}
+        {t('freight.rejectedBy', { reason: rejection.reason })}
+      </StatusBadge>
+      {permitted && (
+        <Button
+          size="small"
+          variant="secondary"
+          isPending={busy}
+          aria-label={
+            stage
+              ? t('panel.liftRejectionOf', {
+                  freight: freightVersion(freight),
+                  stage,
+                })
+              : t('panel.liftRejectionOfAll', {
+                  freight: freightVersion(freight),
+                })
+          }
+          onPress={lift}
+        >
+          {t('freight.liftRejection')}
+        </Button>
+      )}
+      <ActionError error={error} title={t('panel.failed')} />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import { Link } from '@backstage/ui';
+import {
+  Promotion,
+  repositoryLinks,
+  StepCommit,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useForge } from '../../hooks/useForge';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+
+/** Limit per kind, because per-target steps can create many. */
+const MAX_LINKS = 3;
+
+/** Links to the change requests and commits that a promotion created. */
+export function PromotionOutputLinks({ promotion }: { promotion: Promotion }) {
+  const t = useTexts();
+  const runHref = useRunHref();
+  const { changeRequests = [], commits = [] } = promotion.made ?? {};
+  return (
+    <>
+      {changeRequests.slice(-MAX_LINKS).map(({ number, url }) => (
+        <Link key={url} href={url} target="_blank" variant="body-small">
+          {t('history.madeRequest', { number })}
+        </Link>
+      ))}
+      {commits.slice(-MAX_LINKS).map(commit => (
+        <OutputCommitLink key={commit.commit} {...commit} />
+      ))}
+      {Math.max(changeRequests.length, commits.length) > MAX_LINKS && (
+        <Link href={runHref(promotion.id)} variant="body-small">
+          {t('history.madeAll')}
+        </Link>
+      )}
+    </>
+  );
+}
+
+function OutputCommitLink({ commit, repository = '', url }: StepCommit) {
+  const t = useTexts();
+  const forge = useForge(repository);
+  const href = url ?? repositoryLinks(forge, repository)?.commit(commit);
+  return href ? (
+    <Link href={href} target="_blank" variant="body-small">
+      {t('history.madeCommit', { hash: commit.slice(0, 7) })}
+    </Link>
+  ) : null;
+}

@@ -1,0 +1,77 @@
+import { Alert, Button, ButtonLink } from '@backstage/ui';
+import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+
+/**
+ * Confirms that a promotion was started or requested, or that gates were
+ * overridden.
+ */
+export function PromotedAlert(props: {
+  /** Undefined if gates were overridden without promoting. */
+  response: CreatePromotionResponse | undefined;
+  /**
+   * Whether an override unblocked the promotion, regardless of who requested
+   * it.
+   */
+  isOverridden?: boolean;
+  stage: string;
+  freight: string;
+  onDismiss(): void;
+}) {
+  const t = useTexts();
+  const runHref = useRunHref();
+  const { response, stage, freight } = props;
+  const existing = response?.outcome === 'existing' && !props.isOverridden;
+  const href = response?.promotion && runHref(response.promotion.id);
+  return (
+    <Alert
+      role="status"
+      status={existing ? 'info' : 'success'}
+      icon
+      title={t(`tab.${textOf(response, existing)}`, {
+        freight,
+        stage,
+      })}
+      customActions={
+        <>
+          {href && (
+            <ButtonLink size="small" variant="secondary" href={href}>
+              {t('tab.followRun')}
+            </ButtonLink>
+          )}
+          <Button size="small" variant="tertiary" onPress={props.onDismiss}>
+            {t('tab.dismiss')}
+          </Button>
+        </>
+      }
+    />
+  );
+}
+
+/** Whether the same promotion had already succeeded before the request. */
+export function wasAlreadyPromoted(
+  response: CreatePromotionResponse | undefined,
+) {
+  return (
+    response?.outcome === 'existing' &&
+    response.promotion?.phase === 'Succeeded'
+  );
+}
+
+function textOf(
+  response: CreatePromotionResponse | undefined,
+  existing: boolean,
+) {
+  if (wasAlreadyPromoted(response)) {
+    return 'promotedBefore';
+  }
+  if (existing) {
+    return 'promotedExisting';
+  }
+  if (!response) {
+    return 'passedOver';
+  }
+  // The verdict distinguishes a waiting request from a started promotion.
+  return response.decision.verdict === 'Waiting' ? 'requested' : 'promoted';
+}

@@ -1,0 +1,75 @@
+import {
+  Decision,
+  Promotion,
+  PromotionsApi,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  jointDecision,
+  memberDecisions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/**
+ * Returns the IDs of the other members, if the decision is for a set that
+ * contains the freight.
+ */
+export function companionsIn(
+  decision: Decision | undefined,
+  freight: string,
+): string[] | undefined {
+  const ids =
+    decision?.with && memberDecisions(decision).map(own => own.freight);
+  return ids?.includes(freight) ? ids.filter(id => id !== freight) : undefined;
+}
+
+const WORST_FIRST: Requirement['status'][] = [
+  'Unmet',
+  'Waiting',
+  'NotEvaluated',
+  'Overridden',
+  'Met',
+];
+
+/**
+ * Returns each requirement once. For a set, uses the worst status among the
+ * members.
+ */
+export function jointRequirements(decision: Decision): Requirement[] {
+  const rank = ({ status }: Requirement) => WORST_FIRST.indexOf(status);
+  const worst = new Map<string, Requirement>();
+  for (const one of memberDecisions(decision).flatMap(
+    own => own.requirements,
+  )) {
+    const existing = worst.get(one.id);
+    if (!existing || rank(one) < rank(existing)) {
+      worst.set(one.id, one);
+    }
+  }
+  return [...worst.values()];
+}
+
+/**
+ * Fetches the current joint decision for the members of a pending promotion.
+ */
+export async function fetchJointDecision(
+  api: PromotionsApi,
+  pipelineId: string,
+  { stage, freight: ids }: Pick<Promotion, 'stage' | 'freight'>,
+): Promise<Decision | undefined> {
+  const responses = await Promise.all(
+    ids.map(freight => api.getDecisions(pipelineId, { stage, freight })),
+  );
+  const found = responses.flatMap(
+    ({ items }) => items.find(item => item.stage === stage) ?? [],
+  );
+  return found.length > 0 ? jointDecision(found) : undefined;
+}
+
+/** Whether the decision is for exactly this set. */
+export function isDecisionFor(decision: Decision, ids: string[]): boolean {
+  const members = memberDecisions(decision);
+  return (
+    members.length === ids.length &&
+    members.every(({ freight }) => ids.includes(freight))
+  );
+}

@@ -1,0 +1,67 @@
+import {
+  Decision,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import { jointRequirements } from './freightSets';
+
+const AVAILABILITY: ReadonlySet<Requirement['kind']> = new Set([
+  'origin',
+  'rejected',
+  'upstream',
+  'soak',
+]);
+
+/**
+ * The requirements of a decision that are not met, split by whether they can be
+ * overridden.
+ */
+export interface OverrideOptions {
+  /** Gates and freezes that are unmet or not evaluated. */
+  choices: Requirement[];
+  /** Unmet availability requirements, which cannot be overridden. */
+  availability: Requirement[];
+}
+
+export function overrideOptions(decision: Decision): OverrideOptions {
+  const open = jointRequirements(decision).filter(
+    ({ status }) => status !== 'Met' && status !== 'Overridden',
+  );
+  return {
+    choices: open.filter(({ kind }) => !AVAILABILITY.has(kind)),
+    availability: open.filter(({ kind }) => AVAILABILITY.has(kind)),
+  };
+}
+
+/**
+ * Fills in unevaluated requirements from a refusal, which evaluated further
+ * because it treated the overridden ones as met.
+ */
+export function withRefusal(decision: Decision, refusal: Decision): Decision {
+  return {
+    ...decision,
+    requirements: jointRequirements(decision).map(requirement => {
+      const found = jointRequirements(refusal).find(
+        ({ id }) => id === requirement.id,
+      );
+      return requirement.status === 'NotEvaluated' && found && isBlocking(found)
+        ? found
+        : requirement;
+    }),
+  };
+}
+
+/**
+ * Whether there are gates to override and doing so would unblock the freight.
+ */
+export function canBreakGlass(decision: Decision): boolean {
+  const { choices, availability } = overrideOptions(decision);
+  return availability.length === 0 && choices.some(isBlocking);
+}
+
+/**
+ * Whether a requirement currently blocks. An unevaluated one may turn out to be
+ * met.
+ */
+export function isBlocking({ status }: Requirement): boolean {
+  return status === 'Unmet' || status === 'Waiting';
+}

@@ -1,0 +1,139 @@
+import {
+  Board,
+  Freight,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Demo, until } from '../Demo';
+import { expectEqual, expectTrue } from '../expect';
+import { withClone } from '../git';
+import { TestPipeline, stageAfter } from '../TestPipeline';
+import { Scenario, Story } from '../Scenario';
+import { Versions } from '../Versions';
+
+export const rollback: Story = {
+  name: 'a release fails in production and is rolled back with one click',
+  async run({ demo, person }) {
+    const podinfo = new Versions(demo, 'podinfo');
+    const [good] = await verifiedInProd(demo, 1);
+    const bad = await podinfo.notYetIn('prod');
+    const rita = await person('rita');
+    await rita.openPromotions('podinfo');
+    await podinfo.promoteThrough(bad, 'dev', 'staging');
+    await rita.button(`Promote ${freightVersion(bad)} to prod`).waitFor();
+
+    const card = rita.stage('prod');
+    await demo.setDeployments('podinfo', 'prod', false);
+    try {
+      await rita.promote('prod');
+      await card.getByText('Deployment failed', { exact: true }).waitFor();
+    } finally {
+      await demo.setDeployments('podinfo', 'prod', true);
+    }
+    await card.getByText(`${freightVersion(good)} is still running`).waitFor();
+    expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
+
+    await rita.press(
+      rita.button(`Roll back to ${freightVersion(good)} in prod`),
+    );
+    const { lastPromotion } = await podinfo.verified(good, 'prod');
+    expectEqual(
+      lastPromotion?.reason,
+      `${freightVersion(bad)} is not good in prod.`,
+      'the reason',
+    );
+    await rita.page.getByText(`Rollback from ${freightVersion(bad)}`).waitFor();
+    await withClone(demo, 'podinfo-deploy', async clone => {
+      const values = await clone.read('prod/values.yaml');
+      expectTrue(
+        values.includes(freightVersion(good)),
+        `prod/values.yaml names the good version:\n${values}`,
+      );
+    });
+  },
+};
+
+export const losingHealth: Scenario = {
+  name: 'an unhealthy production offers a rollback to the last good version',
+  async run({ demo, person }) {
+    const [, before] = await verifiedInProd(demo, 2);
+    await demo.setHealth('podinfo', 'prod', false);
+    try {
+      const rita = await person('rita');
+      await rita.openPromotions('podinfo');
+      await rita
+        .stage('prod')
+        .getByText('Not healthy', { exact: true })
+        .waitFor();
+      await rita
+        .button(`Roll back to ${freightVersion(before)} in prod`)
+        .waitFor();
+    } finally {
+      await demo.setHealth('podinfo', 'prod', true);
+    }
+  },
+};
+
+export const suspect: Scenario = {
+  name: 'a version that was rolled back in staging is not suggested for production',
+  async run({ demo, person }) {
+    const pipeline = await TestPipeline.create(demo, 'loyalty', [
+      stageAfter([], 'staging'),
+      stageAfter(['staging'], 'prod'),
+    ]);
+    const good = await pipeline.addVersion('1.0.0');
+    await pipeline.ship(good, 'staging');
+    await pipeline.ship(good, 'prod');
+    await pipeline.ship(await pipeline.addVersion('1.1.0'), 'staging');
+    const rita = await person('rita');
+    const dialog = rita.page.getByRole('dialog');
+    await rita.openPromotions('loyalty');
+    await rita.button('Promote 1.1.0 to prod').waitFor();
+
+    await rita.press(rita.version('1.0.0'));
+    await rita.press(rita.button('Roll back to 1.0.0 in staging'));
+    await rita.type(dialog.getByRole('textbox'), 'It leaks memory.');
+    await rita.press(rita.button('Roll back'));
+    await rita.press(rita.button('Remove the selection'));
+    await rita
+      .version('1.1.0')
+      .getByText('Rolled back', { exact: true })
+      .waitFor();
+    await rita
+      .stage('prod')
+      .getByText('1.1.0 is not suggested: it was rolled back in staging.')
+      .waitFor();
+    expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
+
+    await rita.press(rita.version('1.1.0'));
+    await rita.press(rita.button('Promote 1.1.0 to prod'));
+    await dialog
+      .getByText(/Rolled back in staging .*It leaks memory/)
+      .waitFor();
+    await rita.press(rita.button('Promote anyway'));
+    await until('prod runs 1.1.0', async () => {
+      const { current } = await demo.stage('loyalty', 'prod');
+      return current[0].freight !== good;
+    });
+  },
+};
+
+/**
+ * Ensures that production has verified at least `count` versions, and returns
+ * them newest first.
+ */
+async function verifiedInProd(demo: Demo, count: number): Promise<Freight[]> {
+  const podinfo = new Versions(demo, 'podinfo');
+  for (;;) {
+    const { freight }: Board = await demo.board('podinfo');
+    const good = freight.filter(({ status }) => status.verifiedIn.prod);
+    if (good.length >= count) {
+      return good;
+    }
+    await podinfo.promoteThrough(
+      await podinfo.notYetIn('prod'),
+      'dev',
+      'staging',
+      'prod',
+    );
+  }
+}
