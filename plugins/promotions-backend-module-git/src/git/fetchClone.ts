@@ -47,7 +47,7 @@ export async function fetchClone(
       (await ignoreGitError(fetchRefs(access, { specs, options }, call))) && {
         branch: request.branch ?? (await defaultBranch(access, call)),
         commit,
-        isAsBefore: true,
+        isPreviousCommit: true,
       }
     );
   };
@@ -109,7 +109,7 @@ async function fetchHead(
       local: CLONED,
       options,
       checkOut: isCheckedOut,
-      note: traceFile,
+      traceFile,
     };
     branch = await fetchDefaultBranch(access, refs, call);
   } else {

@@ -86,7 +86,7 @@ export const createGitCloneRunner = (
       const size = {
         directory: await safePath(workDir, path),
         maxBytes: maxRepositoryBytes,
-        what: repositoryName(access.url),
+        label: repositoryName(access.url),
         signal: context.signal,
       };
       const clone = (format: Format, copy?: BranchCopy) =>

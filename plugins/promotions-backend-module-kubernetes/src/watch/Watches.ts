@@ -25,7 +25,7 @@ export class Watches {
   readonly #stopped = new AbortController();
 
   constructor(
-    readonly clusters: Pick<Clusters, 'reach' | 'configured'>,
+    readonly clusters: Pick<Clusters, 'connect' | 'configured'>,
     private readonly logger: LoggerService,
   ) {}
 

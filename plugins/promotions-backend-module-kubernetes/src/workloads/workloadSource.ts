@@ -32,12 +32,16 @@ export function workloadSource(clusters: Clusters): ConditionSource {
       );
       const isDesired = (image: string) =>
         (context.freight ?? []).some(one => freightMatchesRevision(one, image));
-      const { says, ...report } = workload
+      const { description, ...report } = workload
         ? rolloutOf(kind, workload, isDesired)
-        : { status: 'False', reason: 'NotFound', says: 'does not exist' };
+        : {
+            status: 'False',
+            reason: 'NotFound',
+            description: 'does not exist',
+          };
       return {
         ...report,
-        message: `${kind} ${namespace}/${name} ${says}.`,
+        message: `${kind} ${namespace}/${name} ${description}.`,
       };
     },
   });

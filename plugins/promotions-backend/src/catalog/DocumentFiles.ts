@@ -104,7 +104,7 @@ export class DocumentFiles {
       }),
     );
     files.set(reference.ref, {
-      surroundings: contextHash,
+      contextHash,
       etag,
       textHash,
       errors,

@@ -162,9 +162,9 @@ describe('the heartbeat timeout', () => {
   async function setUp() {
     const scheduler = mockServices.scheduler.mock();
     const store = {
-      noteRunning: jest.fn(),
-      listRunning: jest.fn(async () => BEATS),
-      forgetRunning: jest.fn(),
+      saveRunningJob: jest.fn(),
+      listRunningJobs: jest.fn(async () => BEATS),
+      deleteRunningJob: jest.fn(),
     };
     const logger = mockServices.logger.mock();
     const jobs = new SharedJobs({ scheduler, store, logger });
@@ -185,30 +185,30 @@ describe('the heartbeat timeout', () => {
 
   it('excludes the time of a slow database read', async () => {
     const { store, lookAfter: checkAfter } = await setUp();
-    store.listRunning.mockImplementation(async () => {
+    store.listRunningJobs.mockImplementation(async () => {
       jest.advanceTimersByTime(10_000);
       return BEATS;
     });
 
     await checkAfter(0);
     await checkAfter(0);
-    expect(store.forgetRunning).not.toHaveBeenCalled();
+    expect(store.deleteRunningJob).not.toHaveBeenCalled();
 
     await checkAfter(10_000);
-    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
+    expect(store.deleteRunningJob).toHaveBeenCalledTimes(1);
   });
 
   it('restarts after a database outage', async () => {
     const { store, lookAfter: checkAfter } = await setUp();
     await checkAfter(0);
-    store.listRunning.mockRejectedValueOnce(new Error('Away'));
+    store.listRunningJobs.mockRejectedValueOnce(new Error('Away'));
     await expect(checkAfter(10_000)).rejects.toThrow('Away');
 
     await checkAfter(10_000);
-    expect(store.forgetRunning).not.toHaveBeenCalled();
+    expect(store.deleteRunningJob).not.toHaveBeenCalled();
 
     await checkAfter(10_000);
-    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
+    expect(store.deleteRunningJob).toHaveBeenCalledTimes(1);
   });
 });
 

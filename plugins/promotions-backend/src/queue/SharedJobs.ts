@@ -34,7 +34,7 @@ interface ObservedJob {
 
 export interface SharedJobsOptions {
   scheduler: SchedulerService;
-  store: Pick<Store, 'noteRunning' | 'listRunning' | 'forgetRunning'>;
+  store: Pick<Store, 'saveRunningJob' | 'listRunningJobs' | 'deleteRunningJob'>;
   logger: LoggerService;
   beatMs?: number;
   lookMs?: number;

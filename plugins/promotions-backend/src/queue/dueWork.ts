@@ -5,7 +5,7 @@ import { DueWork } from './WorkQueue';
 export function dueWork(
   store: Pick<
     Store,
-    | 'restPipelines'
+    | 'postponeWakeUps'
     | 'duePipelines'
     | 'nextWakeAt'
     | 'claimableWork'

@@ -83,7 +83,7 @@ export function useGraphView(stages: BoardStage[]): GraphView {
       isDense: drawn.length > GROUPING_THRESHOLD,
       isFilterable: environments.length > 1 && stages.length > FILTER_THRESHOLD,
       setEnvironment,
-      unfolded: all.find(([first]) => expanded.has(first.name))?.[0].name,
+      firstExpanded: all.find(([first]) => expanded.has(first.name))?.[0].name,
       expand: first => setExpanded(previous => new Set(previous).add(first)),
       collapse: () => setExpanded(new Set()),
       reveal: stage => {

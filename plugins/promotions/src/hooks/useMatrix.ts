@@ -89,7 +89,7 @@ export function useMatrix(query: MatrixQuery) {
     error,
     loading,
     refresh,
-    onSight: onVisibleRangeChange,
+    onVisibleRangeChange,
     loadAll,
   };
 }

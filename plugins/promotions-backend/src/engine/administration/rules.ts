@@ -63,7 +63,7 @@ export interface RulesAccess {
   configured: ConfiguredRules;
   people: People;
   /** Optional. Defaults to no environments. */
-  environments?: Pick<EnvironmentCache, 'current' | 'from' | 'forget'>;
+  environments?: Pick<EnvironmentCache, 'current' | 'from' | 'invalidate'>;
   /** Condition sources available to the `check` gates of policies. */
   registry: ParseGatesOptions['registry'];
 }

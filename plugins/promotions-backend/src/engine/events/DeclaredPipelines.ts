@@ -94,7 +94,7 @@ export class DeclaredPipelines {
         declared,
         entity,
         places: pipeline && places(pipeline),
-        among: allEnvironments,
+        allEnvironments,
         environments: new Map(
           pipeline &&
             Array.from(

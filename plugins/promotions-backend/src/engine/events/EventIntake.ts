@@ -45,7 +45,7 @@ export function isDuplicate(outcome: EventOutcome): boolean {
 export interface IntakeOptions {
   store: Pick<
     Store,
-    'findDeclared' | 'readDeclared' | 'knownEvents' | 'takeEvents'
+    'findDeclared' | 'readDeclared' | 'findDuplicateEvents' | 'insertEvents'
   >;
   environments?: () => Promise<Environments>;
   now: () => Date;

@@ -11,7 +11,7 @@ const BEHIND_MS = 60_000;
  * @param polledSenders - names of the senders whose controllers are polled
  */
 export async function readHealth(
-  store: Pick<Store, 'readLag' | 'readAsked'>,
+  store: Pick<Store, 'readLag' | 'readSenderPolls'>,
   now: Date,
   behindAfterMs: number = BEHIND_MS,
   polledSenders: string[] = [],
@@ -56,7 +56,7 @@ export async function readHealth(
  * long they have been failing, in milliseconds.
  */
 export async function failingSenders(
-  store: Pick<Store, 'readAsked'>,
+  store: Pick<Store, 'readSenderPolls'>,
   names: string[],
   now: Date,
 ): Promise<Map<string, number>> {

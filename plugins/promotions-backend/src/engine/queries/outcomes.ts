@@ -4,7 +4,7 @@ import { Store } from '../../database/Store';
 
 /** Adds the outcome of the whole release to each promotion of a pipeline. */
 export async function withOutcomes<P extends Promotion>(
-  store: Pick<Store, 'readFollowed'>,
+  store: Pick<Store, 'readPromotionOutcomes'>,
   pipelineId: string,
   promotions: readonly P[],
 ): Promise<P[]> {

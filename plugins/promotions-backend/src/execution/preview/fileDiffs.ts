@@ -11,7 +11,7 @@ const MAX_TOTAL_LENGTH = 1_000_000;
  */
 export async function addDiffs(
   files: FileDiff[],
-  { diffSources: asked }: Pick<PreviewState, 'asked'>,
+  { diffSources: asked }: Pick<PreviewState, 'diffSources'>,
   signal: AbortSignal,
 ): Promise<void> {
   let remaining = files.reduce(

@@ -17,7 +17,7 @@ export interface NotifierOptions {
   ): Promise<MessageContext | undefined>;
   store: Pick<
     Store,
-    'getPipeline' | 'getPromotion' | 'getFreight' | 'readFollowed'
+    'getPipeline' | 'getPromotion' | 'getFreight' | 'readPromotionOutcomes'
   >;
   asked: (
     pipelineId: string,

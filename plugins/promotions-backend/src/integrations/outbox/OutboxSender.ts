@@ -55,7 +55,7 @@ export interface OutboxLimits {
 export interface OutboxSenderOptions {
   store: Pick<
     Store,
-    'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'noteReached'
+    'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'saveReachedAudiences'
   >;
   effects: Effects;
   /** ID of this worker, stored for debugging. */

@@ -103,7 +103,7 @@ export class ObservedDeployments {
   readonly #lastReported = new Map<string, Record<string, string>>();
 
   constructor(
-    store: Pick<Store, 'readReported'>,
+    store: Pick<Store, 'readTargetReports'>,
     private readonly receiver: Pick<EventReceiver, 'observe'>,
     private readonly matcher: Pick<
       RevisionMatcher,
@@ -152,7 +152,7 @@ export class ObservedDeployments {
         // The source has already passed the pipeline's grant checks.
         const sender = {
           name: `${probe.watch.uses}:${findChanges.from}`,
-          maySpeakFor: () => true,
+          mayReportFor: () => true,
         };
         for (const event of findChanges.events) {
           await this.receiver.observe(sender, validateEvent(event));

@@ -78,7 +78,7 @@ async function setUp(databases: TestDatabases) {
   });
   // A write that loses a race sleeps before its retry.
   Object.assign(timers, { setTimeout: realSleep });
-  const polls = jest.spyOn(PollCoordinator.prototype, 'look');
+  const polls = jest.spyOn(PollCoordinator.prototype, 'poll');
   const watcher = new Watcher({
     probes: {
       ...shared,

@@ -21,7 +21,10 @@ type ExternalStage = Required<NamedStage>;
 /** The store methods that visibility checks need. */
 export type VisibilityStore = Pick<
   Store,
-  'getPipeline' | 'getPipelineDocument' | 'listStageNames' | 'openPipeline'
+  | 'getPipeline'
+  | 'getPipelineDocument'
+  | 'listStageNames'
+  | 'getPipelineWithDocument'
 >;
 
 /**

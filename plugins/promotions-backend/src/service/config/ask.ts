@@ -3,7 +3,6 @@ import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { DAY, MINUTE, SECOND } from './numbers';
-import { PollConfig } from '../../integrations/events/Sender';
 
 const file = z
   .string()

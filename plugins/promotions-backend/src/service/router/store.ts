@@ -21,10 +21,10 @@ export type RouterStore = Pick<
   | 'listStageNames'
   | 'listTimeline'
   | 'listWaits'
-  | 'openPipeline'
+  | 'getPipelineWithDocument'
   | 'readDeclared'
-  | 'readFollowed'
-  | 'readMade'
+  | 'readPromotionOutcomes'
+  | 'readCreatedBySteps'
 >;
 
 /** @throws NotFoundError */

@@ -25,14 +25,8 @@ export function MatrixPage() {
   const [params] = useQueryParams();
   const query = matrixQueryIn(params);
   const { order, ...filter } = query;
-  const {
-    data,
-    error,
-    loading,
-    refresh,
-    onSight: onVisibleRangeChange,
-    loadAll,
-  } = useMatrix(query);
+  const { data, error, loading, refresh, onVisibleRangeChange, loadAll } =
+    useMatrix(query);
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
   const count = data?.rows.length ?? 0;

@@ -181,7 +181,7 @@ export async function createPollingFixture(
     logger,
     target,
     ask: async (overrides: Partial<PollConfig> = {}) => {
-      await poller.poll({ ...sender, poll: { ...sender.ask!, ...overrides } });
+      await poller.poll({ ...sender, ask: { ...sender.ask!, ...overrides } });
       await api.settle();
       const known = await target();
       return known && `${known.phase} ${known.revision}`;

@@ -22,7 +22,7 @@ export class ChangeDetector {
   constructor(
     private readonly store: Pick<
       Store,
-      'findDeclared' | 'readDeclared' | 'readReported'
+      'findDeclared' | 'readDeclared' | 'readTargetReports'
     >,
     environments?: () => Promise<Environments>,
   ) {

@@ -20,14 +20,14 @@ const YIELD_EVERY = 100;
 const PROCESSING_MS = 30_000;
 
 /** A sender whose controller is polled. */
-type PolledSender = ConfiguredSender & { poll: PollConfig };
+type PolledSender = ConfiguredSender & { ask: PollConfig };
 
 const CONTROLLERS = { argocd: pollArgoCd, flux: pollFlux };
 
 export interface SenderPollerOptions {
   store: Pick<
     Store,
-    'findDeclared' | 'readDeclared' | 'readReported' | 'noteAsked'
+    'findDeclared' | 'readDeclared' | 'readTargetReports' | 'saveSenderPoll'
   >;
   environments?: () => Promise<Environments>;
   receiver: Pick<EventReceiver, 'observe' | 'resolve'>;
@@ -57,7 +57,7 @@ export class SenderPoller {
   ): Promise<void> {
     for (const sender of senders) {
       if (isPolled(sender)) {
-        const { every, timeout } = sender.poll;
+        const { every, timeout } = sender.ask;
         const id = `ask-${sender.name}`;
         await jobs.schedule({
           id,
@@ -137,7 +137,7 @@ export class SenderPoller {
 
 /** All requests of a poll share one timeout. */
 async function fetchBodies(
-  { poll, format }: PolledSender,
+  { ask: poll, format }: PolledSender,
   polledAt: Date,
   signal?: AbortSignal,
 ): Promise<unknown[]> {
