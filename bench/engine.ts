@@ -155,7 +155,7 @@ async function measureWaking(bench: Bench) {
       const found = created.find(each => each.pipelineId === id);
       return found ? found.at - ends[n] : Infinity;
     })
-    .sort((one, other) => one - other);
+    .sort((item, other) => item - other);
   const at = (share: number) =>
     delays[Math.min(delays.length - 1, Math.floor(delays.length * share))];
   return { p50: at(0.5), p99: at(0.99) };

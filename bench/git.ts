@@ -39,7 +39,7 @@ async function compare(
     peers.push(await peer(round));
   }
   const median = (times: number[]) =>
-    times.sort((one, other) => one - other)[Math.floor(times.length / 2)];
+    times.sort((item, other) => item - other)[Math.floor(times.length / 2)];
   return { ours: median(ours), peers: median(peers) };
 }
 

@@ -69,7 +69,7 @@ async function seed(
     for (const table of Object.keys(all[0])) {
       await knex.batchInsert(
         table,
-        all.flatMap(one => one[table]),
+        all.flatMap(item => item[table]),
         BATCH_SIZE,
       );
     }

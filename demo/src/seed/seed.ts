@@ -97,7 +97,7 @@ async function readWithPorts(
   });
   const files: Record<string, string> = {};
   for (const entry of entries.filter(
-    one => one.isFile() && TEXT_FILE.test(one.name),
+    item => item.isFile() && TEXT_FILE.test(item.name),
   )) {
     const path = join(entry.parentPath, entry.name);
     const text = await readFile(path, 'utf8');

@@ -14,7 +14,7 @@ export async function readChecks(
 ): Promise<Checks> {
   const { statuses } = await readableStatuses(api, commit);
   const named = (state: keyof Checks) =>
-    statuses.filter(one => one.state === state).map(({ name }) => name);
+    statuses.filter(item => item.state === state).map(({ name }) => name);
   return { pending: named('pending'), failed: named('failed') };
 }
 

@@ -79,8 +79,8 @@ async function open(change = (text: string) => text) {
   const freightOf = (commit?: string) =>
     until(async () =>
       (await client.getBoard(id)).freight.find(
-        ({ artifacts: [one] }) =>
-          one.kind === 'commit' && one.commit === commit,
+        ({ artifacts: [item] }) =>
+          item.kind === 'commit' && item.commit === commit,
       ),
     );
   const first = await freightOf(await repo.head('main'));
@@ -99,7 +99,7 @@ async function open(change = (text: string) => text) {
     condition: (type: string, message: string) =>
       until(async () =>
         (await client.getBoard(id)).stages[0].conditions.find(
-          one => one.type === type && one.message?.includes(message),
+          item => item.type === type && item.message?.includes(message),
         ),
       ),
   };
@@ -126,8 +126,8 @@ it('drives a push through checks and a pull request with webhooks only, and repo
       stage: 'prod',
       freight,
     });
-    return items[0].requirements.find(one =>
-      one.message.includes('build did not finish'),
+    return items[0].requirements.find(item =>
+      item.message.includes('build did not finish'),
     );
   });
   expect(gate.status).toBe('Waiting');

@@ -67,7 +67,7 @@ async function report(
 
 async function conditionOf(s: Scenario, type: string, target?: string) {
   const { conditions } = await s.stage();
-  return conditions.find(one => one.type === type && one.target === target);
+  return conditions.find(item => item.type === type && item.target === target);
 }
 
 function untilReason(

@@ -74,7 +74,7 @@ describe('the tasks after a promotion', () => {
     expect(await refusalOf(world.rerun('promotionTasks'))).toMatch(
       /409 The task announce writes to the environment/,
     );
-    expect(world.server.recorded.map(one => one.body)).toEqual(['', 'eu']);
+    expect(world.server.recorded.map(item => item.body)).toEqual(['', 'eu']);
   });
 
   it('stay those of the first promotion if the version is promoted again during the deployment', async () => {

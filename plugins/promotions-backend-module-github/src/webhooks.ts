@@ -7,7 +7,7 @@ import { z } from 'zod';
 const repositoryEvent = z.object({
   repository: z
     .object({ html_url: z.url().max(1_000) })
-    .transform(one => one.html_url),
+    .transform(item => item.html_url),
 });
 
 const request = repositoryEvent

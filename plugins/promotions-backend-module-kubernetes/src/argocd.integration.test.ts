@@ -13,7 +13,7 @@ const cases = [
   .flatMap(scenario =>
     scenario.integrations.map(integration => ({ scenario, integration })),
   )
-  .map((one, index) => ({ ...one, name: `shop-${index}` }));
+  .map((item, index) => ({ ...item, name: `shop-${index}` }));
 
 const suite = new ScenarioSuite(cases);
 
@@ -21,5 +21,5 @@ beforeAll(() => suite.start());
 afterAll(() => suite.stop());
 
 it.concurrent.each(
-  cases.map(one => [one.scenario.title, one.integration, one] as const),
-)('%s (%s)', (_title, _integration, one) => suite.run(one), 360_000);
+  cases.map(item => [item.scenario.title, item.integration, item] as const),
+)('%s (%s)', (_title, _integration, item) => suite.run(item), 360_000);

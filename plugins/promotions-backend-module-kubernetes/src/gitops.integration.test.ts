@@ -46,7 +46,7 @@ const [document, settings, annotated, role] = Array.from(
 let plane: ControlPlane;
 let namespace: string;
 const running: Array<{ stop(): unknown }> = [];
-const stopAll = () => Promise.all(running.splice(0).map(one => one.stop()));
+const stopAll = () => Promise.all(running.splice(0).map(item => item.stop()));
 
 beforeAll(async () => {
   plane = await ControlPlane.start();
@@ -453,15 +453,15 @@ describe('a full backend', () => {
   }
   const stage = async (name: string) =>
     (await backend.client.getBoard(backend.pipelineId)).stages.find(
-      one => one.name === name,
+      item => item.name === name,
     )!;
   const becomes = (name: string, type: string, status: string, text = '') =>
     until(async () =>
       (await stage(name)).conditions.find(
-        one =>
-          one.type === type &&
-          one.status === status &&
-          (one.message ?? '').includes(text),
+        item =>
+          item.type === type &&
+          item.status === status &&
+          (item.message ?? '').includes(text),
       ),
     );
 

@@ -14,7 +14,7 @@ export {
   /** @deprecated Use `freightVersion`. */
   aliasOf,
   /** @deprecated Internal to the Promotions packages. */
-  answeredCheck,
+  completedCheck as answeredCheck,
   /** @deprecated Internal to the Promotions packages. */
   type Appended,
   /** @deprecated Internal to the Promotions packages. */
@@ -34,13 +34,13 @@ export {
   /** @deprecated Internal schema. Use `openApiDocument`. */
   type artifactSchema,
   /** @deprecated Internal to the Promotions packages. */
-  type AskedByStep,
+  type StepApprovalSpec as AskedByStep,
   /** @deprecated Internal to the Promotions packages. */
-  type AskingStep,
+  type ApprovalStep as AskingStep,
   /** @deprecated Internal to the Promotions packages. */
-  askStepApproval,
+  evaluateStepApproval as askStepApproval,
   /** @deprecated Internal to the Promotions packages. */
-  askStepCondition,
+  evaluateStepCondition as askStepCondition,
   /** @deprecated Internal to the Promotions packages. */
   type AttemptResult,
   /** @deprecated Internal to the Promotions packages. */
@@ -64,11 +64,11 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   type CheckAnswer,
   /** @deprecated Internal to the Promotions packages. */
-  type CheckAsk,
+  type CheckRequest as CheckAsk,
   /** @deprecated Internal to the Promotions packages. */
   checkExpression,
   /** @deprecated Internal to the Promotions packages. */
-  type CheckQuestion,
+  type CheckQuery as CheckQuestion,
   /** @deprecated Internal to the Promotions packages. */
   type CheckReply,
   /** @deprecated Internal to the Promotions packages. */
@@ -192,7 +192,7 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   failedPhase,
   /** @deprecated Internal to the Promotions packages. */
-  findQuestion,
+  findCheckQuery as findQuestion,
   /** @deprecated Internal to the Promotions packages. */
   findStepApproval,
   /** @deprecated Internal to the Promotions packages. */
@@ -242,7 +242,7 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   type HeldLock,
   /** @deprecated Internal to the Promotions packages. */
-  type HistoryQuestion,
+  type HistoryLookup as HistoryQuestion,
   /** @deprecated Internal schema. Use `openApiDocument`. */
   type holdSchema,
   /** @deprecated Internal to the Promotions packages. */
@@ -260,7 +260,7 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   isFreezeOver,
   /** @deprecated Internal to the Promotions packages. */
-  isPassedOver,
+  continuesOnError as isPassedOver,
   /** @deprecated Internal to the Promotions packages. */
   isRunOf,
   /** @deprecated Internal to the Promotions packages. */
@@ -480,9 +480,9 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   stepApprovals,
   /** @deprecated Internal to the Promotions packages. */
-  type StepConditionAnswer,
+  type StepConditionResult as StepConditionAnswer,
   /** @deprecated Internal to the Promotions packages. */
-  type StepConditionQuestion,
+  type StepConditionQuery as StepConditionQuestion,
   /** @deprecated Internal to the Promotions packages. */
   stepConditionScopeIn,
   /** @deprecated Internal to the Promotions packages. */
@@ -498,7 +498,7 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   stepSecrets,
   /** @deprecated Internal to the Promotions packages. */
-  type StepSurroundings,
+  type StepScopeOptions as StepSurroundings,
   /** @deprecated Internal to the Promotions packages. */
   stepVariables,
   /** @deprecated Internal to the Promotions packages. */
@@ -556,11 +556,11 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   toEntityFilter,
   /** @deprecated Internal to the Promotions packages. */
-  toldByName,
+  labeledRequirementMessage as toldByName,
   /** @deprecated Internal to the Promotions packages. */
-  toldHere,
+  localRequirementMessage as toldHere,
   /** @deprecated Internal to the Promotions packages. */
-  unansweredCheck,
+  unreachableCheck as unansweredCheck,
   /** @deprecated Internal schema. Use `openApiDocument`. */
   type updateFreightSchema,
   /** @deprecated Internal to the Promotions packages. */

@@ -96,9 +96,9 @@ export class ForgeApi {
    */
   async ask<T>(
     request: ForgeRequest,
-    wanted: { status: number; schema: z.ZodType<T> },
+    expected: { status: number; schema: z.ZodType<T> },
   ): Promise<T> {
-    return this.read(await this.send(request), wanted);
+    return this.read(await this.send(request), expected);
   }
 
   /**
@@ -174,13 +174,13 @@ export class ForgeApi {
    */
   read<T>(
     response: OutboundResponse,
-    wanted: { status: number; schema: z.ZodType<T> },
+    expected: { status: number; schema: z.ZodType<T> },
   ): T {
-    if (response.status !== wanted.status) {
+    if (response.status !== expected.status) {
       throw this.refusal(response);
     }
     const body = parse(response.body);
-    const parsed = wanted.schema.safeParse(body);
+    const parsed = expected.schema.safeParse(body);
     if (!parsed.success) {
       const reason =
         body === undefined

@@ -23,7 +23,7 @@ export class TracedRun {
     return texts
       .flatMap(text => text.split('\n').filter(Boolean))
       .map(line => JSON.parse(line) as TraceLine)
-      .sort((one, other) => one.at - other.at);
+      .sort((item, other) => item.at - other.at);
   }
 
   /** Writes the trace to a human-readable file. */

@@ -155,7 +155,7 @@ function checkNotConcurrent(
     // takeover.
     const owner = records
       .filter(({ at }) => at < effect.at)
-      .sort((one, other) => one.sentAt - other.sentAt)
+      .sort((item, other) => item.sentAt - other.sentAt)
       .at(-1);
     if (owner?.replica !== effect.replica || owner.state !== 'Running') {
       problems.push(

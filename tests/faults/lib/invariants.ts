@@ -116,7 +116,7 @@ async function checkTimeline(
     report.checked('timeline');
     const found = entries.map(entry => entry.kind);
     if (wrongClock) {
-      found.sort((one, other) => kinds.indexOf(one) - kinds.indexOf(other));
+      found.sort((item, other) => kinds.indexOf(item) - kinds.indexOf(other));
     }
     if (found.join(', ') !== kinds.join(', ')) {
       problems.push(

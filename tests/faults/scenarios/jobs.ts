@@ -119,7 +119,7 @@ async function waitForStatus(
         .request(`/pipelines/${id}/board`);
       const { conditions } = stages[0];
       return (
-        conditions.find((one: any) => one.type === TYPE)?.status === status
+        conditions.find((item: any) => item.type === TYPE)?.status === status
       );
     },
     TIMEOUT_MS,

@@ -144,7 +144,7 @@ function approvalsOf(
   return [...keys].flatMap(([key, about]) =>
     readApprovals(
       decisions
-        .filter(one => JSON.stringify(one.about) === key)
+        .filter(item => JSON.stringify(item.about) === key)
         .map(({ rest }) => rest),
       about,
       input.now,

@@ -21,7 +21,7 @@ import {
   Pipeline,
   Policy as PromotionPolicy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import express from 'express';
 import request from 'supertest';
 import { TestDatabase } from '../databases';
@@ -211,7 +211,7 @@ function createState(senders: string[]) {
       overrides: { maxDurationMs: 7 * 24 * 3_600_000 },
     },
     /** Checks that are due and have not run yet. */
-    asks: [] as Array<{ pipelineId: string; ask: CheckAsk }>,
+    asks: [] as Array<{ pipelineId: string; ask: CheckRequest }>,
     /** Senders that may report deployments of the entity. */
     granted: new Set(senders),
   };

@@ -102,7 +102,7 @@ export async function startBackend(options: BackendOptions = {}) {
     ...(options.entities === false
       ? []
       : [catalogServiceMock.factory({ entities })]),
-  ].filter(({ service }) => !features.some(one => provides(one, service.id)));
+  ].filter(({ service }) => !features.some(item => provides(item, service.id)));
 
   const backend = await startTestBackend({
     features: [promotionsPlugin, ...services, ...features],

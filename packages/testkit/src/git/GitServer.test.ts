@@ -77,10 +77,10 @@ describe('the git server', () => {
   });
 
   it('rejects a non-fast-forward push', async () => {
-    const one = await clone('one');
-    await push(one, 'values.yaml', 'a: 1\n');
+    const item = await clone('one');
+    await push(item, 'values.yaml', 'a: 1\n');
     const two = await clone('two');
-    await push(one, 'values.yaml', 'a: 2\n');
+    await push(item, 'values.yaml', 'a: 2\n');
     await expect(push(two, 'other.yaml', 'b: 1\n')).rejects.toThrow('rejected');
     await expect(server.pushes.read('app')).resolves.toHaveLength(2);
   });

@@ -48,27 +48,27 @@ export async function assumeUnmoved(
 export async function findUnpublished(
   repository: WorkRepository,
   access: Access,
-  wanted: { branch: string; owner: StepOwner; signal: AbortSignal },
+  target: { branch: string; owner: StepOwner; signal: AbortSignal },
 ): Promise<Unpublished> {
   const head = await repository.head();
-  const remote = await fetchBranch(repository, access, wanted);
+  const remote = await fetchBranch(repository, access, target);
   if (!remote) {
     const commits = await newCommits(repository, head, [repository.base]);
     return { head, commits, fastForward: true };
   }
   const published = await findStepCommits(
     repository.directory,
-    wanted.owner,
+    target.owner,
     // The original base is unknown once the clone has been recreated.
     repository.rebuilt ? [remote] : [remote, `^${repository.base}`],
-    wanted.signal,
+    target.signal,
   );
   const own = await newCommits(repository, head, [repository.base, remote]);
   const stepsOf = await findStepCommits(
     repository.directory,
-    wanted.owner,
+    target.owner,
     [head, `^${repository.base}`, `^${remote}`],
-    wanted.signal,
+    target.signal,
   );
   const done = new Set(
     [...stepsOf].filter(([key]) => published.has(key)).map(([, hash]) => hash),

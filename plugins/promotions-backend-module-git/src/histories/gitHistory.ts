@@ -36,7 +36,7 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
       const commits = await histories(`${access.url} ${commit}`, () =>
         read(cache, access, query),
       );
-      return among.filter(one => commits.has(one));
+      return among.filter(item => commits.has(item));
     },
     async describe({ commit, outbound, repository, signal }) {
       const found = cache.fetch(
@@ -91,7 +91,7 @@ async function read(
       );
       const commits = new Set(list.split('\n'));
       const reverted = await findReverted(commit, commits, call);
-      return new Set([...commits].filter(one => !reverted.has(one)));
+      return new Set([...commits].filter(item => !reverted.has(item)));
     },
   );
   return (await ignoreUnknownCommit(found)) ?? new Set();
@@ -134,7 +134,7 @@ async function findReverted(
         ['rev-list', revertedCommit, `^${onto}`],
         call,
       );
-      merged.split('\n').forEach(one => reverted.add(one));
+      merged.split('\n').forEach(item => reverted.add(item));
     }
   }
   return reverted;

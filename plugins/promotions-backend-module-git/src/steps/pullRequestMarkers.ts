@@ -79,7 +79,7 @@ function destinationMarker(
     target?.name,
     task?.name,
     // Promoting a single member must not close the pull request of a set.
-    ...promoted.map(one => freight.find(({ id }) => id === one)?.origin),
+    ...promoted.map(item => freight.find(({ id }) => id === item)?.origin),
     sourceBranch,
   ];
   const hash = createHash('sha256').update(JSON.stringify(place));

@@ -108,7 +108,7 @@ export async function startGuardedPipeline(options: Options = {}) {
     const [{ requirements }] = (
       await client.getDecisions(id, { stage, freight })
     ).items;
-    for (const gate of requirements.filter(one => one.kind === 'approval')) {
+    for (const gate of requirements.filter(item => item.kind === 'approval')) {
       await backend
         .as('bob')
         .approve(id, { stage, freight, gate: gate.id, decision: 'approve' });

@@ -73,7 +73,7 @@ export class SimulatedWorkloads {
     const { items } = await this.plane
       .admin()
       .list<KubeObject & { status: { phase: string } }>(CLAIMS);
-    for (const claim of items.filter(one => one.status.phase === 'Pending')) {
+    for (const claim of items.filter(item => item.status.phase === 'Pending')) {
       await this.#setStatus(CLAIMS, claim, { phase: 'Bound' });
     }
   }

@@ -15,7 +15,7 @@ export function combine(matches: Match[]): ConditionReport {
   const reports = matches.map(({ report }) => report);
   const worst =
     reports.find(({ status }) => status === 'False') ??
-    reports.find(one => one.status === 'Unknown' && !one.provisional) ??
+    reports.find(item => item.status === 'Unknown' && !item.provisional) ??
     reports.find(({ status }) => status === 'Unknown') ??
     reports[0];
   return {
@@ -30,11 +30,11 @@ export function combine(matches: Match[]): ConditionReport {
 
 function deploymentOf(matches: Match[]): SeenDeployment | undefined {
   const all = matches.map(({ report }) => report.deployment);
-  const revisionsOf = (one?: SeenDeployment) =>
-    one?.sources ?? one?.revisions.map(revision => ({ revision })) ?? [];
+  const revisionsOf = (item?: SeenDeployment) =>
+    item?.sources ?? item?.revisions.map(revision => ({ revision })) ?? [];
   const unfinished =
-    all.find(one => one?.phase === 'Failed') ??
-    all.find(one => one?.phase === 'Started');
+    all.find(item => item?.phase === 'Failed') ??
+    all.find(item => item?.phase === 'Started');
   if (unfinished) {
     return unfinished;
   }

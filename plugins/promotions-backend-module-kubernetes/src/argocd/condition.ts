@@ -36,8 +36,8 @@ export function argoCdCondition(watches: Watches) {
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;
-      const probe = (one: string) =>
-        probeOne(watches, { ...context, config: { ...config, name: one } });
+      const probe = (item: string) =>
+        probeOne(watches, { ...context, config: { ...config, name: item } });
       if (name) {
         const { report } = await probe(name);
         return config.promoted ? checkReport(report) : report;

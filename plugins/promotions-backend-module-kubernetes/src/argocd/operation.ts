@@ -202,7 +202,7 @@ function outcomeOf(
   }
   const revisions = revisionsOf(syncResult);
   // Without pruning, an empty source syncs and the old version keeps running.
-  const results = syncResult?.resources?.filter(one => !one.hookType) ?? [];
+  const results = syncResult?.resources?.filter(item => !item.hookType) ?? [];
   const wasEmpty =
     results.length > 0 &&
     results.every(({ status }) => status === 'PruneSkipped') &&

@@ -21,7 +21,9 @@ export function expectationsOf(
   const tracking = sources.filter(
     ({ index }) =>
       !all[index].chart &&
-      !updates?.some(one => one.targetRevision && (one.index ?? 0) === index),
+      !updates?.some(
+        item => item.targetRevision && (item.index ?? 0) === index,
+      ),
   );
   // An update deploys its own changes; a push to another branch is unrelated.
   return expectPushed(tracking, left, { isBranchRequired: Boolean(updates) });

@@ -87,7 +87,7 @@ describe('an Application', () => {
       [
         status,
         deployment?.phase,
-        deployment?.suspects?.map(one => `${one}?`) ?? deployment?.revisions,
+        deployment?.suspects?.map(item => `${item}?`) ?? deployment?.revisions,
       ]
         .join(' ')
         .trim(),
@@ -138,7 +138,7 @@ describe('an Application', () => {
 describe('the matches of a selector', () => {
   const combined = (...all: Array<[string, Application['status']]>) => {
     const { status, deployment } = combine(
-      all.map(([origin, one]) => ({ origin, report: read(one) })),
+      all.map(([origin, item]) => ({ origin, report: read(item) })),
     );
     return [status, deployment?.phase].join(' ').trim();
   };

@@ -160,8 +160,8 @@ async function syncAll(
     healthChecks:
       config.healthCheck === false
         ? undefined
-        : synced.map(one =>
-            healthCheckOf(one.application, one.revisions, context),
+        : synced.map(item =>
+            healthCheckOf(item.application, item.revisions, context),
           ),
   };
 }
@@ -176,8 +176,8 @@ async function select(clusters: Clusters, context: SyncContext) {
           labelSelector: selector,
         })
       ).items;
-  const applications = found.flatMap(one =>
-    one && !one.metadata.deletionTimestamp ? [one] : [],
+  const applications = found.flatMap(item =>
+    item && !item.metadata.deletionTimestamp ? [item] : [],
   );
   return { cluster, applications };
 }

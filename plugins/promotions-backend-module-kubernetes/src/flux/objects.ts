@@ -75,7 +75,7 @@ export function currentCondition(
   { metadata, status = {} }: FluxObject,
   type: string,
 ): FluxCondition | undefined {
-  const found = status.conditions?.find(one => one.type === type);
+  const found = status.conditions?.find(item => item.type === type);
   // `status.observedGeneration` is written last and may lag after a failure.
   const generation =
     type === 'Ready' && found?.status === 'True'

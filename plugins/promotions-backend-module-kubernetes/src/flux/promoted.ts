@@ -48,7 +48,7 @@ export function pushedRepository(
   revision: string | undefined,
 ): string | undefined {
   const branch = refOf(revision);
-  return left.findLast(one => branch && one.branch === branch)?.repository;
+  return left.findLast(item => branch && item.branch === branch)?.repository;
 }
 
 function refOf(revision = ''): string | undefined {

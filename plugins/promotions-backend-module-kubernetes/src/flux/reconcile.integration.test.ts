@@ -37,7 +37,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   namespace = await plane.namespace();
 });
-afterEach(() => Promise.all(running.splice(0).map(one => one.stop())));
+afterEach(() => Promise.all(running.splice(0).map(item => item.stop())));
 afterAll(() => plane?.stop());
 
 const create = (
@@ -290,7 +290,7 @@ describe('verification in a backend', () => {
     const becomes = (type: string, status: string) =>
       until(async () =>
         (await conditions()).find(
-          one => one.type.startsWith(type) && one.status === status,
+          item => item.type.startsWith(type) && item.status === status,
         ),
       );
     await until(() => git.request());

@@ -161,7 +161,7 @@ function sourceCheckOf({ kind, object }: Link, context: ReconcileContext) {
 }
 
 function resultOf(
-  { label: called }: Link,
+  { label: label }: Link,
   { action, message, pollMs = POLL_MS }: NonNullable<Blocker>,
   progress: Progress,
 ): Result {
@@ -169,7 +169,7 @@ function resultOf(
     ? { status: 'Failed', terminal: true, message }
     : {
         status: 'Running',
-        message: `Waiting for Flux to reconcile ${called}. ${message}`.trim(),
+        message: `Waiting for Flux to reconcile ${label}. ${message}`.trim(),
         output: progress,
         retryAfterMs: pollMs,
       };

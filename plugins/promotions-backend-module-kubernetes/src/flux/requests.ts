@@ -47,14 +47,14 @@ export async function retry(
 }
 
 async function annotate(
-  { kind, label: called, object, cluster }: Link,
+  { kind, label: label, object, cluster }: Link,
   context: ReconcileContext,
   requests: Requests,
 ) {
   await cluster.patch(FLUX_KINDS[kind], object.metadata.name, {
     metadata: { annotations: { [REQUESTED_AT]: tokenOf(context, requests) } },
   });
-  requests.requested = called;
+  requests.requested = label;
 }
 
 function tokenOf(context: ReconcileContext, { retriedAt }: Requests): string {

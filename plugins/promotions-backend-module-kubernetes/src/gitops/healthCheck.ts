@@ -29,7 +29,8 @@ export function blockingCheck(
     ].join('.'),
     uses,
     with: config,
-    target: (target ?? stage.targets.find(one => one.name === annotated))?.name,
+    target: (target ?? stage.targets.find(item => item.name === annotated))
+      ?.name,
     blocking: true,
   };
 }

@@ -33,13 +33,15 @@ export function expectPushed(
   left: OutsideRevision[] = [],
   { isBranchRequired = false } = {},
 ): Expectation[] {
-  const pushed = left.filter(one => one.repository && commitOf(one.revision));
-  const repositories = new Set(pushed.map(one => one.repository ?? ''));
+  const pushed = left.filter(
+    item => item.repository && commitOf(item.revision),
+  );
+  const repositories = new Set(pushed.map(item => item.repository ?? ''));
   return [...repositories].flatMap(repository => {
     const newest = new Map(
       pushed
-        .filter(one => one.repository === repository)
-        .map(one => [one.branch, one.revision]),
+        .filter(item => item.repository === repository)
+        .map(item => [item.branch, item.revision]),
     );
     const candidates = sources
       .filter(source => isSameRepository(source.repository, repository))
@@ -91,13 +93,13 @@ async function isMet(
   commitsIn: CommitsIn,
 ): Promise<boolean> {
   const isExact = sources.some(({ index }) =>
-    expected.some(one => outsideLikeness(revisions[index] ?? '', one) > 0),
+    expected.some(item => outsideLikeness(revisions[index] ?? '', item) > 0),
   );
   if (isExact) {
     return true;
   }
   // On a shared branch, another commit may be on top of the promoted one.
-  const among = expected.flatMap(one => commitOf(one) ?? []);
+  const among = expected.flatMap(item => commitOf(item) ?? []);
   for (const { index, repository } of among.length > 0 ? sources : []) {
     const commit = commitOf(revisions[index] ?? '');
     if (

@@ -27,9 +27,9 @@ export function needsObject({
 
 /** Schema of `revisionFrom`: one value, or one per freight origin. */
 export function revisionFromField(pattern: RegExp, message: string) {
-  const one = z.string().max(300).regex(pattern, message);
+  const item = z.string().max(300).regex(pattern, message);
   return z
-    .union([one, z.array(one).max(10)])
+    .union([item, z.array(item).max(10)])
     .default('revision')
     .describe('The revision to report as deployed.');
 }

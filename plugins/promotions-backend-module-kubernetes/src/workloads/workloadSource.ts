@@ -31,7 +31,9 @@ export function workloadSource(clusters: Clusters): ConditionSource {
         name,
       );
       const isDesired = (image: string) =>
-        (context.freight ?? []).some(one => freightMatchesRevision(one, image));
+        (context.freight ?? []).some(item =>
+          freightMatchesRevision(item, image),
+        );
       const { description, ...report } = workload
         ? rolloutOf(kind, workload, isDesired)
         : {

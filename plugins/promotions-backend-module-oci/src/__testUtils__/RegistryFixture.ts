@@ -59,8 +59,8 @@ export class RegistryFixture {
 
   async start() {
     await Promise.all(
-      [this.proxy, this.storage, this.ungranted, this.git].map(one =>
-        one.start(),
+      [this.proxy, this.storage, this.ungranted, this.git].map(item =>
+        item.start(),
       ),
     );
     const manual = readFileSync(
@@ -95,8 +95,8 @@ export class RegistryFixture {
     await this.#registry?.stop();
     await this.#backend?.stop();
     await Promise.all(
-      [this.proxy, this.storage, this.ungranted, this.git].map(one =>
-        one.stop(),
+      [this.proxy, this.storage, this.ungranted, this.git].map(item =>
+        item.stop(),
       ),
     );
   }
@@ -124,7 +124,7 @@ export class RegistryFixture {
       cursor = JSON.parse(JSON.stringify(found.cursor));
       return {
         ...found,
-        tags: found.artifacts.map(one => 'tag' in one && one.tag),
+        tags: found.artifacts.map(item => 'tag' in item && item.tag),
       };
     };
   }
@@ -167,7 +167,7 @@ export class RegistryFixture {
       { url: `${this.proxy.url}/acme/*`, credentials },
       { url: `${this.proxy.url}/public/*` },
       { url: `${this.git.baseUrl}/git/*` },
-    ].map(one => ({ ...one, allowLoopback: true }));
+    ].map(item => ({ ...item, allowLoopback: true }));
     this.#backend = await startBackend({
       features: [
         gitModule,
@@ -219,8 +219,8 @@ export function createRegistryFixture({
     }
   });
   beforeEach(() =>
-    [fixture.proxy, fixture.storage, fixture.ungranted].forEach(one =>
-      one.reset(),
+    [fixture.proxy, fixture.storage, fixture.ungranted].forEach(item =>
+      item.reset(),
     ),
   );
   return fixture;

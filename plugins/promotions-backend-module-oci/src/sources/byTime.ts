@@ -72,7 +72,7 @@ export async function selectByTime(
   const progress = {
     seen: tags
       .map(shortHash)
-      .filter(one => seenHashes.has(one))
+      .filter(item => seenHashes.has(item))
       .join(''),
     // Drop the oldest unfinished tags to make room for new ones.
     unfinished: [...unfinished].slice(-MAX_UNFINISHED),

@@ -89,8 +89,8 @@ function parseYaml(text: string): unknown {
  */
 function hasAtMost(value: unknown, max: number): boolean {
   let remaining = max;
-  const fits = (one: unknown): boolean =>
+  const fits = (item: unknown): boolean =>
     remaining-- > 0 &&
-    (typeof one !== 'object' || Object.values(one ?? {}).every(fits));
+    (typeof item !== 'object' || Object.values(item ?? {}).every(fits));
   return fits(value);
 }

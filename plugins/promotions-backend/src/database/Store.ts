@@ -246,7 +246,7 @@ export class Store {
    * dependencies are read along with those of the document and the stored
    * policies.
    *
-   * `toShow` allows a cached result, which the caller must not modify. Its
+   * `forDisplay` allows a cached result, which the caller must not modify. Its
    * events and external revisions may be stale.
    */
   async readSnapshot(
@@ -255,7 +255,7 @@ export class Store {
   ): Promise<StoredSnapshot | undefined> {
     const { freightLimit = this.limits.freight } = options ?? {};
     const resolved = { ...options, freightLimit };
-    if (resolved.toShow) {
+    if (resolved.forDisplay) {
       const cached = await this.database.single(knex =>
         this.#snapshots.find(knex, id, resolved),
       );

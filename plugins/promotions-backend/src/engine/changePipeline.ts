@@ -74,7 +74,7 @@ interface ReadOptions {
   /** IDs or aliases of freight to include regardless of the limit. */
   freight?: string[];
   /** The snapshot is for display only; no write is based on it. */
-  toShow?: boolean;
+  forDisplay?: boolean;
   /** Reads `left` even if no report waits to be matched. */
   withLeft?: boolean;
 }

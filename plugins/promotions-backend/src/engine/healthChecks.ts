@@ -14,10 +14,10 @@ export function checksWith(
     existing => existing.stage === stage && existing.freight === freight,
   );
   const keys = new Set(added.map(keyOf));
-  const kept = (entry?.healthChecks ?? []).filter(
+  const retained = (entry?.healthChecks ?? []).filter(
     check => !keys.has(keyOf(check)),
   );
-  return [...kept, ...added];
+  return [...retained, ...added];
 }
 
 /**

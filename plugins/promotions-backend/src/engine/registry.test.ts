@@ -17,20 +17,20 @@ describe('createRegistry', () => {
 
   it('rejects a duplicate name and describes both extensions', () => {
     const registry = createRegistry();
-    const one = { uses: 'git', description: 'One', schema: z.unknown() };
-    const other = { ...one, description: 'Other' };
+    const item = { uses: 'git', description: 'One', schema: z.unknown() };
+    const other = { ...item, description: 'Other' };
     const message =
       'are named \'git\': "One" and "Other". Remove one of the modules that provide them.';
-    const step = { ...one, schema: { config: z.unknown() }, run: jest.fn() };
+    const step = { ...item, schema: { config: z.unknown() }, run: jest.fn() };
     registry.addStepRunner(step);
     expect(() =>
       registry.addStepRunner({ ...step, description: 'Other' }),
     ).toThrow(`Two step runners ${message}`);
-    registry.addConditionSource({ ...one, probe: jest.fn() });
+    registry.addConditionSource({ ...item, probe: jest.fn() });
     expect(() =>
       registry.addConditionSource({ ...other, probe: jest.fn() }),
     ).toThrow(`Two condition sources ${message}`);
-    registry.addFreightSource({ ...one, discover: jest.fn() });
+    registry.addFreightSource({ ...item, discover: jest.fn() });
     expect(() =>
       registry.addFreightSource({ ...other, discover: jest.fn() }),
     ).toThrow(`Two freight sources ${message}`);
@@ -40,16 +40,16 @@ describe('createRegistry', () => {
     'rejects the invalid name %j',
     uses => {
       const registry = createRegistry();
-      const one = { uses, description: 'One', schema: z.unknown() };
+      const item = { uses, description: 'One', schema: z.unknown() };
       const message = `Invalid name '${uses}' for one of the`;
       expect(() =>
-        registry.addStepRunner(runnerOf(uses, () => ({}), one as never)),
+        registry.addStepRunner(runnerOf(uses, () => ({}), item as never)),
       ).toThrow(message);
       expect(() =>
-        registry.addConditionSource({ ...one, probe: jest.fn() }),
+        registry.addConditionSource({ ...item, probe: jest.fn() }),
       ).toThrow(message);
       expect(() =>
-        registry.addFreightSource({ ...one, discover: jest.fn() }),
+        registry.addFreightSource({ ...item, discover: jest.fn() }),
       ).toThrow(message);
     },
   );
@@ -75,10 +75,10 @@ describe('createRegistry', () => {
 
   it('allows the same name for different kinds of extension', () => {
     const registry = createRegistry();
-    const one = { uses: 'http', description: 'One', schema: z.unknown() };
-    registry.addConditionSource({ ...one, probe: jest.fn() });
+    const item = { uses: 'http', description: 'One', schema: z.unknown() };
+    registry.addConditionSource({ ...item, probe: jest.fn() });
     expect(() =>
-      registry.addFreightSource({ ...one, discover: jest.fn() }),
+      registry.addFreightSource({ ...item, discover: jest.fn() }),
     ).not.toThrow();
   });
 });

@@ -72,19 +72,19 @@ function add<T extends { uses: string; description: string }>(
   kind: string,
   added: T[],
 ): void {
-  for (const one of added) {
-    if (!USES_PATTERN.test(one.uses)) {
+  for (const item of added) {
+    if (!USES_PATTERN.test(item.uses)) {
       throw new InputError(
-        `Invalid name '${one.uses}' for one of the ${kind} ("${one.description}"). Use letters, digits, dashes, dots and underscores, and start with a letter.`,
+        `Invalid name '${item.uses}' for one of the ${kind} ("${item.description}"). Use letters, digits, dashes, dots and underscores, and start with a letter.`,
       );
     }
-    const other = registered.get(one.uses);
+    const other = registered.get(item.uses);
     if (other) {
       throw new ConflictError(
-        `Two ${kind} are named '${one.uses}': "${other.description}" and "${one.description}". Remove one of the modules that provide them.`,
+        `Two ${kind} are named '${item.uses}': "${other.description}" and "${item.description}". Remove one of the modules that provide them.`,
       );
     }
-    registered.set(one.uses, one);
+    registered.set(item.uses, item);
   }
 }
 

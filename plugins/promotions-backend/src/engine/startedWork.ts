@@ -23,7 +23,7 @@ export function startedWork(
       const members = snapshot.freight.filter(({ id }) => ids.includes(id));
       const facts = currentFacts(snapshot, stage, members);
       const freight = snapshot.freight
-        .filter(one => facts.freight.includes(one))
+        .filter(item => facts.freight.includes(item))
         .map(withoutStatus);
       return { work, facts: { ...facts, freight } };
     });

@@ -128,11 +128,11 @@ function describeField(
     typeof value === 'number' ||
     (typeof value === 'string' &&
       (SAFE_TO_SHOW.test(value) || (showsVersions && VERSION.test(value))));
-  const isShown =
+  const isLoggable =
     value === null ||
     typeof value === 'boolean' ||
     (isPlain && !SECRET_NAME.test(path.join()));
-  return name && isShown
+  return name && isLoggable
     ? `${name} ${verb} ${JSON.stringify(value)}`
     : undefined;
 }

@@ -87,10 +87,10 @@ export function checkedLookup(
  */
 export function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
   return (_, options, callback) => {
-    const wanted = addresses.filter(
+    const matching = addresses.filter(
       ({ family }) => !options.family || options.family === family,
     );
-    const usable = wanted.length > 0 ? wanted : addresses;
+    const usable = matching.length > 0 ? matching : addresses;
     if (options.all) {
       callback(null, usable);
     } else {

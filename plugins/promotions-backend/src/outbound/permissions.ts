@@ -129,7 +129,8 @@ export function permissionsFor(
         : grants
             .flatMap(({ repositories }) => repositories)
             .find(
-              one => one.deployments && coversRepository(one.url, granted.url),
+              item =>
+                item.deployments && coversRepository(item.url, granted.url),
             )?.deployments;
     },
     forge: (text, of) => {

@@ -32,9 +32,9 @@ export function readOnlyGuard(
   allowedSecrets: readonly string[] = [],
 ) {
   const reach = environments.reachOf(new Set(), () => reason);
-  const reserved = (what: string, isReserved: unknown) =>
+  const reserved = (subject: string, isReserved: unknown) =>
     isReserved
-      ? `${what} is granted only to the environment. ${reason}`
+      ? `${subject} is granted only to the environment. ${reason}`
       : undefined;
 
   const ownedSecret = (name: string) =>
@@ -44,7 +44,7 @@ export function readOnlyGuard(
   /** The API of a forge does not say which files a request changes. */
   const forge = (repository: string) => {
     const url = parseRepositoryUrl(repository);
-    return environments.all.some(one => ownsRepository(one, url, 'part'))
+    return environments.all.some(item => ownsRepository(item, url, 'part'))
       ? `An environment owns files or branches of ${redactUrl(url)}. ${reason}`
       : reserved(redactUrl(url), 'refusal' in common.repository(repository));
   };

@@ -74,7 +74,7 @@ describeEachDatabase('a shared job', databases => {
         },
         logger,
         beatMs: 100,
-        lookMs: CHECK_INTERVAL_MS,
+        checkIntervalMs: CHECK_INTERVAL_MS,
       });
       await jobs.schedule({
         id: 'read',

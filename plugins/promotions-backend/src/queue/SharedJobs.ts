@@ -37,7 +37,7 @@ export interface SharedJobsOptions {
   store: Pick<Store, 'saveRunningJob' | 'listRunningJobs' | 'deleteRunningJob'>;
   logger: LoggerService;
   beatMs?: number;
-  lookMs?: number;
+  checkIntervalMs?: number;
 }
 
 /**
@@ -81,10 +81,10 @@ export class SharedJobs {
 
   /** Starts monitoring the jobs of all replicas. */
   async watch(): Promise<void> {
-    const { scheduler, lookMs = CHECK_INTERVAL_MS } = this.options;
+    const { scheduler, checkIntervalMs = CHECK_INTERVAL_MS } = this.options;
     await scheduler.scheduleTask({
       id: 'restart-jobs',
-      frequency: { milliseconds: lookMs },
+      frequency: { milliseconds: checkIntervalMs },
       timeout: { minutes: 1 },
       scope: 'local',
       fn: () => this.#restartAbandoned(),
@@ -128,7 +128,7 @@ export class SharedJobs {
   }
 
   async #restartAbandoned(): Promise<void> {
-    const { store, lookMs = CHECK_INTERVAL_MS } = this.options;
+    const { store, checkIntervalMs = CHECK_INTERVAL_MS } = this.options;
     const checkedAt = performance.now();
     const beats = await store.listRunningJobs().catch(error => {
       // Heartbeats could not be written either, so restart the timeout.
@@ -138,10 +138,10 @@ export class SharedJobs {
       throw error;
     });
     for (const [job, seen] of this.#seen) {
-      const beat = beats.find(one => one.job === job)?.beat;
+      const beat = beats.find(item => item.job === job)?.beat;
       const isRunning = beat !== undefined && !beat.startsWith(ENDED);
       // Checks are unevenly spaced, so allow the next one to be slightly early.
-      const timeoutMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
+      const timeoutMs = 0.9 * checkIntervalMs + (isRunning ? 0 : seen.everyMs);
       if (seen.since === undefined || beat !== seen.beat) {
         seen.beat = beat;
         seen.since = performance.now();

@@ -29,7 +29,7 @@ export class Rejections {
     const rejected = freight.filter(
       ({ status }) => status.rejections.length > 0,
     );
-    this.#byKey = groups(rejected, one => artifactKeys(one).flat());
+    this.#byKey = groups(rejected, item => artifactKeys(item).flat());
     this.#stages = stages;
   }
 

@@ -138,12 +138,12 @@ function notRejected(lifted: AvailabilityFacts['lifted']): Requirement {
 function rejected({ of, ...rejection }: ApplyingRejection): Requirement {
   const where = rejection.stage ?? 'the whole pipeline';
   const who = personName(rejection.by);
-  const what = of ? `the same artifacts (${of.alias})` : 'it';
+  const subject = of ? `the same artifacts (${of.alias})` : 'it';
   return {
     id: 'rejected',
     kind: 'rejected',
     status: 'Unmet',
-    message: `${who} rejected ${what} for ${where}: ${sentence(
+    message: `${who} rejected ${subject} for ${where}: ${sentence(
       rejection.reason,
     )} Blocked until the rejection is withdrawn.`,
     since: rejection.at,

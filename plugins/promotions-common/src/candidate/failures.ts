@@ -116,7 +116,7 @@ function rollbackOf(
     : undefined;
 }
 
-const WHAT = {
+const PHASE_LABELS = {
   deploy: 'deployment',
   verification: 'verification',
   promotionTasks: 'tasks',
@@ -140,7 +140,7 @@ function failureOfRun(index: SnapshotIndex, run: StageRun): StageFailure {
     at: run.finishedAt ?? run.startedAt,
     ...(run.promotionId !== undefined && { promotionId: run.promotionId }),
     runId: run.id,
-    what: WHAT[phase],
+    what: PHASE_LABELS[phase],
     message: run.message,
     ...(url !== undefined && { url }),
   };

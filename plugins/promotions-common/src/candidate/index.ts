@@ -1,4 +1,4 @@
 export * from './failures';
 export * from './selectCandidates';
 export * from './suggestFreight';
-export { toldByName } from './whyNot';
+export { labeledRequirementMessage } from './whyNot';

@@ -520,8 +520,10 @@ describe('selecting', () => {
           const build = (items: typeof list) =>
             select(
               items.map(({ id, minutes, verified }) => {
-                const one = someFreight(id, { createdAt: minutesAgo(minutes) });
-                return verified ? ready(one) : one;
+                const item = someFreight(id, {
+                  createdAt: minutesAgo(minutes),
+                });
+                return verified ? ready(item) : item;
               }),
               { current: current ? [runs('prod', current)] : [] },
             );

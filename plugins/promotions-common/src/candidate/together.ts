@@ -37,7 +37,7 @@ export function nextTogether(
           )
         );
       });
-  return newestOfEach(index, stage, one => reaches(one) || wasBeside(one));
+  return newestOfEach(index, stage, item => reaches(item) || wasBeside(item));
 }
 
 function newestOfEach(
@@ -57,7 +57,7 @@ function newestOfEach(
     }
     const newest = index
       .newestFirst(origin)
-      .find(one => reaches(one) && !index.isSuspect(one));
+      .find(item => reaches(item) && !index.isSuspect(item));
     return newest && (!current || compareFreight(newest, current) < 0)
       ? newest
       : [];

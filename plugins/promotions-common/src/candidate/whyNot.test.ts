@@ -1,7 +1,7 @@
 import { Requirement } from '../model';
-import { toldByName } from './whyNot';
+import { labeledRequirementMessage } from './whyNot';
 
-describe('toldByName', () => {
+describe('labeledRequirementMessage', () => {
   it.each<[Requirement['kind'], string]>([
     ['origin', 'Not now.'],
     ['rejected', 'Not now.'],
@@ -11,7 +11,12 @@ describe('toldByName', () => {
     ['freeze', 'office: Not now.'],
   ])('formats a %s requirement as %s', (kind, expected) => {
     expect(
-      toldByName({ id: 'office', kind, status: 'Unmet', message: 'Not now.' }),
+      labeledRequirementMessage({
+        id: 'office',
+        kind,
+        status: 'Unmet',
+        message: 'Not now.',
+      }),
     ).toBe(expected);
   });
 });

@@ -1,4 +1,4 @@
-import { toldHere } from '../decision/redactedMessage';
+import { localRequirementMessage } from '../decision/redactedMessage';
 import { freightVersion } from '../freight';
 import { Decision, Freight, Requirement, Stage } from '../model';
 
@@ -34,7 +34,7 @@ export function upToDate(current: Freight, stage: Stage): string {
 export function mayNotEnter(name: string, decision: Decision): string {
   const why = decision.requirements
     .filter(({ status }) => status === 'Unmet' || status === 'Waiting')
-    .map(toldByName);
+    .map(labeledRequirementMessage);
   return [`${name} is not ready for ${decision.stage}.`, ...why].join(' ');
 }
 
@@ -45,7 +45,7 @@ export function openRequirement({ requirements }: Decision): string {
   const open =
     requirements.find(({ status }) => status === 'Unmet') ??
     requirements.find(({ status }) => status === 'Waiting');
-  return open ? toldByName(open) : '';
+  return open ? labeledRequirementMessage(open) : '';
 }
 
 /**
@@ -54,8 +54,8 @@ export function openRequirement({ requirements }: Decision): string {
  *
  * @public
  */
-export function toldByName(requirement: Requirement): string {
-  const message = toldHere(requirement);
+export function labeledRequirementMessage(requirement: Requirement): string {
+  const message = localRequirementMessage(requirement);
   return AVAILABILITY.includes(requirement.kind)
     ? message
     : `${requirement.id}: ${message}`;

@@ -92,12 +92,12 @@ function methods(options: PromotionsClientOptions): Methods {
     const parts = [...operation.path.matchAll(/\{(\w+)\}/g)];
     return [
       operation.id,
-      (...given: unknown[]) =>
+      (...values: unknown[]) =>
         callOperation(options, operation, {
           params: Object.fromEntries(
-            parts.map(([, name], index) => [name, given[index]]),
+            parts.map(([, name], index) => [name, values[index]]),
           ),
-          [operation.body ? 'body' : 'query']: given[parts.length],
+          [operation.body ? 'body' : 'query']: values[parts.length],
         }),
     ];
   });

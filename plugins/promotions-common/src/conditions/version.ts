@@ -73,7 +73,9 @@ export function conditionVersion(
   const stored =
     watch.until === undefined
       ? undefined
-      : state.conditions.find(one => one.stage === stage.name && isSame(one));
+      : state.conditions.find(
+          item => item.stage === stage.name && isSame(item),
+        );
   if (stored?.freight !== undefined) {
     return stored.freight;
   }

@@ -169,7 +169,7 @@ export class SnapshotIndex {
       return [];
     }
     const marks = new Map([
-      ...(waiting ?? []).map(one => [one.stage, markOf(one)] as const),
+      ...(waiting ?? []).map(item => [item.stage, markOf(item)] as const),
       ...Object.entries(status.rolledBackFrom ?? {}),
     ]);
     return [...marks].map(([stage, mark]) => ({ ...mark, stage }));
@@ -191,9 +191,9 @@ export class SnapshotIndex {
     const inherited = environmentRejections(this.snapshot.approvals)
       .get(freight)
       ?.filter(
-        one =>
-          one.stage !== stage &&
-          one.environment === this.stage(stage)?.environment,
+        item =>
+          item.stage !== stage &&
+          item.environment === this.stage(stage)?.environment,
       );
     return inherited ? [...own, ...inherited] : own;
   }

@@ -134,7 +134,7 @@ describe('createEligibility', () => {
     const snapshot = aSnapshot([prod], { freight });
     const spy = jest.spyOn(GateEvaluator.prototype, 'isPassed');
     const mayEnter = createEligibility(snapshot, NOW);
-    expect(freight.some(one => mayEnter(prod, one))).toBe(false);
+    expect(freight.some(item => mayEnter(prod, item))).toBe(false);
     // `always` is shared by all freight, so it runs first.
     expect(spy).toHaveBeenCalledTimes(2 * freight.length);
     spy.mockRestore();

@@ -96,8 +96,8 @@ export class FreightEvaluator {
     this.#requestedBy = requestedBy;
     const { index, stage } = evaluators;
     const overrides = index.overrides(stage.name)?.get(freight.id);
-    const stale = overrides?.filter(one => isStale(index.snapshot, one));
-    this.#overrides = overrides?.filter(one => !stale?.includes(one));
+    const stale = overrides?.filter(item => isStale(index.snapshot, item));
+    this.#overrides = overrides?.filter(item => !stale?.includes(item));
     this.#staleOverrides = stale;
   }
 

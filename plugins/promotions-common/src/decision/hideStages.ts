@@ -54,8 +54,8 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
       ? { kind: warning.kind, message: HIDDEN_ROLLBACK }
       : warning,
   );
-  const isSame = <T>(shown: T[] = [], all: T[] = []) =>
-    shown.every((each, n) => each === all[n]);
+  const isSame = <T>(visible: T[] = [], all: T[] = []) =>
+    visible.every((each, n) => each === all[n]);
   return isSame(requirements, decision.requirements) &&
     isSame(warnings, decision.warnings)
     ? decision

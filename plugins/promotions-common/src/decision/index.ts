@@ -8,5 +8,5 @@ export * from './stepConditions';
 export { compares, type Comparisons } from '../gates/condition/comparison';
 export { isFreezeOver } from '../gates/freeze';
 export { overridesInForce } from './overrides';
-export { toldHere } from './redactedMessage';
+export { localRequirementMessage } from './redactedMessage';
 export * from './together';

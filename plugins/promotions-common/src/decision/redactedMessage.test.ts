@@ -1,5 +1,5 @@
 import { Requirement } from '../model';
-import { toldHere } from './redactedMessage';
+import { localRequirementMessage } from './redactedMessage';
 
 const elsewhere = { entityRef: 'component:default/shop', stage: 'prod' };
 
@@ -13,7 +13,7 @@ function requirement(more: Partial<Requirement>): Requirement {
   };
 }
 
-describe('toldHere', () => {
+describe('localRequirementMessage', () => {
   it.each<[string, Partial<Requirement>]>([
     [
       'Waiting for lock db.',
@@ -39,13 +39,15 @@ describe('toldHere', () => {
       },
     ],
   ])('names no other pipeline: %s', (text, more) => {
-    expect(toldHere(requirement(more))).toBe(text);
+    expect(localRequirementMessage(requirement(more))).toBe(text);
   });
 
   it('keeps messages that are only about this pipeline', () => {
-    expect(toldHere(requirement({ message: 'Waits 5m.' }))).toBe('Waits 5m.');
+    expect(localRequirementMessage(requirement({ message: 'Waits 5m.' }))).toBe(
+      'Waits 5m.',
+    );
     expect(
-      toldHere(
+      localRequirementMessage(
         requirement({
           kind: 'lock',
           status: 'Met',

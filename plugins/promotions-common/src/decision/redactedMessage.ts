@@ -8,17 +8,17 @@ import { Requirement } from '../model';
  *
  * @public
  */
-export function toldHere(requirement: Requirement): string {
+export function localRequirementMessage(requirement: Requirement): string {
   const { kind, status, details = {}, message } = requirement;
   const isOpen = status === 'Waiting' || status === 'Unmet';
   if (kind === 'lock' && isOpen) {
     return `Waiting for lock ${details.lock}.`;
   }
   if (kind === 'dependency' && isOpen) {
-    const what = `related entities (${details.relation})`;
+    const subject = `related entities (${details.relation})`;
     return status === 'Waiting'
-      ? `Waiting for a promotion to ${details.stage} in ${what}.`
-      : `${details.stage} is not ready in ${what}.`;
+      ? `Waiting for a promotion to ${details.stage} in ${subject}.`
+      : `${details.stage} is not ready in ${subject}.`;
   }
   return message;
 }

@@ -5,11 +5,11 @@ import {
   minutesAgo,
   NOW,
 } from '../__testUtils__/builders';
-import { Approval, AskingStep, PipelineSnapshot, StageTask } from '../model';
+import { Approval, ApprovalStep, PipelineSnapshot, StageTask } from '../model';
 import {
   APPROVAL_STEP,
-  askStepApproval,
-  AskedByStep,
+  evaluateStepApproval,
+  StepApprovalSpec,
   decideStepApproval,
   findStepApproval,
   stepApprovals,
@@ -30,7 +30,7 @@ const task: StageTask = {
   createdAt: minutesAgo(10),
 };
 
-const gate: AskedByStep['gate'] = {
+const gate: StepApprovalSpec['gate'] = {
   count: 1,
   from: ['user:default/dan', 'user:default/eve', 'user:default/ada'],
   preventSelfApproval: true,
@@ -38,8 +38,8 @@ const gate: AskedByStep['gate'] = {
 
 const asking = (
   asked: unknown = { gate, message: 'May it go on?' },
-  work: AskingStep['work'] = { kind: 'promotion', id: 'promotion-prod-f1' },
-): AskingStep => ({
+  work: ApprovalStep['work'] = { kind: 'promotion', id: 'promotion-prod-f1' },
+): ApprovalStep => ({
   work,
   step: 'ask',
   since: minutesAgo(5),
@@ -63,7 +63,7 @@ const approvalBy = (
 });
 
 const snapshotOf = (
-  steps: AskingStep[] | undefined,
+  steps: ApprovalStep[] | undefined,
   approvals: Approval[] = [],
 ): PipelineSnapshot =>
   aSnapshot([aStage('prod')], {
@@ -142,7 +142,7 @@ describe('stepApprovals', () => {
 describe('a step approval', () => {
   const evaluate = (approvals: Approval[], asked?: unknown) => {
     const snapshot = snapshotOf([asking(asked)], approvals);
-    return askStepApproval(snapshot, stepApprovals(snapshot)[0], NOW);
+    return evaluateStepApproval(snapshot, stepApprovals(snapshot)[0], NOW);
   };
 
   it("waits for the approvers and includes the step's message", () => {
@@ -207,7 +207,7 @@ describe('a step approval', () => {
       at: NOW.toISOString(),
       plan: expect.any(String),
       verdict: 'Eligible',
-      requirements: [askStepApproval(snapshot, asked, NOW)],
+      requirements: [evaluateStepApproval(snapshot, asked, NOW)],
       nextChangeAt: minutesAgo(-6),
       eligibleAt: null,
     });

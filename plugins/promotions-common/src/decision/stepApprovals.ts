@@ -1,7 +1,7 @@
 import { approvalRule } from '../gates/approval/rule';
 import {
   ApprovalGate,
-  AskingStep,
+  ApprovalStep,
   Decision,
   FreightWithStatus,
   PipelineSnapshot,
@@ -28,7 +28,7 @@ export const APPROVAL_STEP = 'wait-for-approval';
  *
  * @public
  */
-export interface AskedByStep {
+export interface StepApprovalSpec {
   gate: Omit<ApprovalGate, 'kind' | 'name'>;
   /** Message for the approvers. */
   message?: string;
@@ -41,8 +41,8 @@ export interface AskedByStep {
  *
  * @public
  */
-export interface StepApproval extends Pick<AskedByStep, 'message'> {
-  work: AskingStep['work'];
+export interface StepApproval extends Pick<StepApprovalSpec, 'message'> {
+  work: ApprovalStep['work'];
   step: string;
   stage: string;
   /** ID of the freight. */
@@ -85,11 +85,11 @@ export function isStepApprovalId(id: string): boolean {
 export function stepApprovals(
   snapshot: Pick<PipelineSnapshot, 'asking' | 'promotions' | 'tasks'>,
 ): StepApproval[] {
-  return (snapshot.asking ?? []).flatMap(asking => {
-    const { work, step, since } = asking;
-    const asked = requestOf(asking);
-    const place = locate(snapshot, asking);
-    if (!asked || !place) {
+  return (snapshot.asking ?? []).flatMap(waitingStep => {
+    const { work, step, since } = waitingStep;
+    const approvalSpec = requestOf(waitingStep);
+    const place = locate(snapshot, waitingStep);
+    if (!approvalSpec || !place) {
       return [];
     }
     const { task, ...at } = place;
@@ -100,12 +100,12 @@ export function stepApprovals(
         since,
         ...at,
         gate: {
-          ...asked.gate,
+          ...approvalSpec.gate,
           kind: 'approval' as const,
           name: stepApprovalId(step, task),
         },
-        message: asked.message,
-        requestedBy: asked.requestedBy,
+        message: approvalSpec.message,
+        requestedBy: approvalSpec.requestedBy,
       },
     ];
   });
@@ -132,20 +132,20 @@ export function findStepApproval(
  *
  * @public
  */
-export function askStepApproval(
+export function evaluateStepApproval(
   snapshot: PipelineSnapshot,
-  asked: StepApproval,
+  approvalSpec: StepApproval,
   now: Date,
 ): Requirement {
-  const { gate, since, requestedBy } = asked;
+  const { gate, since, requestedBy } = approvalSpec;
   const approvals = snapshot.approvals.filter(
     ({ at }) => toMillis(at) >= toMillis(since),
   );
   const result = approvalRule.evaluate(gate, {
     index: new SnapshotIndex({ ...snapshot, approvals: approvals }),
     // The rule reads only the stage name and the freight ID.
-    stage: { name: asked.stage } as Stage,
-    freight: { id: asked.freight } as FreightWithStatus,
+    stage: { name: approvalSpec.stage } as Stage,
+    freight: { id: approvalSpec.freight } as FreightWithStatus,
     now: now.getTime(),
     id: gate.name,
     availableFrom: toMillis(since),
@@ -163,8 +163,8 @@ export function askStepApproval(
         ),
       )}.`,
     }),
-    ...(asked.message !== undefined && {
-      details: { step: asked.step, message: asked.message },
+    ...(approvalSpec.message !== undefined && {
+      details: { step: approvalSpec.step, message: approvalSpec.message },
     }),
   };
 }
@@ -176,16 +176,20 @@ export function askStepApproval(
  */
 export function decideStepApproval(
   snapshot: PipelineSnapshot,
-  asked: StepApproval,
+  approvalSpec: StepApproval,
   now: Date,
 ): Decision {
-  const requirement = askStepApproval(snapshot, asked, now);
+  const requirement = evaluateStepApproval(snapshot, approvalSpec, now);
   return {
-    stage: asked.stage,
-    freight: asked.freight,
+    stage: approvalSpec.stage,
+    freight: approvalSpec.freight,
     at: now.toISOString(),
     // Work that has started keeps its plan, so the attempt identifies it.
-    plan: fingerprint([asked.work.id, asked.step, asked.since]),
+    plan: fingerprint([
+      approvalSpec.work.id,
+      approvalSpec.step,
+      approvalSpec.since,
+    ]),
     verdict: verdictOf([requirement]),
     requirements: [requirement],
     nextChangeAt: requirement.until ?? null,
@@ -195,7 +199,7 @@ export function decideStepApproval(
 
 function locate(
   { promotions, tasks }: Pick<PipelineSnapshot, 'promotions' | 'tasks'>,
-  { work }: AskingStep,
+  { work }: ApprovalStep,
 ): { stage: string; freight: string; task?: StageTask } | undefined {
   if (work.kind === 'task') {
     const task = tasks.find(({ id }) => id === work.id);
@@ -206,9 +210,9 @@ function locate(
 }
 
 /** Undefined until the step has written its approvers to its output. */
-function requestOf({ output }: AskingStep): AskedByStep | undefined {
-  const asked = output?.asked as Partial<AskedByStep> | undefined;
-  return asked?.gate && Array.isArray(asked.gate.from)
-    ? (asked as AskedByStep)
+function requestOf({ output }: ApprovalStep): StepApprovalSpec | undefined {
+  const approvalSpec = output?.asked as Partial<StepApprovalSpec> | undefined;
+  return approvalSpec?.gate && Array.isArray(approvalSpec.gate.from)
+    ? (approvalSpec as StepApprovalSpec)
     : undefined;
 }

@@ -10,15 +10,15 @@ import {
   someFreight,
 } from '../__testUtils__/builders';
 import { Condition, ConditionGate, PipelineSnapshot } from '../model';
-import { askStepCondition, StepConditionQuestion } from './stepConditions';
+import { evaluateStepCondition, StepConditionQuery } from './stepConditions';
 
 function evaluate(
   gate: Partial<ConditionGate>,
   conditions: Condition[],
-  more: Partial<StepConditionQuestion> = {},
+  more: Partial<StepConditionQuery> = {},
   state: Partial<PipelineSnapshot> = {},
 ) {
-  return askStepCondition(
+  return evaluateStepCondition(
     aSnapshot([aStage('dev', { targets: ['eu', 'us'] })], {
       freight: [
         someFreight('f1', { status: { currentlyIn: currentlyIn({ dev: 2 }) } }),

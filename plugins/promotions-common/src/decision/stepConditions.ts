@@ -19,7 +19,7 @@ import { SnapshotIndex } from './SnapshotIndex';
  *
  * @public
  */
-export interface StepConditionQuestion {
+export interface StepConditionQuery {
   /** The condition, expressed as a gate. */
   gate: ConditionGate;
   /** Fails the wait if any matching condition satisfies these comparisons. */
@@ -31,7 +31,7 @@ export interface StepConditionQuestion {
 }
 
 /** @public */
-export interface StepConditionAnswer {
+export interface StepConditionResult {
   status: 'Met' | 'Waiting' | 'Failed';
   /** Human-readable explanation. */
   message: string;
@@ -46,11 +46,11 @@ export interface StepConditionAnswer {
  *
  * @public
  */
-export function askStepCondition(
+export function evaluateStepCondition(
   snapshot: PipelineSnapshot,
-  question: StepConditionQuestion,
+  question: StepConditionQuery,
   now: Date,
-): StepConditionAnswer {
+): StepConditionResult {
   const { gate, freight, observedSince } = question;
   const index = new SnapshotIndex({
     ...snapshot,
@@ -103,9 +103,9 @@ function unknownFreight(id: string): FreightWithStatus {
 /** One failing condition of the stage or any of its targets is enough. */
 function failure(
   index: SnapshotIndex,
-  { gate, failWhen, freight }: StepConditionQuestion,
+  { gate, failWhen, freight }: StepConditionQuery,
   now: Date,
-): StepConditionAnswer | undefined {
+): StepConditionResult | undefined {
   if (!failWhen) {
     return undefined;
   }

@@ -48,7 +48,7 @@ function deploy(all: Freight[], progress = all.map(() => GOOD)) {
 
 it('records no lead time for a rebuilt or future commit', () => {
   const records = deploy([version(2, 1), version(3, 1), version(4, 20)]);
-  expect(records.map(one => one.leadTimeMs)).toEqual([
+  expect(records.map(item => item.leadTimeMs)).toEqual([
     9 * HOUR,
     undefined,
     undefined,
@@ -77,7 +77,7 @@ it('uses the oldest new commit across repositories', () => {
     withChart(version(6, 5), 2),
     withChart(version(8, 7), 2),
   ]);
-  expect(records.map(one => one.committedAt)).toEqual([3, 2, 7].map(at));
+  expect(records.map(item => item.committedAt)).toEqual([3, 2, 7].map(at));
 });
 
 it('ignores other origins for rollbacks and restores', () => {

@@ -98,33 +98,37 @@ export function withDeployment(
   >,
   known: Freight[],
 ): DeploymentRecord[] {
-  const find = (id?: string) => known.find(one => one.id === id);
+  const find = (id?: string) => known.find(item => item.id === id);
   const freight = find(entered.freight);
   if (!freight) {
     return records;
   }
   const { origin } = freight;
-  const previous = records.find(one => one.latest && one.origin === origin);
+  const previous = records.find(item => item.latest && item.origin === origin);
   const reached = (previous ? liveFreight(previous) : [])
     .flatMap(id => find(id) ?? [])
     .sort(compareFreight)
     .at(0);
   const kind = kindOf(freight, find(previous?.freight), reached);
-  const replaced = (one: DeploymentRecord) => ({
-    ...(kind === 'rollback' ? markFailed(one, 'rolledBack') : one),
+  const replaced = (item: DeploymentRecord) => ({
+    ...(kind === 'rollback' ? markFailed(item, 'rolledBack') : item),
     latest: false,
   });
   const committedAt =
     kind === 'change' ? oldestCommit(freight, known, reached) : undefined;
   const first = records.find(
-    one => one.promotionId === entered.promotionId && one.origin !== origin,
+    item => item.promotionId === entered.promotionId && item.origin !== origin,
   );
-  const joined = (one: DeploymentRecord) =>
-    one === first && one.kind !== 'rollback' && kind === 'change'
-      ? { ...one, kind, committedAt: [one.committedAt, committedAt].sort()[0] }
-      : one;
+  const joined = (item: DeploymentRecord) =>
+    item === first && item.kind !== 'rollback' && kind === 'change'
+      ? {
+          ...item,
+          kind,
+          committedAt: [item.committedAt, committedAt].sort()[0],
+        }
+      : item;
   return [
-    ...records.map(one => (one === previous ? replaced(one) : joined(one))),
+    ...records.map(item => (item === previous ? replaced(item) : joined(item))),
     {
       ...entered,
       ...(first && {
@@ -175,7 +179,9 @@ export function recordsOf(
   records: DeploymentRecord[],
   promotionId: string,
 ): DeploymentRecord[] {
-  return records.filter(one => (one.partOf ?? one.promotionId) === promotionId);
+  return records.filter(
+    item => (item.partOf ?? item.promotionId) === promotionId,
+  );
 }
 
 function kindOf(
@@ -200,12 +206,12 @@ function oldestCommit(freight: Freight, known: Freight[], reached?: Freight) {
   }
   const deliveredCommits = commitsOf(reached);
   const deliveredUpTo = (name: string) =>
-    latestTime(deliveredCommits.filter(one => one.name === name)) ??
+    latestTime(deliveredCommits.filter(item => item.name === name)) ??
     latestTime(deliveredCommits) ??
     '';
   return known
     .filter(({ origin }) => origin === freight.origin)
-    .filter(one => isNewer(one, reached) && !isNewer(one, freight))
+    .filter(item => isNewer(item, reached) && !isNewer(item, freight))
     .flatMap(commitsOf)
     .flatMap(commit => {
       const at = latestTime([commit]);

@@ -15,7 +15,7 @@ export function hasArrived(
   promotionId: string,
 ): PromotedRevision | undefined {
   const own = promotedRevisionsFor(snapshot, place).filter(
-    one => one.promotionId === promotionId,
+    item => item.promotionId === promotionId,
   );
   return own.every(({ unchanged }) => unchanged) ? own[0] : undefined;
 }
@@ -34,7 +34,7 @@ export function isAwaitingDeployment(
   state: TargetState | undefined,
 ): boolean {
   const writes = promotedRevisionsFor(snapshot, place).filter(
-    one => one.repository === repository && one.branch === branch,
+    item => item.repository === repository && item.branch === branch,
   );
   const change = writes.find(({ unchanged }) => !unchanged);
   if (!change || (state && state.freight === undefined)) {

@@ -1,6 +1,6 @@
 export * from './accept';
 export * from './changes';
 export * from './impossible';
-export type { HistoryQuestion } from './resolveRevision';
+export type { HistoryLookup } from './resolveRevision';
 export { hasArrived } from './arrived';
 export { driftOf, reportAbout, runningOn } from './reports';

@@ -38,7 +38,7 @@ export function runningOn(
   const report =
     origin === undefined
       ? reports.find(() => target.freight === undefined) ?? target
-      : reports.find(one => one.origin === origin) ??
+      : reports.find(item => item.origin === origin) ??
         (reports.length === 0 ? target : undefined);
   return report && deployedBy(report);
 }
@@ -130,16 +130,16 @@ export function withReport(options: {
     return known && isOutdated(known, report) ? undefined : report;
   }
   const before = known ? reportsOf(known, options.freight) : [];
-  const same = before.find(one => one.origin === origin);
+  const same = before.find(item => item.origin === origin);
   const newest = origin === undefined ? known : same;
   if (newest && isOutdated(newest, report)) {
     return undefined;
   }
   const { stage: _stage, target: _target, reports: _none, ...fields } = report;
   const reports = [
-    ...before.filter(one => one.origin !== origin),
+    ...before.filter(item => item.origin !== origin),
     ...(origin === undefined ? [] : [{ ...fields, origin }]),
-  ].filter(one => requested.includes(one.origin));
+  ].filter(item => requested.includes(item.origin));
   return withReports(
     known && isOutdated(known, report) ? known : report,
     reports,

@@ -60,7 +60,7 @@ export function resolveReport(
       !isPromotedTo(snapshot, stage, id) &&
       !awaitsMerge(snapshot, previous, id);
     const others = also.reduce(
-      (before, one) => add(before, one, hasDrifted(one)) ?? before,
+      (before, item) => add(before, item, hasDrifted(item)) ?? before,
       previous,
     );
     const drift = hasDrifted(freight);

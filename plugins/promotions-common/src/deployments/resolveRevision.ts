@@ -32,7 +32,7 @@ export interface ReportedPlace {
 export type ResolvedRevision =
   | { kind: 'freight'; freight: FreightWithStatus; also: FreightWithStatus[] }
   | { kind: 'ambiguous'; freight: FreightWithStatus[] }
-  | { kind: 'open'; question: HistoryQuestion }
+  | { kind: 'open'; question: HistoryLookup }
   | { kind: 'unknown' };
 
 /**
@@ -41,7 +41,7 @@ export type ResolvedRevision =
  *
  * @public
  */
-export interface HistoryQuestion {
+export interface HistoryLookup {
   /** Full hash. */
   commit: string;
   /** Newest first. */
@@ -77,9 +77,9 @@ export function promotedRevisionsFor(
   { stage, target }: { stage: Pick<Stage, 'name'>; target: string },
 ): PromotedRevision[] {
   return left.filter(
-    one =>
-      one.stage === stage.name &&
-      (one.target === undefined || one.target === target),
+    item =>
+      item.stage === stage.name &&
+      (item.target === undefined || item.target === target),
   );
 }
 
@@ -89,7 +89,7 @@ function byPromotion(
   left: PromotedRevision[],
   revision: string,
 ): ResolvedRevision | undefined {
-  const scores = left.map(one => outsideLikeness(one.revision, revision));
+  const scores = left.map(item => outsideLikeness(item.revision, revision));
   const best = Math.max(0, ...scores);
   if (best === 0) {
     return undefined;
@@ -97,7 +97,7 @@ function byPromotion(
   const matched = left.filter((_, index) => scores[index] === best);
   // Revisions with the same prefix can differ.
   const isOne =
-    best === 2 || new Set(matched.map(one => one.revision)).size < 2;
+    best === 2 || new Set(matched.map(item => item.revision)).size < 2;
   return isOne
     ? withEarlier(snapshot, stage, left, matched[0])
     : { kind: 'ambiguous', freight: distinctFreight(snapshot, matched) };
@@ -139,8 +139,8 @@ function distinctFreight(
   { freight }: PipelineSnapshot,
   left: PromotedRevision[],
 ): FreightWithStatus[] {
-  const ids = new Set(left.map(one => one.freight));
-  return [...ids].flatMap(id => freight.find(one => one.id === id) ?? []);
+  const ids = new Set(left.map(item => item.freight));
+  return [...ids].flatMap(id => freight.find(item => item.id === id) ?? []);
 }
 
 function byArtifact(
@@ -149,7 +149,7 @@ function byArtifact(
   revision: string,
 ): ResolvedRevision | undefined {
   const requested = new Set(stage.freight.map(request => request.origin));
-  const freight = snapshot.freight.filter(one => requested.has(one.origin));
+  const freight = snapshot.freight.filter(item => requested.has(item.origin));
   const scores = freight.map(likenessTo(revision));
   const best = Math.max(0, ...scores);
   if (best === 0) {
@@ -185,7 +185,7 @@ function promotedAmong(
   freight: FreightWithStatus[],
 ): FreightWithStatus[] | undefined {
   return [isBeingPromoted, isCurrent]
-    .map(is => freight.filter(one => is(snapshot, stage, one.id)))
+    .map(is => freight.filter(item => is(snapshot, stage, item.id)))
     .find(found => found.length > 0);
 }
 
@@ -210,7 +210,7 @@ function byHistory(
   if (!ancestors) {
     return { kind: 'open', question: { commit, among } };
   }
-  const newest = among.find(one => ancestors.includes(one.commit));
+  const newest = among.find(item => ancestors.includes(item.commit));
   return (
     (newest &&
       (byPromotion(snapshot, stage, left, newest.commit) ??
@@ -296,7 +296,7 @@ export function freightOfUnknown(
     another !== undefined ||
     (stage.promotion.steps.length > 0 && isCommit(revision)) ||
     freight.some(
-      one => one.origin === origin && !one.createdBy.startsWith('sender:'),
+      item => item.origin === origin && !item.createdBy.startsWith('sender:'),
     )
   ) {
     return undefined;

@@ -178,12 +178,12 @@ describe('a file', () => {
   });
 
   it('cannot contain duplicate pipeline names', () => {
-    const one = document('stages: [{ name: dev }]', '{ name: a }');
-    expect(errorsOf(`${one}---\n${one}`)).toEqual([
+    const item = document('stages: [{ name: dev }]', '{ name: a }');
+    expect(errorsOf(`${item}---\n${item}`)).toEqual([
       'metadata.name 9:19 A pipeline named `a` already exists in this file. Use another name.',
     ]);
     const takenNames = new Map([['a', 'in url:https://example.com/p.yaml']]);
-    expect(errorsOf(one, { takenNames })).toEqual([
+    expect(errorsOf(item, { takenNames })).toEqual([
       'metadata.name 3:19 A pipeline named `a` already exists in url:https://example.com/p.yaml. Use another name.',
     ]);
   });

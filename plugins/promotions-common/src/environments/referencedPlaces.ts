@@ -100,7 +100,7 @@ export function placesNamed(
     addStep,
   );
   for (const { config, target: name } of stage.conditions) {
-    const target = stage.targets.find(one => one.name === name);
+    const target = stage.targets.find(item => item.name === name);
     add(config, { ...known, ...(target && { target }) });
   }
   stage.gates.forEach(gate => gate.kind === 'check' && add(gate.config));

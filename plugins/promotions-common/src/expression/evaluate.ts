@@ -210,10 +210,10 @@ function checkStatus(
 /** Lists the available names for an error message. */
 function availableNames(names: readonly string[]): string {
   const more = names.length - MAX_LISTED_NAMES;
-  const shown = names.slice(0, MAX_LISTED_NAMES).join(', ');
+  const listedNames = names.slice(0, MAX_LISTED_NAMES).join(', ');
   return names.length === 0
     ? 'None are available here.'
-    : `Available: ${shown}${more > 0 ? ` and ${more} more` : ''}.`;
+    : `Available: ${listedNames}${more > 0 ? ` and ${more} more` : ''}.`;
 }
 
 let builtinNames: Set<string> | undefined;

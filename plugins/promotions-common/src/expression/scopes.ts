@@ -44,7 +44,7 @@ export const checkScope: ExpressionScope = {
  *
  * @public
  */
-export interface StepSurroundings {
+export interface StepScopeOptions {
   /** Whether the steps run once per target. */
   target?: boolean;
   /** Parameter names of the enclosing bundle. */
@@ -67,7 +67,7 @@ export interface StepSurroundings {
 export function varsScopeIn({
   target,
   origins,
-}: StepSurroundings): ExpressionScope {
+}: StepScopeOptions): ExpressionScope {
   return {
     variables: [...PROMOTION_VARIABLES, ...(target ? [TARGET] : [])],
     members: { ...(origins && { [ORIGINS]: origins }) },
@@ -80,12 +80,12 @@ export function varsScopeIn({
  *
  * @public
  */
-export function stepScopeIn(surroundings: StepSurroundings): ExpressionScope {
-  const { variables, ...rest } = baseStepScope(surroundings);
+export function stepScopeIn(stepContext: StepScopeOptions): ExpressionScope {
+  const { variables, ...rest } = baseStepScope(stepContext);
   return {
     ...rest,
     variables: [...variables, SECRETS],
-    secret: surroundings.secret,
+    secret: stepContext.secret,
   };
 }
 
@@ -95,12 +95,12 @@ export function stepScopeIn(surroundings: StepSurroundings): ExpressionScope {
  * @public
  */
 export function stepConditionScopeIn(
-  surroundings: StepSurroundings,
+  stepContext: StepScopeOptions,
 ): ExpressionScope {
   return {
-    ...baseStepScope(surroundings),
+    ...baseStepScope(stepContext),
     functions: ['always', 'success', 'failure', STATUS],
-    steps: surroundings.earlier,
+    steps: stepContext.earlier,
   };
 }
 
@@ -110,7 +110,7 @@ function baseStepScope({
   vars,
   earlier,
   origins,
-}: StepSurroundings) {
+}: StepScopeOptions) {
   return {
     variables: [
       'vars',

@@ -35,8 +35,8 @@ const createFreight = (
 /** Adds the freight in order, and returns the aliases newest first. */
 function order(freight: Freight[]): string[] {
   const all: Freight[] = [];
-  for (const one of freight) {
-    all.push(withMadeAt(one, all));
+  for (const item of freight) {
+    all.push(withMadeAt(item, all));
   }
   return all.sort(compareFreight).map(({ alias }) => alias);
 }
@@ -207,8 +207,8 @@ describe('the order of freight', () => {
 
   it('uses a printable ASCII key, which all databases sort alike', () => {
     fc.assert(
-      fc.property(freight, one => {
-        expect(freightOrder(one)).toMatch(/^[ -~]+$/);
+      fc.property(freight, item => {
+        expect(freightOrder(item)).toMatch(/^[ -~]+$/);
       }),
     );
   });

@@ -100,8 +100,8 @@ describe('freightId', () => {
     ['commit', source, { ...source, commit: otherCommit }],
     ['tag of a commit', source, { ...source, tag: 'v1' }],
     ['version', generic, { ...generic, version: '8' }],
-  ])('depends on the %s', (_, one, other) => {
-    expect(freightId('app', [one])).not.toBe(freightId('app', [other]));
+  ])('depends on the %s', (_, item, other) => {
+    expect(freightId('app', [item])).not.toBe(freightId('app', [other]));
   });
 
   it('ignores descriptive fields', () => {

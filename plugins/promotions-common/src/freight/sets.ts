@@ -25,7 +25,7 @@ export function currentSets(
   stage: Stage,
 ): CurrentFreight[][] {
   const sets = new Map<unknown, CurrentFreight[]>();
-  for (const entry of current.filter(one => one.stage === stage.name)) {
+  for (const entry of current.filter(item => item.stage === stage.name)) {
     const key = entry.promotionId ?? entry;
     sets.set(key, [...(sets.get(key) ?? []), entry]);
   }
@@ -44,7 +44,7 @@ export function wasPromotedTogether(
 ): boolean {
   const [first, ...rest] = ids.map(
     id =>
-      current.find(one => one.stage === stage && one.freight === id)
+      current.find(item => item.stage === stage && item.freight === id)
         ?.promotionId,
   );
   return first !== undefined && rest.every(other => other === first);

@@ -32,10 +32,7 @@ export interface GateKind<
   /**
    * Like `check`, for all gates in a list at once. Some values may be missing.
    */
-  checkAll?(
-    asked: readonly Cursor[],
-    surroundings: GateValidationContext,
-  ): void;
+  checkAll?(specs: readonly Cursor[], validation: GateValidationContext): void;
   /** Applies defaults and converts durations to milliseconds. */
   normalize(asked: z.output<TSchema>): Omit<TGate, 'kind' | 'name'>;
   rule: GateRule<TGate>;

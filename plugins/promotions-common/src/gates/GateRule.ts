@@ -61,7 +61,7 @@ export interface GateRule<TSpec> {
    * can be cached. Defaults to false.
    */
   sameForAllFreight?(spec: TSpec): boolean;
-  evaluate(asked: TSpec, context: GateContext): GateResult;
+  evaluate(gateSpec: TSpec, context: GateContext): GateResult;
   /**
    * The rule for a gate that a policy adds, if this one takes its subject from
    * the document, whose editor could then make it trivially true.

@@ -55,8 +55,8 @@ function checkKind(gate: Cursor, report: Report) {
   if (!gate.isMap) {
     return;
   }
-  const given = gate.entries().map(([key]) => key);
-  const found = GATE_KINDS.filter(kind => given.includes(kind));
+  const keys = gate.entries().map(([key]) => key);
+  const found = GATE_KINDS.filter(kind => keys.includes(kind));
   if (found.length > 1) {
     report.add(
       gate.path,
@@ -65,7 +65,7 @@ function checkKind(gate: Cursor, report: Report) {
       )}. Use a separate gate for each.`,
     );
   }
-  if (given.every(key => key === 'name')) {
+  if (keys.every(key => key === 'name')) {
     report.add(
       gate.path,
       `The gate has no requirement. Add one of ${formatList(GATE_KINDS)}.`,

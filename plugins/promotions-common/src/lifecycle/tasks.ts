@@ -12,9 +12,9 @@ import { aggregatePhase } from './phase';
 export const TASK_PHASES = ['verification', 'promotionTasks'] as const;
 
 /** Names for use in messages. */
-const TASK_NOUNS: Record<TaskPhase, { one: string; many: string }> = {
-  verification: { one: 'verification task', many: 'verification tasks' },
-  promotionTasks: { one: 'promotion task', many: 'promotion tasks' },
+const TASK_NOUNS: Record<TaskPhase, { item: string; many: string }> = {
+  verification: { item: 'verification task', many: 'verification tasks' },
+  promotionTasks: { item: 'promotion task', many: 'promotion tasks' },
 };
 
 const UNFINISHED: ReadonlySet<TaskState> = new Set<TaskState>([
@@ -102,31 +102,33 @@ function describe(
   phase: TaskPhase,
   tasks: readonly StageTask[],
 ): string {
-  const { one, many } = TASK_NOUNS[phase];
+  const { item, many } = TASK_NOUNS[phase];
   // Tasks that were cancelled after a failure are not its cause.
   const failed = tasks.filter(isFailure);
   const reasons =
-    failed.length > 0 && `The ${describeTasks(failed, one, many)} failed`;
+    failed.length > 0 && `The ${describeTasks(failed, item, many)} failed`;
   switch (state) {
     case 'Failed': {
       const [first] = failed;
       if (failed.length === 1 && first.message) {
-        return `The ${one} ${nameOf(first)} failed. ${sentence(first.message)}`;
+        return `The ${item} ${nameOf(first)} failed. ${sentence(
+          first.message,
+        )}`;
       }
       const cancelled = tasks.filter(task => task.state === 'Deprecated');
       return reasons
         ? `${reasons}.`
-        : `The ${describeTasks(cancelled, one, many)} did not finish.`;
+        : `The ${describeTasks(cancelled, item, many)} did not finish.`;
     }
     case 'Warning':
       return `The ${describeTasks(
         tasks.filter(task => task.state !== 'Succeeded'),
-        one,
+        item,
         many,
       )} failed (non-blocking).`;
     case 'Succeeded':
       return tasks.length === 1
-        ? `The ${one} ${nameOf(tasks[0])} succeeded.`
+        ? `The ${item} ${nameOf(tasks[0])} succeeded.`
         : `All ${tasks.length} ${many} succeeded.`;
     default: {
       const open = tasks.filter(isUnfinished);
@@ -134,7 +136,7 @@ function describe(
         return `${reasons}; waiting for ${formatList(open.map(nameOf))}.`;
       }
       return open.length === tasks.length
-        ? `Waiting for the ${open.length === 1 ? one : many} ${formatList(
+        ? `Waiting for the ${open.length === 1 ? item : many} ${formatList(
             open.map(nameOf),
           )}.`
         : `${tasks.length - open.length} of ${
@@ -162,10 +164,10 @@ export function failsFast(
 /** For example "verification tasks a (reason) and b". */
 function describeTasks(
   tasks: readonly StageTask[],
-  one: string,
+  item: string,
   many: string,
 ): string {
-  return `${tasks.length === 1 ? one : many} ${formatList(
+  return `${tasks.length === 1 ? item : many} ${formatList(
     tasks.map(task => `${nameOf(task)}${parenthetical(task.message)}`),
   )}`;
 }

@@ -116,7 +116,7 @@ export interface StoredPlanPart {
  *
  * @public
  */
-export interface AskingStep {
+export interface ApprovalStep {
   work: { kind: 'promotion' | 'task'; id: string };
   /** Id of the step. */
   step: string;

@@ -1,7 +1,7 @@
 import { Freeze, MandatoryGate } from './administration';
 import {
   Approval,
-  AskingStep,
+  ApprovalStep,
   CheckAnswer,
   DependencyState,
   HeldLock,
@@ -118,7 +118,7 @@ export interface PipelineSnapshot {
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
   /** Running steps that request approval. Defaults to none. */
-  asking?: AskingStep[];
+  asking?: ApprovalStep[];
   /** All unrevoked overrides, including expired ones. */
   overrides: Override[];
   /** The plans that the approvals and overrides were given for. */

@@ -18,7 +18,7 @@ export function planAutomatic(context: PassContext): PassChanges {
     const candidates = selectCandidates({ snapshot, stage, now });
     const sets = stage.promotion.together
       ? [candidates]
-      : candidates.map(one => [one]);
+      : candidates.map(item => [item]);
     for (const set of sets) {
       const [candidate] = set;
       const members = set.flatMap(

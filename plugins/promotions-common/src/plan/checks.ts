@@ -16,7 +16,7 @@ import { gateOf } from './gates';
  *
  * @public
  */
-export interface CheckAsk {
+export interface CheckRequest {
   stage: string;
   freight: string;
   /** ID of the requirement. */
@@ -33,7 +33,7 @@ export interface CheckAsk {
  *
  * @public
  */
-export interface CheckQuestion {
+export interface CheckQuery {
   stage: Stage;
   freight: FreightWithStatus;
   check: CheckGate;
@@ -54,19 +54,23 @@ export type CheckReply = Omit<NonNullable<CheckAnswer['answer']>, 'at'>;
  *
  * @public
  */
-export function findQuestion(
+export function findCheckQuery(
   snapshot: PipelineSnapshot,
-  ask: CheckAsk,
-): CheckQuestion | undefined {
-  const stage = snapshot.pipeline.stages.find(({ name }) => name === ask.stage);
-  const freight = snapshot.freight.find(({ id }) => id === ask.freight);
-  const check = stage && gateOf(snapshot, stage, 'check', ask.gate);
-  const key = checkKey(ask);
+  checkRequest: CheckRequest,
+): CheckQuery | undefined {
+  const stage = snapshot.pipeline.stages.find(
+    ({ name }) => name === checkRequest.stage,
+  );
+  const freight = snapshot.freight.find(
+    ({ id }) => id === checkRequest.freight,
+  );
+  const check = stage && gateOf(snapshot, stage, 'check', checkRequest.gate);
+  const key = checkKey(checkRequest);
   const known = snapshot.checks.find(stored => checkKey(stored) === key);
   return stage &&
     freight &&
     check &&
-    known?.askAgainAt === ask.askAgainAt &&
+    known?.askAgainAt === checkRequest.askAgainAt &&
     known.fingerprint === gateFingerprint(check)
     ? { stage, freight, check, known }
     : undefined;
@@ -77,8 +81,8 @@ export function findQuestion(
  *
  * @public
  */
-export function answeredCheck(
-  { check, known }: Pick<CheckQuestion, 'check' | 'known'>,
+export function completedCheck(
+  { check, known }: Pick<CheckQuery, 'check' | 'known'>,
   reply: CheckReply,
   now: Date,
 ): CheckAnswer {
@@ -102,8 +106,8 @@ const BACKOFF = { initialMs: 5_000, maxMs: 5 * 60_000 };
  *
  * @public
  */
-export function unansweredCheck(
-  { known }: Pick<CheckQuestion, 'known'>,
+export function unreachableCheck(
+  { known }: Pick<CheckQuery, 'known'>,
   error: string,
   now: Date,
 ): CheckAnswer {

@@ -9,7 +9,7 @@ import { createDecider, gateFingerprint } from '../decision';
 import { ApprovalGate, CheckAnswer, CheckGate } from '../model';
 import { checkDueTimes } from './dueChecks';
 import { applyToSnapshot, noChanges } from './changes';
-import { answeredCheck, findQuestion, unansweredCheck } from './checks';
+import { completedCheck, findCheckQuery, unreachableCheck } from './checks';
 import { automatic, changed, gated, later, pass } from './__testUtils__/line';
 import { watchedDecisions } from './watched';
 
@@ -51,10 +51,10 @@ function complete(
   answer: { status: string } | { error: string },
 ) {
   const checks = of.asks.map(ask => {
-    const question = findQuestion(of.snapshot, ask)!;
+    const question = findCheckQuery(of.snapshot, ask)!;
     return 'error' in answer
-      ? unansweredCheck(question, answer.error, now)
-      : answeredCheck(question, answer, now);
+      ? unreachableCheck(question, answer.error, now)
+      : completedCheck(question, answer, now);
   });
   return applyToSnapshot(of.snapshot, { ...noChanges(), checks });
 }
@@ -219,7 +219,7 @@ describe('a check', () => {
   });
 });
 
-describe('findQuestion', () => {
+describe('findCheckQuery', () => {
   const first = pass(requested());
   const [ask] = first.asks;
   const withStored = (check: Partial<CheckAnswer>) => ({
@@ -239,7 +239,7 @@ describe('findQuestion', () => {
       freight: [someFreight('f0'), ...first.snapshot.freight],
       checks: [{ ...known, gate: 'other', askAgainAt: minutesAgo(9) }, known],
     };
-    expect(findQuestion(more, ask)).toMatchObject({
+    expect(findCheckQuery(more, ask)).toMatchObject({
       stage: { name: 'prod' },
       freight: { id: 'f1' },
       known: { gate: 'calendar' },
@@ -247,7 +247,7 @@ describe('findQuestion', () => {
   });
 
   it('returns the input while the claim is valid', () => {
-    expect(findQuestion(first.snapshot, ask)).toMatchObject({
+    expect(findCheckQuery(first.snapshot, ask)).toMatchObject({
       stage: { name: 'prod' },
       freight: { id: 'f1' },
       check: calendar,
@@ -267,6 +267,6 @@ describe('findQuestion', () => {
     ],
     ['the freight was removed', { ...first.snapshot, freight: [] }],
   ])('returns undefined if %s', (_, snapshot) => {
-    expect(findQuestion(snapshot, ask)).toBeUndefined();
+    expect(findCheckQuery(snapshot, ask)).toBeUndefined();
   });
 });

@@ -1,11 +1,11 @@
 export * from './changes';
 export {
-  answeredCheck,
-  type CheckAsk,
-  type CheckQuestion,
+  completedCheck,
+  type CheckRequest,
+  type CheckQuery,
   type CheckReply,
-  findQuestion,
-  unansweredCheck,
+  findCheckQuery,
+  unreachableCheck,
 } from './checks';
 export { aliasOf, ENGINE_ACTOR, isRunOf } from './context';
 export { EVENTS_IN_SNAPSHOT } from './events';

@@ -1,5 +1,5 @@
 import { createDecider } from '../decision';
-import { HistoryQuestion } from '../deployments';
+import { HistoryLookup } from '../deployments';
 import { PipelineSnapshot, Wait } from '../model';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
@@ -10,7 +10,7 @@ import {
   noChanges,
   PassChanges,
 } from './changes';
-import { CheckAsk } from './checks';
+import { CheckRequest } from './checks';
 import { PassContext } from './context';
 import { planControlFlow } from './controlFlow';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
@@ -48,9 +48,9 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   /** The external things that the pipeline is waiting for. */
   waits: Wait[];
   /** The checks to run now. */
-  asks: CheckAsk[];
+  asks: CheckRequest[];
   /** Commit lookups to make. Their results go into a snapshot's `histories`. */
-  questions: HistoryQuestion[];
+  questions: HistoryLookup[];
 }
 
 /**

@@ -45,7 +45,7 @@ export function rerunRun(
     // The caller is authorized for the stage's current environment.
     environment: stage?.environment,
   };
-  const what =
+  const subject =
     phase === 'verification' ? 'the verification' : 'the promotion tasks';
   return {
     runs: [again],
@@ -54,10 +54,11 @@ export function rerunRun(
       {
         ...about(options),
         kind: 'run.rerun',
-        message: `${personName(options.actor)} restarted ${what} of ${versionIn(
-          snapshot,
-          run.freight,
-        )} in ${run.stage}.`,
+        message: `${personName(
+          options.actor,
+        )} restarted ${subject} of ${versionIn(snapshot, run.freight)} in ${
+          run.stage
+        }.`,
         data: { run: run.id, phase, round: again.round },
       },
     ],

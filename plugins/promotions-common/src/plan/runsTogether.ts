@@ -24,12 +24,12 @@ export function leadingRun(
   { runs, current }: Pick<PipelineSnapshot, 'runs' | 'current'>,
   run: StageRun,
 ): StageRun {
-  const isCurrent = (one: StageRun) =>
-    current.some(entry => isRunOf(one, entry));
+  const isCurrent = (item: StageRun) =>
+    current.some(entry => isRunOf(item, entry));
   return run.promotionId === undefined || !isCurrent(run)
     ? run
     : runs
-        .filter(one => one.promotionId === run.promotionId && isCurrent(one))
+        .filter(item => item.promotionId === run.promotionId && isCurrent(item))
         .reduce((a, b) => (b.id > a.id ? b : a), run);
 }
 

@@ -169,10 +169,10 @@ describe('a superseded run', () => {
       current: [runs('prod', 'f1')],
       targets: [{ ...reported('prod', 'f1', 'Failed'), target: 'eu' }],
     });
-    const one = promotedStage('prod', { targets: ['eu'] });
+    const item = promotedStage('prod', { targets: ['eu'] });
     const back = pass({
       ...gone(pass(snapshot).snapshot),
-      pipeline: { ...snapshot.pipeline, stages: [one] },
+      pipeline: { ...snapshot.pipeline, stages: [item] },
     });
     expect(runIn(back.snapshot).state).toBe('Failed');
     expect(kinds(back)).toEqual(['stage.failed']);

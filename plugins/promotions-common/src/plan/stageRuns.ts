@@ -142,7 +142,7 @@ function startRun(
   const { environment } =
     (entry.promotionId === undefined
       ? pipeline.stages.find(({ name }) => name === entry.stage)
-      : promotions.find(one => one.id === entry.promotionId)) ?? {};
+      : promotions.find(item => item.id === entry.promotionId)) ?? {};
   return {
     id,
     stage: entry.stage,

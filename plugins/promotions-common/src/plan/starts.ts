@@ -1,5 +1,5 @@
 import { decideTogether, memberDecisions } from '../decision';
-import { toldHere } from '../decision/redactedMessage';
+import { localRequirementMessage } from '../decision/redactedMessage';
 import { memberName, namesOfChange, setNameIn } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
 import { planToRun } from '../releasePlan/pending';
@@ -228,6 +228,6 @@ function locksOf(
 export function waitingFor({ requirements }: Decision): string {
   const open = requirements.find(isOpen);
   return open
-    ? toldHere(open)
+    ? localRequirementMessage(open)
     : 'Waiting for the previous promotion to finish.';
 }

@@ -1,6 +1,6 @@
 import { hasArrived, isAwaitingDeployment } from '../deployments/arrived';
 import {
-  HistoryQuestion,
+  HistoryLookup,
   promotedRevisionsFor,
   resolveRevision,
   ReportedPlace,
@@ -53,9 +53,7 @@ export function planTargets(context: PassContext): PassChanges {
  *
  * @internal
  */
-export function historyQuestions(
-  snapshot: PipelineSnapshot,
-): HistoryQuestion[] {
+export function historyQuestions(snapshot: PipelineSnapshot): HistoryLookup[] {
   return placesOf(snapshot).flatMap(place => {
     const { known } = place;
     if (!known || known.freight !== undefined) {

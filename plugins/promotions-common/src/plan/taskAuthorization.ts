@@ -1,6 +1,6 @@
 import { decide } from '../decision';
 import { freightById } from '../decision/lists';
-import { toldHere } from '../decision/redactedMessage';
+import { localRequirementMessage } from '../decision/redactedMessage';
 import { declaredTasks } from '../lifecycle';
 import {
   Freight,
@@ -61,8 +61,8 @@ export function authorizeTasks<S extends PipelineSnapshot>(
   });
   return {
     ...snapshot,
-    taskAuthorizations: put(snapshot.taskAuthorizations ?? [], added, one =>
-      JSON.stringify([one.stage, one.origin]),
+    taskAuthorizations: put(snapshot.taskAuthorizations ?? [], added, item =>
+      JSON.stringify([item.stage, item.origin]),
     ),
   };
 }
@@ -82,7 +82,7 @@ export function bindTaskAuthorizations<S extends PipelineSnapshot>(
       return [];
     }
     const entry = snapshot.current.find(
-      one => one.stage === stage.name && one.origin === unbound.origin,
+      item => item.stage === stage.name && item.origin === unbound.origin,
     );
     const members = snapshot.freight.filter(({ id }) => id === entry?.freight);
     const facts = currentFacts(snapshot, stage, members);
@@ -97,8 +97,8 @@ export function bindTaskAuthorizations<S extends PipelineSnapshot>(
   };
   return {
     ...snapshot,
-    taskAuthorizations: snapshot.taskAuthorizations?.flatMap(one =>
-      one.environment === undefined ? bind(one) : one,
+    taskAuthorizations: snapshot.taskAuthorizations?.flatMap(item =>
+      item.environment === undefined ? bind(item) : item,
     ),
   };
 }
@@ -157,14 +157,14 @@ function authorizationOf(
 ): TaskAuthorization | undefined {
   const { stage, freight, environment } = run;
   const entry = current.find(
-    one => one.stage === stage && one.freight === freight,
+    item => item.stage === stage && item.freight === freight,
   );
   return taskAuthorizations.find(
-    one =>
+    item =>
       environment !== undefined &&
-      one.stage === stage &&
-      one.origin === entry?.origin &&
-      one.environment === environment,
+      item.stage === stage &&
+      item.origin === entry?.origin &&
+      item.environment === environment,
   );
 }
 
@@ -228,7 +228,7 @@ function restrict(
   return obstacle
     ? {
         plan: { ...plan, keepsSecrets: true },
-        readOnly: `This task is read-only. ${toldHere(
+        readOnly: `This task is read-only. ${localRequirementMessage(
           obstacle,
         )} Rerun the tasks once that is resolved.`,
       }
@@ -249,7 +249,7 @@ function covers(
   { id }: TaskDefinition,
   { stage }: TaskPlan,
 ): boolean {
-  const task = declaredTasks(authorized, phase).find(one => one.id === id);
+  const task = declaredTasks(authorized, phase).find(item => item.id === id);
   return (
     task !== undefined &&
     planDefinition(stageOfTask(authorized, task, stage)).digest ===

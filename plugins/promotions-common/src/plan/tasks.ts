@@ -135,7 +135,7 @@ export function taskFailed(
   task: StageTask,
   now: Date,
 ): PassChanges['timeline'][number] {
-  const what =
+  const taskLabel =
     task.phase === 'verification' ? 'verification task' : 'promotion task';
   const why = task.message ? ` ${sentence(task.message)}` : '';
   return {
@@ -145,10 +145,11 @@ export function taskFailed(
     stage: task.stage,
     freight: task.freight,
     promotionId: task.promotionId,
-    message: `The ${what} ${task.title ?? task.name} failed for ${versionIn(
-      snapshot,
-      task.freight,
-    )} in ${task.stage}${task.blocking ? '' : ' (non-blocking)'}.${why}`,
+    message: `The ${taskLabel} ${
+      task.title ?? task.name
+    } failed for ${versionIn(snapshot, task.freight)} in ${task.stage}${
+      task.blocking ? '' : ' (non-blocking)'
+    }.${why}`,
     data: {
       run: task.runId,
       task: task.id,

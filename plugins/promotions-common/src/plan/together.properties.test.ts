@@ -60,10 +60,10 @@ function applyEvent(
           what === 'fail'
             ? []
             : running.flatMap(({ id, freight }) =>
-                freight.map(one => ({
+                freight.map(item => ({
                   stage: 'prod',
-                  origin: originOf(one),
-                  freight: one,
+                  origin: originOf(item),
+                  freight: item,
                   since: at,
                   promotionId: id,
                 })),

@@ -195,12 +195,12 @@ describe('verification', () => {
     expect(kinds(bad)).toEqual(['stage.failed']);
     expect(canRerunIt(bad.snapshot)).toBe(true);
 
-    const one = after(half.snapshot, 'load', 'Succeeded');
-    expect(runIn(one)).toMatchObject({
+    const item = after(half.snapshot, 'load', 'Succeeded');
+    expect(runIn(item)).toMatchObject({
       state: 'Failed',
       message: 'The verification task smoke failed. HTTP 500.',
     });
-    expect(one.freight[0].status.verifiedIn).toEqual({});
+    expect(item.freight[0].status.verifiedIn).toEqual({});
   });
 
   it.each<[string, Phases, boolean]>([

@@ -1,4 +1,4 @@
-import { askStepApproval, stepApprovals } from '../decision';
+import { evaluateStepApproval, stepApprovals } from '../decision';
 import { Requirement, Stage, Wait } from '../model';
 import { currentPlan } from '../releasePlan/releasePlan';
 import { PassContext } from './context';
@@ -57,7 +57,8 @@ export function waitsOf(
 function stepApprovalWaits({ snapshot, now }: PassContext): Wait[] {
   return stepApprovals(snapshot)
     .filter(
-      approval => askStepApproval(snapshot, approval, now).status === 'Waiting',
+      approval =>
+        evaluateStepApproval(snapshot, approval, now).status === 'Waiting',
     )
     .map(({ stage, freight, gate }) => ({
       kind: 'approval',

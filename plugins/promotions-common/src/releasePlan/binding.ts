@@ -57,7 +57,7 @@ function partChanges(
   part: PlanPart,
 ): PlanChange[] {
   const stored =
-    digest !== part.digest && planParts.find(one => one.digest === digest);
+    digest !== part.digest && planParts.find(item => item.digest === digest);
   if (!stored) {
     return [];
   }
@@ -76,7 +76,7 @@ export function withPlan<S extends PipelineSnapshot>(
 ): S {
   const { planParts = [] } = snapshot;
   const added = [definition, inputs]
-    .filter(({ digest }) => !planParts.some(one => one.digest === digest))
+    .filter(({ digest }) => !planParts.some(item => item.digest === digest))
     .map(({ digest, content }) => ({
       digest,
       content: JSON.stringify(shortened(content)),

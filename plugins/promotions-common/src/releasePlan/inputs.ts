@@ -1,7 +1,7 @@
 import { ExpressionError, templateExpressions } from '../expression';
 import { pathsOf } from '../expression/uses';
 import { Stage } from '../model';
-import { bundlesAround, isCondition } from '../steps/scope';
+import { enclosingBundles, isCondition } from '../steps/scope';
 import { memoize } from '../support/memoize';
 import { own } from '../support/own';
 import { declaredSteps } from './definition';
@@ -29,15 +29,15 @@ export function inputPathsOf(stage: Stage): InputPath[] {
     ...(stage.verification?.tasks ?? []),
     ...(stage.promotionTasks ?? []),
   ];
-  const steps = [...declaredSteps(stage), ...tasks.flatMap(one => one.steps)];
-  const bundles = steps.flatMap(bundlesAround);
+  const steps = [...declaredSteps(stage), ...tasks.flatMap(item => item.steps)];
+  const bundles = steps.flatMap(enclosingBundles);
   const expressions = new Set([
     ...[
       stage.promotion.vars,
       ...steps.map(step => step.with),
       ...bundles.map(bundle => bundle.parameters),
     ].flatMap(expressionsIn),
-    ...[...steps, ...bundles].map(one => one.if).filter(isCondition),
+    ...[...steps, ...bundles].map(item => item.if).filter(isCondition),
   ]);
   const paths = [...expressions].flatMap(pathsIn);
   return [...new Map(paths.map(path => [nameOf(path), path])).values()];

@@ -13,8 +13,8 @@ const NO_PLAN = 'none';
  */
 export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
   const { approvals, overrides } = snapshot;
-  const isUnbound = (one: Approval) =>
-    needsPlan(one) || withEnvironment(snapshot, one) !== one;
+  const isUnbound = (item: Approval) =>
+    needsPlan(item) || withEnvironment(snapshot, item) !== item;
   if (!approvals.some(isUnbound) && !overrides.some(hasNoPlan)) {
     return snapshot;
   }
@@ -25,10 +25,10 @@ export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
     return { ...unbound, plan: plan?.digest ?? NO_PLAN };
   };
   const bound = {
-    approvals: approvals.map(one =>
-      needsPlan(one) ? bind(one) : withEnvironment(snapshot, one),
+    approvals: approvals.map(item =>
+      needsPlan(item) ? bind(item) : withEnvironment(snapshot, item),
     ),
-    overrides: overrides.map(one => (hasNoPlan(one) ? bind(one) : one)),
+    overrides: overrides.map(item => (hasNoPlan(item) ? bind(item) : item)),
   };
   return { ...next, ...bound };
 }

@@ -115,19 +115,19 @@ export function currentFacts(
   members: readonly Freight[],
 ): PromotionFacts {
   const { pipelineId: id, pipeline, entityRef, entity } = snapshot;
-  const kept = stage.freight
+  const otherOrigins = stage.freight
     .map(({ origin }) => origin)
     .filter(origin => !members.some(member => member.origin === origin))
     .sort()
     .flatMap(origin =>
       snapshot.current.filter(
-        one => one.stage === stage.name && one.origin === origin,
+        item => item.stage === stage.name && item.origin === origin,
       ),
     )
-    .flatMap(one => freightById(snapshot.freight).get(one.freight) ?? []);
+    .flatMap(item => freightById(snapshot.freight).get(item.freight) ?? []);
   return {
     pipeline: { id, name: pipeline.name, entityRef },
     entity,
-    freight: [...members, ...kept],
+    freight: [...members, ...otherOrigins],
   };
 }

@@ -24,7 +24,7 @@ function change<S extends PipelineSnapshot>(
 ): S {
   return {
     ...snapshot,
-    freight: snapshot.freight.map(one => (one.id === id ? edit(one) : one)),
+    freight: snapshot.freight.map(item => (item.id === id ? edit(item) : item)),
   };
 }
 
@@ -33,9 +33,9 @@ function changeStatus<S extends PipelineSnapshot>(
   id: string,
   edit: (status: FreightStatus) => Partial<FreightStatus>,
 ): S {
-  return change(snapshot, id, one => ({
-    ...one,
-    status: { ...one.status, ...edit(one.status) },
+  return change(snapshot, id, item => ({
+    ...item,
+    status: { ...item.status, ...edit(item.status) },
   }));
 }
 
@@ -49,7 +49,7 @@ export function changeFreight<S extends PipelineSnapshot>(
   id: string,
   update: Partial<Pick<Freight, 'alias' | 'metadata' | 'labels'>>,
 ): S {
-  return change(snapshot, id, one => ({ ...one, ...update }));
+  return change(snapshot, id, item => ({ ...item, ...update }));
 }
 
 /**

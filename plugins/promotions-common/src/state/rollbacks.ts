@@ -42,12 +42,12 @@ export function withRollbackMarks<S extends PipelineSnapshot>(
   const mark = { [promotion.stage]: markOf(promotion) };
   return {
     ...snapshot,
-    freight: snapshot.freight.map(one => {
-      if (!from.includes(one.id)) {
-        return one;
+    freight: snapshot.freight.map(item => {
+      if (!from.includes(item.id)) {
+        return item;
       }
-      const rolledBackFrom = { ...one.status.rolledBackFrom, ...mark };
-      return { ...one, status: { ...one.status, rolledBackFrom } };
+      const rolledBackFrom = { ...item.status.rolledBackFrom, ...mark };
+      return { ...item, status: { ...item.status, rolledBackFrom } };
     }),
   };
 }

@@ -52,7 +52,7 @@ class StaysInStages {
   readonly #earlier: Map<string, EarlierStay>;
 
   constructor({ freight, current, earlierStays = [] }: Stays) {
-    this.#freight = new Map(freight.map(one => [one.id, one]));
+    this.#freight = new Map(freight.map(item => [item.id, item]));
     this.#current = new Map(
       current.map(entry => [keyOf(entry.stage, entry.origin), entry]),
     );
@@ -129,22 +129,22 @@ class StaysInStages {
    */
   #leave(stage: string, origin: string, at: string) {
     const current = this.#current.get(keyOf(stage, origin));
-    for (const one of [...this.#freight.values()]) {
-      const stay = one.status.currentlyIn[stage];
-      if (one.origin === origin && stay) {
+    for (const item of [...this.#freight.values()]) {
+      const stay = item.status.currentlyIn[stage];
+      if (item.origin === origin && stay) {
         const { since } = stay;
         const leftAt = compareInstants(at, since) < 0 ? since : at;
         this.ended.push({
-          ...(current?.freight === one.id && current),
+          ...(current?.freight === item.id && current),
           stage,
           origin,
-          freight: one.id,
+          freight: item.id,
           since,
           leftAt,
         });
-        this.#edit(one.id, status => {
+        this.#edit(item.id, status => {
           delete status.currentlyIn[stage];
-          this.#recordStay(stage, one.id, status, {
+          this.#recordStay(stage, item.id, status, {
             stayedMs: Date.parse(leftAt) - Date.parse(since),
             leftAt,
           });
@@ -212,9 +212,9 @@ export function moveFreight<S extends PipelineSnapshot>(
     return snapshot;
   }
   const stays = new StaysInStages(snapshot);
-  created.forEach(one => stays.add(one));
+  created.forEach(item => stays.add(item));
   entered.forEach(entry => stays.enter(entry));
-  verified.forEach(one => stays.verify(one));
+  verified.forEach(item => stays.verify(item));
   return append({ ...snapshot, ...stays.all() }, 'stays', stays.ended);
 }
 
@@ -246,6 +246,6 @@ function withoutEmptyChecks({
   return { ...entry, ...(healthChecks?.length && { healthChecks }) };
 }
 
-function keyOf(stage: string, what: string): string {
-  return JSON.stringify([stage, what]);
+function keyOf(stage: string, key: string): string {
+  return JSON.stringify([stage, key]);
 }

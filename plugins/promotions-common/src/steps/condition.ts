@@ -3,7 +3,7 @@ import { StepBundle, StepState } from '../model';
 import { earlierSteps, stateAt } from './earlier';
 import { hasFailure } from './phase';
 import {
-  bundlesAround,
+  enclosingBundles,
   isCondition,
   isWithin,
   placeOfBundle,
@@ -38,7 +38,7 @@ export type StartDecision =
 export function decideStart(work: StepWork, index: number): StartDecision {
   const definitions = definitionsOf(work);
   const step = definitions[index];
-  for (const bundle of bundlesAround(step).reverse()) {
+  for (const bundle of enclosingBundles(step).reverse()) {
     const decision = decideBundle(work, index, bundle);
     if (!decision.start) {
       return decision;

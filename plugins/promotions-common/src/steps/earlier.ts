@@ -7,12 +7,12 @@ import {
   worstOf,
 } from './phase';
 import {
-  bundlesAround,
+  enclosingBundles,
   isBelow,
   isCondition,
   isWithin,
   pathOf,
-  scopesAround,
+  enclosingScopes,
   StepPlace,
 } from './scope';
 
@@ -28,7 +28,7 @@ export function earlierSteps(
   records: readonly StepRecord[],
   place: StepPlace,
 ): StepOutcome[] {
-  const conditional = bundlesAround(place).find(bundle =>
+  const conditional = enclosingBundles(place).find(bundle =>
     isCondition(bundle.if),
   );
   const startedAt = targetStartedAt(definitions, records, place.target);
@@ -61,7 +61,7 @@ export function stateAt(
     path: pathOf(step),
     index,
   }));
-  for (const scope of scopesAround(place).reverse()) {
+  for (const scope of enclosingScopes(place).reverse()) {
     const root = [...scope, segments[0]];
     const below = own.filter(
       ({ step, path }) =>
@@ -98,7 +98,9 @@ function stateOf(
     return 'Skipped';
   }
   const outcomes = steps.map(({ step, record }) => {
-    const bundle = bundlesAround(step).find(around => around.id === id);
+    const bundle = enclosingBundles(step).find(
+      enclosing => enclosing.id === id,
+    );
     return {
       state: record.state,
       failureIgnored: isFailureIgnoredAt(step, {

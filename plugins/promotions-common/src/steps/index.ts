@@ -12,7 +12,7 @@ export {
 } from './outputs';
 export {
   hasEnded,
-  isPassedOver,
+  continuesOnError,
   nextStep,
   nextAction,
   promotionPhase,

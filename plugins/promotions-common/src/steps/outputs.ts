@@ -1,6 +1,12 @@
 import { StepDefinition, StepRecord } from '../model';
 import { hasEnded } from './phase';
-import { isBelow, pathOf, placeOfStep, scopesAround, StepPlace } from './scope';
+import {
+  isBelow,
+  pathOf,
+  placeOfStep,
+  enclosingScopes,
+  StepPlace,
+} from './scope';
 
 /**
  * The reserved key under which a stored output keeps its secret values.
@@ -62,7 +68,7 @@ export function outputsAt(
 ): Record<string, unknown> {
   const paths = definitions.map(pathOf);
   const visible: Outputs = new Map();
-  for (const scope of scopesAround(place)) {
+  for (const scope of enclosingScopes(place)) {
     const inScope = definitions.flatMap((step, index) =>
       step.target === place.target && isBelow(paths[index], scope)
         ? { index, path: paths[index].slice(scope.length) }
@@ -77,7 +83,7 @@ export function outputsAt(
       }
     }
     // The enclosing bundle has not finished.
-    bundleAround(place, scope).forEach(id => visible.delete(id));
+    enclosingBundle(place, scope).forEach(id => visible.delete(id));
   }
   return toObject(visible);
 }
@@ -85,8 +91,8 @@ export function outputsAt(
 type Outputs = Map<string, Outputs | Record<string, unknown>>;
 
 /** The ID of the enclosing bundle within a scope. */
-function bundleAround(place: StepPlace, scope: string[]): string[] {
-  return scopesAround(place)
+function enclosingBundle(place: StepPlace, scope: string[]): string[] {
+  return enclosingScopes(place)
     .filter(path => path.length === scope.length + 1)
     .map(path => path[scope.length]);
 }

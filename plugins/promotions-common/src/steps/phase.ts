@@ -5,7 +5,7 @@ import {
   StepState,
 } from '../model';
 import { compareInstants } from '../time/instant';
-import { bundlesAround, isWithin, StepPlace } from './scope';
+import { enclosingBundles, isWithin, StepPlace } from './scope';
 
 /** Terminal step states. */
 const TERMINAL_STATES: ReadonlySet<StepState> = new Set<StepState>([
@@ -114,8 +114,10 @@ function openSteps(
   for (const target of new Set(steps.map(step => step.target))) {
     const own = (step: { target?: string }) => step.target === target;
     const index = steps.findIndex(step => own(step) && !hasEnded(step));
-    const hasBegun = steps.some(step => own(step) && step.state !== 'Pending');
-    if (index >= 0 && (mayBegin || hasBegun)) {
+    const hasStarted = steps.some(
+      step => own(step) && step.state !== 'Pending',
+    );
+    if (index >= 0 && (mayBegin || hasStarted)) {
       open.push(index);
     }
     mayBegin &&= index < 0 || waitsForMerge(steps[index]);
@@ -136,12 +138,12 @@ export function waitsForMerge({
  *
  * @public
  */
-export function isPassedOver(step: StepDefinition): boolean {
+export function continuesOnError(step: StepDefinition): boolean {
   return isFailureIgnoredAt(step, {});
 }
 
 /**
- * Like `isPassedOver`, but a bundle's `continueOnError` does not apply inside
+ * Like `continuesOnError`, but a bundle's `continueOnError` does not apply inside
  * that bundle.
  *
  * @internal
@@ -152,7 +154,7 @@ export function isFailureIgnoredAt(
 ): boolean {
   return (
     step.continueOnError ||
-    bundlesAround(step).some(
+    enclosingBundles(step).some(
       bundle => bundle.continueOnError && !isWithin(place, bundle, step.target),
     )
   );
@@ -324,6 +326,6 @@ function outcomesOf(
 ): StepOutcome[] {
   return definitions.map((step, index) => ({
     state: records[index].state,
-    failureIgnored: isPassedOver(step),
+    failureIgnored: continuesOnError(step),
   }));
 }

@@ -38,12 +38,12 @@ export function placeOfBundle(
  *
  * @internal
  */
-export function bundlesAround({
+export function enclosingBundles({
   bundle,
 }: {
   bundle?: StepBundle;
 }): StepBundle[] {
-  return bundle ? [bundle, ...bundlesAround({ bundle: bundle.parent })] : [];
+  return bundle ? [bundle, ...enclosingBundles({ bundle: bundle.parent })] : [];
 }
 
 /**
@@ -58,7 +58,7 @@ export function isWithin(
 ): boolean {
   return (
     step.target === target &&
-    bundlesAround(step).some(({ id }) => id === bundle.id)
+    enclosingBundles(step).some(({ id }) => id === bundle.id)
   );
 }
 
@@ -90,10 +90,10 @@ export function idPath(id: string): string[] {
  *
  * @internal
  */
-export function scopesAround(place: StepPlace): string[][] {
+export function enclosingScopes(place: StepPlace): string[][] {
   return [
     [],
-    ...bundlesAround(place)
+    ...enclosingBundles(place)
       .map(({ id }) => idPath(id))
       .reverse(),
   ];

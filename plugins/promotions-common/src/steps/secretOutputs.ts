@@ -3,7 +3,7 @@ import { PARAMETERS } from '../expression/secrets';
 import { ANY_MEMBER, memberNames, pathsOf } from '../expression/uses';
 import { outputsAt, sealedOutputOf } from './outputs';
 import {
-  bundlesAround,
+  enclosingBundles,
   isCondition,
   placeOfBundle,
   placeOfStep,
@@ -52,7 +52,7 @@ export function conditionReadsSecretOutput(
     isCondition(condition) && readsSecret(work, place, [condition]);
   return (
     reads(step.if, placeOfStep(definitions, index)) ||
-    bundlesAround(step).some(bundle =>
+    enclosingBundles(step).some(bundle =>
       reads(bundle.if, placeOfBundle(definitions, bundle, step.target)),
     )
   );
@@ -85,10 +85,14 @@ function readsSecret(
   const named = new Set(
     expressions.flatMap(source => [...memberNames(source, PARAMETERS)]),
   );
-  const given = Object.entries(bundle.parameters)
+  const providedValues = Object.entries(bundle.parameters)
     .filter(([name]) => named.has(name) || named.has(ANY_MEMBER))
     .flatMap(([, value]) => expressionsIn(value));
-  return readsSecret(work, placeOfBundle(definitions, bundle, target), given);
+  return readsSecret(
+    work,
+    placeOfBundle(definitions, bundle, target),
+    providedValues,
+  );
 }
 
 /** Whether the path leads into a secret, or to a map that contains one. */

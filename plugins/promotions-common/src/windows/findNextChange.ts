@@ -42,7 +42,7 @@ export function findNextChange(
   const end = Math.max(now, ...all.flatMap(({ edges }) => edges)) + lookAhead;
   const rates = ratesOf(all);
   const zones = new Set(all.flatMap(({ schedule }) => schedule?.zone ?? []));
-  const period = Math.max(DAY, ...all.map(one => one.schedule?.period ?? 0));
+  const period = Math.max(DAY, ...all.map(item => item.schedule?.period ?? 0));
   const { open, until } = stateAt(windows, now);
   let cycle = startCycle(all, now, end + 1);
   let next = until;

@@ -15,7 +15,7 @@ describe.each([
   const range = { from: days[0].from, to: days[days.length - 1].to };
 
   it('splits the month into local days', () => {
-    const day = days.find(one => one.date === date)!;
+    const day = days.find(item => item.date === date)!;
     expect((day.to - day.from) / HOUR).toBe(hours);
     const { format } = new Intl.DateTimeFormat('sv', { timeZone });
     for (const { date: own, from, to } of days) {

@@ -60,7 +60,7 @@ export function argoCdDeployment(
     };
   }
   if (phase === 'Failed') {
-    const suspects = [...selected.flatMap(one => one.suspects), ...revisions];
+    const suspects = [...selected.flatMap(item => item.suspects), ...revisions];
     return {
       deployment: { phase, revisions: [], suspects: [...new Set(suspects)] },
     };

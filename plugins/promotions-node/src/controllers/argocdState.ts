@@ -109,7 +109,7 @@ function operationPhase(facts: ArgoCdFacts) {
     compared.length > 0 &&
     !isDeepStrictEqual(compared, syncedRevisions(facts)) &&
     !results?.some(
-      one => one.hookType === 'PostSync' && isFailure(one.hookPhase),
+      item => item.hookType === 'PostSync' && isFailure(item.hookPhase),
     );
   return isReverted ? undefined : 'Failed';
 }

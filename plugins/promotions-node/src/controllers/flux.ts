@@ -112,7 +112,7 @@ export function fluxOutcome(
 function causeOf({ conditions }: Status): FluxReading | undefined {
   const find = (type: string, status?: string) =>
     conditions.find(
-      one => one.type === type && (!status || one.status === status),
+      item => item.type === type && (!status || item.status === status),
     );
   const explain = ({ reason, message }: Condition) => ({
     meaning: fluxMeaning({ reason, message }),
@@ -204,13 +204,13 @@ function readHelmRelease(cause: FluxReading, status: Status): FluxReading {
   // Helm lists a release as deployed even if its tests fail.
   const hasFailedTests = cause.reason === 'TestFailed';
   const running = history.find(
-    one =>
-      one.status === 'deployed' &&
-      !(hasFailedTests && one.chartVersion === attempted),
+    item =>
+      item.status === 'deployed' &&
+      !(hasFailedTests && item.chartVersion === attempted),
   );
   const failed = history
     .slice(0, 2)
-    .find(one => one !== running && one.chartVersion === attempted);
+    .find(item => item !== running && item.chartVersion === attempted);
   const before = revisionsOf(running ?? {});
   const revisions = Object.fromEntries(
     Object.entries(revisionsOf(failed ?? { chartVersion: attempted })).filter(

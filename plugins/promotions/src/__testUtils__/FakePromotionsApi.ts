@@ -121,7 +121,7 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
     const stages = this.board(id).stages;
     const all = [
       ...stages.flatMap(({ promotion, queue, lastPromotion }) =>
-        [promotion, ...queue, lastPromotion].flatMap(one => one ?? []),
+        [promotion, ...queue, lastPromotion].flatMap(item => item ?? []),
       ),
       ...this.released,
     ];

@@ -23,9 +23,9 @@ export function useDebouncedQuery<T>(
     interval: () => undefined,
   });
   const loading = key !== '' && polled.data === undefined && !polled.error;
-  const shown = useRef<T>();
+  const lastData = useRef<T>();
   if (!loading) {
-    shown.current = polled.data;
+    lastData.current = polled.data;
   }
-  return { ...polled, data: shown.current, loading };
+  return { ...polled, data: lastData.current, loading };
 }

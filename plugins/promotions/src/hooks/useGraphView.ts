@@ -3,7 +3,7 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   GROUPING_THRESHOLD,
   parallelStages,
-  shownUpstreams,
+  visibleUpstreams,
 } from '../lib/groups';
 import { GraphLayout, layoutStages } from '../lib/layers';
 
@@ -42,9 +42,11 @@ export function useGraphView(stages: BoardStage[]): GraphView {
       ).values(),
     ];
     // The selected environment may have been removed.
-    const chosen = environments.find(({ name }) => name === environment)?.name;
+    const selected = environments.find(
+      ({ name }) => name === environment,
+    )?.name;
     const filtered = stages.filter(
-      stage => !chosen || stage.environment?.name === chosen,
+      stage => !selected || stage.environment?.name === selected,
     );
     const all =
       filtered.length > GROUPING_THRESHOLD ? parallelStages(filtered) : [];
@@ -61,7 +63,7 @@ export function useGraphView(stages: BoardStage[]): GraphView {
     const drawn = filtered.filter(
       ({ name }) => (groupOf.get(name) ?? name) === name,
     );
-    const upstreams = shownUpstreams(
+    const upstreams = visibleUpstreams(
       stages,
       new Set(filtered.map(({ name }) => name)),
     );
@@ -79,7 +81,7 @@ export function useGraphView(stages: BoardStage[]): GraphView {
       layout,
       groups,
       environments,
-      environment: chosen,
+      environment: selected,
       isDense: drawn.length > GROUPING_THRESHOLD,
       isFilterable: environments.length > 1 && stages.length > FILTER_THRESHOLD,
       setEnvironment,

@@ -53,9 +53,9 @@ export function useMatrix(query: MatrixQuery) {
     },
     interval: () => POLL_INTERVAL_MS,
   });
-  const shown = useRef(data);
+  const lastData = useRef(data);
   if (!loading) {
-    shown.current = data;
+    lastData.current = data;
   }
 
   const onVisibleRangeChange = useCallback(
@@ -85,7 +85,7 @@ export function useMatrix(query: MatrixQuery) {
     return rows;
   }
   return {
-    data: shown.current,
+    data: lastData.current,
     error,
     loading,
     refresh,

@@ -71,11 +71,11 @@ export function freezeScope(
     return 'tooMany';
   }
   const stages = splitList(fields.stages);
-  const chosen = Object.entries({ entityRefs, owners, environments }).filter(
+  const selected = Object.entries({ entityRefs, owners, environments }).filter(
     ([, values]) => values.length > 0,
   );
   return {
-    ...(chosen.length > 0 && { selection: Object.fromEntries(chosen) }),
+    ...(selected.length > 0 && { selection: Object.fromEntries(selected) }),
     ...(stages.length > 0 && { stages }),
     ...(Object.keys(labels).length > 0 && { labels }),
   };

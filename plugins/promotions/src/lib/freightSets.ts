@@ -37,12 +37,12 @@ const WORST_FIRST: Requirement['status'][] = [
 export function jointRequirements(decision: Decision): Requirement[] {
   const rank = ({ status }: Requirement) => WORST_FIRST.indexOf(status);
   const worst = new Map<string, Requirement>();
-  for (const one of memberDecisions(decision).flatMap(
+  for (const item of memberDecisions(decision).flatMap(
     own => own.requirements,
   )) {
-    const existing = worst.get(one.id);
-    if (!existing || rank(one) < rank(existing)) {
-      worst.set(one.id, one);
+    const existing = worst.get(item.id);
+    if (!existing || rank(item) < rank(existing)) {
+      worst.set(item.id, item);
     }
   }
   return [...worst.values()];

@@ -1,4 +1,4 @@
-import { parallelStages, shownUpstreams } from './groups';
+import { parallelStages, visibleUpstreams } from './groups';
 
 const stage = (name: string, upstreams: string[], environment?: string) => ({
   name,
@@ -38,10 +38,10 @@ describe('parallelStages', () => {
   });
 });
 
-describe('shownUpstreams', () => {
+describe('visibleUpstreams', () => {
   it('skips hidden stages', () => {
     const stages = [stage('dev', []), stage('staging', ['dev']), ...regions];
     const shown = new Set(['dev', 'prod-eu']);
-    expect(shownUpstreams(stages, shown).get('prod-eu')).toEqual(['dev']);
+    expect(visibleUpstreams(stages, shown).get('prod-eu')).toEqual(['dev']);
   });
 });

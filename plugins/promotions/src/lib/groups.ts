@@ -33,9 +33,9 @@ export function parallelStages<S extends Grouped>(stages: S[]): S[][] {
  * Returns the nearest upstreams of each stage among `shown`, skipping hidden
  * stages.
  */
-export function shownUpstreams(
+export function visibleUpstreams(
   stages: Pick<BoardStage, 'name' | 'upstreams'>[],
-  shown: ReadonlySet<string>,
+  visible: ReadonlySet<string>,
 ): Map<string, string[]> {
   const byName = new Map(stages.map(stage => [stage.name, stage]));
   const found = new Map<string, string[]>();
@@ -47,7 +47,7 @@ export function shownUpstreams(
     // Guards against cycles, although validation rejects them.
     found.set(name, []);
     const upstreams = (byName.get(name)?.upstreams ?? []).flatMap(up =>
-      shown.has(up) ? [up] : upstreamsOf(up),
+      visible.has(up) ? [up] : upstreamsOf(up),
     );
     const unique = [...new Set(upstreams)];
     found.set(name, unique);

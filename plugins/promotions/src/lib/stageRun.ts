@@ -55,11 +55,11 @@ export function earlierRounds(
   run: StageRun,
   tasks: StageTask[],
 ): Array<{ round: number; tasks: StageTask[] }> {
-  const shown = new Set(
+  const visible = new Set(
     runPhases(run, tasks).flatMap(phase => phase.tasks.map(({ id }) => id)),
   );
   const rounds = new Map<number, StageTask[]>();
-  for (const task of tasks.filter(({ id }) => !shown.has(id))) {
+  for (const task of tasks.filter(({ id }) => !visible.has(id))) {
     rounds.set(task.round, [...(rounds.get(task.round) ?? []), task]);
   }
   return [...rounds.entries()]

@@ -37,11 +37,11 @@ export class ScenarioSuite {
   async start(): Promise<void> {
     this.#argoCd = await ArgoCd.start();
     const documents: Record<string, string> = {};
-    for (const one of this.cases) {
-      const remote = await this.#startRemote(one);
-      this.#remotes.set(one.name, remote);
-      documents[one.name] = pipelineDocument({
-        ...one,
+    for (const item of this.cases) {
+      const remote = await this.#startRemote(item);
+      this.#remotes.set(item.name, remote);
+      documents[item.name] = pipelineDocument({
+        ...item,
         repository: remote.url,
       });
     }
@@ -65,7 +65,7 @@ export class ScenarioSuite {
   async stop(): Promise<void> {
     await this.#backend?.stop();
     await this.#argoCd?.stop();
-    await Promise.all([...this.#remotes.values()].map(one => one.stop()));
+    await Promise.all([...this.#remotes.values()].map(item => item.stop()));
   }
 
   async run({ name, scenario, integration }: ScenarioCase): Promise<void> {

@@ -193,11 +193,13 @@ export class PipelineIdentities {
         ? includesNew || !each.unchecked.isNew
         : archived.length > 0 && isRecentArrival(each, now.getTime()),
     );
-    const wanted = new Set(
+    const uncheckedMarks = new Set(
       subjects.flatMap(each => (each.unchecked ? each.marks : [])),
     );
     const related = active
-      .filter(each => each.hasHistory && each.marks.some(m => wanted.has(m)))
+      .filter(
+        each => each.hasHistory && each.marks.some(m => uncheckedMarks.has(m)),
+      )
       .map(({ entityRef }) => entityRef);
     // The sync may not have reached, and archived, their pipelines yet.
     const present = await this.#findEntities(related);

@@ -68,8 +68,8 @@ describeEachDatabase('pipeline identity', databases => {
   });
 
   it('follows each pipeline when files are split, joined and swapped', async () => {
-    const write = (one: string[], two: string[]) =>
-      Object.entries({ one, two }).forEach(([file, names]) =>
+    const write = (item: string[], two: string[]) =>
+      Object.entries({ one: item, two }).forEach(([file, names]) =>
         world.files.set(
           fileUrl('shop', `${file}.yaml`),
           names.map(name => document(name)).join('---'),

@@ -37,14 +37,14 @@ export async function confirmationRefusal(
   caller: Caller,
   current: PipelineRecord,
   predecessors: PipelineRecord[],
-  chosen: PipelineRecord,
+  selected: PipelineRecord,
 ): Promise<string | undefined> {
   for (const record of [current, ...predecessors]) {
     const needs: Array<{ permission: StagePermission; stage?: string }> = [
-      ...(record === current || record === chosen
+      ...(record === current || record === selected
         ? [{ permission: promotionCreatePermission }]
         : []),
-      ...(record === chosen ? [] : record.restrictions).map(
+      ...(record === selected ? [] : record.restrictions).map(
         ({ kind, stage }) => ({ permission: NEEDED_TO_LIFT[kind], stage }),
       ),
     ];

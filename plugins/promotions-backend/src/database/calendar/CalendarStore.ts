@@ -75,14 +75,14 @@ export class CalendarStore {
           keyIn(
             tx,
             'pipeline_id',
-            pending.map(one => one.pipelineId),
+            pending.map(item => item.pipelineId),
           ),
         )
         .where(
           keyIn(
             tx,
             'id',
-            pending.flatMap(one => one.freight),
+            pending.flatMap(item => item.freight),
           ),
         );
       const byKey = new Map(

@@ -111,7 +111,7 @@ export class DeploymentStore {
         .orderByRaw(`sorted ${order}, d.promotion_id ${order}`)
         .limit(limit);
       if (Array.isArray(within)) {
-        const places = within.map(one => [one.pipelineId, one.stage]);
+        const places = within.map(item => [item.pipelineId, item.stage]);
         page.whereRaw('(d.pipeline_id, d.stage) in (select * from ?)', [
           tableOfRows(knex, 'places', ['pipeline', 'stage'], places),
         ]);

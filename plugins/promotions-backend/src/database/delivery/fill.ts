@@ -72,7 +72,7 @@ async function replay(
   finals: string[],
 ): Promise<DeploymentRecord[]> {
   const own = { pipeline_id: id };
-  const around = await indexFreight(tx, id);
+  const freightIndex = await indexFreight(tx, id);
   const runOf = await runsByPromotion(tx, id);
   const closed: DeploymentRecord[] = [];
   const open = new Map<string, DeploymentRecord[]>();
@@ -83,7 +83,7 @@ async function replay(
       const entered = { promotionId, stage, final, freight, at };
       const before = open.get(stage) ?? [];
       const records = withEnd(
-        withDeployment(before, entered, around(freight, before)),
+        withDeployment(before, entered, freightIndex(freight, before)),
         entered,
         runOf.get(promotionId),
       );
@@ -154,6 +154,6 @@ async function runsByPromotion(tx: Knex, id: string) {
     [
       ...archived.map(row => fromJson<StageRun>(row.run)),
       ...stored.map(row => runs.fromRow(row)),
-    ].map(one => [one.promotionId, one]),
+    ].map(item => [item.promotionId, item]),
   );
 }

@@ -40,16 +40,16 @@ export async function recordDeployments(
     const stored = rows.map(row => deployments.fromRow(row));
     const final = finalStages.includes(stage);
     let records = stored;
-    for (const run of runs.filter(one => one.stage === stage)) {
+    for (const run of runs.filter(item => item.stage === stage)) {
       const { promotionId, freight, startedAt: at } = run;
       const isKnown = recordsOf(records, promotionId).some(
-        one => one.freight === freight,
+        item => item.freight === freight,
       );
       if (!isKnown && run.state !== 'Superseded') {
         records = withDeployment(
           records,
           { promotionId, stage, final, freight, at },
-          await freightAround(tx, pipelineId, freight, records),
+          await relatedFreight(tx, pipelineId, freight, records),
         );
       }
       const progress = progressOf(run);
@@ -64,7 +64,7 @@ export async function recordDeployments(
 }
 
 /** Reads the freight that `withDeployment` needs, in one query. */
-async function freightAround(
+async function relatedFreight(
   tx: Knex,
   pipelineId: string,
   id: string,
@@ -73,7 +73,7 @@ async function freightAround(
   const all = () => tx('freight').where({ pipeline_id: pipelineId });
   const newestOf = (ids: string[]) => all().whereIn('id', ids).max('sort_key');
   const latest = records.filter(record => record.latest);
-  const named = latest.flatMap(one => [one.freight, ...liveFreight(one)]);
+  const named = latest.flatMap(item => [item.freight, ...liveFreight(item)]);
   const select = all().where(keyIn(tx, 'id', [id, ...named]));
   for (const record of latest) {
     const live = liveFreight(record);

@@ -136,8 +136,8 @@ export class FleetStore {
 function matchingFacets(tx: Knex, filter: FacetFilter): Knex.QueryBuilder {
   return tx('fleet_facets as facets').where(any => {
     for (const [facet, values] of Object.entries(filter)) {
-      any.orWhere(one =>
-        one
+      any.orWhere(item =>
+        item
           .where('facets.facet', facet)
           .where(keyIn(tx, 'facets.value', values)),
       );

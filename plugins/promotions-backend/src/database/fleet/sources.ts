@@ -71,7 +71,7 @@ export async function readSources(tx: Knex, ids: string[]) {
   }));
   const named = sources.flatMap(source => {
     const all = [...source.current, ...source.asked, ...source.running];
-    return [...new Set(all.flatMap(one => one.freight))].map(id => [
+    return [...new Set(all.flatMap(item => item.freight))].map(id => [
       source.id,
       id,
     ]);

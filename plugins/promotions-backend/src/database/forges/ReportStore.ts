@@ -67,9 +67,9 @@ export class ReportStore {
         .orderBy('due_at')
         .limit(10)
         .select('pipeline_id', 'stage');
-      for (const one of candidates) {
+      for (const item of candidates) {
         const [claimed] = await due()
-          .where(one)
+          .where(item)
           .update({
             due_at: this.#in(tx, 0),
             held_until: this.#in(tx, REPORT_LEASE_MS),
@@ -80,7 +80,11 @@ export class ReportStore {
             'failures',
           ]);
         if (claimed) {
-          return { pipelineId: one.pipeline_id, stage: one.stage, ...claimed };
+          return {
+            pipelineId: item.pipeline_id,
+            stage: item.stage,
+            ...claimed,
+          };
         }
       }
       return undefined;
@@ -103,13 +107,13 @@ export class ReportStore {
       const followed = await readPromotionOutcomes(
         tx,
         lease.pipelineId,
-        reports.flatMap(one => one.promotion ?? []),
+        reports.flatMap(item => item.promotion ?? []),
       );
       return {
         snapshot: await readWatched(tx, lease.pipelineId),
-        reports: reports.map(one => ({
-          ...one,
-          ...followed.get(one.subject.promotionId),
+        reports: reports.map(item => ({
+          ...item,
+          ...followed.get(item.subject.promotionId),
         })),
       };
     });

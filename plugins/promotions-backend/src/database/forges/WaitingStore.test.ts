@@ -52,14 +52,14 @@ describeEachDatabase('WaitingStore', databases => {
     expect(await waiting.waitingAfter('abc', ['merge'])).toEqual([id]);
     expect(await waiting.waitingAfter('def', ['merge'])).toEqual([]);
     expect(await waiting.waitingAfter('abc', ['other'])).toEqual([]);
-    expect(await waiting.answersWith('acme/a', clock.now)).toMatchObject([
+    expect(await waiting.findCheckResults('acme/a', clock.now)).toMatchObject([
       { pipelineId: id, gate: 'ci' },
     ]);
-    expect(await waiting.answersWith('acme/%', clock.now)).toEqual([]);
-    expect(await waiting.awaitingFirstAnswer(clock.now)).toEqual([]);
+    expect(await waiting.findCheckResults('acme/%', clock.now)).toEqual([]);
+    expect(await waiting.awaitingFirstResult(clock.now)).toEqual([]);
     await store.database.write(async tx => {
       await tx(checks.name).update({ answer: null });
     });
-    expect(await waiting.awaitingFirstAnswer(clock.now)).toEqual([id]);
+    expect(await waiting.awaitingFirstResult(clock.now)).toEqual([id]);
   });
 });

@@ -53,7 +53,7 @@ export class WaitingStore {
   }
 
   /** Returns the check results that are not due yet and contain the text. */
-  answersWith(
+  findCheckResults(
     text: string,
     now: Date,
   ): Promise<Array<CheckAnswer & { pipelineId: string }>> {
@@ -72,7 +72,7 @@ export class WaitingStore {
    * Returns the pipelines in which the first request of a check gate is in
    * flight.
    */
-  awaitingFirstAnswer(now: Date): Promise<string[]> {
+  awaitingFirstResult(now: Date): Promise<string[]> {
     return this.database.single(async tx =>
       tx(checks.name)
         .where('ask_again_at', '>', now.getTime())

@@ -52,7 +52,7 @@ export async function saveForgeReports(
   pipeline: { id: string; revision: number },
   { started, stages }: ForgeReports,
 ): Promise<void> {
-  for (const stage of new Set(started.map(one => one.stage))) {
+  for (const stage of new Set(started.map(item => item.stage))) {
     await tx('forge_stages')
       .insert({ pipeline_id: pipeline.id, stage })
       .onConflict(['pipeline_id', 'stage'])

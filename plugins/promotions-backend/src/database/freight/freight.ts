@@ -202,8 +202,8 @@ export function firstPageOf<F extends Freight>(
   return toPage({
     rows: all.slice(0, limit + 1),
     limit,
-    key: one => [freightOrder(one), one.id],
-    items: shown => shown,
+    key: item => [freightOrder(item), item.id],
+    items: pageItems => pageItems,
   });
 }
 
@@ -237,7 +237,7 @@ function pageOf<T>(
     rows,
     limit,
     key: row => [row.sort_key, row.id],
-    items: shown => shown.map(toItem),
+    items: pageItems => pageItems.map(toItem),
   });
 }
 

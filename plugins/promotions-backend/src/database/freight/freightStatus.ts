@@ -78,17 +78,17 @@ export function* toWithStatus(
   const rejected = yield* byFreight(rejections, rows.rejections);
   const lifted = yield* byFreight(liftedRejections, rows.liftedRejections);
   const rolledBack = yield* byFreight(rollbackMarks, rows.rollbackMarks);
-  return yield* mapInSlices(freight, one => ({
-    ...one,
+  return yield* mapInSlices(freight, item => ({
+    ...item,
     status: compact({
-      currentlyIn: byStage(current.get(one.id)),
-      verifiedIn: byStage(verified.get(one.id)),
-      clearedFor: byStage(cleared.get(one.id)),
-      rejections: rejected.get(one.id) ?? [],
-      rolledBackFrom: rolledBack.has(one.id)
-        ? byStage(rolledBack.get(one.id))
+      currentlyIn: byStage(current.get(item.id)),
+      verifiedIn: byStage(verified.get(item.id)),
+      clearedFor: byStage(cleared.get(item.id)),
+      rejections: rejected.get(item.id) ?? [],
+      rolledBackFrom: rolledBack.has(item.id)
+        ? byStage(rolledBack.get(item.id))
         : undefined,
-      liftedRejections: lifted.get(one.id),
+      liftedRejections: lifted.get(item.id),
     }) satisfies FreightStatus,
   }));
 }

@@ -18,13 +18,13 @@ export function selectLocks(
   names: string[],
 ): Selection<Row> {
   // A union, so that each half can use its own index.
-  const wanted = tx(locks.name)
+  const requestedLocks = tx(locks.name)
     .where({ pipeline_id: pipelineId })
     .select('lock')
     .union(tx(locks.name).where(keyIn(tx, 'lock', names)).select('lock'));
   const held = tx('held_locks as l')
     .join('pipelines as p', 'p.id', 'l.pipeline_id')
-    .whereIn('l.lock', wanted)
+    .whereIn('l.lock', requestedLocks)
     .select('l.*', 'p.entity_ref')
     .as('held');
   return { columns: [...locks.columns, 'entity_ref'], rows: tx.from(held) };

@@ -278,7 +278,7 @@ export async function wakeSteps(
     KINDS.map(kind => waiting(kind).select(tx.raw(`'${kind}' as kind`))),
   );
   const woken: WorkRef[] = [];
-  for (const kind of KINDS.filter(one => kinds.some(k => k.kind === one))) {
+  for (const kind of KINDS.filter(item => kinds.some(k => k.kind === item))) {
     const rows = await waiting(kind)
       .update({ wake_at: WOKEN })
       .returning<Array<{ id: string }>>('id');

@@ -118,14 +118,14 @@ const FORWARDED_FIELDS: Readonly<Record<string, readonly string[]>> = {
  * Drops large data, such as decisions, which consumers read when they need it.
  */
 function trimData({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
-  const kept = Object.entries(data).filter(
+  const forwarded = Object.entries(data).filter(
     ([key, value]) =>
       FORWARDED_FIELDS[kind]?.includes(key) ||
       typeof value === 'number' ||
       typeof value === 'boolean' ||
       (typeof value === 'string' && value.length <= MAX_STRING_LENGTH),
   );
-  return kept.length > 0 ? Object.fromEntries(kept) : undefined;
+  return forwarded.length > 0 ? Object.fromEntries(forwarded) : undefined;
 }
 
 /**
@@ -189,12 +189,12 @@ export async function claimOutbox(
 ): Promise<OutboxEntry[]> {
   await lockExclusively(tx, 'outbox');
   const next = () => claimable(tx, now, limit);
-  const take = (chosen: Knex.QueryBuilder) => {
+  const take = (query: Knex.QueryBuilder) => {
     if (isPostgres(tx)) {
-      chosen.forUpdate('waiting').skipLocked();
+      query.forUpdate('waiting').skipLocked();
     }
     return tx<OutboxRow>('outbox')
-      .whereIn('id', chosen.select('waiting.id'))
+      .whereIn('id', query.select('waiting.id'))
       .update({
         lease_worker: worker,
         due_at: leaseTime(tx, now, leaseMs),

@@ -39,11 +39,11 @@ export async function readDependencies(
   entity: Record<string, unknown>,
   gates: DependencyGate[],
 ): Promise<DependencyState[]> {
-  const wanted = dependenciesOf(entity, gates);
-  if (wanted.length === 0) {
+  const dependencies = dependenciesOf(entity, gates);
+  if (dependencies.length === 0) {
     return [];
   }
-  const stages = await readStages(tx, wanted);
+  const stages = await readStages(tx, dependencies);
   const last = await readLast(
     tx,
     stages.flatMap(row => row.last_id ?? []),
@@ -58,7 +58,7 @@ export async function readDependencies(
       running: Boolean(row.running),
       last: row.last_id === null ? undefined : last.get(row.last_id),
     });
-  return wanted.flatMap(({ relation, entityRef, stage }) =>
+  return dependencies.flatMap(({ relation, entityRef, stage }) =>
     stages
       .filter(row => row.entity_ref === entityRef && row.stage === stage)
       .map(row => stateOf(relation, row)),
@@ -73,7 +73,7 @@ function dependenciesOf(
   const relations = Array.isArray(entity.relations)
     ? (entity.relations as Relation[])
     : [];
-  const wanted = gates.flatMap(gate =>
+  const dependencies = gates.flatMap(gate =>
     relations
       .filter(({ type }) => type === gate.relation)
       .map(({ targetRef }) => ({
@@ -84,9 +84,9 @@ function dependenciesOf(
   );
   return [
     ...new Map(
-      wanted.map(one => [
-        JSON.stringify([one.relation, one.entityRef, one.stage]),
-        one,
+      dependencies.map(item => [
+        JSON.stringify([item.relation, item.entityRef, item.stage]),
+        item,
       ]),
     ).values(),
   ];
@@ -99,7 +99,7 @@ function dependenciesOf(
  */
 async function readStages(
   tx: Knex,
-  wanted: Array<{ entityRef: string; stage: string }>,
+  dependencies: Array<{ entityRef: string; stage: string }>,
 ): Promise<StageRow[]> {
   const ofStage = (alias: string) =>
     tx(`promotions as ${alias}`).whereRaw(
@@ -109,8 +109,10 @@ async function readStages(
   const rows = await tx('pipelines as p')
     .join('pipeline_stages as s', 's.pipeline_id', 'p.id')
     .whereNull('p.archived_at')
-    .where(keyIn(tx, 'p.entity_ref', unique(wanted.map(a => a.entityRef))))
-    .where(keyIn(tx, 's.stage', unique(wanted.map(a => a.stage))))
+    .where(
+      keyIn(tx, 'p.entity_ref', unique(dependencies.map(a => a.entityRef))),
+    )
+    .where(keyIn(tx, 's.stage', unique(dependencies.map(a => a.stage))))
     .select<StageRow[]>(
       { pipeline_id: 'p.id' },
       'p.name',

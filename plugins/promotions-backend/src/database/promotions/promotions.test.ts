@@ -216,8 +216,8 @@ describeEachDatabase('promotions', databases => {
     const created = [1, 2, 3].map(n => freight(n));
     await change({
       freightCreated: created,
-      promotionsCreated: created.map((one, n) =>
-        promotion(id, `P${n}`, 'dev', one),
+      promotionsCreated: created.map((item, n) =>
+        promotion(id, `P${n}`, 'dev', item),
       ),
     });
     await change({ promotionsUpdated: [{ id: 'P0', phase: 'Running' }] });

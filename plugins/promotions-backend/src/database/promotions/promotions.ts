@@ -50,7 +50,7 @@ export async function savePromotions(
   changed: Changed<Promotion>[],
   created: NewPromotion[],
 ): Promise<void> {
-  const createdById = new Map(created.map(one => [one.promotion.id, one]));
+  const createdById = new Map(created.map(item => [item.promotion.id, item]));
   for (const { before, after } of [
     ...changed.filter(isEnding),
     ...changed.filter(change => !isEnding(change)),

@@ -32,7 +32,7 @@ export async function readPromotionOutcomes(
   }
   const ids = released.map(({ id }) => id);
   const stages = [...new Set(released.map(({ stage }) => stage))];
-  const freight = [...new Set(released.flatMap(one => one.freight))];
+  const freight = [...new Set(released.flatMap(item => item.freight))];
   const found = await readBatch(tx, {
     runs: selectRuns(tx, pipelineId, { ids, stages, freight }),
     rollbacks: selectRollbacks(tx, pipelineId, released),

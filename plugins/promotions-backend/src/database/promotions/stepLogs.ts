@@ -125,7 +125,7 @@ export async function listLog(
     rows,
     limit: query.limit,
     key: row => [row.id],
-    items: shown => shown.map(toLine),
+    items: pageItems => pageItems.map(toLine),
   });
   const last = page.items.at(-1);
   const cursor = last ? toCursor([last.id]) : query.cursor;

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   APPROVAL_STEP,
-  AskingStep,
+  ApprovalStep,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import {
@@ -216,21 +216,21 @@ export function selectApprovalSteps(
   open: Knex.QueryBuilder,
 ): Selection<ApprovalStepRow> {
   const { table, owner } = STEPS[kind];
-  const asking = tx(table)
+  const approvalSteps = tx(table)
     .whereIn(owner, open)
     .where({ state: 'Running', uses: APPROVAL_STEP })
     .select(`${owner} as owner`, 'step_id', 'started_at', 'output')
     .as('asking');
   return {
     columns: ['owner', 'step_id', 'started_at', 'output'],
-    rows: tx.from(asking),
+    rows: tx.from(approvalSteps),
   };
 }
 
 export function toApprovalSteps(
   kind: WorkRef['kind'],
   rows: ApprovalStepRow[],
-): AskingStep[] {
+): ApprovalStep[] {
   return sortedBy(rows, ['owner', 'step_id']).flatMap(row =>
     row.started_at === null
       ? []

@@ -65,17 +65,17 @@ describeEachDatabase('a cached snapshot', databases => {
   it.each(Object.keys(WRITES))('is up to date after %s', async name => {
     const all = await filled();
     const { store, id } = all;
-    const before = await store.readSnapshot(id, { toShow: true });
+    const before = await store.readSnapshot(id, { forDisplay: true });
     await WRITES[name](all);
     const now = await store.readSnapshot(id);
     expect(now).not.toEqual(before);
-    expect(await store.readSnapshot(id, { toShow: true })).toEqual(now);
+    expect(await store.readSnapshot(id, { forDisplay: true })).toEqual(now);
   });
 
   it('rereads only what may have changed', async () => {
     const { store, id, database, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1)] });
-    const read = () => store.readSnapshot(id, { toShow: true });
+    const read = () => store.readSnapshot(id, { forDisplay: true });
     const first = await read();
     const queries = await queriesOf(database.knex, read);
     expect(queries.length).toBeLessThanOrEqual(MAX_QUERIES);
@@ -86,18 +86,18 @@ describeEachDatabase('a cached snapshot', databases => {
     const { store, id, change } = await storeWithPipeline(databases);
     const stored = condition({ expiresAt: at(300) });
     await change({ conditions: [stored] });
-    await store.readSnapshot(id, { toShow: true });
+    await store.readSnapshot(id, { forDisplay: true });
     const again = { ...stored, observedAt: at(30), expiresAt: at(330) };
     await store.extendConditions([
       { pipelineId: id, watchRevision: 1, condition: again },
     ]);
-    const snapshot = await store.readSnapshot(id, { toShow: true });
+    const snapshot = await store.readSnapshot(id, { forDisplay: true });
     expect(snapshot?.conditions).toEqual([again]);
   });
 
   it('is immutable', async () => {
     const { store, id } = await filled();
-    const snapshot = await store.readSnapshot(id, { toShow: true });
+    const snapshot = await store.readSnapshot(id, { forDisplay: true });
     expect(() => snapshot?.freight.reverse()).toThrow(TypeError);
   });
 });

@@ -77,7 +77,7 @@ function touchedFreight(before: StoredState, after: StoredState): Set<string> {
   }
   const same = new Set(before.freight);
   return new Set([
-    ...after.freight.filter(one => !same.has(one)).map(({ id }) => id),
+    ...after.freight.filter(item => !same.has(item)).map(({ id }) => id),
     ...[...before.current, ...after.current].map(({ freight }) => freight),
   ]);
 }

@@ -74,7 +74,7 @@ export interface SnapshotOptions {
   freightLimit: number;
   freight?: string[];
   administrationGates?: Gate[];
-  toShow?: boolean;
+  forDisplay?: boolean;
   /** Reads `left` even if no report waits to be matched. */
   withLeft?: boolean;
 }
@@ -139,14 +139,14 @@ export async function readSnapshot(
       ...targets.flatMap(({ running }) => running ?? []),
       ...(await readEarlierReleases(tx, id, stages)),
       ...(await TABLES.rejections.of(tx, id).rows.pluck('freight_id')),
-      ...(left ?? []).map(one => one.freight),
+      ...(left ?? []).map(item => item.freight),
       ...(await freightOfEvents(tx, id, events)),
       ...first.passed.map(({ freight_id: passed }) => String(passed)),
     ],
     options.freight?.filter(name => name !== ''),
   );
   // No filter is needed if the snapshot has all freight.
-  const freightIds = whole ? undefined : freight.map(one => one.id);
+  const freightIds = whole ? undefined : freight.map(item => item.id);
   const policies = toPolicies(first.policies);
   const entity = fromJson<Record<string, unknown>>(row.entity);
   const gateInputs = { ...options, pipeline, entity, policies };
@@ -164,9 +164,9 @@ export async function readSnapshot(
     earlierStays: selectEarlierStays(tx, id, [
       ...current,
       ...inFlight.flatMap(promotion =>
-        promotion.freight.map(one => ({
+        promotion.freight.map(item => ({
           stage: promotion.stage,
-          freight: one,
+          freight: item,
         })),
       ),
     ]),

@@ -42,8 +42,8 @@ export async function toSnapshotFreight(
 ): Promise<{ freight: Freight[]; whole: boolean }> {
   const whole = found.length < limit;
   const loadedIds = new Set(found.map(row => row.id));
-  const wanted = whole ? [] : [...(await always()), ...names];
-  const missing = wanted.filter(name => !loadedIds.has(name));
+  const requested = whole ? [] : [...(await always()), ...names];
+  const missing = requested.filter(name => !loadedIds.has(name));
   const older =
     missing.length === 0
       ? []

@@ -35,7 +35,7 @@ export async function saveTasks(
   changed: Changed<StageTask>[],
   created: NewTask[],
 ): Promise<void> {
-  const createdById = new Map(created.map(one => [one.task.id, one]));
+  const createdById = new Map(created.map(item => [item.task.id, item]));
   for (const { before, after } of changed) {
     const fresh = after && createdById.get(after.id);
     if (after && before) {

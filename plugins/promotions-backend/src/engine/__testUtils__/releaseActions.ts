@@ -93,7 +93,7 @@ export function releaseActions(setup: TestEngine) {
     /** The versions that were promoted to the stage, oldest first. */
     async history(stage: string) {
       const promotions = await setup.promotions(stage);
-      return promotions.reverse().map(one => versionOf(one.freight[0]));
+      return promotions.reverse().map(item => versionOf(item.freight[0]));
     },
 
     async board(stage: string) {
@@ -102,7 +102,7 @@ export function releaseActions(setup: TestEngine) {
 
     async status(version: string) {
       const all = (await setup.snapshot()).freight;
-      return all.find(one => one.id === ids.get(version))!.status;
+      return all.find(item => item.id === ids.get(version))!.status;
     },
   };
 }

@@ -40,7 +40,7 @@ export async function listEnvironments({
   return {
     items: [
       ...environments,
-      ...declared.map(one => withWarnings(one, environments)),
+      ...declared.map(item => withWarnings(item, environments)),
     ],
   };
 }

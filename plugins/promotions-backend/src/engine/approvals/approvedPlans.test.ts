@@ -62,7 +62,7 @@ async function setUp(
     about,
     decision,
     requirement: async (gate = 'release') =>
-      (await decision()).requirements.find(one => one.id === gate)!,
+      (await decision()).requirements.find(item => item.id === gate)!,
     async edit(edited: Stage) {
       const pipeline = singleStagePipeline({ stage: edited });
       await store.savePipelineDocument(

@@ -65,7 +65,9 @@ describeSqlite('a rejection at a mandatory gate', databases => {
       const rejected = await after
         .as('ben')
         .approve(id, { ...about, decision: 'approve' });
-      expect(rejected.requirements.find(one => one.id === gate)).toMatchObject({
+      expect(
+        rejected.requirements.find(item => item.id === gate),
+      ).toMatchObject({
         status: 'Unmet',
         approval: { rejections: [{ stage: 'prod' }] },
       });

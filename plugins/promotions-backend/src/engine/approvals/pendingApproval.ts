@@ -4,7 +4,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  askStepApproval,
+  evaluateStepApproval,
   decideForApprovers,
   setForApprovers,
   StepApproval,
@@ -129,7 +129,10 @@ function pendingStepApproval(
   now: Date,
 ): PendingApproval | undefined {
   const open = stepRequests
-    .map(step => ({ step, requirement: askStepApproval(snapshot, step, now) }))
+    .map(step => ({
+      step,
+      requirement: evaluateStepApproval(snapshot, step, now),
+    }))
     .filter(({ requirement }) => requirement.status === 'Waiting');
   if (open.length === 0) {
     return undefined;

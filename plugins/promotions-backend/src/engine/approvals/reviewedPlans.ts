@@ -105,7 +105,7 @@ export async function withRunningPlan(
   const work = ofPromotion(stored);
   const facts = withPinnedInputs(await readFacts(store, work));
   const members = work.freight.flatMap(
-    id => snapshot.freight.find(one => one.id === id) ?? [],
+    id => snapshot.freight.find(item => item.id === id) ?? [],
   );
   const runningPlanChanges = planChanges(
     contentOf(releasePlan(stage, currentFacts(snapshot, stage, members))),

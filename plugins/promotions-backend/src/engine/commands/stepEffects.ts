@@ -118,8 +118,8 @@ export async function changeFreightByStep(
     // Later steps see this change, but none that others made since the start.
     await access.store.changePinnedInputs(step.inputsOf, facts => ({
       ...facts,
-      freight: facts.freight.map(one =>
-        one.id === step.freight ? { ...one, ...change(one) } : one,
+      freight: facts.freight.map(item =>
+        item.id === step.freight ? { ...item, ...change(item) } : item,
       ),
     }));
   }

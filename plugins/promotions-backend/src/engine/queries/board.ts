@@ -30,7 +30,7 @@ export async function readBoard(
 ): Promise<Board> {
   const { store, now } = access;
   const snapshot = await readSnapshotIfDeclared(access, pipelineId, {
-    toShow: true,
+    forDisplay: true,
   });
   if (!snapshot) {
     const undeclared = await store.getPipeline(pipelineId);
@@ -75,7 +75,7 @@ export async function readBoardFreight(
   }
   const page = await store.listFreightIds(pipelineId, query);
   const total = await store.countFreight(pipelineId);
-  const byId = new Map(freight.map(one => [one.id, one]));
+  const byId = new Map(freight.map(item => [item.id, item]));
   const items = page.items.flatMap(id => byId.get(id) ?? []);
   return items.length === page.items.length
     ? { ...page, items, total }

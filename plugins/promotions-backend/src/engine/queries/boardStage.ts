@@ -24,7 +24,7 @@ import {
   stepApprovals,
   suggestFreight,
   suggestRollback,
-  toldHere,
+  localRequirementMessage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -95,7 +95,7 @@ export function buildStage(options: {
       .sort(comparePending)
       .map(withOutcome),
     lastPromotion: last && withOutcome(last),
-    ...asksOf(snapshot, stage, now),
+    ...stepApprovalsOf(snapshot, stage, now),
     autoPromotion: controlFlow
       ? passingView({ snapshot, stage, now, hidden })
       : autoPromotionView({ snapshot, stage, now, hidden }),
@@ -141,7 +141,7 @@ function gatesOf(snapshot: EngineSnapshot, stage: Stage): BoardGate[] {
   );
 }
 
-function asksOf(
+function stepApprovalsOf(
   snapshot: EngineSnapshot,
   stage: Stage,
   now: Date,
@@ -193,7 +193,7 @@ function passingView(options: AutomaticOptions): AutoPromotionView {
     candidate: waiting.id,
     reason: 'none',
     message: `${freightVersion(waiting)} cannot pass through yet. ${
-      open ? toldHere(open) : ''
+      open ? localRequirementMessage(open) : ''
     }${eligibleAt ? ` It passes through at ${instantName(eligibleAt)}.` : ''}`,
   };
 }

@@ -22,7 +22,7 @@ export async function decisions(
 ): Promise<{ at: string; items: Decision[] }> {
   const snapshot = await readSnapshot(access, pipelineId, {
     freight: query.freight === undefined ? [] : [query.freight],
-    toShow: true,
+    forDisplay: true,
   });
   const selectedFreight =
     query.freight === undefined
@@ -37,7 +37,7 @@ export async function decisions(
   const now = access.now();
   const decide = createDecider(snapshot, now, { actor: actor.ref });
   const pairs = stages.flatMap(stage =>
-    selectedFreight.map(one => ({ stage, freight: one })),
+    selectedFreight.map(item => ({ stage, freight: item })),
   );
   const items = await runInSlices(
     mapInSlices(pairs, ({ stage, freight }) => {

@@ -10,7 +10,7 @@ import {
   APPROVAL_STEP,
   decideStepApproval,
   decideTogether,
-  isPassedOver,
+  continuesOnError,
   plannedWork,
   planToRun,
   releaseOutcome,
@@ -45,12 +45,12 @@ export async function getPromotion(
     ).flatMap(f => (f ? [withoutStatus(f)] : []));
   const followed = await store.readPromotionOutcomes(pipeline.id, [promotion]);
   const { run, rollback } = followed.get(promotion.id) ?? {};
-  const asks = await asksOf(access, promotion, steps);
+  const asks = await stepApprovalsOf(access, promotion, steps);
   const passedOver = steps
     .filter(
       ({ index, state }) =>
         (state === 'Failed' || state === 'Errored') &&
-        isPassedOver(plan.stage.promotion.steps[index]),
+        continuesOnError(plan.stage.promotion.steps[index]),
     )
     .map(({ id }) => id);
   return {
@@ -77,7 +77,7 @@ async function approvedSteps(
   const snapshot =
     promotion.phase === 'Pending'
       ? await readSnapshotIfDeclared(access, promotion.pipelineId, {
-          toShow: true,
+          forDisplay: true,
         })
       : undefined;
   const stage = snapshot?.pipeline.stages.find(s => s.name === promotion.stage);
@@ -99,7 +99,7 @@ async function approvedSteps(
 }
 
 /** Returns the decisions of the promotion's running approval steps. */
-async function asksOf(
+async function stepApprovalsOf(
   access: PipelineAccess,
   promotion: Promotion,
   steps: StepRecord[],

@@ -14,8 +14,8 @@ export function namedFreight(
   all: FreightWithStatus[],
 ): FreightWithStatus[] {
   const named = new Set(stages.flatMap(idsOf));
-  const shown = new Set(page.map(freight => freight.id));
-  return all.filter(({ id }) => named.has(id) && !shown.has(id));
+  const pageIds = new Set(page.map(freight => freight.id));
+  return all.filter(({ id }) => named.has(id) && !pageIds.has(id));
 }
 
 function idsOf(stage: BoardStage): Array<string | undefined> {

@@ -54,10 +54,10 @@ describeEachDatabase('query counts', databases => {
   it('a pass uses no more queries for many events than for one', async () => {
     const { take, store, id } = await counting();
     await take('1.0.0', 1);
-    const one = await take('1.1.0', 1);
+    const item = await take('1.1.0', 1);
     const many = await take('1.2.0', 60);
-    expect(many).toBeLessThanOrEqual(one);
-    expect(one).toBeLessThanOrEqual(maxQueries);
+    expect(many).toBeLessThanOrEqual(item);
+    expect(item).toBeLessThanOrEqual(maxQueries);
     const { events = [], current = [] } = (await store.readSnapshot(id)) ?? {};
     expect(events).toEqual([]);
     expect(current).toHaveLength(1);

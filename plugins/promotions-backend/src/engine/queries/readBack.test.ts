@@ -150,7 +150,9 @@ function stringifySorted(value: unknown): string {
   return JSON.stringify(value, (_key, part) =>
     part && typeof part === 'object' && !Array.isArray(part)
       ? Object.fromEntries(
-          Object.entries(part).sort(([one], [other]) => (one < other ? -1 : 1)),
+          Object.entries(part).sort(([item], [other]) =>
+            item < other ? -1 : 1,
+          ),
         )
       : part,
   );
@@ -181,7 +183,7 @@ describeEachDatabase('the planned snapshot', databases => {
             const planned = all.at(-1) ?? read;
             // Only the newest ended runs and promotions are read.
             const isRead = ({ id }: { id: string }) =>
-              [...read.runs, ...read.promotions].some(one => one.id === id);
+              [...read.runs, ...read.promotions].some(item => item.id === id);
             expect({ done, ...normalize(read) }).toEqual({
               done,
               ...normalize({

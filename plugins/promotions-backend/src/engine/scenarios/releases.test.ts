@@ -30,7 +30,7 @@ async function release(
 /** Returns each promotion's outcome, as in the promotion list. */
 async function outcomes({ store, id, promotions }: TestEngine) {
   const items = await withOutcomes(store, id, await promotions('dev'));
-  return Object.fromEntries(items.map(one => [one.id, one.outcome?.state]));
+  return Object.fromEntries(items.map(item => [item.id, item.outcome?.state]));
 }
 
 const boardOf = async (setup: TestEngine) =>

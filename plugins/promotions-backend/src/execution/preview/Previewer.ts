@@ -6,7 +6,7 @@ import {
 import {
   decideTogether,
   endStep,
-  isPassedOver,
+  continuesOnError,
   newPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
@@ -81,7 +81,7 @@ export class Previewer {
     const { access } = this.options;
     const snapshot = await readSnapshot(access, pipelineId, {
       freight: namedIn(request),
-      toShow: true,
+      forDisplay: true,
     });
     const now = access.now();
     const stage = findStage(snapshot, request.stage);
@@ -111,10 +111,10 @@ export class Previewer {
 
   async #run(work: Work): Promise<Preview> {
     const { options } = this;
-    const { timeoutMs: longestMs = TIMEOUT_MS, workDirBase, logger } = options;
+    const { timeoutMs: timeoutMs = TIMEOUT_MS, workDirBase, logger } = options;
     const halt = AbortSignal.any([
       this.#stopped.signal,
-      AbortSignal.timeout(Math.max(0, longestMs - GRACE_MS)),
+      AbortSignal.timeout(Math.max(0, timeoutMs - GRACE_MS)),
     ]);
     const files: FileDiff[] = [];
     const { host, seen } = previewHost(options, {
@@ -183,7 +183,7 @@ function stopReason(
   const failed = steps.find(
     ({ id, index, state, consecutiveErrors }) =>
       !stopped.has(id) &&
-      !isPassedOver(definitionOf(work, index)) &&
+      !continuesOnError(definitionOf(work, index)) &&
       (state === 'Failed' || state === 'Errored' || consecutiveErrors > 0),
   );
   const first = steps.find(({ id }) => stopped.has(id));

@@ -11,15 +11,15 @@ const MAX_TOTAL_LENGTH = 1_000_000;
  */
 export async function addDiffs(
   files: FileDiff[],
-  { diffSources: asked }: Pick<PreviewState, 'diffSources'>,
+  { diffSources: diffSources }: Pick<PreviewState, 'diffSources'>,
   signal: AbortSignal,
 ): Promise<void> {
   let remaining = files.reduce(
     (sum, { diff }) => sum - diff.length,
     MAX_TOTAL_LENGTH,
   );
-  for (const [id, { runner, context }] of asked) {
-    asked.delete(id);
+  for (const [id, { runner, context }] of diffSources) {
+    diffSources.delete(id);
     const changed = await runner.changedFiles!({ ...context, signal });
     // Mask before truncating: a partial secret may not be recognized.
     for (const file of context.withoutSecrets(changed)) {

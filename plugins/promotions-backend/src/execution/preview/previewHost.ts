@@ -114,7 +114,7 @@ export function previewHost(
 
 function withDiffTracking(
   runner: StepRunner,
-  { diffSources: asked }: PreviewState,
+  { diffSources: diffSources }: PreviewState,
 ): StepRunner {
   const { uses, description, schema, defaults, buildsWorkDir } = runner;
   return {
@@ -124,7 +124,7 @@ function withDiffTracking(
     run: async context => {
       const result = await runner.run(context);
       if (runner.changedFiles && result.status === 'Succeeded') {
-        asked.set(context.alias, { runner, context });
+        diffSources.set(context.alias, { runner, context });
       }
       return result;
     },

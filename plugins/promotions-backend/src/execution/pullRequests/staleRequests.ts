@@ -115,12 +115,12 @@ export async function findEarlierWork(
   for (const { id } of items) {
     const stored = watches.length > 0 && (await store.getPromotion(id));
     if (stored) {
-      const wanted = watches;
+      const requested = watches;
       const steps = stored.steps.filter(step =>
-        wanted.some(watch => hasRegistered(step, watch)),
+        requested.some(watch => hasRegistered(step, watch)),
       );
       found.push({ work: ofPromotion(stored), steps });
-      watches = wanted.filter(
+      watches = requested.filter(
         watch => !steps.some(step => hasRegistered(step, watch)),
       );
     }

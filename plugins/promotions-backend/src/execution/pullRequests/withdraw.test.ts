@@ -100,7 +100,7 @@ describe('withdrawing open requests', () => {
       message,
     });
     expect(await host.advance()).toEqual({ phase: 'Failed' });
-    expect(new Set(withdrawals.map(one => one.message))).toEqual(
+    expect(new Set(withdrawals.map(item => item.message))).toEqual(
       new Set([message]),
     );
   });

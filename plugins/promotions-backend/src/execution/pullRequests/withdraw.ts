@@ -28,7 +28,7 @@ export function stepsToWithdraw(
     ({ uses, attempts, target }) =>
       attempts > 0 &&
       host.runner(uses)?.withdraw !== undefined &&
-      (phase !== 'Succeeded' || failed.some(one => one.target === target)),
+      (phase !== 'Succeeded' || failed.some(item => item.target === target)),
   );
 }
 

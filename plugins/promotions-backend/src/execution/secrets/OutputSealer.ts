@@ -38,7 +38,7 @@ export class OutputSealer {
     const secret = Object.fromEntries(
       entries.filter(([key]) => keys.includes(key)),
     );
-    const shown = mask.json(
+    const masked = mask.json(
       Object.fromEntries(
         entries
           .filter(([key]) => key !== SEALED_OUTPUT)
@@ -46,7 +46,7 @@ export class OutputSealer {
       ),
     );
     if (keys.length === 0) {
-      return shown;
+      return masked;
     }
     const names = [...this.secrets.keys()];
     const sealed: SealedOutput = {
@@ -55,7 +55,7 @@ export class OutputSealer {
       // Without a granted secret there is no key, and the values are dropped.
       data: names.length > 0 ? this.#encrypt(secret, names) : '',
     };
-    return { ...shown, [SEALED_OUTPUT]: sealed };
+    return { ...masked, [SEALED_OUTPUT]: sealed };
   }
 
   /**

@@ -78,12 +78,15 @@ export class SecretFlow {
   }
 
   /** Removes from a result, except its output, what may reveal a secret. */
-  answer(answer: ParsedStepResult): ParsedStepResult {
+  redactResult(redactResult: ParsedStepResult): ParsedStepResult {
     if (!this.#exposed) {
-      return answer;
+      return redactResult;
     }
     const { readsOutputs } = this.secrets;
-    if (readsOutputs && (answer.healthChecks?.length || answer.left?.length)) {
+    if (
+      readsOutputs &&
+      (redactResult.healthChecks?.length || redactResult.left?.length)
+    ) {
       return {
         status: 'Errored',
         terminal: true,
@@ -91,14 +94,14 @@ export class SecretFlow {
       };
     }
     const isAboutConfig =
-      answer.status === 'Succeeded' &&
+      redactResult.status === 'Succeeded' &&
       this.runner.files !== undefined &&
       !readsOutputs;
     return {
-      ...answer,
-      ...(answer.message && !isAboutConfig && { message: HIDDEN }),
-      ...(answer.conditions && {
-        conditions: this.conditions(answer.conditions),
+      ...redactResult,
+      ...(redactResult.message && !isAboutConfig && { message: HIDDEN }),
+      ...(redactResult.conditions && {
+        conditions: this.conditions(redactResult.conditions),
       }),
     };
   }

@@ -121,7 +121,7 @@ export async function runStep(
         host.limits?.stepOutputBytes,
         output => sealer.seal(output, flow.secretKeys(output), mask),
       );
-      return flow.answer(parsed);
+      return flow.redactResult(parsed);
     } catch (error) {
       throw flow.error(mask.error(error));
     }

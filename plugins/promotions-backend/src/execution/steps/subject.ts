@@ -19,7 +19,7 @@ export function subjectFreight(context: {
 }): Freight[] {
   const { freight, promotion, task } = context;
   const ids = task ? [task.freight] : promotion?.freight ?? [];
-  return ids.flatMap(id => freight.find(one => one.id === id) ?? []);
+  return ids.flatMap(id => freight.find(item => item.id === id) ?? []);
 }
 
 /** Identifies the step as the actor of a pipeline change. */

@@ -1,7 +1,7 @@
 import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
-  isPassedOver,
+  continuesOnError,
   formatList,
   promotionPhase,
   supersededBy,
@@ -165,7 +165,7 @@ function failureMessage(
     ({ index, state }) =>
       state === phase &&
       definitionOf(pass, index).target === target &&
-      !isPassedOver(definitionOf(pass, index)),
+      !continuesOnError(definitionOf(pass, index)),
   );
   // Messages about a task already name it, so its only step needs no prefix.
   const isOnlyStep = pass.ref.kind === 'task' && pass.steps.length === 1;

@@ -174,10 +174,10 @@ const FIRST_FENCE = 1;
  * @throws LeaseLostError
  */
 export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
-  const { host, steps, writer: written } = pass;
+  const { host, steps, writer: writer } = pass;
   const canWait =
     host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST_FENCE;
-  await written.save([step], canWait);
+  await writer.save([step], canWait);
   steps[step.index] = step;
 }
 

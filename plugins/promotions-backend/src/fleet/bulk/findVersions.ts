@@ -61,8 +61,8 @@ export async function findVersions(
   );
   const known = [...present, ...details.places];
   const items = seen.map(({ pipeline, stages }) => {
-    const shown = forPipeline(pipeline, details.freight);
-    const names = freightVersions(shown);
+    const visibleFreight = forPipeline(pipeline, details.freight);
+    const names = freightVersions(visibleFreight);
     const places = forPipeline(pipeline, known);
     const rejections = forPipeline(pipeline, details.rejections).filter(
       ({ stage }) => !stage || stages.some(({ name }) => name === stage),
@@ -70,7 +70,7 @@ export async function findVersions(
     return {
       pipeline,
       total: forPipeline(pipeline, found).length,
-      freight: shown.map((freight, index) => ({
+      freight: visibleFreight.map((freight, index) => ({
         id: freight.id,
         version: names[index],
         artifacts: search.foundIn(freight),

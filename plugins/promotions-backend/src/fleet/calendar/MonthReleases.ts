@@ -73,9 +73,9 @@ export class MonthReleases {
       // A promotion never starts if its stage was removed or moved to another
       // environment.
       const canStart = pipeline?.stages.some(
-        one =>
-          one.name === stage &&
-          one.environment === this.environments.currentName(environment),
+        item =>
+          item.name === stage &&
+          item.environment === this.environments.currentName(environment),
       );
       if (pipeline && canStart && at) {
         const day = this.#days.find(({ from, to }) => from <= at && at < to);

@@ -89,10 +89,10 @@ export class MonthRules {
     );
     // Editing a freeze ends its previous version. Ended freezes must not
     // displace active rules.
-    const active = [...freezes.filter(one => !one.endedAt), ...windows];
-    const ended = freezes.filter(one => one.endedAt).reverse();
-    const shown = new Set([...active, ...ended].slice(0, MAX_RULES));
-    const rules = [...freezes, ...windows].filter(rule => shown.has(rule));
+    const active = [...freezes.filter(item => !item.endedAt), ...windows];
+    const ended = freezes.filter(item => item.endedAt).reverse();
+    const included = new Set([...active, ...ended].slice(0, MAX_RULES));
+    const rules = [...freezes, ...windows].filter(rule => included.has(rule));
     return { rules, moreRules: freezes.length + groups.length - rules.length };
   }
 

@@ -10,7 +10,7 @@ import {
   naiveFigures,
 } from './__testUtils__/naive';
 
-const FILTERS: Array<[object, (one: NaiveDeployment) => boolean]> = [
+const FILTERS: Array<[object, (item: NaiveDeployment) => boolean]> = [
   [{}, () => true],
   [{ environment: 'dev' }, one => one.environment === 'dev'],
   [{ final: true }, one => one.environment === 'prod'],

@@ -69,7 +69,7 @@ async function deploy(
 
 /** Computes the expected matrix stages from the board. */
 function stagesOn({ stages, freight }: Board) {
-  const place = (id: string) => freight.findIndex(one => one.id === id);
+  const place = (id: string) => freight.findIndex(item => item.id === id);
   const [first] = stages.flatMap(stage => stage.current);
   return stages.map(stage => ({
     name: stage.name,
@@ -237,14 +237,14 @@ describeEachDatabase('matrix rows', databases => {
 describePostgres('matrix rows with two replicas', databases => {
   it('are the same on both and do not wait for locked pipelines', async () => {
     const database = await databases.create();
-    const one = await setUp(database);
+    const item = await setUp(database);
     const other = await matrixApi(await database.replica(), { pipeline: null });
     await other.matrix();
-    await one.start(one.id, 'dev', '1.0');
+    await item.start(item.id, 'dev', '1.0');
     await database.knex.transaction(async tx => {
       await tx('pipelines').forUpdate();
       const [a, b] = await Promise.all(
-        [one, other].map(api => api.matrix('state=promoting')),
+        [item, other].map(api => api.matrix('state=promoting')),
       );
       expect(a).toEqual(b);
       expect(a.items).toHaveLength(1);

@@ -25,17 +25,17 @@ export async function readChoices(
   const visible = await examplesFor(fleet, caller);
   const all = (values: (pipeline: ScopedPipeline) => string[]) =>
     sorted(visible.flatMap(values));
-  const systems = all(one => one.systems);
+  const systems = all(item => item.systems);
   return {
     environments: columnsOf(visible, await fleet.environments.current()),
-    owners: all(one => one.owners),
+    owners: all(item => item.owners),
     systems,
     domains: sorted([
-      ...all(one => one.domains),
+      ...all(item => item.domains),
       ...(await caller.relations.domainsOf(systems)),
     ]),
     types: all(({ type }) => (type ? [type] : [])),
-    tags: all(one => one.tags),
+    tags: all(item => item.tags),
   };
 }
 
@@ -66,10 +66,10 @@ async function examplesFor(
   const remaining = () => [...missing].filter(([, values]) => values.size > 0);
   (await scope.visible(ids.flat())).forEach(record);
   if (remaining().length > 0) {
-    const wanted = Object.fromEntries(
+    const facetValues = Object.fromEntries(
       remaining().map(([facet, values]) => [facet, [...values]]),
     );
-    const others = await fleet.storedScope(caller, {}, [wanted]);
+    const others = await fleet.storedScope(caller, {}, [facetValues]);
     for await (const { pipeline } of others.walk({ expected: 50 })) {
       record(pipeline);
       if (remaining().length === 0) {

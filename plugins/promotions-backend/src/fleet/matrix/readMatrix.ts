@@ -29,7 +29,7 @@ export async function readMatrix(
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
   const isCurrent = await fleet.projector.catchUpWithin(CATCH_UP_TIMEOUT_MS);
-  const scope = await fleet.storedScope(caller, query, wantedStates(query), {
+  const scope = await fleet.storedScope(caller, query, stateFilters(query), {
     isCurrent,
   });
   const name = query.name && normalizeText(query.name);
@@ -38,16 +38,16 @@ export async function readMatrix(
     key: SortKey;
     row: MatrixRow;
   }> = [];
-  for await (const one of scope.walk({
+  for await (const item of scope.walk({
     order,
     name,
     after,
     expected: limit + 1,
   })) {
-    const row = toRow(one.pipeline);
+    const row = toRow(item.pipeline);
     // The query may have matched a stage that is hidden from the caller.
     if (!state || hasState(row, state)) {
-      found.push({ ...one, row });
+      found.push({ ...item, row });
     }
     if (found.length > limit) {
       break;
@@ -82,17 +82,17 @@ function keyOf(cursor: string, order: string): SortKey {
   return key;
 }
 
-function wantedStates({ state, environment }: MatrixQuery): FacetFilter[] {
+function stateFilters({ state, environment }: MatrixQuery): FacetFilter[] {
   if (!state) {
     return [];
   }
   const cell = environment?.flatMap(name =>
-    state.map(one => cellValue(name, one)),
+    state.map(item => cellValue(name, item)),
   );
   return [cell ? { cell } : { state }];
 }
 
-function hasState({ cells }: MatrixRow, wanted: string[]): boolean {
+function hasState({ cells }: MatrixRow, states: string[]): boolean {
   return cells
     .flatMap(cell => cell.stages)
     .flatMap(stage =>
@@ -101,5 +101,5 @@ function hasState({ cells }: MatrixRow, wanted: string[]): boolean {
         stage.current.some(({ behind }) => behind > 0),
       ),
     )
-    .some(state => wanted.includes(state));
+    .some(state => states.includes(state));
 }

@@ -94,8 +94,8 @@ export class Fleet {
     more: FacetFilter[] = [],
     { isCurrent = true } = {},
   ): Promise<FleetScope> {
-    const wanted = [...(await toFacetFilters(caller, filter)), ...more];
-    const restrict = await this.store.restriction(wanted);
+    const filters = [...(await toFacetFilters(caller, filter)), ...more];
+    const restrict = await this.store.restriction(filters);
     return new FleetScope(
       this.store,
       caller,

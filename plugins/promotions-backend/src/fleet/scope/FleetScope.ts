@@ -56,7 +56,7 @@ export class FleetScope {
         remaining.splice(0, BATCH_SIZE),
         this.restrict,
       );
-      (await this.#narrow(read)).forEach((one, id) => found.set(id, one));
+      (await this.#narrow(read)).forEach((item, id) => found.set(id, item));
     }
     return found;
   }

@@ -37,5 +37,5 @@ export async function toFacetFilters(
   if (filter.mine) {
     all.push({ owner: (await relations.ownership()).map(normalizeText) });
   }
-  return all.filter(wanted => Object.values(wanted).some(Boolean));
+  return all.filter(facetFilter => Object.values(facetFilter).some(Boolean));
 }

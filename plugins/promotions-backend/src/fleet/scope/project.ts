@@ -88,7 +88,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     source.freight
       .filter(({ id }) => ids.includes(id))
       .sort((a, b) => a.newer - b.newer)
-      .map(one => ({ freight: one.id, version: freightVersion(one) }));
+      .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const current = inStage(source.current);
   const [promotion] = inStage(source.running);
   const [state] = stageState({
@@ -104,7 +104,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     conditions: inStage(source.conditions),
     targets: stage.targets.map(target => ({
       ...target,
-      state: inStage(source.targets).find(one => one.target === target.name),
+      state: inStage(source.targets).find(item => item.target === target.name),
     })),
   });
   return {
@@ -115,12 +115,12 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     current: current.flatMap(({ freight, origin, since }) =>
       source.freight
         .filter(({ id }) => id === freight)
-        .map(one => ({
+        .map(item => ({
           freight,
-          version: freightVersion(one),
+          version: freightVersion(item),
           origin,
           since,
-          newer: one.newer,
+          newer: item.newer,
         })),
     ),
     incoming: named(promotion?.freight ?? []),

@@ -22,7 +22,7 @@ export interface ComparerOptions {
   outboundFor: Outbounds['outboundFor'];
   /** Timeout for reading a repository. */
   timeoutMs: number;
-  patienceMs?: number;
+  maxWaitMs?: number;
   logger: LoggerService;
 }
 
@@ -64,7 +64,7 @@ export class Comparer {
 
   /** Never throws. */
   async compare(request: CompareRequest): Promise<Comparison> {
-    const { patienceMs: maxWaitMs = MAX_WAIT_MS } = this.options;
+    const { maxWaitMs: maxWaitMs = MAX_WAIT_MS } = this.options;
     const found = this.#limit(() => this.#query(request));
     return (
       (await resultWithin(maxWaitMs, found)) ?? {

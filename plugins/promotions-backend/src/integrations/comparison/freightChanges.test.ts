@@ -61,7 +61,7 @@ describeSqlite('freightChanges', databases => {
       histories: () => [{ held: async () => [], compare }],
       outboundFor: () => outboundTo(),
       timeoutMs: 1_000,
-      patienceMs: 100,
+      maxWaitMs: 100,
       logger: mockServices.logger.mock(),
     });
     return freightChanges(

@@ -41,7 +41,7 @@ export async function freightChanges(
 ): Promise<FreightChanges> {
   const snapshot = await readSnapshot(access, pipelineId, {
     freight: [query.freight],
-    toShow: true,
+    forDisplay: true,
   });
   const stage = findStage(snapshot, query.stage);
   const after = findFreight(snapshot, query.freight);

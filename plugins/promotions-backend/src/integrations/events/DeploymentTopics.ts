@@ -46,7 +46,7 @@ async function onEvent(
   { topic, eventPayload }: EventParams,
 ): Promise<void> {
   const { topics, senders, logger } = options;
-  const topicConfig = topics.find(one => one.topic === topic);
+  const topicConfig = topics.find(item => item.topic === topic);
   const sender = topicConfig && senders.get(topicConfig.sender);
   if (!sender) {
     return;

@@ -115,8 +115,8 @@ export class ReportRound {
 
   async #sync(report: Report, desired: DesiredState): Promise<void> {
     const { subject, progress } = report;
-    const forge = this.options.forges.find(one =>
-      one.handles(subject.repository),
+    const forge = this.options.forges.find(item =>
+      item.handles(subject.repository),
     )?.deployments;
     if (!forge) {
       throw new TerminalError(
@@ -228,13 +228,13 @@ export class ReportRound {
 
   #deploymentOf(
     { subject }: Report,
-    { state, suffix: words }: DesiredState,
+    { state, suffix: suffix }: DesiredState,
   ): ForgeDeployment {
     const version = escapeForgeText(subject.version, 'plain');
     return {
       ...subject.deployment,
       state,
-      description: `${version.slice(0, 100)} ${words}`,
+      description: `${version.slice(0, 100)} ${suffix}`,
       url:
         this.options.uiBaseUrl.replace(/\/+$/, '') +
         promotionLink(subject.promotionId),

@@ -43,7 +43,9 @@ export class WatchedRepositories {
   }
 
   of(key: string): RepositoryWatch[] {
-    return [...this.#byPipeline.values()].flat().filter(one => one.key === key);
+    return [...this.#byPipeline.values()]
+      .flat()
+      .filter(item => item.key === key);
   }
 }
 

@@ -8,7 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import {
-  CheckQuestion,
+  CheckQuery,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { commitsOf, HASH } from './repositories';
@@ -70,9 +70,9 @@ export function commitStatusSource(
       repositories: repository ? [repository] : [],
     }),
     probe: async context => {
-      const asked = queriesOf(context);
+      const queries = queriesOf(context);
       const reports = await Promise.all(
-        asked.map(one => fetchVerdict(forges, context, one)),
+        queries.map(item => fetchVerdict(forges, context, item)),
       );
       const worst =
         reports.find(({ status }) => status === 'False') ??
@@ -90,7 +90,7 @@ export function commitStatusSource(
         };
       }
       const response: z.infer<typeof responseSchema> = {
-        asked: asked.map(({ repository, ref }) => ({
+        asked: queries.map(({ repository, ref }) => ({
           repository: repositoryKey(repository),
           ref,
         })),
@@ -108,8 +108,8 @@ export function concernsCommit(
   key: string,
   commit: string,
 ): boolean {
-  const { asked = [] } = responseSchema.safeParse(response).data ?? {};
-  return asked.some(
+  const { asked: queries = [] } = responseSchema.safeParse(response).data ?? {};
+  return queries.some(
     ({ repository, ref }) =>
       repository === key && (ref === commit || !HASH.test(ref)),
   );
@@ -119,12 +119,12 @@ export function concernsCommit(
  * Whether a gate queries this source for a version that includes the commit.
  */
 export function queriesCommit(
-  { check, freight }: CheckQuestion,
+  { check, freight }: CheckQuery,
   commit: string,
 ): boolean {
   return (
     check.uses === COMMIT_STATUS &&
-    commitsOf(freight).some(one => one.commit === commit)
+    commitsOf(freight).some(item => item.commit === commit)
   );
 }
 
@@ -142,13 +142,13 @@ function queriesOf({
   }
   return commitsOf(candidate)
     .filter(
-      one =>
+      item =>
         !repository ||
-        repositoryKey(one.repository) === repositoryKey(repository),
+        repositoryKey(item.repository) === repositoryKey(repository),
     )
-    .map(one => ({
-      repository: repository ?? one.repository,
-      ref: one.commit,
+    .map(item => ({
+      repository: repository ?? item.repository,
+      ref: item.commit,
     }));
 }
 
@@ -158,7 +158,7 @@ async function fetchVerdict(
   { repository: url, ref }: StatusQuery,
 ): Promise<ConditionReport> {
   const repository = await outbound.repository(url);
-  const forge = forges.find(one => one.handles(repository.url));
+  const forge = forges.find(item => item.handles(repository.url));
   if (!forge?.statuses) {
     throw new Error(
       `No installed module can read statuses in ${repository.url}. Ask an administrator to install the module for its forge and to configure the integration of its host.`,

@@ -20,7 +20,7 @@ export function createDeploymentReporter(
     ...options
   }: Omit<ReportOptions, 'store'> & { database: Database },
 ): DeploymentReporter | undefined {
-  return grants.some(grant => grant.repositories.some(one => one.deployments))
+  return grants.some(grant => grant.repositories.some(item => item.deployments))
     ? new DeploymentReporter({
         ...options,
         store: new ReportStore(database, options.now),

@@ -41,10 +41,12 @@ function subjectsOf(
   grants: Grants,
 ): ReportSubject[] {
   const { id, stage, environment, startedAt = promotion.createdAt } = promotion;
-  if (pipeline.stages.some(one => one.name === stage && isControlFlow(one))) {
+  if (
+    pipeline.stages.some(item => item.name === stage && isControlFlow(item))
+  ) {
     return [];
   }
-  const promoted = all.filter(one => promotion.freight.includes(one.id));
+  const promoted = all.filter(item => promotion.freight.includes(item.id));
   return promoted.flatMap(freight =>
     commitsOf(freight).flatMap(({ repository, commit, branch, tag }) => {
       const pattern = grants.forgeEnvironment(entity, environment, repository);

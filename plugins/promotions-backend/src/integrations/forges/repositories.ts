@@ -19,9 +19,9 @@ export function commitsOf({
   );
   return [
     ...new Map(
-      commits.map(one => [
-        `${repositoryKey(one.repository)} ${one.commit}`,
-        one,
+      commits.map(item => [
+        `${repositoryKey(item.repository)} ${item.commit}`,
+        item,
       ]),
     ).values(),
   ];

@@ -22,14 +22,14 @@ export function verdictOf(
     required ? required.includes(name) : !ignore.includes(name),
   );
   const withState = (state: CommitStatus['state']) =>
-    counted.filter(one => one.state === state);
+    counted.filter(item => item.state === state);
   const missing = (required ?? [])
-    .filter(name => !counted.some(one => one.name === name))
+    .filter(name => !counted.some(item => item.name === name))
     .map(name => ({ name }));
   const passed = withState('passed');
   // A job may be skipped for one trigger, and run for another.
   const skipped = counted.filter(({ name }) =>
-    counted.every(one => one.name !== name || one.state === 'skipped'),
+    counted.every(item => item.name !== name || item.state === 'skipped'),
   );
   if (withState('failed').length > 0) {
     return {

@@ -70,7 +70,7 @@ const DRAFT_BUILDERS: Record<
   NotificationKind,
   (subject: Subject) => Draft | undefined
 > = {
-  'approval-wanted': approvalWanted,
+  'approval-wanted': approvalRequested,
   'promotion-ended': promotionEnded,
   'stage-failed': subject => ({
     ...toOwners(subject),
@@ -130,7 +130,7 @@ export function messageFor(
       };
 }
 
-function approvalWanted(subject: Subject): Draft | undefined {
+function approvalRequested(subject: Subject): Draft | undefined {
   const { asked, entry, pipeline, members = [] } = subject;
   if (!asked || asked.requirements.length === 0) {
     return undefined;

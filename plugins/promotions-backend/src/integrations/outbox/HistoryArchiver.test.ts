@@ -45,15 +45,15 @@ describeSqlite('HistoryArchiver', databases => {
       );
       ids.push(other);
     }
-    for (const one of ids) {
-      const { revision } = (await store.getPipeline(one))!;
+    for (const item of ids) {
+      const { revision } = (await store.getPipeline(item))!;
       const timeline = [1, 2, 3, 4].map(seconds => ({
         at: at(seconds),
         kind: `k${seconds}`,
         actor: 'promotions',
         message: 'Told.',
       }));
-      await writeChanges(store, one, revision, { timeline }, when(5));
+      await writeChanges(store, item, revision, { timeline }, when(5));
     }
     return { store, ids };
   }

@@ -196,7 +196,7 @@ describeEachDatabase('OutboxSender', databases => {
     const ended = {
       claimOutbox: (...args: Parameters<Store['claimOutbox']>) =>
         store.claimOutbox(args[0], args[1], 200, args[3]),
-      noteReached: () => new Promise<never>(() => {}),
+      saveReachedAudiences: () => new Promise<never>(() => {}),
       deferOutbox: async () => {
         throw new Error('The process has ended.');
       },

@@ -16,12 +16,12 @@ async function setUp() {
     },
     known: () => [{ held }],
     outboundFor: () => outboundTo(),
-    answered: () => {},
+    onResult: () => {},
     timeoutMs: 1_000,
     logger,
   });
   const ask = async () => {
-    histories.ask('p', [
+    histories.request('p', [
       { commit: 'new', among: [{ repository: 'shop', commit: 'old' }] },
     ]);
     await jest.advanceTimersByTimeAsync(0);
@@ -37,7 +37,7 @@ describe('a history search that ignores its signal', () => {
   it('is retried after the timeout', async () => {
     const { histories, ask, logger, signal } = await setUp();
     await ask();
-    expect(histories.answersFor('p')).toBeUndefined();
+    expect(histories.resultsFor('p')).toBeUndefined();
     await jest.advanceTimersByTimeAsync(1_000);
     expect(signal.aborted).toBe(true);
     expect(logger.warn).toHaveBeenCalledWith(
@@ -45,7 +45,7 @@ describe('a history search that ignores its signal', () => {
       new Error('Timed out after 1000 ms.'),
     );
     await ask();
-    expect(histories.answersFor('p')).toEqual({ new: ['old'] });
+    expect(histories.resultsFor('p')).toEqual({ new: ['old'] });
   });
 
   it('clears its timer on stop', async () => {

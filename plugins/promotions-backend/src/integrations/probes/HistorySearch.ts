@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { HistoryQuestion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HistoryLookup } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   isTerminal,
@@ -23,12 +23,12 @@ export interface HistorySearchOptions {
   known(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
   /** Called when a result is available for the pipeline. */
-  answered(pipelineId: string): void;
+  onResult(pipelineId: string): void;
   timeoutMs: number;
   logger: LoggerService;
 }
 
-type Answers = Record<string, string[]>;
+type SearchResults = Record<string, string[]>;
 
 /**
  * Checks whether a reported commit contains a promoted one. Results never
@@ -36,24 +36,26 @@ type Answers = Record<string, string[]>;
  * replica only caches them in memory.
  */
 export class HistorySearch {
-  readonly #answers = new LRUCache<string, Answers>({ max: MAX_PIPELINES });
+  readonly #results = new LRUCache<string, SearchResults>({
+    max: MAX_PIPELINES,
+  });
   readonly #running = new Map<string, AbortController>();
 
   constructor(private readonly options: HistorySearchOptions) {}
 
-  answersFor(pipelineId: string): Answers | undefined {
-    return this.#answers.get(pipelineId);
+  resultsFor(pipelineId: string): SearchResults | undefined {
+    return this.#results.get(pipelineId);
   }
 
   /** Starts the searches that are not already running. Never throws. */
-  ask(pipelineId: string, questions: readonly HistoryQuestion[]): void {
+  request(pipelineId: string, questions: readonly HistoryLookup[]): void {
     for (const question of questions) {
       const key = `${pipelineId} ${question.commit}`;
       if (!this.#running.has(key)) {
         const controller = new AbortController();
         this.#running.set(key, controller);
-        void this.#ask(pipelineId, question, controller.signal).finally(() =>
-          this.#running.delete(key),
+        void this.#request(pipelineId, question, controller.signal).finally(
+          () => this.#running.delete(key),
         );
       }
     }
@@ -63,12 +65,12 @@ export class HistorySearch {
     this.#running.forEach(controller => controller.abort());
   }
 
-  async #ask(
+  async #request(
     pipelineId: string,
-    question: HistoryQuestion,
+    question: HistoryLookup,
     stopped: AbortSignal,
   ): Promise<void> {
-    const { logger, timeoutMs, answered } = this.options;
+    const { logger, timeoutMs, onResult } = this.options;
     try {
       const held = await withTimeoutMessage(
         timeoutMs,
@@ -77,7 +79,7 @@ export class HistorySearch {
         stopped,
       );
       this.#cacheResult(pipelineId, question.commit, held);
-      answered(pipelineId);
+      onResult(pipelineId);
     } catch (error) {
       // The next engine pass retries the search.
       logger.warn(
@@ -93,7 +95,7 @@ export class HistorySearch {
    */
   async #find(
     pipelineId: string,
-    { commit, among }: HistoryQuestion,
+    { commit, among }: HistoryLookup,
     signal: AbortSignal,
   ): Promise<string[]> {
     const { store, known, outboundFor, logger } = this.options;
@@ -102,13 +104,13 @@ export class HistorySearch {
       return [];
     }
     const held: string[] = [];
-    for (const repository of new Set(among.map(one => one.repository))) {
-      const own = among.filter(one => one.repository === repository);
+    for (const repository of new Set(among.map(item => item.repository))) {
+      const own = among.filter(item => item.repository === repository);
       for (const history of known()) {
         const query = {
           repository,
           commit,
-          among: [...new Set(own.map(one => one.commit))],
+          among: [...new Set(own.map(item => item.commit))],
           outbound: outboundFor(snapshot.entity, {
             for: stagesOf(snapshot),
           }),
@@ -123,8 +125,8 @@ export class HistorySearch {
   }
 
   #cacheResult(pipelineId: string, commit: string, held: string[]) {
-    const before = Object.entries(this.#answers.get(pipelineId) ?? {});
-    this.#answers.set(
+    const before = Object.entries(this.#results.get(pipelineId) ?? {});
+    this.#results.set(
       pipelineId,
       Object.fromEntries([...before.slice(1 - MAX_COMMITS), [commit, held]]),
     );

@@ -27,7 +27,7 @@ const twoTargets = pipeline({
 function seen(revisions: string[]) {
   const deployment = { place: 'here', phase: 'Succeeded' as const, revisions };
   return {
-    askedAt: new Date(),
+    queriedAt: new Date(),
     asked: { report: { status: 'True', deployment } },
   };
 }
@@ -112,7 +112,7 @@ describe('an observed deployment', () => {
     expect(
       withReporters(twoTargets, [{ ...declared, askedBy: 'step' }, declared], {
         source,
-      }).map(one => one.reportsFor),
+      }).map(item => item.reportsFor),
     ).toEqual([undefined, 'eu']);
   });
 
@@ -124,7 +124,7 @@ describe('an observed deployment', () => {
     expect(
       withReporters(pipeline({ stages: [stage('dev')] }), watches, {
         source,
-      }).map(one => one.reportsFor),
+      }).map(item => item.reportsFor),
     ).toEqual(['eu', undefined, 'us']);
   });
 });
@@ -159,7 +159,7 @@ describe("a step's health check", () => {
     ['other', 'Unknown'],
   ])('about the %s revision is %s', async (revision, status) => {
     const answer = await setUp().deployments.observe(check, async () => ({
-      askedAt: new Date(),
+      queriedAt: new Date(),
       asked: { report: { status: 'False', about: [{ revision }] } },
     }));
     expect(answer.asked).toMatchObject({ report: { status } });

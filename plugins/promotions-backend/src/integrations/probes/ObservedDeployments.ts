@@ -17,7 +17,7 @@ import type { Probe } from './probes';
 import type { RevisionMatcher } from './RevisionMatcher';
 
 interface ProbeResult {
-  askedAt: Date;
+  queriedAt: Date;
   asked: Awaited<ReturnType<typeof querySource>>;
 }
 
@@ -51,7 +51,7 @@ export function withReporters(
       watch.target ?? (targets.length === 1 ? targets[0] : undefined);
     const reporterOf = (name: string) =>
       candidates.find(
-        one => one.stage === asked.stage && targetOf(one) === name,
+        item => item.stage === asked.stage && targetOf(item) === name,
       );
     const target = targetOf(asked);
     if (!target) {
@@ -72,22 +72,22 @@ export function withReporters(
  * Adds a hint but keeps the status, because events may report for the targets.
  */
 function withTargetHint(
-  answer: ProbeResult,
+  probeResult: ProbeResult,
   { couldReportFor = [] }: Probe,
 ): ProbeResult {
-  const { asked } = answer;
+  const { asked } = probeResult;
   if (
     'error' in asked ||
     !asked.report.deployment?.revisions.length ||
     couldReportFor.length === 0
   ) {
-    return answer;
+    return probeResult;
   }
   const hint = `This condition reports no deployments, because the stage has several targets. Set its \`target\` to ${couldReportFor.join(
     ' or ',
   )}.`;
   const message = `${hint} ${asked.report.message ?? ''}`.trim();
-  return { ...answer, asked: { report: { ...asked.report, message } } };
+  return { ...probeResult, asked: { report: { ...asked.report, message } } };
 }
 
 /**
@@ -125,16 +125,16 @@ export class ObservedDeployments {
    */
   async observe(
     probe: Probe,
-    ask: (fresh: boolean) => Promise<ProbeResult>,
+    runProbe: (fresh: boolean) => Promise<ProbeResult>,
   ): Promise<ProbeResult> {
-    return this.#ifCurrent(probe, await this.#report(probe, ask));
+    return this.#ifCurrent(probe, await this.#report(probe, runProbe));
   }
 
   async #report(
     probe: Probe,
-    ask: (fresh: boolean) => Promise<ProbeResult>,
+    runProbe: (fresh: boolean) => Promise<ProbeResult>,
   ): Promise<ProbeResult> {
-    const first = await ask(false);
+    const first = await runProbe(false);
     const { pipelineId, stage, reportsFor: target } = probe;
     if (!target) {
       return withTargetHint(first, probe);
@@ -146,7 +146,7 @@ export class ObservedDeployments {
       }
       // Bypass this replica's cache, which may be older than another replica's
       // report.
-      const confirmed = await ask(true);
+      const confirmed = await runProbe(true);
       const findChanges = await this.#findChanges(probe, place, confirmed);
       if (findChanges) {
         // The source has already passed the pipeline's grant checks.
@@ -182,10 +182,13 @@ export class ObservedDeployments {
   }
 
   /** Discards a status that is about another version than the stage should run. */
-  async #ifCurrent(probe: Probe, answer: ProbeResult): Promise<ProbeResult> {
-    const { asked } = answer;
+  async #ifCurrent(
+    probe: Probe,
+    probeResult: ProbeResult,
+  ): Promise<ProbeResult> {
+    const { asked } = probeResult;
     if ('error' in asked || !asked.report.about) {
-      return answer;
+      return probeResult;
     }
     const { pipelineId, stage, watch } = probe;
     const { about, deployment } = asked.report;
@@ -195,7 +198,7 @@ export class ObservedDeployments {
       watch.config,
     );
     if (isCurrent) {
-      return answer;
+      return probeResult;
     }
     const revisions = about.map(({ revision }) => revision).join(' and ');
     const report = {
@@ -207,13 +210,13 @@ export class ObservedDeployments {
           : `The deployed revision ${revisions} is not the promoted one.`,
       deployment,
     };
-    return { ...answer, asked: { report } };
+    return { ...probeResult, asked: { report } };
   }
 
   async #findChanges(
     { askedBy, watch }: Probe,
     place: Place,
-    { asked, askedAt }: ProbeResult,
+    { asked, queriedAt }: ProbeResult,
   ) {
     if ('error' in asked || !asked.report.deployment) {
       return undefined;
@@ -249,7 +252,7 @@ export class ObservedDeployments {
             pipelineId,
             known: reported,
           },
-          askedAt,
+          queriedAt,
         ),
     );
     const key = `${stage}/${target}`;
@@ -257,12 +260,14 @@ export class ObservedDeployments {
     const contrary = reported?.reports?.filter(
       report => !events.some(event => repeats(event, report)),
     );
-    const said = JSON.stringify([deployment, contrary ?? []]);
+    const reportKey = JSON.stringify([deployment, contrary ?? []]);
     const isKnown =
       reported &&
       events.some(event => repeats(event, reported)) &&
-      (this.#lastReported.get(pipelineId)?.[key] === said ||
+      (this.#lastReported.get(pipelineId)?.[key] === reportKey ||
         events.every(event => isReported(event, reported)));
-    return isKnown ? undefined : { events, key, said, from: deployment.place };
+    return isKnown
+      ? undefined
+      : { events, key, said: reportKey, from: deployment.place };
   }
 }

@@ -79,18 +79,18 @@ async function setUp(first: TestDatabase) {
     });
     return { id, store, watcher };
   };
-  const one = await replica(1, first);
+  const item = await replica(1, first);
   const other = await replica(
     2,
     first.client === 'pg' ? await first.replica() : first,
   );
   return {
-    id: one.id,
+    id: item.id,
     asked: probed,
     looked: discovered,
     document,
-    store: one.store,
-    watchers: [one.watcher, other.watcher],
+    store: item.store,
+    watchers: [item.watcher, other.watcher],
     until: async (holds: () => boolean) => {
       await until(holds);
       // Time for the other replica to send a duplicate request.

@@ -22,7 +22,7 @@ import { currentWatches, StageWatch } from './healthChecks';
 
 /** What a probe needs to call its source. */
 export interface ProbeInput {
-  asker: Requester;
+  requester: Requester;
   /** Whether the configuration has `${{ }}` to render. */
   isTemplate: boolean;
   /** ID of the version that the result is about. */
@@ -128,7 +128,7 @@ export class ProbeInputs {
         watch,
         byStep,
       }),
-      asker: {
+      requester: {
         pipeline: cached.pipeline,
         entity: JSON.parse(cached.entity),
         // A rendered address does not decide the environment of its stage, so
@@ -151,9 +151,9 @@ export class ProbeInputs {
       if (cached.environments?.known !== known) {
         const snapshot = await this.store.readWatched(pipeline.id);
         const byStage = new Map(
-          snapshot?.pipeline.stages.map(one => [
-            one.name,
-            known.of(one, pipeline)?.environment.name,
+          snapshot?.pipeline.stages.map(item => [
+            item.name,
+            known.of(item, pipeline)?.environment.name,
           ]),
         );
         cached.environments = { known, byStage };
@@ -191,7 +191,7 @@ function toCachedStage(
   watches: StageWatch[],
 ): CachedStage {
   const { name, description, labels, targets, freight } = stage;
-  const isOfStage = (one: { stage: string }) => one.stage === name;
+  const isOfStage = (item: { stage: string }) => item.stage === name;
   return {
     stage: { name, description, labels, targets, freight },
     current: snapshot.current.filter(isOfStage),
@@ -200,7 +200,7 @@ function toCachedStage(
       entry => snapshot.freight.find(({ id }) => id === entry.freight) ?? [],
     ),
     stepWatches: watches
-      .filter(one => isOfStage(one) && one.askedBy === 'step')
+      .filter(item => isOfStage(item) && item.askedBy === 'step')
       .map(({ watch }) => watch),
   };
 }

@@ -107,8 +107,8 @@ describeSqlite('RevisionMatcher', databases => {
   it('prefers a promoted chart to the commit that references it', async () => {
     const chart = { kind: 'chart', name: 'shop', repository } as const;
     const { select } = await setUp({
-      freight: [second, first].map((one, index) => ({
-        ...one,
+      freight: [second, first].map((item, index) => ({
+        ...item,
         artifacts: [{ ...chart, version: `${2 - index}.0.0` }],
       })) as PipelineSnapshot['freight'],
     });

@@ -1,5 +1,5 @@
 import {
-  HistoryQuestion,
+  HistoryLookup,
   resolveRevision,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -48,7 +48,7 @@ export class RevisionMatcher {
       snapshotOf(pipelineId: string): Promise<PipelineSnapshot | undefined>;
       pipelines: Pick<DeclaredPipelines, 'find'>;
       /** Starts a search, whose result appears in later snapshots. */
-      searchHistory(pipelineId: string, question: HistoryQuestion): void;
+      searchHistory(pipelineId: string, question: HistoryLookup): void;
       now(): Date;
     },
   ) {}
@@ -117,8 +117,11 @@ export class RevisionMatcher {
       }
       const { snapshot, at } = read;
       const revisions = sources.map(({ revision }) => revision);
-      for (const one of promotedSources(snapshot, at, { sources, revisions })) {
-        const meaning = resolveRevision(snapshot, at, one);
+      for (const item of promotedSources(snapshot, at, {
+        sources,
+        revisions,
+      })) {
+        const meaning = resolveRevision(snapshot, at, item);
         if (meaning.kind === 'open') {
           this.options.searchHistory(place.pipelineId, meaning.question);
           return undefined;
@@ -162,7 +165,7 @@ export class RevisionMatcher {
 
   async #read({ pipelineId, stage: name, target = '' }: Place) {
     const snapshot = await this.options.snapshotOf(pipelineId);
-    const stage = snapshot?.pipeline.stages.find(one => one.name === name);
+    const stage = snapshot?.pipeline.stages.find(item => item.name === name);
     return snapshot && stage && { snapshot, at: { stage, target } };
   }
 
@@ -194,7 +197,7 @@ export function createRevisionMatcher(
   return new RevisionMatcher({
     snapshotOf: id => readSnapshotIfDeclared(access, id, { withLeft: true }),
     pipelines: new DeclaredPipelines(access.store),
-    searchHistory: (id, question) => histories?.ask(id, [question]),
+    searchHistory: (id, question) => histories?.request(id, [question]),
     now: access.now,
   });
 }

@@ -3,7 +3,7 @@ import {
   CheckGate,
   Gate,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   ADA,
@@ -57,7 +57,7 @@ const check = (options: Partial<CheckGate> = {}): CheckGate => ({
 
 interface Checked extends TestEngine {
   /** Pending check requests from engine passes. */
-  asks: CheckAsk[];
+  asks: CheckRequest[];
   /** Runs all pending checks, as the watcher does. */
   askAll(): Promise<void>;
   context: Parameters<typeof runCheck>[0];
@@ -70,7 +70,7 @@ async function checked(
   const setup = await createTestEngine(databases, {
     pipeline: linearPipeline({ dev: gates }),
   });
-  const asks: CheckAsk[] = [];
+  const asks: CheckRequest[] = [];
   setup.access.written = (_id, planned) => asks.push(...planned.asks);
   const context = {
     access: setup.access,

@@ -1,14 +1,14 @@
 import {
-  answeredCheck,
+  completedCheck,
   CheckAnswer,
-  CheckAsk,
-  CheckQuestion,
+  CheckRequest,
+  CheckQuery,
   CheckReply,
-  findQuestion,
+  findCheckQuery,
   gateContext,
   PipelineSnapshot,
   templateSecrets,
-  unansweredCheck,
+  unreachableCheck,
   withChecks,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -37,14 +37,15 @@ const MAX_RESPONSE_LENGTH = 64 * 1024;
 export async function runCheck(
   context: CheckContext,
   pipelineId: string,
-  ask: CheckAsk,
+  checkRequest: CheckRequest,
 ): Promise<void> {
   const { access } = context;
   const snapshot = await readSnapshotIfDeclared(access, pipelineId);
-  const question = snapshot && findQuestion(snapshot, ask);
+  const question = snapshot && findCheckQuery(snapshot, checkRequest);
   if (
     !question ||
-    access.now().getTime() + question.check.timeout > Date.parse(ask.askAgainAt)
+    access.now().getTime() + question.check.timeout >
+      Date.parse(checkRequest.askAgainAt)
   ) {
     // Too late: another replica may repeat the request before this one
     // finishes.
@@ -52,14 +53,14 @@ export async function runCheck(
   }
   const outcome = await queryCheck(context, snapshot, question);
   await changePipeline(access, pipelineId, (fresh, now) => {
-    const pending = findQuestion(fresh, ask);
+    const pending = findCheckQuery(fresh, checkRequest);
     if (!pending) {
       return { result: undefined };
     }
     const check: CheckAnswer =
       'error' in outcome
-        ? unansweredCheck(pending, outcome.error, now)
-        : answeredCheck(pending, outcome.reply, now);
+        ? unreachableCheck(pending, outcome.error, now)
+        : completedCheck(pending, outcome.reply, now);
     return { next: withChecks(fresh, [check]), result: undefined };
   });
 }
@@ -67,7 +68,7 @@ export async function runCheck(
 async function queryCheck(
   context: CheckContext,
   snapshot: PipelineSnapshot,
-  { stage, freight, check }: CheckQuestion,
+  { stage, freight, check }: CheckQuery,
 ): Promise<{ reply: CheckReply } | { error: string }> {
   const { uses, config, timeout } = check;
   const now = context.access.now().getTime();
@@ -79,7 +80,7 @@ async function queryCheck(
       config,
       timeout,
       variables: gateContext({ snapshot, stage, freight, now }),
-      asker: {
+      requester: {
         pipeline: all.pipeline,
         entity: snapshot.entity,
         // Secrets come from the stage's own environment and must stay there.

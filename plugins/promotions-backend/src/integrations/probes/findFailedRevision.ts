@@ -16,7 +16,7 @@ export function findFailedRevision(
   now: Date,
 ): string | undefined {
   const state = snapshot.targets.find(
-    one => one.stage === stage && one.target === target,
+    item => item.stage === stage && item.target === target,
   );
   const candidates = suspects.flatMap(revision => {
     const { about, creates } = acceptDeployment({

@@ -60,12 +60,12 @@ export function currentWatches({
  */
 export function isStillWatched(
   snapshot: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
-  asked: StageWatch,
+  stageWatch: StageWatch,
 ): boolean {
   return currentWatches(snapshot).some(
     ({ stage, watch, askedBy }) =>
-      stage === asked.stage &&
-      askedBy === asked.askedBy &&
-      keyOf(watch) === keyOf(asked.watch),
+      stage === stageWatch.stage &&
+      askedBy === stageWatch.askedBy &&
+      keyOf(watch) === keyOf(stageWatch.watch),
   );
 }

@@ -34,7 +34,7 @@ export interface Probe extends StageWatch {
 export interface ProbeContext extends QueryContext, WriteContext {
   deployments?: ObservedDeployments;
   /** Runs a request within the concurrency limit. */
-  withConcurrencyLimit<T>(ask: () => Promise<T>): Promise<T>;
+  withConcurrencyLimit<T>(run: () => Promise<T>): Promise<T>;
   /**
    * Extends the stored condition without an engine pass, and returns whether it
    * did. See `Store.extendConditions`.
@@ -60,9 +60,9 @@ export async function probeOnce(
 ): Promise<boolean> {
   const { pipelineId, stage, watch } = probe;
   const { version, watchRevision } = input;
-  const { askedAt, asked } = await request(context, probe, input, watched);
+  const { queriedAt, asked } = await request(context, probe, input, watched);
   const toCondition = (report: ConditionReport) =>
-    conditionOf(probe, report, { askedAt, version });
+    conditionOf(probe, report, { queriedAt, version });
   const write = (from: Parameters<typeof writeResult>[3]) =>
     writeResult(context, probe, version, from);
   if ('error' in asked) {
@@ -101,31 +101,34 @@ export async function probeOnce(
 async function request(
   context: ProbeContext,
   probe: Probe,
-  { asker, isTemplate }: ProbeInput,
+  { requester, isTemplate }: ProbeInput,
   watched: WatchedCondition | undefined,
-): Promise<{ askedAt: Date; asked: Awaited<ReturnType<typeof querySource>> }> {
+): Promise<{
+  queriedAt: Date;
+  asked: Awaited<ReturnType<typeof querySource>>;
+}> {
   const { stage, watch, askedBy } = probe;
   const { now } = context.access;
-  const isEmpty = !asker.freight?.length;
+  const isEmpty = !requester.freight?.length;
   if (isEmpty && askedBy === 'probe' && refersToFreight(watch.config)) {
-    return { askedAt: now(), asked: { report: nothingDeployed(stage) } };
+    return { queriedAt: now(), asked: { report: nothingDeployed(stage) } };
   }
   const variables = isTemplate
     ? {
-        ...sourceVariables(asker),
-        pipeline: pipelineContext(asker.pipeline),
-        entity: asker.entity,
+        ...sourceVariables(requester),
+        pipeline: pipelineContext(requester.pipeline),
+        entity: requester.entity,
       }
     : undefined;
   const ask = (fresh: boolean) =>
     context.withConcurrencyLimit(async () => ({
       // Use the request time: the response may not reflect a deployment that
       // happens in between.
-      askedAt: now(),
+      queriedAt: now(),
       asked: await querySource(context, {
         ...watch,
         variables,
-        asker,
+        requester,
         watch: watched && { ...watched, fresh },
       }),
     }));
@@ -135,9 +138,9 @@ async function request(
 function conditionOf(
   { stage, watch, askedBy }: Probe,
   { status, reason, message, url }: ConditionReport,
-  { askedAt, version }: { askedAt: Date; version: string | undefined },
+  { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
-  const at = askedAt.toISOString();
+  const at = queriedAt.toISOString();
   return {
     type: watch.type,
     stage,
@@ -154,7 +157,7 @@ function conditionOf(
     expiresAt:
       status === 'Unknown' || status === watch.until
         ? undefined
-        : new Date(askedAt.getTime() + watch.ttl).toISOString(),
+        : new Date(queriedAt.getTime() + watch.ttl).toISOString(),
   };
 }
 
@@ -183,7 +186,7 @@ export function nextProbeIn(
     ? Math.min(every, ttl / 3)
     : Math.max(
         every,
-        backoffDelay(Math.min(failures - 1, 10), {
+        backoffDelay(failures - 1, {
           initialMs: every,
           maxMs: MAX_BACKOFF_MS,
         }),

@@ -29,17 +29,17 @@ export function promotedSources(
 ): string[] {
   const left = promotedRevisionsFor(snapshot, place);
   const exact = ({ revision }: PromotedRevision) =>
-    sources.find(one => outsideLikeness(revision, one.revision) > 0);
+    sources.find(item => outsideLikeness(revision, item.revision) > 0);
   if (revisions.length === 0) {
-    return left.flatMap(one => exact(one)?.revision ?? []).slice(0, 1);
+    return left.flatMap(item => exact(item)?.revision ?? []).slice(0, 1);
   }
   const written = place.stage.freight.flatMap(({ origin }) => {
-    const freight = snapshot.freight.filter(one => one.origin === origin);
+    const freight = snapshot.freight.filter(item => item.origin === origin);
     return (
       sources.find(source => isChartOfOne(freight, source)) ??
       left
-        .filter(one => freight.some(({ id }) => id === one.freight))
-        .flatMap(one => exact(one) ?? inRepository(sources, one) ?? [])
+        .filter(item => freight.some(({ id }) => id === item.freight))
+        .flatMap(item => exact(item) ?? inRepository(sources, item) ?? [])
         .slice(0, 1)
     );
   });
@@ -48,7 +48,7 @@ export function promotedSources(
   }
   const meaning = (kind: string) =>
     sources.find(
-      one => resolveRevision(snapshot, place, one.revision).kind === kind,
+      item => resolveRevision(snapshot, place, item.revision).kind === kind,
     );
   // Older notifications name no repository, and no revision is recorded before
   // the first push.
@@ -60,7 +60,7 @@ export function promotedSources(
     .find(({ repository }) =>
       left.length === 0
         ? pushes
-        : !repository && left.some(one => one.repository),
+        : !repository && left.some(item => item.repository),
     );
   const source = pushed ?? meaning('freight') ?? meaning('open');
   return [(source ?? sources[0]).revision];
@@ -83,10 +83,10 @@ function inRepository(
 ) {
   const nameOf = (url: string) => repositoryName(url).toLowerCase();
   return sources.find(
-    one =>
+    item =>
       repository &&
-      one.repository &&
-      commitOf(one.revision) &&
-      nameOf(one.repository) === nameOf(repository),
+      item.repository &&
+      commitOf(item.revision) &&
+      nameOf(item.repository) === nameOf(repository),
   );
 }

@@ -103,10 +103,10 @@ function withResult(
   result: Condition,
 ): EngineSnapshot {
   const known = findCondition(snapshot, result);
-  const conditions = snapshot.conditions.map(one =>
-    one === known && one.freight !== result.freight
-      ? { ...one, lastTransitionAt: result.observedAt }
-      : one,
+  const conditions = snapshot.conditions.map(item =>
+    item === known && item.freight !== result.freight
+      ? { ...item, lastTransitionAt: result.observedAt }
+      : item,
   );
   return withConditions({ ...snapshot, conditions }, [result]);
 }
@@ -115,7 +115,7 @@ function versionOf(
   snapshot: Snapshot,
   { stage: name, watch, askedBy }: StageWatch,
 ): string | undefined {
-  const stage = snapshot.pipeline.stages.find(one => one.name === name);
+  const stage = snapshot.pipeline.stages.find(item => item.name === name);
   const byStep = askedBy === 'step';
   return stage && conditionVersion(snapshot, stage, { watch, byStep });
 }

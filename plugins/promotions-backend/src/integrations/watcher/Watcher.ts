@@ -2,7 +2,7 @@ import {
   Origin,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
 import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
@@ -60,7 +60,7 @@ export class Watcher {
     );
     this.#probes = {
       ...probes,
-      withConcurrencyLimit: ask => this.#withConcurrencyLimit(ask),
+      withConcurrencyLimit: run => this.#withConcurrencyLimit(run),
       extend: found => extended.load(found),
       forgetInput: pipelineId => this.#inputs.forget(pipelineId),
     };
@@ -115,16 +115,16 @@ export class Watcher {
   /**
    * Runs checks, without duplicates. The next engine pass retries a lost check.
    */
-  runCheck(pipelineId: string, asks: readonly CheckAsk[]) {
-    for (const ask of asks) {
+  runCheck(pipelineId: string, asks: readonly CheckRequest[]) {
+    for (const run of asks) {
       const key = JSON.stringify([
         'check',
         pipelineId,
-        ask.stage,
-        ask.freight,
-        ask.gate,
+        run.stage,
+        run.freight,
+        run.gate,
       ]);
-      this.#scheduler.set(key, () => this.#runCheck(pipelineId, ask));
+      this.#scheduler.set(key, () => this.#runCheck(pipelineId, run));
     }
   }
 
@@ -153,11 +153,11 @@ export class Watcher {
    * Adapts the batch size to the request duration, so that claimed polls start
    * soon.
    */
-  async #withConcurrencyLimit<T>(ask: () => Promise<T>): Promise<T> {
-    const result = await this.#limiter.run(ask);
-    const { batchSize: soon } = this.#limiter;
-    this.#scheduler.concurrency = this.options.concurrency + soon;
-    this.#scheduler.minBatchSize = Math.max(1, Math.floor(soon / 2));
+  async #withConcurrencyLimit<T>(run: () => Promise<T>): Promise<T> {
+    const result = await this.#limiter.run(run);
+    const { batchSize: batchSize } = this.#limiter;
+    this.#scheduler.concurrency = this.options.concurrency + batchSize;
+    this.#scheduler.minBatchSize = Math.max(1, Math.floor(batchSize / 2));
     return result;
   }
 
@@ -201,13 +201,13 @@ export class Watcher {
     );
   }
 
-  async #runCheck(pipelineId: string, ask: CheckAsk): Promise<undefined> {
+  async #runCheck(pipelineId: string, run: CheckRequest): Promise<undefined> {
     const { probes } = this.options;
     try {
-      await this.#withConcurrencyLimit(() => runCheck(probes, pipelineId, ask));
+      await this.#withConcurrencyLimit(() => runCheck(probes, pipelineId, run));
     } catch (error) {
       probes.logger.warn(
-        `Failed to run check ${ask.gate} of stage ${ask.stage}`,
+        `Failed to run check ${run.gate} of stage ${run.stage}`,
         error as Error,
       );
     }

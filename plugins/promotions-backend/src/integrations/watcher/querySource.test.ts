@@ -30,10 +30,10 @@ function ask(probe: ConditionSource['probe'], config?: object) {
   ]);
   const source = { uses: 'own', description: '', schema: z.unknown(), probe };
   const pipeline = { id: 'p', name: 'app', entityRef: 'component:default/app' };
-  const asker = { pipeline, entity, reachedBy: { pipeline, stages: [] } };
+  const requester = { pipeline, entity, reachedBy: { pipeline, stages: [] } };
   return querySource(
     { source: () => source, outboundFor, secretsFor, logger },
-    { uses: 'own', config, timeout: 60_000, asker },
+    { uses: 'own', config, timeout: 60_000, requester },
   );
 }
 

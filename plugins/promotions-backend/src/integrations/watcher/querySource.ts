@@ -35,7 +35,7 @@ export interface SourceQuery {
   variables?: Record<string, unknown>;
   /** In milliseconds. */
   timeout: number;
-  asker: Requester;
+  requester: Requester;
   watch?: WatchedCondition;
 }
 
@@ -60,7 +60,7 @@ export async function querySource(
   context: QueryContext,
   query: SourceQuery,
 ): Promise<{ report: ConditionReport } | { error: string }> {
-  const { uses, timeout, asker, watch } = query;
+  const { uses, timeout, requester, watch } = query;
   const source = context.source(uses);
   if (!source) {
     return {
@@ -68,7 +68,7 @@ export async function querySource(
     };
   }
   const mask = new Mask([]);
-  const { reachedBy, ...subject } = asker;
+  const { reachedBy, ...subject } = requester;
   const probe = async (signal: AbortSignal) => {
     const { config, secrets } = await renderConfig(
       context,
@@ -79,7 +79,7 @@ export async function querySource(
     // Excludes credentials that are added to the mask later: a source may need
     // those.
     const named = new Mask(secrets).ignoringShortPrefixes();
-    const outbound = context.outboundFor(asker.entity, { for: reachedBy });
+    const outbound = context.outboundFor(requester.entity, { for: reachedBy });
     const fetch = secretSafeFetch(outbound, value => named.json(value));
     return source.probe({
       ...subject,
@@ -122,7 +122,7 @@ export async function querySource(
  */
 async function renderConfig(
   { secretsFor }: QueryContext,
-  { config, variables, asker }: SourceQuery,
+  { config, variables, requester }: SourceQuery,
   source: ConditionSource,
   mask: Mask,
 ): Promise<{ config: unknown; secrets: string[] }> {
@@ -137,7 +137,7 @@ async function renderConfig(
   }
   const secrets = new Map<string, string>();
   for (const name of templateSecrets(config)) {
-    const granted = await secretsFor(asker.entity, asker.reachedBy);
+    const granted = await secretsFor(requester.entity, requester.reachedBy);
     const value = granted.values.get(name);
     if (value === undefined) {
       throw new Error(

@@ -1,5 +1,5 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ADA } from '@promotions/testkit/engine';
 import { TestServer } from '@promotions/testkit/net';
@@ -106,7 +106,7 @@ describeSqlite('expressions in a check gate', databases => {
     const here = await versionedStage(databases, server, {
       gates: [{ kind: 'check', name: 'check', ...check }],
     });
-    const asks: CheckAsk[] = [];
+    const asks: CheckRequest[] = [];
     here.access.written = (_id, planned) => asks.push(...planned.asks);
     const freight = await here.freight(version);
     const request = { stage: 'dev', freight, request: true };

@@ -1,5 +1,5 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { askStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeEachDatabase,
@@ -124,7 +124,7 @@ describeSqlite('the version of a watched condition', databases => {
     here.advanceSeconds(600);
     const { freight } = await here.promote('2.0.0');
     const ask = async (heldMs = 0) =>
-      askStepCondition(
+      evaluateStepCondition(
         await readSnapshot(here.access, here.id),
         {
           freight: freight[0],

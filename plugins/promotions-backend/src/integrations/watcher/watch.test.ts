@@ -208,19 +208,19 @@ describeSqlite('a watched condition', databases => {
       message: 'Nothing is deployed to dev yet.',
     });
 
-    const one = aFreight(1);
+    const item = aFreight(1);
     const { revision } = (await store.readSnapshot(id))!;
     await writeChanges(
       store,
       id,
       revision,
       {
-        freightCreated: [one],
+        freightCreated: [item],
         entered: [
           {
             stage: 'dev',
             origin: 'app',
-            freight: one.id,
+            freight: item.id,
             since: clock.now.toISOString(),
           },
         ],

@@ -2,7 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventsService } from '@backstage/plugin-events-node';
 import {
   CheckAnswer,
-  findQuestion,
+  findCheckQuery,
   PipelineSnapshot,
   repositoryKey,
   withChecks,
@@ -117,15 +117,15 @@ export class ForgeWebhooks {
       concernsCommit(answer?.response, key, commit);
     // A first response that is still in flight may predate the webhook.
     const isOvertaken = (snapshot: PipelineSnapshot, check: CheckAnswer) => {
-      const question = !check.answer && findQuestion(snapshot, check);
+      const question = !check.answer && findCheckQuery(snapshot, check);
       return question && queriesCommit(question, commit);
     };
     // Query in this order to also find a response that arrives in between.
-    const asking = await waiting.awaitingFirstAnswer(access.now());
-    const answers = await waiting.answersWith(key, access.now());
+    const pending = await waiting.awaitingFirstResult(access.now());
+    const results = await waiting.findCheckResults(key, access.now());
     for (const pipelineId of new Set([
-      ...asking,
-      ...answers.filter(isOutdated).map(one => one.pipelineId),
+      ...pending,
+      ...results.filter(isOutdated).map(item => item.pipelineId),
     ])) {
       await changePipeline(access, pipelineId, (snapshot, now) => ({
         next: withChecks(

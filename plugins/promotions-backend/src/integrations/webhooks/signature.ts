@@ -30,11 +30,11 @@ export function isSignedWith(
   if (!algorithm || !ALGORITHMS.includes(algorithm)) {
     return false;
   }
-  const given = Buffer.from(hex, 'hex');
+  const received = Buffer.from(hex, 'hex');
   const matches = (secrets.length > 0 ? secrets : [dummySecret]).map(secret => {
     const expected = createHmac(algorithm, secret).update(body).digest();
     return (
-      hex.length === expected.length * 2 && timingSafeEqual(given, expected)
+      hex.length === expected.length * 2 && timingSafeEqual(received, expected)
     );
   });
   return secrets.length > 0 && matches.includes(true);

@@ -56,10 +56,10 @@ export function parseAs<S extends z.ZodType>(
     return parsed.data;
   }
   const { issues } = parsed.error;
-  const shown = issues.slice(0, MAX_ISSUES).map(describe);
-  const omitted = issues.length - shown.length;
+  const listed = issues.slice(0, MAX_ISSUES).map(describe);
+  const omitted = issues.length - listed.length;
   throw new InputError(
-    `The request is not valid: ${shown.join('; ')}${
+    `The request is not valid: ${listed.join('; ')}${
       omitted > 0 ? `; and ${omitted} more` : ''
     }`,
   );

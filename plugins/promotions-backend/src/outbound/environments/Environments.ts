@@ -182,12 +182,12 @@ export class Environments {
     advice = adviceFor,
   ): EnvironmentReach {
     const refuse = (
-      what: string,
+      subject: string,
       owns: (environment: Environment) => boolean,
     ): Refusal => {
       const owner = this.#strictestFirst.find(owns);
       return owner && !names.has(owner.name)
-        ? `${what} belongs to the environment ${titleOf(owner)}. ${advice(
+        ? `${subject} belongs to the environment ${titleOf(owner)}. ${advice(
             owner,
           )}`
         : undefined;

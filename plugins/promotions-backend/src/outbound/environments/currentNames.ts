@@ -54,7 +54,9 @@ export function ruleWithCurrentNames<T extends Rule>(
   return {
     ...rule,
     ...(environments && { environments: currentNames(known, environments) }),
-    ...(gates && { gates: gates.map(one => gateWithCurrentName(known, one)) }),
+    ...(gates && {
+      gates: gates.map(item => gateWithCurrentName(known, item)),
+    }),
     ...(selection?.environments && {
       selection: {
         ...selection,
@@ -80,13 +82,13 @@ export function factsWithCurrentNames<T extends Facts>(
   }
   return {
     ...facts,
-    freight: facts.freight.map(one => freightWithCurrentNames(known, one)),
-    promotions: facts.promotions.map(one => withCurrentName(known, one)),
-    runs: facts.runs.map(one => withCurrentName(known, one)),
-    approvals: facts.approvals.map(one => withCurrentName(known, one)),
-    taskAuthorizations: facts.taskAuthorizations?.map(one => ({
-      ...withCurrentName(known, one),
-      definition: stageIn(known, one.definition, known.find(one.environment)),
+    freight: facts.freight.map(item => freightWithCurrentNames(known, item)),
+    promotions: facts.promotions.map(item => withCurrentName(known, item)),
+    runs: facts.runs.map(item => withCurrentName(known, item)),
+    approvals: facts.approvals.map(item => withCurrentName(known, item)),
+    taskAuthorizations: facts.taskAuthorizations?.map(item => ({
+      ...withCurrentName(known, item),
+      definition: stageIn(known, item.definition, known.find(item.environment)),
     })),
   };
 }
@@ -114,10 +116,10 @@ function freightWithCurrentNames(
         withCurrentName(known, verification),
       ]),
     ),
-    rejections: rejections.map(one =>
-      one.environments
-        ? { ...one, environments: currentNames(known, one.environments) }
-        : one,
+    rejections: rejections.map(item =>
+      item.environments
+        ? { ...item, environments: currentNames(known, item.environments) }
+        : item,
     ),
   };
   return { ...freight, status };

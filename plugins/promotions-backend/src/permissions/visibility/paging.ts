@@ -20,18 +20,18 @@ export async function pageOfVisible<T>(options: {
   let { limit, cursor } = options;
   for (;;) {
     const page = await list({ limit, cursor });
-    const shown = await visible(page.items);
+    const visibleItems = await visible(page.items);
     const missing = options.limit - items.length;
-    if (shown.length < missing) {
-      items.push(...shown);
+    if (visibleItems.length < missing) {
+      items.push(...visibleItems);
       if (page.nextCursor === undefined) {
         return { items };
       }
       cursor = page.nextCursor;
       limit = REFILL_SIZE;
     } else {
-      const last = page.items.indexOf(shown[missing - 1]);
-      items.push(...shown.slice(0, missing));
+      const last = page.items.indexOf(visibleItems[missing - 1]);
+      items.push(...visibleItems.slice(0, missing));
       const { nextCursor } =
         last === page.items.length - 1
           ? page

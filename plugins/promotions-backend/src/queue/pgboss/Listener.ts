@@ -157,11 +157,11 @@ export class Listener {
   }
 
   async #heartbeat(signal: AbortSignal) {
-    const heard = new Promise<void>(resolve => {
+    const received = new Promise<void>(resolve => {
       this.#probed = resolve;
     });
     const sent = this.options.notify(this.#probe);
-    await this.#withTimeout(Promise.all([sent, heard]), signal);
+    await this.#withTimeout(Promise.all([sent, received]), signal);
   }
 
   async #withTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {

@@ -207,7 +207,7 @@ export async function previewPromotion(
   const freight = inboxItem?.freight.id ?? request.freight;
   // An approver can only preview the set that was requested.
   const others = inboxItem
-    ? inboxItem.promotion?.freight.filter(one => one !== freight)
+    ? inboxItem.promotion?.freight.filter(item => item !== freight)
     : request.with;
   return previewer.preview(
     id,

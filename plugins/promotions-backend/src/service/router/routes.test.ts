@@ -22,12 +22,12 @@ describeEachDatabase('REST API', databases => {
     const { call, id } = await setUp();
 
     const list = await call('get', '/pipelines');
-    const one = await call('get', `/pipelines/${id}`);
+    const item = await call('get', `/pipelines/${id}`);
 
     expectResponse(list, operations.listPipelines, 200);
-    expectResponse(one, operations.getPipeline, 200);
-    expect(list.body.items).toEqual([one.body]);
-    expect(one.body).toMatchObject({ id, name: 'podinfo', state: 'Active' });
+    expectResponse(item, operations.getPipeline, 200);
+    expect(list.body.items).toEqual([item.body]);
+    expect(item.body).toMatchObject({ id, name: 'podinfo', state: 'Active' });
   });
 
   it('filters pipelines by entity, case-insensitively, and by state', async () => {
@@ -177,16 +177,16 @@ describeEachDatabase('REST API', databases => {
 
   it('replays an idempotency key and rejects its reuse for another request', async () => {
     const { call, id, freight } = await setUp();
-    const one = await freight('1.0.0');
+    const item = await freight('1.0.0');
     const two = await freight('1.1.0');
     const promote = (name: string) =>
       call('post', `/pipelines/${id}/promotions`)
         .set('Idempotency-Key', 'key-1')
         .send({ stage: 'dev', freight: name });
 
-    const created = await promote(one.id);
+    const created = await promote(item.id);
     await call('post', `/promotions/${created.body.promotion.id}/abort`);
-    const again = await promote(one.id);
+    const again = await promote(item.id);
 
     expect(again.status).toBe(200);
     expect(again.body.promotion.id).toBe(created.body.promotion.id);

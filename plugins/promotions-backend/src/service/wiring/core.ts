@@ -111,7 +111,7 @@ export async function createCore(
     store,
     known: () => registry.commitHistories,
     outboundFor: outbounds.outboundFor,
-    answered: id => queue.wake({ kind: 'pipeline', id }),
+    onResult: id => queue.wake({ kind: 'pipeline', id }),
     timeoutMs: config.discovery.timeoutMs,
     logger,
   });
@@ -138,7 +138,7 @@ export async function createCore(
     }),
     forges: reporter,
     written: listener.written,
-    histories: pipelineId => histories.answersFor(pipelineId),
+    histories: pipelineId => histories.resultsFor(pipelineId),
   };
   await bindStoredApprovals(access, logger);
   await bindStoredTasks(access, logger);

@@ -28,7 +28,7 @@ export function createEngineListener(
       for (const stage of stagesToProbe) {
         void watcher.probeStage(pipelineId, stage);
       }
-      histories.ask(pipelineId, questions);
+      histories.request(pipelineId, questions);
       outbox.wake();
     },
     stageTouched: (pipelineId, stage) => {

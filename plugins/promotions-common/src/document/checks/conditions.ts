@@ -75,7 +75,7 @@ function staticVariables(
   const target = stage
     .get('targets')
     .items()
-    .find(one => one.get('name').text === watch.get('target').text);
+    .find(item => item.get('name').text === watch.get('target').text);
   return {
     stage: nameAndLabels(stage),
     ...(target && { target: nameAndLabels(target) }),

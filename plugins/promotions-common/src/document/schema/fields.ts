@@ -27,13 +27,13 @@ import { checkedField, messageOf } from './checkedField';
 /** Maximum length of a version range. */
 const MAX_CONSTRAINT = 256;
 
-function patternedName(what: string, pattern: RegExp, help: string) {
+function patternedName(noun: string, pattern: RegExp, help: string) {
   return (description: string) =>
     z
       .string()
       .regex(pattern, {
         error: issue =>
-          `${formatValue(`${issue.input}`)} is not ${what}. ${help}`,
+          `${formatValue(`${issue.input}`)} is not ${noun}. ${help}`,
       })
       .refine(value => !isInherited(value), {
         error: issue =>

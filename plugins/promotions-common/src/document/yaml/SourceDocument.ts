@@ -35,8 +35,8 @@ export class SourceDocument {
   positionOf(path: Path, at: 'key' | 'value' = 'value'): Position {
     const trail = this.#follow(path);
     const { key, node } = trail.at(-1)!;
-    const keyWanted = at === 'key' && trail.length > path.length;
-    const place = keyWanted || isEmpty(node) ? key ?? node : node;
+    const isMissingKey = at === 'key' && trail.length > path.length;
+    const place = isMissingKey || isEmpty(node) ? key ?? node : node;
     const offset = [place, ...trail.map(step => step.node).reverse()]
       .map(offsetOf)
       .find(known => known !== undefined);

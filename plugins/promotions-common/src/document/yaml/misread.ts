@@ -41,7 +41,7 @@ export function findMisreadings(
   const walk = (node: unknown, isKey: boolean) => {
     if (isMap(node)) {
       if (node.flow) {
-        addFinding(node, templateMistake(node, text));
+        addFinding(node, templateError(node, text));
         findCutTexts(node, text).forEach(cut =>
           addFinding(cut.value, cut.message),
         );
@@ -53,9 +53,9 @@ export function findMisreadings(
     } else if (isSeq(node)) {
       node.items.forEach(item => walk(item, false));
     } else if (isScalar(node)) {
-      addFinding(node, blockScalarMistake(node, text));
+      addFinding(node, blockScalarError(node, text));
       if (hasSuspectCharacters) {
-        addFinding(node, characterMistake(node, isKey, text));
+        addFinding(node, characterError(node, isKey, text));
       }
     }
   };
@@ -64,7 +64,7 @@ export function findMisreadings(
 }
 
 /** `{{ name }}` parses as a nested map. */
-function templateMistake(map: YAMLMap, text: string): string | undefined {
+function templateError(map: YAMLMap, text: string): string | undefined {
   const [start, end] = map.range ?? [0, 0];
   return isMap(map.items[0]?.key)
     ? `Text that starts with \`{{\` must be in quotes. Use \`${quoted(
@@ -74,7 +74,7 @@ function templateMistake(map: YAMLMap, text: string): string | undefined {
 }
 
 /** `>2` parses as an empty block scalar with an indentation of two. */
-function blockScalarMistake(node: Scalar, text: string): string | undefined {
+function blockScalarError(node: Scalar, text: string): string | undefined {
   const isBlock =
     node.type === Scalar.BLOCK_FOLDED || node.type === Scalar.BLOCK_LITERAL;
   const [written, sign] = isBlock
@@ -89,7 +89,7 @@ function blockScalarMistake(node: Scalar, text: string): string | undefined {
     : undefined;
 }
 
-function characterMistake(
+function characterError(
   node: Scalar,
   isKey: boolean,
   text: string,

@@ -62,7 +62,7 @@ function waiting(
       ? ''
       : `Approved by ${formatList(approvals.map(authorName))}. `;
   const more = approvals.length === 0 ? '' : ' more';
-  const whom = approvers.anyone
+  const fromClause = approvers.anyone
     ? ' from anyone with permission'
     : ` from ${approverNames(from, approvers)}`;
   const tooFew =
@@ -71,7 +71,7 @@ function waiting(
       : '';
   return `${approvedBy}Waiting for ${missing}${more} ${
     missing === 1 ? 'approval' : 'approvals'
-  }${whom}.${tooFew}`;
+  }${fromClause}.${tooFew}`;
 }
 
 /** Lists the gate's approvers for use in a message. */

@@ -23,15 +23,15 @@ export const checkRule: GateRule<CheckGate> = {
   class: 'checks',
   evaluate(gate, context) {
     const stored = storedResult(gate, context);
-    const answer = evaluateAt(gate, stored, context);
+    const evaluation = evaluateAt(gate, stored, context);
     const until = nextStatusChange(
-      { now: context.now, status: answer.status },
+      { now: context.now, status: evaluation.status },
       changesOf(gate, stored, context),
       now => evaluateAt(gate, stored, { ...context, now }).status,
       MAX_TRIES,
     );
     return {
-      ...answer,
+      ...evaluation,
       ...(until === undefined ? {} : { until: toInstant(until) }),
     };
   },
@@ -87,7 +87,7 @@ function evaluateAt(
     return evaluateResponse(gate, stored.answer, context);
   }
   const errorText = stored?.error ? ` ${sentence(stored.error)}` : '';
-  const answer = {
+  const evaluation = {
     who: [gate.uses],
     ...(stored?.unansweredSince ? { since: stored.unansweredSince } : {}),
     details: { uses: gate.uses, failures: stored?.failures ?? 0 },
@@ -95,13 +95,13 @@ function evaluateAt(
   if (givesUpAt(gate, stored) <= now) {
     const since = formatRoundedDuration(gate.giveUpAfter);
     return {
-      ...answer,
+      ...evaluation,
       status: 'Unmet',
       message: `No response from the ${gate.uses} check for ${since}.${errorText}`,
     };
   }
   return {
-    ...answer,
+    ...evaluation,
     status: 'Waiting',
     message: `Waiting for the ${gate.uses} check.${errorText}`,
   };
@@ -109,11 +109,11 @@ function evaluateAt(
 
 function evaluateResponse(
   gate: CheckGate,
-  answer: NonNullable<CheckAnswer['answer']>,
+  evaluation: NonNullable<CheckAnswer['answer']>,
   context: GateContext,
 ): GateResult {
   const { expect, uses } = gate;
-  const { at, status, reason, message, url, response } = answer;
+  const { at, status, reason, message, url, response } = evaluation;
   const summary = `The ${uses} check returned ${status}${parenthetical(
     message ?? reason,
   )}`;
@@ -124,10 +124,10 @@ function evaluateResponse(
   };
   const details = {
     uses,
-    answer: { ...answer },
+    answer: { ...evaluation },
     ...(expect !== undefined && { expect }),
   };
-  if (expect === undefined && status === 'Unknown' && answer.pending) {
+  if (expect === undefined && status === 'Unknown' && evaluation.pending) {
     return {
       ...base,
       status: 'Waiting',

@@ -18,13 +18,13 @@ export function isAbout(
   }
   const { current } = index.snapshot;
   const stay = wasPromotedTogether(current, stage, [freight, named])
-    ? current.find(one => one.stage === stage && one.freight === freight)
+    ? current.find(item => item.stage === stage && item.freight === freight)
     : undefined;
   const promotion = stay
     ? index.promotions(stage).find(({ id }) => id === stay.promotionId)
     : index
         .inFlight(stage, freight)
-        .find(one => one.phase === 'Running' && one.freight.includes(named));
+        .find(item => item.phase === 'Running' && item.freight.includes(named));
   const since = promotion?.startedAt ?? stay?.since;
   return since !== undefined && compareInstants(observedAt, since) >= 0;
 }

@@ -32,16 +32,16 @@ const rule: GateRule<ExpressionGate> = {
   sameForAllFreight: ({ expression }) => !dependsOnFreight(expression),
   evaluate(gate, context) {
     const { expression } = gate;
-    const answer = evaluateAt(expression, context);
+    const evaluation = evaluateAt(expression, context);
     const until = nextStatusChange(
-      { now: context.now, status: answer.status },
+      { now: context.now, status: evaluation.status },
       conditionChanges(expression, context),
       now => evaluateAt(expression, { ...context, now }).status,
       dependsOnFreight(expression) ? MAX_TRIES : MAX_SHARED_TRIES,
     );
     return until === undefined
-      ? answer
-      : { ...answer, until: toInstant(until) };
+      ? evaluation
+      : { ...evaluation, until: toInstant(until) };
   },
 };
 

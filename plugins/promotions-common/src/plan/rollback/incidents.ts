@@ -61,7 +61,7 @@ export function incidentsOf(
     : unhealthy?.evidence;
   if (
     !evidence ||
-    !interrupted.some(one => mayExplain(snapshot, one, evidence))
+    !interrupted.some(item => mayExplain(snapshot, item, evidence))
   ) {
     return unhealthy ? [unhealthy] : [];
   }
@@ -116,7 +116,7 @@ function runIncident(
   }
   const current = entries.map(({ freight }) => freight);
   const cause = CAUSE[failedPhase(run) ?? 'verification'];
-  const what = cause === 'deployment' ? 'failed to deploy to' : 'failed in';
+  const failure = cause === 'deployment' ? 'failed to deploy to' : 'failed in';
   const wasRestricted = snapshot.tasks.some(
     task => task.runId === run.id && task.state === 'Failed' && task.readOnly,
   );
@@ -129,7 +129,7 @@ function runIncident(
     evidence: {
       cause,
       since: run.finishedAt ?? run.startedAt,
-      message: `${setNameIn(snapshot, current)} ${what} ${run.stage}. ${
+      message: `${setNameIn(snapshot, current)} ${failure} ${run.stage}. ${
         run.message
       }`.trim(),
       runId: run.id,

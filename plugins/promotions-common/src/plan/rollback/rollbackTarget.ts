@@ -1,7 +1,7 @@
 import { decideTogether } from '../../decision';
 import { stagesOfRequirement } from '../../decision/hideStages';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
-import { toldHere } from '../../decision/redactedMessage';
+import { localRequirementMessage } from '../../decision/redactedMessage';
 import { runningOn } from '../../deployments/reports';
 import { originName, versionsIn } from '../../freight';
 import { isVerifiedIn } from '../../lifecycle';
@@ -83,7 +83,7 @@ export function chooseRollbackTarget(
   // The message is stored, and shown to users who may only view this stage.
   const blocker =
     stagesOfRequirement(open).length === 0
-      ? toldHere(open)
+      ? localRequirementMessage(open)
       : `Requirement ${open.id} is not met.`;
   return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
 }
@@ -164,7 +164,7 @@ function lastGood(
     isVerifiedIn(status, entry.stage) ||
     index
       .promotions(entry.stage)
-      .some(one => one.phase === 'Succeeded' && one.freight.includes(id));
+      .some(item => item.phase === 'Succeeded' && item.freight.includes(id));
   const stillRunning = snapshot.targets
     .filter(({ stage }) => stage === entry.stage)
     .flatMap(state => index.freight(runningOn(state, entry.origin) ?? '') ?? [])

@@ -53,8 +53,8 @@ export function suggestRollback(options: {
     const others = sets
       .filter(set => set.includes(entry))
       .flat()
-      .filter(one => one !== entry);
-    const members = [entry, ...others].flatMap(one => before(one) ?? []);
+      .filter(item => item !== entry);
+    const members = [entry, ...others].flatMap(item => before(item) ?? []);
     if (members.length > others.length) {
       return decideTogether({ snapshot, stage, members, now, actor });
     }

@@ -20,7 +20,7 @@ export function verifiedBefore(
 ): FreightWithStatus[] {
   const index = snapshotIndex(snapshot);
   const { stage } = entry;
-  const lastThere = ({ status }: FreightWithStatus) => {
+  const lastVerifiedAt = ({ status }: FreightWithStatus) => {
     const verified = own(status.verifiedIn, stage);
     return verified?.leftAt ?? verified?.verifiedAt ?? '';
   };
@@ -37,13 +37,14 @@ export function verifiedBefore(
       freight =>
         freight.origin === entry.origin &&
         freight.id !== entry.freight &&
-        lastThere(freight) !== '' &&
+        lastVerifiedAt(freight) !== '' &&
         !index.rollbacks(freight).some(each => each.stage === stage) &&
         !isRejected(freight) &&
         !hasFailed(freight),
     )
     .sort(
       (a, b) =>
-        compareInstants(lastThere(b), lastThere(a)) || compareFreight(a, b),
+        compareInstants(lastVerifiedAt(b), lastVerifiedAt(a)) ||
+        compareFreight(a, b),
     );
 }

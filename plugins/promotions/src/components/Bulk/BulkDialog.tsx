@@ -32,11 +32,11 @@ export function BulkDialog(props: {
   const { busy, results, start, stop } = useBulkRun(task.action);
   const [excluded, setExcluded] = useState<BulkRow[]>([]);
   const [reason, setReason] = useState('');
-  const chosen = (rows ?? [])
+  const selectedRows = (rows ?? [])
     .filter(isPossible)
     .filter(row => !excluded.includes(row));
-  const open = chosen.filter(row => results.get(row)?.state !== 'done');
-  const attempted = chosen.filter(row => results.has(row)).length;
+  const open = selectedRows.filter(row => results.get(row)?.state !== 'done');
+  const attempted = selectedRows.filter(row => results.has(row)).length;
   const needsReason = task.action === 'reject';
   const action = t(`bulk.action.${task.action}`);
   const number = String(open.length);
@@ -99,7 +99,7 @@ export function BulkDialog(props: {
             <Progress
               label={t('bulk.progress')}
               done={attempted}
-              total={chosen.length}
+              total={selectedRows.length}
             />
           )}
           {busy && <Hint>{t('bulk.stay')}</Hint>}
@@ -124,7 +124,7 @@ export function BulkDialog(props: {
         </Button>
         {open.length > 0 && (
           <Button type="submit" form={formId} isPending={busy}>
-            {attempted === chosen.length
+            {attempted === selectedRows.length
               ? t('bulk.again', { number })
               : t('bulk.confirm', { action, number })}
           </Button>

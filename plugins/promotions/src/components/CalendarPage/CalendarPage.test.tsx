@@ -48,7 +48,7 @@ function open(query: string, deployed: Deployment[] = []) {
           date,
           from: iso(from),
           to: iso(to),
-          deployments: deployed.filter(one => one.at.startsWith(date)).length,
+          deployments: deployed.filter(item => item.at.startsWith(date)).length,
           failures: 0,
           planned: plannedItems.length,
           plannedItems,

@@ -21,7 +21,7 @@ export function CalendarPage() {
   const isNarrow = useMediaQuery('(max-width: 899px)', { noSsr: true });
   const { data, error, loading, refresh, date, today, timeZone, change } =
     useCalendar();
-  const day = data?.days.find(one => one.date === date);
+  const day = data?.days.find(item => item.date === date);
   const zones = new Set([
     localTimeZone(),
     'UTC',
@@ -79,7 +79,7 @@ export function CalendarPage() {
             calendar={data}
             date={date}
             today={today}
-            onChoose={chosen => change({ day: chosen })}
+            onChoose={selected => change({ day: selected })}
           />
           <Section title={dateName(date, 'day', language)}>
             {waiting}

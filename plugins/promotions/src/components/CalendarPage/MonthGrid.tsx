@@ -22,12 +22,12 @@ export function MonthGrid(props: {
   const helpId = useId();
   const { calendar, date: chosen, today, onChoose } = props;
   const weeks = weeksOf(monthOf(chosen));
-  const chosenButton = useRef<HTMLButtonElement>(null);
+  const selectedButton = useRef<HTMLButtonElement>(null);
   /** Target date of keyboard navigation, until the URL catches up. */
   const targetDate = useRef<string>();
   useLayoutEffect(() => {
     if (targetDate.current) {
-      chosenButton.current?.focus();
+      selectedButton.current?.focus();
     }
     if (targetDate.current === chosen) {
       targetDate.current = undefined;
@@ -45,13 +45,13 @@ export function MonthGrid(props: {
     if (monthOf(date) !== monthOf(chosen)) {
       return <td key={date} />;
     }
-    const day = calendar?.days.find(one => one.date === date);
+    const day = calendar?.days.find(item => item.date === date);
     return (
       <td key={date} role="gridcell" aria-selected={date === chosen}>
         <button
           type="button"
           className={styles.day}
-          ref={date === chosen ? chosenButton : undefined}
+          ref={date === chosen ? selectedButton : undefined}
           tabIndex={date === chosen ? 0 : -1}
           aria-current={date === today ? 'date' : undefined}
           onClick={() => onChoose(date)}

@@ -37,11 +37,11 @@ export function PlannedReleases({ day, clock }: Props) {
         {t('calendar.plannedTitle')}
       </Text>
       <ul className={styles.releases}>
-        {day.plannedItems.map(one => (
+        {day.plannedItems.map(item => (
           <Release
-            key={one.promotionId}
-            release={one}
-            href={hrefOf(one.promotionId)}
+            key={item.promotionId}
+            release={item}
+            href={hrefOf(item.promotionId)}
             clock={clock}
           />
         ))}
@@ -70,17 +70,19 @@ export function PastReleases({ day, clock }: Props) {
       {error && <Problem error={error} onRetry={refresh} />}
       {loading && <Loading heights={[20, 20]} />}
       <ul className={styles.releases}>
-        {data?.items.map(one => (
+        {data?.items.map(item => (
           <Release
-            key={one.promotionId}
-            release={one}
-            href={hrefOf(one)}
+            key={item.promotionId}
+            release={item}
+            href={hrefOf(item)}
             clock={clock}
           >
-            {one.kind === 'rollback' && (
+            {item.kind === 'rollback' && (
               <Mark kind="closed">{t('calendar.rollback')}</Mark>
             )}
-            {one.failure && <Mark kind="failures">{t('calendar.failed')}</Mark>}
+            {item.failure && (
+              <Mark kind="failures">{t('calendar.failed')}</Mark>
+            )}
           </Release>
         ))}
       </ul>

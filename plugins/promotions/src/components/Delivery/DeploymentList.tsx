@@ -57,17 +57,17 @@ export function DeploymentList(props: {
     <>
       <Rows
         rows={data.items}
-        keyOf={one => one.promotionId}
+        keyOf={item => item.promotionId}
         columns={[
           {
             heading: t('delivery.list.deployment'),
-            cell: one => <Name deployment={one} />,
+            cell: item => <Name deployment={item} />,
           },
           {
             heading: t('delivery.list.component'),
-            cell: one => (
+            cell: item => (
               <EntityRefLink
-                entityRef={one.entityRef}
+                entityRef={item.entityRef}
                 defaultKind="component"
                 hideIcon
               />
@@ -75,7 +75,7 @@ export function DeploymentList(props: {
           },
           {
             heading: t('delivery.list.at'),
-            cell: one => <ExactTime at={one.at} />,
+            cell: item => <ExactTime at={item.at} />,
           },
           {
             heading: t('delivery.list.leadTime'),
@@ -87,7 +87,7 @@ export function DeploymentList(props: {
           },
           {
             heading: t('delivery.list.outcome'),
-            cell: one => <Outcome deployment={one} />,
+            cell: item => <Outcome deployment={item} />,
           },
           {
             heading: t('delivery.metric.restoreTime'),

@@ -24,7 +24,7 @@ export function FreezePreview({
   scope: FreezeScopeRequest | FreezeFormError;
 }) {
   const t = useTexts();
-  const most = String(apiLimits.freezeEntities);
+  const limit = String(apiLimits.freezeEntities);
   return (
     <section
       className={styles.hits}
@@ -40,7 +40,7 @@ export function FreezePreview({
           icon
           title={
             scope === 'tooMany'
-              ? t('freezeScope.tooMany', { most })
+              ? t('freezeScope.tooMany', { most: limit })
               : t('newFreeze.labelsWrong')
           }
         />

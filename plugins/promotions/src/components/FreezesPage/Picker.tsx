@@ -58,7 +58,7 @@ export function Picker(props: {
             key={id}
             isSelected={value.includes(id)}
             onChange={on =>
-              onChange(on ? [...value, id] : value.filter(one => one !== id))
+              onChange(on ? [...value, id] : value.filter(item => item !== id))
             }
           >
             {shortRef(id)}

@@ -29,7 +29,7 @@ export function ScopeFields(props: {
   const [search, setSearch] = useState('');
   const name = search.trim();
   const found = useDebouncedQuery(name, () => findComponents(api, name));
-  const chosen = (of: keyof FreezeSelection) => ({
+  const selectionProps = (of: keyof FreezeSelection) => ({
     of,
     value: fields[of],
     onChange: (value: string[]) => change({ [of]: value }),
@@ -37,14 +37,14 @@ export function ScopeFields(props: {
   return (
     <>
       <Picker
-        {...chosen('entityRefs')}
+        {...selectionProps('entityRefs')}
         search={{ value: search, onChange: setSearch }}
         matches={found.data}
       />
       {found.error && <Problem error={found.error} onRetry={found.refresh} />}
-      <ListPicker {...chosen('owners')} all={choices.data?.owners} />
+      <ListPicker {...selectionProps('owners')} all={choices.data?.owners} />
       <ListPicker
-        {...chosen('environments')}
+        {...selectionProps('environments')}
         all={choices.data && likeliestFirst(choices.data.environments)}
       />
       {choices.error && (

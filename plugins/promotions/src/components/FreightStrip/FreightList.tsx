@@ -53,14 +53,16 @@ export function FreightList(props: FreightListProps) {
   }, [atEnd, onEnd]);
 
   const toggle = (index: number) => {
-    const chosen = freight[index];
-    if (chosen) {
+    const selectedFreight = freight[index];
+    if (selectedFreight) {
       setActive(index);
-      onSelect(chosen.id === selected ? undefined : chosen.id);
+      onSelect(
+        selectedFreight.id === selected ? undefined : selectedFreight.id,
+      );
     }
   };
-  const moveTo = (wanted: number) => {
-    const index = Math.max(0, Math.min(freight.length - 1, wanted));
+  const moveTo = (requested: number) => {
+    const index = Math.max(0, Math.min(freight.length - 1, requested));
     setActive(index);
     if (list.current) {
       list.current.scrollLeft = scrollInto({

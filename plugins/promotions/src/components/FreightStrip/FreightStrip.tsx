@@ -36,7 +36,7 @@ export function FreightStrip(props: FreightStripProps) {
   const t = useTexts();
   const [query, setQuery] = useState('');
   const [origin, setOrigin] = useState<string>(ALL);
-  const shown = useMemo(
+  const visible = useMemo(
     () =>
       live.freight.filter(freight =>
         matchesFreight(freight, query, origin === ALL ? undefined : origin),
@@ -44,7 +44,7 @@ export function FreightStrip(props: FreightStripProps) {
     [live.freight, query, origin],
   );
   const searching = useFreightSearch(live.find, query);
-  const chosen = selected ? live.freightById.get(selected) : undefined;
+  const selectedFreight = selected ? live.freightById.get(selected) : undefined;
   const filters = live.freight.length > 0 && (
     <>
       {board.origins.length > 1 && (
@@ -74,7 +74,7 @@ export function FreightStrip(props: FreightStripProps) {
     <Section
       title={t('freight.heading')}
       note={t('freight.count', {
-        shown: String(shown.length),
+        shown: String(visible.length),
         total: String(Math.max(board.freightTotal, live.freight.length)),
       })}
       actions={
@@ -87,11 +87,11 @@ export function FreightStrip(props: FreightStripProps) {
       <OriginNotes notes={board.originNotes ?? []} />
       <Card>
         <CardBody className={styles.body}>
-          {shown.length > 0 ? (
+          {visible.length > 0 ? (
             <FreightList
               // Resets the scroll position when the filter changes.
               key={`${origin} ${query}`}
-              freight={shown}
+              freight={visible}
               stages={board.stages}
               selected={selected}
               onSelect={onSelect}
@@ -101,17 +101,17 @@ export function FreightStrip(props: FreightStripProps) {
             <NoFreight any={live.freight.length > 0} searching={searching} />
           )}
           <div className={styles.foot}>
-            {chosen ? (
+            {selectedFreight ? (
               <SelectedFreight
                 // Resets the form when the selection changes.
-                key={chosen.id}
+                key={selectedFreight.id}
                 board={board}
-                freight={chosen}
+                freight={selectedFreight}
                 onChanged={props.onChanged}
                 onClear={() => onSelect(undefined)}
               />
             ) : (
-              shown.length > 0 && <Hint>{t('freight.choose')}</Hint>
+              visible.length > 0 && <Hint>{t('freight.choose')}</Hint>
             )}
             {live.hasOlder && (
               <Button

@@ -74,11 +74,11 @@ export function FreightTile(props: FreightTileProps) {
 /** Lists the artifacts of freight that has no subject. */
 function Contents({ freight }: { freight: FreightWithStatus }) {
   const t = useTexts();
-  const shown = freight.artifacts.slice(0, MAX_ARTIFACTS);
+  const visible = freight.artifacts.slice(0, MAX_ARTIFACTS);
   const more = freight.artifacts.length - MAX_ARTIFACTS;
   return (
     <>
-      {shown
+      {visible
         .map(artifact => `${artifact.name} ${artifactVersion(artifact)}`)
         .join(', ') || t('freight.noArtifacts')}
       {more > 0 && `, ${t('freight.more', { number: String(more) })}`}

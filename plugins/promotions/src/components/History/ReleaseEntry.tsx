@@ -36,10 +36,10 @@ export function ReleaseEntry(props: {
     (!isManual && reason);
   const before = from === undefined ? undefined : freightById.get(from);
   const releasedFreight = promotion.freight.flatMap(
-    one => freightById.get(one) ?? [],
+    item => freightById.get(item) ?? [],
   );
-  const freight = promotion.freight.map(one =>
-    version(freightById.get(one), one, [before]),
+  const freight = promotion.freight.map(item =>
+    version(freightById.get(item), item, [before]),
   );
   const subject = releasedFreight.map(freightSubject).find(Boolean);
   const name = t('run.title', { freight: freight.join(', '), stage });
@@ -83,8 +83,8 @@ export function ReleaseEntry(props: {
             <Duration from={startedAt} to={endedAt} />
           </span>
         )}
-        {releasedFreight.map(one => (
-          <CommitLinks key={one.id} freight={one} />
+        {releasedFreight.map(item => (
+          <CommitLinks key={item.id} freight={item} />
         ))}
         <PromotionOutputLinks promotion={promotion} />
       </p>

@@ -43,7 +43,7 @@ export function ReleaseList(props: {
   if (!data) {
     return error ? <Problem error={error} onRetry={refresh} /> : null;
   }
-  const shown = all.filter(release =>
+  const visible = all.filter(release =>
     matchesRelease(release, filter, freightById),
   );
   return (
@@ -51,12 +51,12 @@ export function ReleaseList(props: {
       {error && (
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}
-      {shown.length === 0 && (
+      {visible.length === 0 && (
         <div role="status">
           <Hint>{t(searching ? 'history.noMatch' : 'history.noReleases')}</Hint>
         </div>
       )}
-      {byDay(shown, ({ promotion }) => promotion.createdAt).map(
+      {byDay(visible, ({ promotion }) => promotion.createdAt).map(
         ({ day, items }) => {
           const name = dayName(day, new Date(), language);
           return (

@@ -22,8 +22,8 @@ function openWith(...artifacts: CommitArtifact[]) {
   const board = straightBoard();
   const api = new FakePromotionsApi({
     ...board,
-    freight: board.freight.map(one =>
-      one.alias === 'calm-fox' ? { ...one, artifacts } : one,
+    freight: board.freight.map(item =>
+      item.alias === 'calm-fox' ? { ...item, artifacts } : item,
     ),
   });
   api.released = [makePromotion('dev', 'calm-fox', { phase: 'Succeeded' })];

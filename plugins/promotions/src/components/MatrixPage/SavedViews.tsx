@@ -32,12 +32,12 @@ export function SavedViews() {
   const [naming, setNaming] = useState(false);
   const { error, run } = useAction();
   const query = queryOf(params, VIEW_KEYS);
-  const shown = views.find(view => view.query === query);
+  const activeView = views.find(view => view.query === query);
   return (
     <>
       <MenuTrigger>
         <Button variant="tertiary" iconStart={<BookmarkBorderIcon />}>
-          {shown?.name ?? t('savedViews.title')}
+          {activeView?.name ?? t('savedViews.title')}
         </Button>
         <Menu>
           {views.map(view => (
@@ -46,8 +46,8 @@ export function SavedViews() {
             </MenuItem>
           ))}
           {views.length > 0 && <MenuSeparator />}
-          {shown ? (
-            <MenuItem onAction={() => run(() => remove(shown.name))}>
+          {activeView ? (
+            <MenuItem onAction={() => run(() => remove(activeView.name))}>
               {t('savedViews.remove')}
             </MenuItem>
           ) : (

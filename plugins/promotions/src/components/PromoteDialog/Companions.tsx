@@ -37,14 +37,14 @@ export function Companions(props: {
     <>
       {others.map(({ origin }) => {
         const all = [...freightById.values()]
-          .filter(one => one.origin === origin)
+          .filter(item => item.origin === origin)
           .sort(compareFreight);
         const current = all.find(({ id }) =>
           stage.current.some(({ freight }) => freight === id),
         );
-        const chosen = all.find(({ id }) => ids.includes(id));
+        const selected = all.find(({ id }) => ids.includes(id));
         const choose = (key: string) => {
-          const next = [...ids.filter(id => id !== chosen?.id), key].filter(
+          const next = [...ids.filter(id => id !== selected?.id), key].filter(
             id => id !== KEEP,
           );
           onWith?.(next.length > 0 ? next : undefined);
@@ -56,7 +56,7 @@ export function Companions(props: {
               <Select
                 label={title}
                 isDisabled={props.busy}
-                value={chosen?.id ?? KEEP}
+                value={selected?.id ?? KEEP}
                 onChange={key => choose(String(key))}
                 options={[
                   {
@@ -68,25 +68,25 @@ export function Companions(props: {
                       : t('dialog.togetherNone'),
                   },
                   ...all
-                    .filter(one => one !== current || one === chosen)
-                    .map(one => ({
-                      value: one.id,
+                    .filter(item => item !== current || item === selected)
+                    .map(item => ({
+                      value: item.id,
                       label:
-                        rolledBackIn(one).length > 0
+                        rolledBackIn(item).length > 0
                           ? t('dialog.togetherRolledBack', {
-                              freight: version(one, one.id, all),
+                              freight: version(item, item.id, all),
                             })
-                          : version(one, one.id, all),
+                          : version(item, item.id, all),
                     })),
                 ]}
               />
             )}
-            {chosen && (
+            {selected && (
               <FreightChanges
                 title={t('dialog.togetherChanges', { origin })}
                 pipelineId={pipelineId}
                 stage={stage.name}
-                freight={chosen}
+                freight={selected}
                 current={current}
               />
             )}

@@ -101,8 +101,8 @@ describe('BreakGlassDialog', () => {
   });
 
   it('preselects an approval only if nothing else blocks', async () => {
-    const requirements = frozenRequirements().map(one =>
-      one.kind === 'approval' ? { ...one, status: 'Unmet' as const } : one,
+    const requirements = frozenRequirements().map(item =>
+      item.kind === 'approval' ? { ...item, status: 'Unmet' as const } : item,
     );
     const frozen = await openDialog(apiWith(requirements));
     expect(
@@ -172,8 +172,8 @@ describe('BreakGlassDialog', () => {
   });
 
   it('requests the promotion when unselected requirements are waiting', async () => {
-    const requirements = frozenRequirements().map(one =>
-      one.kind === 'approval' ? makeApprovalRequirement() : one,
+    const requirements = frozenRequirements().map(item =>
+      item.kind === 'approval' ? makeApprovalRequirement() : item,
     );
     const api = apiWith(requirements);
     const create = jest.spyOn(api, 'createPromotion');

@@ -63,13 +63,14 @@ export function ReleaseNotice(props: {
       />
     );
   }
-  const { failedPhaseName: what, parts: own } = releaseFailure(promotion);
-  const parts = what === 'deploy' ? failedTargets(props) : own;
+  const { failedPhaseName: failedPhaseName, parts: own } =
+    releaseFailure(promotion);
+  const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
   return (
     <Alert
       icon
       status="danger"
-      title={t(`release.failed.${what}`, { stage: promotion.stage })}
+      title={t(`release.failed.${failedPhaseName}`, { stage: promotion.stage })}
       description={
         <div className={styles.failure}>
           {message && (

@@ -16,7 +16,7 @@ const ALL = '*';
 export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   const t = useTexts();
   const { view, zoom } = props;
-  const { firstExpanded: unfolded } = view;
+  const { firstExpanded: firstExpanded } = view;
   const focusAfter = useFocusAfter();
   const zoomIn = useRef<HTMLButtonElement>(null);
   const fit = () => {
@@ -30,13 +30,13 @@ export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   };
   return (
     <>
-      {unfolded !== undefined && (
+      {firstExpanded !== undefined && (
         <Button
           size="small"
           variant="tertiary"
           onPress={() => {
             view.collapse();
-            focusAfter(() => focusStage(unfolded));
+            focusAfter(() => focusStage(firstExpanded));
           }}
         >
           {t('graph.hideGroups')}

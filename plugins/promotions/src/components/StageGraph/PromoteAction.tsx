@@ -67,9 +67,9 @@ export function PromoteAction(props: PromoteActionProps) {
         );
   const skipped = chosen ? undefined : skippedVersion(stage, freightById);
   // The rest of the card shows these states already.
-  const isShownOnCard =
+  const isOnCard =
     !chosen && ['current', 'nothing', 'underWay'].includes(state.kind);
-  if (isShownOnCard && !rollbackTarget && !skipped && restore.length === 0) {
+  if (isOnCard && !rollbackTarget && !skipped && restore.length === 0) {
     return null;
   }
   const hasWarnings = decision?.warnings !== undefined;
@@ -134,7 +134,7 @@ export function PromoteAction(props: PromoteActionProps) {
             onPress={() => props.onPromote(stage, decision.freight)}
           />
         )}
-      {(!isShownOnCard || rollbackTarget) && (
+      {(!isOnCard || rollbackTarget) && (
         <PromoteReason
           id={reasonId}
           state={state}

@@ -41,10 +41,10 @@ export function StageFlags(props: { stage: BoardStage }) {
         stage.autoPromotion.message,
       ],
   ];
-  const shown = flags.filter(flag => Array.isArray(flag));
-  return shown.length > 0 ? (
+  const visible = flags.filter(flag => Array.isArray(flag));
+  return visible.length > 0 ? (
     <ul className={styles.flags}>
-      {shown.map(([text, icon, title]) => (
+      {visible.map(([text, icon, title]) => (
         <li key={text} title={title}>
           <span aria-hidden>{icon}</span>
           {text}

@@ -25,15 +25,15 @@ export function ConditionChips(props: {
   const t = useTexts();
   const { stage } = props;
   const nameOf = useVersionIn(stage, props.freightById);
-  const shown = stage.conditions.filter(condition =>
+  const visible = stage.conditions.filter(condition =>
     needsChip(condition, stage),
   );
-  if (shown.length === 0) {
+  if (visible.length === 0) {
     return null;
   }
   return (
     <ul className={styles.chips} aria-label={t('graph.conditions')}>
-      {shown.map(condition => {
+      {visible.map(condition => {
         const { type, status, target } = condition;
         const result = target
           ? t('graph.conditionIn', { type, status, target })

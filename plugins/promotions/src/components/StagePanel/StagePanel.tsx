@@ -207,8 +207,10 @@ function PanelBody(
 /**
  * Prefers the decision returned by an action until polling returns a newer one.
  */
-function newer(shown: Decision, returned: Decision | undefined): Decision {
-  return returned && returned.stage === shown.stage && returned.at > shown.at
+function newer(displayed: Decision, returned: Decision | undefined): Decision {
+  return returned &&
+    returned.stage === displayed.stage &&
+    returned.at > displayed.at
     ? returned
-    : shown;
+    : displayed;
 }

@@ -32,9 +32,9 @@ export function Actor(props: ActorProps) {
         <EntityRefLink entityRef={actor.entityRef} hideIcon disableTooltip />
       );
     case 'permission': {
-      const what = permissionText(actor.name);
+      const label = permissionText(actor.name);
       return (
-        <>{t('actor.permission', { what: what ? t(what) : actor.name })}</>
+        <>{t('actor.permission', { what: label ? t(label) : actor.name })}</>
       );
     }
     case 'system':

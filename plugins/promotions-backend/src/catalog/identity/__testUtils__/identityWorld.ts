@@ -146,7 +146,7 @@ export async function identityWorld(database: DatabaseService) {
     const { stages: all, freight } = await admin().getBoard(id);
     return all.map(
       ({ current }) =>
-        freight.find(one => one.id === current[0]?.freight)?.alias,
+        freight.find(item => item.id === current[0]?.freight)?.alias,
     );
   };
   const world = {

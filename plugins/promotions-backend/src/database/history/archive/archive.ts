@@ -145,14 +145,14 @@ export async function listArchive(
   }
   const keys = await select;
   const limit = Math.min(query.limit, countFitting(keys));
-  const shown = keys.slice(0, limit);
+  const pageKeys = keys.slice(0, limit);
   const rows = await tx<ArchiveRow>('archive')
     .where({ pipeline_id: pipelineId })
     .where(
       keyIn(
         tx,
         'id',
-        shown.map(({ id }) => id),
+        pageKeys.map(({ id }) => id),
       ),
     )
     .select('*');

@@ -36,8 +36,8 @@ export function matchPipelines<S extends Stored>(
   const matches: Array<S | undefined> = declared.map(() => undefined);
   const used = new Set<S>();
   const pair = (candidates: S[], rule: Rule) =>
-    declared.forEach((one, index) => {
-      matches[index] ??= candidates.find(s => !used.has(s) && rule(one, s));
+    declared.forEach((item, index) => {
+      matches[index] ??= candidates.find(s => !used.has(s) && rule(item, s));
       if (matches[index]) {
         used.add(matches[index]);
       }
@@ -53,9 +53,9 @@ export function matchPipelines<S extends Stored>(
       : archived.filter(s => s.archivedAt === archived[0].archivedAt);
   const isOnly: Rule = (_, { ref }) =>
     latest.length === 1 && (declared.length === 1 || isTemplateRef(ref));
-  const isRenamed: Rule = (one, candidate) =>
-    sameFile(one, candidate) &&
-    latest.filter(s => !used.has(s) && sameFile(one, s)).length === 1;
+  const isRenamed: Rule = (item, candidate) =>
+    sameFile(item, candidate) &&
+    latest.filter(s => !used.has(s) && sameFile(item, s)).length === 1;
 
   for (const rule of [sameBoth, sameName, isRenamed, isOnly]) {
     pair(latest, rule);
@@ -79,10 +79,10 @@ export function pipelineRefs(
   pipelines: Array<{ name: string; before?: string }>,
 ): string[] {
   const named = pipelines.map(({ name }) => `${file}#${name}`);
-  const kept = pipelines.findIndex(({ before }) => before === file);
+  const sameFileIndex = pipelines.findIndex(({ before }) => before === file);
   const plain =
-    kept >= 0
-      ? kept
+    sameFileIndex >= 0
+      ? sameFileIndex
       : pipelines.findIndex(({ before }, index) => before !== named[index]);
   return named.map((ref, index) => (index === plain ? file : ref));
 }

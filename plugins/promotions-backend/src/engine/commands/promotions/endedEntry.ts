@@ -19,13 +19,13 @@ export function endedEntry(
 ): Appended['timeline'][number] {
   const { phase, actor, at, message } = end;
   const versions = setNameIn(snapshot, promotion.freight);
-  const what = `the promotion of ${versions} to ${promotion.stage}`;
+  const subject = `the promotion of ${versions} to ${promotion.stage}`;
   // Only the steps have succeeded; later entries report the outcome of the
   // release.
   const ended =
     phase === 'Succeeded'
-      ? `The steps of ${what} succeeded.`
-      : `T${what.slice(1)} ended as ${phase}.`;
+      ? `The steps of ${subject} succeeded.`
+      : `T${subject.slice(1)} ended as ${phase}.`;
   return {
     at,
     kind: `promotion.${phase.toLowerCase()}`,

@@ -82,9 +82,9 @@ export function assertNonePending(
 ): void {
   for (const member of members) {
     const pending = promotions.find(
-      one =>
-        one.phase === 'Pending' &&
-        matchesTarget(one, { stage, freight: member.id }),
+      item =>
+        item.phase === 'Pending' &&
+        matchesTarget(item, { stage, freight: member.id }),
     );
     if (pending) {
       throw new ConflictError(

@@ -69,9 +69,9 @@ export async function finishPromotion(
     const entered =
       phase === 'Succeeded' ? enter(after, promotion, at, healthChecks) : after;
     const members = snapshot.freight.filter(
-      one =>
-        promotion.freight.includes(one.id) &&
-        !isInFirstRound(snapshot, promotion.stage, one.id),
+      item =>
+        promotion.freight.includes(item.id) &&
+        !isInFirstRound(snapshot, promotion.stage, item.id),
     );
     const next = stored
       ? authorizeTasks(entered, stored.plan.stage, members, facts)

@@ -21,13 +21,15 @@ export function rollbackIntent(
   { stage, rollback }: CreatePromotionRequest,
 ): Rollback | undefined {
   const find = (ids: string[], { origin }: Freight) =>
-    snapshot.freight.find(one => one.origin === origin && ids.includes(one.id));
+    snapshot.freight.find(
+      item => item.origin === origin && ids.includes(item.id),
+    );
   const currentIds = snapshot.current
     .filter(entry => entry.stage === stage)
     .map(entry => entry.freight);
   const arrivingIds = snapshot.promotions
-    .filter(one => one.stage === stage && one.phase === 'Running')
-    .flatMap(one => one.freight);
+    .filter(item => item.stage === stage && item.phase === 'Running')
+    .flatMap(item => item.freight);
   const from = members.flatMap(member => {
     const current = find(currentIds, member);
     const replaced = [current, find(arrivingIds, member)].flatMap(other =>

@@ -71,7 +71,7 @@ function report(
   const { field, equals, in: oneOf, matches } = config;
   const value = fieldOf(entity, field);
   const hasExpectation = [equals, oneOf, matches].some(
-    one => one !== undefined,
+    item => item !== undefined,
   );
   const response = { entity: ref, field, value: value ?? null };
   if (value === undefined) {

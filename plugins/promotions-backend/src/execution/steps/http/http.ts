@@ -185,9 +185,9 @@ function resultOf(
     };
   }
   const waits = failureExpression !== undefined;
-  const answered = describeResponse(successExpression, response);
+  const responseSummary = describeResponse(successExpression, response);
   const expected = describeExpectation(successExpression, { waits });
-  const message = `The server ${answered}. ${expected}.`;
+  const message = `The server ${responseSummary}. ${expected}.`;
   return waits
     ? { status: 'Running', message, retryAfterMs: options.every }
     : { status: 'Failed', message };

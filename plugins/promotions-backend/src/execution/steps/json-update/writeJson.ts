@@ -23,11 +23,11 @@ export function detectJsonStyle(text: string): JsonStyle {
  */
 export function writeJson(
   value: Value,
-  { indent, lineBreak, hasSpaces: isWide }: JsonStyle,
+  { indent, lineBreak, hasSpaces: hasSpaces }: JsonStyle,
   column: string | undefined,
 ): string {
   return column === undefined
-    ? onOneLine(value, isWide ? ' ' : '')
+    ? onOneLine(value, hasSpaces ? ' ' : '')
     : JSON.stringify(value, null, indent)
         .split('\n')
         .join(lineBreak + column);

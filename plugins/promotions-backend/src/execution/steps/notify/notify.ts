@@ -44,7 +44,7 @@ const config = z.strictObject({
     .describe('Text of the notification'),
   to: z
     .union([
-      recipient.transform(one => [one]),
+      recipient.transform(item => [item]),
       z.array(recipient).min(1).max(MAX_RECIPIENTS),
     ])
     .default(['owners'])

@@ -1,8 +1,8 @@
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import {
   APPROVAL_STEP,
-  AskedByStep,
-  askStepApproval,
+  StepApprovalSpec,
+  evaluateStepApproval,
   normalizeApprover,
   stepApprovalId,
   stepApprovals,
@@ -85,7 +85,7 @@ export function waitForApprovalRunner({
         const message = `The step ID is too long for an approval (${gate.length} characters, maximum ${apiLimits.reference}). Nest fewer bundles, or use shorter IDs.`;
         return { status: 'Errored', message, terminal: true };
       }
-      const asked = approvalRequest(context.config, promotion);
+      const approvalSpec = approvalRequest(context.config, promotion);
       const find = (snapshot: Parameters<typeof stepApprovals>[0]) =>
         stepApprovals(snapshot).find(
           ({ work, step }) =>
@@ -97,11 +97,11 @@ export function waitForApprovalRunner({
         return {
           status: 'Running',
           message: 'Waiting for approval.',
-          output: { asked },
+          output: { asked: approvalSpec },
           retryAfterMs: 0,
         };
       }
-      const requirement = askStepApproval(snapshot, stored, context.now());
+      const requirement = evaluateStepApproval(snapshot, stored, context.now());
       const { approvals = [], rejections = [] } = requirement.approval ?? {};
       if (rejections.length > 0) {
         const { message } = requirement;
@@ -111,7 +111,10 @@ export function waitForApprovalRunner({
         return {
           status: 'Succeeded',
           message: requirement.message,
-          output: { asked, approvedBy: approvals.map(({ by }) => by) },
+          output: {
+            asked: approvalSpec,
+            approvedBy: approvals.map(({ by }) => by),
+          },
         };
       }
       const isWaitRecorded = snapshot.waits.some(
@@ -129,7 +132,7 @@ export function waitForApprovalRunner({
       return {
         status: 'Running',
         message: requirement.message,
-        output: { asked },
+        output: { asked: approvalSpec },
         retryAfterMs: POLL_INTERVAL_MS,
       };
     },
@@ -140,10 +143,10 @@ function approvalRequest(
   { message, ...gate }: z.output<typeof config>,
   promotion: { requestedBy: string } | undefined,
 ) {
-  const asked: AskedByStep = {
+  const approvalSpec: StepApprovalSpec = {
     gate,
     ...(message !== undefined && { message }),
     ...(promotion && { requestedBy: promotion.requestedBy }),
   };
-  return { ...asked };
+  return { ...approvalSpec };
 }

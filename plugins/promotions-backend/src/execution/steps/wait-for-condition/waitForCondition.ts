@@ -1,5 +1,5 @@
 import { ConditionGate } from '@promotions/backstage-plugin-promotions-common';
-import { askStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { readSnapshot } from '../../../engine/changePipeline';
@@ -64,7 +64,7 @@ export function waitForConditionRunner({
       };
       const snapshot = await readSnapshot(access, pipeline.id);
       const now = context.now();
-      const { status, message, until, condition } = askStepCondition(
+      const { status, message, until, condition } = evaluateStepCondition(
         snapshot,
         {
           gate,

@@ -67,8 +67,8 @@ export class SplitText {
       from: place.from,
       first: index,
       names,
-      around: () => {
-        const { before, after } = place.around();
+      enclosingText: () => {
+        const { before, after } = place.enclosingText();
         return {
           before: before + this.textOfAll(above),
           after: this.textOfAll(below) + after,
@@ -111,8 +111,8 @@ export class SplitText {
     value.edit(edit, {
       from: place.from + 1,
       first: 0,
-      around: () => {
-        const { before, after } = place.around();
+      enclosingText: () => {
+        const { before, after } = place.enclosingText();
         return { before: before + header, after };
       },
     });

@@ -4,7 +4,7 @@ import { AnchorUsage, parseDocument } from './document';
 import { splitItems } from './parts';
 
 /** The text around a region. */
-export interface Surroundings {
+export interface EnclosingText {
   before: string;
   after: string;
 }
@@ -18,7 +18,7 @@ export interface Region {
   first: number;
   /** All keys of the enclosing map. */
   names?: string[];
-  around(): Surroundings;
+  enclosingText(): EnclosingText;
 }
 
 export interface Edit {
@@ -36,7 +36,7 @@ export type RegionPosition = Omit<Region, 'text'>;
 export const WHOLE: RegionPosition = {
   from: 0,
   first: 0,
-  around: () => ({ before: '', after: '' }),
+  enclosingText: () => ({ before: '', after: '' }),
 };
 
 /**
@@ -55,10 +55,10 @@ const MERGED = /<<["']?\s*:\s*(?:\[[^\]]*|\*[^\s,[\]{}]+)/g;
  * @throws AmbiguousAnchor
  */
 export function findOuterAnchor(
-  { around }: Region,
+  { enclosingText }: Region,
   name: string,
 ): Node | undefined {
-  const { before, after } = around();
+  const { before, after } = enclosingText();
   const hasName = (match: RegExpMatchArray) => match[1] === name;
   const matches = [...before.matchAll(ANCHOR)].filter(hasName);
   if (matches.length + [...after.matchAll(ANCHOR)].filter(hasName).length > 1) {
@@ -93,9 +93,9 @@ function nodeAt(
 
 /** Returns the aliases used outside the region. May include false positives. */
 export function outerAliases({
-  around,
+  enclosingText,
 }: Region): Pick<AnchorUsage, 'aliases' | 'merged'> {
-  const { before, after } = around();
+  const { before, after } = enclosingText();
   const text = `${before}\n${after}`;
   const namesOf = (part: string) =>
     [...part.matchAll(ALIAS)].map(([, name]) => name);

@@ -126,7 +126,7 @@ export function firstWithShape(
   for (const text of texts) {
     const document = tryParse(text);
     if (document && isDeepStrictEqual(shapeOf(document.contents), after)) {
-      assertAnchorsKept(before, document, key, region);
+      assertAnchorsPreserved(before, document, key, region);
       return text;
     }
   }
@@ -149,7 +149,7 @@ function tryParse(text: string): Document | undefined {
  * An anchor that is in use must still exist, and must still be a map if it is
  * merged.
  */
-function assertAnchorsKept(
+function assertAnchorsPreserved(
   before: Document,
   after: Document,
   key: KeySegment[],

@@ -102,7 +102,7 @@ export async function deliveryWorld(database: TestDatabase) {
       /** Reports the stage's current version from its target. */
       async report(stage: string, phase: Outcome = 'Succeeded') {
         const run = await runIn(stage);
-        const index = versions.findIndex(one => one.freight === run?.freight);
+        const index = versions.findIndex(item => item.freight === run?.freight);
         if (run) {
           const at = state.now.toISOString();
           const about = { pipeline: id, stage, target: stage };

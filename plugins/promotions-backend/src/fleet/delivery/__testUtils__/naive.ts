@@ -24,10 +24,10 @@ function deploymentsIn(
       entries[n + 1] && timeline.indexOf(entries[n + 1]),
     );
     const isReport = ({ kind }: TimelineEntry) => kind === 'target.reported';
-    const isSuccess = (one: TimelineEntry) =>
-      isReport(one) &&
-      one.freight === entry.freight &&
-      one.data?.phase === 'Succeeded';
+    const isSuccess = (item: TimelineEntry) =>
+      isReport(item) &&
+      item.freight === entry.freight &&
+      item.data?.phase === 'Succeeded';
     // The target may still be running this version from before.
     const wasThere = timeline
       .slice(0, start)
@@ -52,16 +52,16 @@ function deploymentsIn(
     const rolledBack = deployments[n + 1]?.number < number;
     const reached = Math.max(
       -1,
-      ...deployments.slice(0, n).map(one => (one.liveAt ? one.number : -1)),
+      ...deployments.slice(0, n).map(item => (item.liveAt ? item.number : -1)),
     );
     const delivered = !rollback && number > reached && liveAt !== undefined;
     const commit = versions
       .slice(reached < 0 ? number : reached + 1, number + 1)
-      .find(one => one.committedAt)?.committedAt;
+      .find(item => item.committedAt)?.committedAt;
     const failed = broke || rolledBack;
     const goodAt = deployments
       .slice(rolledBack ? n + 1 : n)
-      .find(one => one.goodAt)?.goodAt;
+      .find(item => item.goodAt)?.goodAt;
     return {
       promotionId,
       at,
@@ -84,8 +84,8 @@ export async function naiveDeployments({ api, pipelines }: DeliveryWorld) {
         stage,
         limit: 9999,
       });
-      for (const one of deploymentsIn(items.reverse(), pipeline)) {
-        all.push({ ...one, name, owner, system, environment: stage });
+      for (const item of deploymentsIn(items.reverse(), pipeline)) {
+        all.push({ ...item, name, owner, system, environment: stage });
       }
     }
   }
@@ -103,17 +103,17 @@ export function naiveFigures(
 ) {
   const [from, to] = [range.from, range.to].map(Date.parse);
   const within = all.filter(({ at }) => from <= at && at < to);
-  const counted = within.filter(one => !one.rollback);
-  const failed = counted.filter(one => one.failed);
+  const counted = within.filter(item => !item.rollback);
+  const failed = counted.filter(item => item.failed);
   return {
     deployments: counted.length,
     deploymentsPerDay: counted.length / ((to - from) / DAY),
     leadTime: spread(
-      counted.filter(one => one.delivered).map(one => one.leadTimeMs),
+      counted.filter(item => item.delivered).map(item => item.leadTimeMs),
     ),
     failures: failed.length,
     failureRate: counted.length ? failed.length / counted.length : undefined,
-    restoreTime: spread(failed.map(one => one.restoreTimeMs)),
+    restoreTime: spread(failed.map(item => item.restoreTimeMs)),
     rollbacks: within.length - counted.length,
   };
 }

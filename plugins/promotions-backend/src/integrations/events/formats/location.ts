@@ -89,7 +89,7 @@ function findMapping(
 function captureWildcards(
   pattern: string,
   text: string,
-  given: string | undefined,
+  actual: string | undefined,
 ): string[] | undefined {
   const [head, ...rest] = pattern.split('*');
   if (rest.length === 0) {
@@ -111,7 +111,7 @@ function captureWildcards(
     from = found + part.length;
   }
   captured.push(text.slice(from, end));
-  return given === undefined ? [] : captured;
+  return actual === undefined ? [] : captured;
 }
 
 function substituteCaptures(

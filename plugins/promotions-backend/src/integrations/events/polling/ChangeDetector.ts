@@ -55,7 +55,7 @@ export class ChangeDetector {
             !known ||
             (isSettled(known, polledAt) && isChange(event, known, polledKeys)),
         )
-        .map(one => stampAfterReport(one, polledAt));
+        .map(item => stampAfterReport(item, polledAt));
     }
   }
 
@@ -79,7 +79,7 @@ export class ChangeDetector {
         target,
       })),
     );
-    return possible.map((one, index) => ({ ...one, known: known[index] }));
+    return possible.map((item, index) => ({ ...item, known: known[index] }));
   }
 }
 
@@ -111,7 +111,7 @@ export function repeats(
 
 /** Whether the event repeats the target's latest report for any origin. */
 export function isReported(event: SentEvent, known: LatestReport): boolean {
-  return [known, ...(known.reports ?? [])].some(one => repeats(event, one));
+  return [known, ...(known.reports ?? [])].some(item => repeats(event, item));
 }
 
 /** @param polledKeys - the keys of all events of one poll */
@@ -126,7 +126,7 @@ function isChange(
   // so the end of that revision is a change even though they are the same as
   // before.
   return reports &&
-    (isStillReported || reports.some(one => one.revision === revision))
+    (isStillReported || reports.some(item => item.revision === revision))
     ? !isReported(event, known)
     : !isStillReported && !repeats(event, known);
 }

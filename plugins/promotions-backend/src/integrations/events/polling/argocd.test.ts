@@ -32,7 +32,7 @@ describeEachDatabase('a stage after downtime', databases => {
     await api.finish(api.id, 'dev');
     const isVerified = async () => {
       const snapshot = await api.store.readSnapshot(api.id);
-      const freight = snapshot?.freight.find(one => one.id === id);
+      const freight = snapshot?.freight.find(item => item.id === id);
       return Object.hasOwn(freight?.status.verifiedIn ?? {}, 'dev');
     };
     expect(await api.ask()).toBe('Started 1.0.0');

@@ -65,19 +65,24 @@ interface Polled {
 
 /** Returns the state of all Applications as notification bodies. */
 export async function pollArgoCd(
-  ask: PollConfig,
+  pollConfig: PollConfig,
   at: string,
   signal: AbortSignal,
 ): Promise<unknown[]> {
   const read = async (query: Record<string, string | undefined>) => {
-    const { items } = await list(ask, APPLICATIONS, query, signal);
+    const { items } = await list(pollConfig, APPLICATIONS, query, signal);
     return items.flatMap(item => parseApplication(item) ?? []);
   };
   const all: Polled[] = [];
-  const namespaces = ask.namespaces.length > 0 ? ask.namespaces : [undefined];
+  const namespaces =
+    pollConfig.namespaces.length > 0 ? pollConfig.namespaces : [undefined];
   for (const appNamespace of namespaces) {
     all.push(
-      ...(await read({ fields: FIELDS, selector: ask.selector, appNamespace })),
+      ...(await read({
+        fields: FIELDS,
+        selector: pollConfig.selector,
+        appNamespace,
+      })),
     );
   }
   const finishedAt = ({ facts }: Polled) => facts.finishedAt ?? '';
@@ -96,7 +101,10 @@ export async function pollArgoCd(
     application: name,
     namespace,
     at,
-    url: `${ask.url.replace(/\/+$/, '')}/applications/${namespace}/${name}`,
+    url: `${pollConfig.url.replace(
+      /\/+$/,
+      '',
+    )}/applications/${namespace}/${name}`,
     metadata: annotations,
   }));
 }

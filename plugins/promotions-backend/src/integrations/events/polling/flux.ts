@@ -40,12 +40,12 @@ const PAGE_SIZE = '500';
  * notification controller, including the metadata that Alerts add.
  */
 export async function pollFlux(
-  ask: PollConfig,
+  pollConfig: PollConfig,
   at: string,
   signal: AbortSignal,
 ): Promise<unknown[]> {
   const alerts = await listAll(
-    { ...ask, selector: undefined },
+    { ...pollConfig, selector: undefined },
     ['notification.toolkit.fluxcd.io', 'v1beta3', 'alerts'],
     signal,
   );
@@ -53,7 +53,7 @@ export async function pollFlux(
   const events: unknown[] = [];
   let isInstalled = false;
   for (const kind of KINDS) {
-    const items = await listAll(ask, [kind.group, ...kind.path], signal);
+    const items = await listAll(pollConfig, [kind.group, ...kind.path], signal);
     isInstalled ||= items !== undefined;
     for (const item of items ?? []) {
       events.push(...eventsOf(item, kind, activeAlerts, at));
@@ -61,7 +61,7 @@ export async function pollFlux(
   }
   if (!isInstalled) {
     throw new Error(
-      `The cluster at ${ask.url} has neither Kustomizations nor HelmReleases of Flux 2.3 or later. Check that \`url\` is the address of the Kubernetes API.`,
+      `The cluster at ${pollConfig.url} has neither Kustomizations nor HelmReleases of Flux 2.3 or later. Check that \`url\` is the address of the Kubernetes API.`,
     );
   }
   return events;
@@ -104,13 +104,15 @@ function eventsOf(
 
 /** @returns undefined if the cluster does not serve this resource type */
 async function listAll(
-  ask: PollConfig,
+  pollConfig: PollConfig,
   [group, version, plural]: string[],
   signal: AbortSignal,
 ): Promise<unknown[] | undefined> {
   const paths =
-    ask.namespaces.length > 0
-      ? ask.namespaces.map(namespace => `namespaces/${namespace}/${plural}`)
+    pollConfig.namespaces.length > 0
+      ? pollConfig.namespaces.map(
+          namespace => `namespaces/${namespace}/${plural}`,
+        )
       : [plural];
   const all: unknown[] = [];
   try {
@@ -118,9 +120,13 @@ async function listAll(
       let next: string | undefined;
       do {
         const page = await list(
-          ask,
+          pollConfig,
           `/apis/${group}/${version}/${resourcePath}`,
-          { limit: PAGE_SIZE, continue: next, labelSelector: ask.selector },
+          {
+            limit: PAGE_SIZE,
+            continue: next,
+            labelSelector: pollConfig.selector,
+          },
           signal,
         );
         all.push(...page.items);

@@ -31,19 +31,20 @@ export class NoSuchListError extends Error {}
  * @throws NoSuchListError on 404, otherwise an Error that suggests a fix
  */
 export async function list(
-  ask: PollConfig,
+  pollConfig: PollConfig,
   path: string,
   query: Record<string, string | undefined>,
   signal: AbortSignal,
 ): Promise<{ items: unknown[]; next?: string }> {
-  const url = new URL(ask.url);
+  const url = new URL(pollConfig.url);
   url.pathname = `${url.pathname.replace(/\/+$/, '')}${path}`;
   for (const [name, value] of Object.entries(query)) {
     if (value !== undefined) {
       url.searchParams.set(name, value);
     }
   }
-  const token = ask.token ?? (await contentOf(ask.tokenFile))?.trim();
+  const token =
+    pollConfig.token ?? (await contentOf(pollConfig.tokenFile))?.trim();
   const response = await checkedFetch(
     url,
     {
@@ -52,13 +53,13 @@ export async function list(
         ...(token && { authorization: `Bearer ${token}` }),
       },
       maxBytes: MAX_RESPONSE_BYTES,
-      timeoutMs: ask.timeout,
+      timeoutMs: pollConfig.timeout,
       signal,
     },
     {
       rules: { allowLoopback: true },
       lookup: systemLookup,
-      ca: await contentOf(ask.caFile),
+      ca: await contentOf(pollConfig.caFile),
     },
   ).catch(error => {
     throw explainError(error, url);

@@ -43,7 +43,9 @@ class Forge implements ForgeDeployments {
   }
 
   get shown(): string[] {
-    return this.all.map(one => `${one.description}: ${one.states.join(' ')}`);
+    return this.all.map(
+      item => `${item.description}: ${item.states.join(' ')}`,
+    );
   }
 }
 

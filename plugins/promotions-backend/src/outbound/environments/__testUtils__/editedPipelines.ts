@@ -200,7 +200,7 @@ export async function startEditedPipelines(names: string[]) {
         paused.set(path, new Promise(resolve => (resume = resolve)));
         try {
           await start();
-          await until(() => server.recorded.some(one => one.path === path));
+          await until(() => server.recorded.some(item => item.path === path));
           await meanwhile();
         } finally {
           resume();

@@ -16,7 +16,7 @@ describeEachDatabase('version search and bulk actions', databases => {
   const dev = { environment: 'dev' };
   const staging = { environment: 'staging' };
   const bad = { search: 'proxy:bad' };
-  const one = (pattern: RegExp) => [expect.stringMatching(pattern)];
+  const item = (pattern: RegExp) => [expect.stringMatching(pattern)];
 
   it('finds where an image is running, has run and is waiting', async () => {
     const { add, ship, post, where } = await setUp([approvalGate('ok')]);
@@ -106,16 +106,16 @@ describeEachDatabase('version search and bulk actions', databases => {
     expect(await plan('rollBack', bad)).toEqual(['go dev 1']);
     expect(await plan('reject', bad)).toEqual(['go 4', 'go 3', 'go 2']);
     expect(await plan('rollBack', { search: 'proxy' })).toEqual(
-      one(/^refused dev No earlier/),
+      item(/^refused dev No earlier/),
     );
     await post('promotions', { stage: 'dev', freight: good });
-    expect(await plan('rollBack', bad)).toEqual(one(/^nothing dev 1/));
+    expect(await plan('rollBack', bad)).toEqual(item(/^nothing dev 1/));
   });
 
   it('reports a bad version that is being promoted', async () => {
     const { add, plan, post } = await setUp();
     await post('promotions', { stage: 'dev', freight: await add('1', 'bad') });
-    expect(await plan('rollBack', bad)).toEqual(one(/^refused dev.*Abort it/));
+    expect(await plan('rollBack', bad)).toEqual(item(/^refused dev.*Abort it/));
   });
 
   it('reports a bad version that is pending or only reported by a target', async () => {
@@ -137,8 +137,8 @@ describeEachDatabase('version search and bulk actions', databases => {
       '1, ran dev, waits staging, reported prod',
     ]);
     expect(await plan('rollBack', bad)).toEqual([
-      ...one(/^refused staging.*pending/),
-      ...one(/^refused prod.*last reported by prod/),
+      ...item(/^refused staging.*pending/),
+      ...item(/^refused prod.*last reported by prod/),
     ]);
   });
 
@@ -181,28 +181,28 @@ describeEachDatabase('version search and bulk actions', databases => {
     const freight = await add('1', 'bad');
     expect(await plan('promote', dev)).toEqual(['go dev 1']);
     expect(await plan('promote', staging)).toEqual(
-      one(/^refused.*is not ready for/),
+      item(/^refused.*is not ready for/),
     );
     await ship(freight);
-    expect(await plan('promote', dev)).toEqual(one(/^nothing dev/));
-    expect(await plan('promote', staging)).toEqual(one(/^request staging 1/));
+    expect(await plan('promote', dev)).toEqual(item(/^nothing dev/));
+    expect(await plan('promote', staging)).toEqual(item(/^request staging 1/));
     await post('promotions', { stage: 'staging', freight, request: true });
-    expect(await plan('approve', staging)).toEqual(one(/^nothing/));
+    expect(await plan('approve', staging)).toEqual(item(/^nothing/));
     expect(await plan('approve', staging, BEN)).toEqual(['go staging 1 ok']);
     expect(await plan('reject', staging, BEN)).toEqual(['go staging 1 ok']);
     expect(await plan('reject', staging)).toEqual(['go staging 1']);
     await ship(await add('2', 'next', 'b'), 'Failed');
-    expect(await plan('promote', dev)).toEqual(one(/^refused dev 2.*failed/));
+    expect(await plan('promote', dev)).toEqual(item(/^refused dev 2.*failed/));
 
     await add('3', 'next', 'b');
     api.state.policy = ({ name }) => (name.endsWith('.read') ? ALLOW : DENY);
     expect(await plan('promote', dev)).toEqual(
-      one(/^refused.*promotion.create/),
+      item(/^refused.*promotion.create/),
     );
     expect(await plan('approve', staging, BEN)).toEqual(
-      one(/^refused.*gate.approve/),
+      item(/^refused.*gate.approve/),
     );
-    expect(await plan('reject', bad)).toEqual(one(/^refused.*freight.reject/));
+    expect(await plan('reject', bad)).toEqual(item(/^refused.*freight.reject/));
   });
 
   it('does not replace a fix that was promoted after planning', async () => {
@@ -248,7 +248,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     const fix = await add('3', 'fix', 'c');
     await post('promotions', { stage: 'dev', freight: fix });
 
-    expect(await plan('rollBack', bad)).toEqual(one(/^refused.*3 is being/));
+    expect(await plan('rollBack', bad)).toEqual(item(/^refused.*3 is being/));
     await post('promotions', { stage: 'dev', freight, replaces }).expect(409);
     const back = (...seen: string[]) =>
       post('promotions', { stage: 'dev', freight, seen });
@@ -272,7 +272,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     await api.finish(api.id, 'dev');
     await api.settle();
 
-    expect(await plan('rollBack', bad)).toEqual(one(/^\w+ dev 1$/));
+    expect(await plan('rollBack', bad)).toEqual(item(/^\w+ dev 1$/));
     const back = { stage: 'dev', freight, replaces, seen: [replaces] };
     const { body } = await post('promotions', back).expect(201);
     expect(body.promotion.phase).toBe('Running');
@@ -286,7 +286,7 @@ describeEachDatabase('version search and bulk actions', databases => {
 
     const { items } = await api.store.listTimeline(api.id, { limit: 20 });
     expect(items.filter(it => it.kind === 'freight.rejected')).toHaveLength(1);
-    expect(await plan('reject', bad)).toEqual(one(/^nothing 1/));
+    expect(await plan('reject', bad)).toEqual(item(/^nothing 1/));
   });
 
   it.each([

@@ -105,7 +105,7 @@ describeEachDatabase('calendar', databases => {
     });
 
     const { rules, moreRules } = await calendar();
-    expect(rules.filter(one => !one.endedAt)).toMatchObject([
+    expect(rules.filter(item => !item.endedAt)).toMatchObject([
       { name: 'stop' },
       { name: 'office' },
     ]);

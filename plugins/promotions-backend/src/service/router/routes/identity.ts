@@ -37,8 +37,8 @@ export function addIdentityRoutes(
     operations.getPipelineIdentity,
     async ({ caller, params }) => {
       const { current, predecessors } = await open(caller, params.id);
-      const refusal = (chosen: typeof current) =>
-        confirmationRefusal(caller, current, predecessors, chosen);
+      const refusal = (selected: typeof current) =>
+        confirmationRefusal(caller, current, predecessors, selected);
       const body: PipelineIdentity = { predecessors: [] };
       for (const previous of predecessors) {
         const { id, entityRef, name } = previous.summary;
@@ -64,7 +64,7 @@ export function addIdentityRoutes(
     operations.confirmPipeline,
     async ({ caller, params, body: { continues, reason } }) => {
       const { visible, current, predecessors } = await open(caller, params.id);
-      const chosen =
+      const selected =
         continues === null
           ? current
           : predecessors.find(({ summary }) => summary.id === continues);
@@ -72,7 +72,7 @@ export function addIdentityRoutes(
         caller,
         current,
         predecessors,
-        chosen ?? current,
+        selected ?? current,
       );
       if (refusal) {
         throw new NotAllowedError(refusal);
@@ -80,15 +80,15 @@ export function addIdentityRoutes(
       if (predecessors.length === 0 || current.summary.state === 'Archived') {
         throw new ConflictError('The pipeline does not need confirmation.');
       }
-      if (!chosen) {
+      if (!selected) {
         throw new InputError(
           `continues: this pipeline does not resemble ${continues}. Use the ID of one of its predecessors, or null.`,
         );
       }
       const confirmation = { confirmedBy: caller.actor.ref, reason };
-      const summary = await (chosen === current
+      const summary = await (selected === current
         ? identities.confirmAsNew(current, confirmation)
-        : identities.continue(current, chosen, confirmation));
+        : identities.continue(current, selected, confirmation));
       const narrow = await visible.narrowing(undefined);
       return { status: 200, body: narrow.summary(summary) };
     },

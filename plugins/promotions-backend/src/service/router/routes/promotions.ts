@@ -38,7 +38,9 @@ export function addPromotionRoutes(
         limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const items = await withOutcomes(store, pipeline.id, page.items);
-      const made = await store.readCreatedBySteps(items.map(({ id }) => id));
+      const createdBySteps = await store.readCreatedBySteps(
+        items.map(({ id }) => id),
+      );
       const narrow = await pipeline.narrowing(items);
       return {
         status: 200,
@@ -46,7 +48,7 @@ export function addPromotionRoutes(
           ...page,
           items: items.map(each => ({
             ...narrow.promotion(each),
-            made: made.get(each.id),
+            made: createdBySteps.get(each.id),
           })),
         },
       };

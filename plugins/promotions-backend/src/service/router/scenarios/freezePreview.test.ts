@@ -66,7 +66,9 @@ describeEachDatabase('a freeze with a selection', databases => {
     expectResponse(answer, operations.previewFreeze, 200);
     const { items }: FreezePreview = answer.body;
     expect(
-      items.flatMap(({ name, stages }) => stages.map(one => `${name} ${one}`)),
+      items.flatMap(({ name, stages }) =>
+        stages.map(item => `${name} ${item}`),
+      ),
     ).toEqual(hit);
 
     await freeze(scope);

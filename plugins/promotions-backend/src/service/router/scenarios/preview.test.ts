@@ -55,8 +55,8 @@ describeSqlite('an approver who may not promote', databases => {
       );
     }
     api.state.policy = permission =>
-      [promotionCreatePermission, ...denied].some(one =>
-        isPermission(permission, one),
+      [promotionCreatePermission, ...denied].some(item =>
+        isPermission(permission, item),
       )
         ? DENY
         : ALLOW;

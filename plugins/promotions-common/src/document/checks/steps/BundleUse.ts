@@ -30,14 +30,16 @@ export class BundleUse {
     this.name = usedBundle(step.step) ?? '';
     this.depth = (parent?.depth ?? 0) + 1;
     this.outermost = parent?.outermost ?? step;
-    const given = step.step.get('with');
+    const providedValues = step.step.get('with');
     this.#parameters = new Map(
       bundle
         .get('parameters')
         .entries()
         .map(([name, parameter]) => [
           name,
-          given.get(name).exists ? given.get(name) : parameter.get('default'),
+          providedValues.get(name).exists
+            ? providedValues.get(name)
+            : parameter.get('default'),
         ]),
     );
   }
@@ -61,10 +63,10 @@ export class BundleUse {
   }
 
   /** Returns the parameters whose values follow from the known variables. */
-  knownParameters(around: Record<string, unknown>): Record<string, unknown> {
+  knownParameters(outer: Record<string, unknown>): Record<string, unknown> {
     return Object.fromEntries(
       [...this.#parameters]
-        .map(([name, { value }]) => [name, renderKnown(value ?? null, around)])
+        .map(([name, { value }]) => [name, renderKnown(value ?? null, outer)])
         .filter(([, value]) => !hasTemplate(value)),
     );
   }
@@ -75,7 +77,7 @@ export class BundleUse {
    *
    * @param path - relative to the step
    */
-  errorPath(step: Cursor, path: Path): { path: Path; given: boolean } {
+  errorPath(step: Cursor, path: Path): { path: Path; providedValues: boolean } {
     let { value } = step;
     for (let i = 0; i <= path.length; i++) {
       const name =
@@ -87,19 +89,22 @@ export class BundleUse {
       }
       value = childOf(value, path[i]);
     }
-    return { path: [...step.path, ...path], given: false };
+    return { path: [...step.path, ...path], providedValues: false };
   }
 
-  #placeOfParameter(name: string, rest: Path): { path: Path; given: boolean } {
+  #placeOfParameter(
+    name: string,
+    rest: Path,
+  ): { path: Path; providedValues: boolean } {
     const path = ['with', name, ...rest];
     const { step } = this.step;
     if (!step.get('with').get(name).exists) {
       const { path: declared } = this.bundle.get('parameters').get(name);
-      return { path: [...declared, 'default', ...rest], given: false };
+      return { path: [...declared, 'default', ...rest], providedValues: false };
     }
     return this.parent
       ? this.parent.errorPath(step, path)
-      : { path: this.step.place(path), given: true };
+      : { path: this.step.place(path), providedValues: true };
   }
 }
 

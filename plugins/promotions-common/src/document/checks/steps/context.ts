@@ -1,4 +1,4 @@
-import { StepSurroundings } from '../../../expression';
+import { StepScopeOptions } from '../../../expression';
 import { charge, Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
@@ -23,12 +23,12 @@ export interface Checks {
 
 /** The context in which a list of steps is checked. */
 export interface StepCheckContext
-  extends Omit<StepSurroundings, 'origins'>,
+  extends Omit<StepScopeOptions, 'origins'>,
     Checks {
   /** Variables whose values are already known. */
   known: Record<string, unknown>;
   /** Where the steps run. For a bundle, only known where it is used. */
-  stands?: StepPlace;
+  stepPlace?: StepPlace;
   /**
    * Whether steps see earlier steps or run as independent tasks. For a bundle,
    * only known where it is used.
@@ -44,7 +44,7 @@ export interface StepCursor {
   /** Whether it is a task of a phase, where `retry` has another meaning. */
   task?: boolean;
   /** The timeout of its phase, in milliseconds. */
-  patience?: number;
+  phaseTimeout?: number;
   /** The strategy that it belongs to. */
   strategy?: string;
 }
@@ -93,7 +93,7 @@ export function earlierIds(
  */
 export function placeFor(
   step: Cursor,
-  { task, patience: phaseTimeout = Infinity, step: whole }: StepCursor,
+  { task, phaseTimeout: phaseTimeout = Infinity, step: whole }: StepCursor,
   stepPlace: StepPlace,
 ): StepPlace {
   const taskTimeout = task ? timeoutOf(whole, Infinity) : Infinity;

@@ -87,8 +87,8 @@ function checkBundleStep(
   context: StepCheckContext,
   use: BundleUse,
 ) {
-  const { registry, reach, report, known, target, stands } = context;
-  const resolvedPlace = stands && placeFor(step, use.outermost, stands);
+  const { registry, reach, report, known, target, stepPlace } = context;
+  const resolvedPlace = stepPlace && placeFor(step, use.outermost, stepPlace);
   const useSuffix = ` This occurs where ${formatValue(
     formatPath(use.outermost.place([])),
   )} uses the bundle.`;
@@ -97,7 +97,7 @@ function checkBundleStep(
     message: string,
     at: 'key' | 'value' = 'value',
   ) => {
-    const { path: place, given } = use.errorPath(step, path);
+    const { path: place, providedValues: given } = use.errorPath(step, path);
     // Errors that do not depend on the use are already reported on the bundle.
     if (!report.has(place, message)) {
       report.add(place, given ? message : `${message}${useSuffix}`, at);

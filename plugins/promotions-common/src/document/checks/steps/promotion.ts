@@ -45,7 +45,7 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
     known: { vars: vars.isMap ? vars.value : {} },
     vars: vars.entries().map(([name]) => name),
     order: 'sequential',
-    stands: {
+    stepPlace: {
       stage: stage.get('name').text ?? '',
       stages: checks.stages,
       task: false,
@@ -60,15 +60,19 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
 
 function* checkTasks(stage: Cursor, context: StepCheckContext): Work<number> {
   const tasks = phasesOf(stage).flatMap(({ key, tasks: all }) => {
-    const patience = durationAt(key.get('timeout'), Infinity);
-    return declaredSteps(all).map(task => ({ ...task, task: true, patience }));
+    const phaseTimeout = durationAt(key.get('timeout'), Infinity);
+    return declaredSteps(all).map(task => ({
+      ...task,
+      task: true,
+      phaseTimeout: phaseTimeout,
+    }));
   });
-  const { stands } = context;
+  const { stepPlace } = context;
   const taskContext = {
     ...context,
     target: false,
     order: 'parallel' as const,
-    stands: stands && { ...stands, task: true },
+    stepPlace: stepPlace && { ...stepPlace, task: true },
   };
   yield* checkSteps(tasks, taskContext);
   return yield* checkExpandedSteps(tasks, taskContext, MAX_PROMOTION_STEPS);

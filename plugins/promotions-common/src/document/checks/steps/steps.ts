@@ -66,10 +66,10 @@ function checkStepExpressions(
 
 function checkStep(
   cursor: StepCursor,
-  { registry, reach, report, known, stands }: StepCheckContext,
+  { registry, reach, report, known, stepPlace }: StepCheckContext,
 ) {
   const { step, place, strategy } = cursor;
-  const stepPlace = stands && placeFor(step, cursor, stands);
+  const stepPlace = stepPlace && placeFor(step, cursor, stepPlace);
   const uses = step.get('uses').text;
   const runner = uses === undefined ? undefined : registry.steps.get(uses);
   if (runner) {
