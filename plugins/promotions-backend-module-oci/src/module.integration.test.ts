@@ -92,5 +92,5 @@ it("the manual's example: a push becomes a version with its commits and a lead t
   expect(moved.id).not.toBe(second.id);
   const timeline = JSON.stringify(await fixture.call(`${pipeline}/timeline`));
   expect(timeline).toContain('Tag 1.1.0 moved');
-  expect(timeline).toContain('The commit aaaaaaaa could not be read');
+  expect(timeline).toContain('Failed to read commit aaaaaaaa');
 });

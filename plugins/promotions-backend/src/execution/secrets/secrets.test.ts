@@ -313,7 +313,7 @@ describeEachDatabase('a step with secrets', databases => {
       state: 'Errored',
       attempts: 0,
       message: expect.stringMatching(
-        /^The pipelines of component:default\/podinfo may not use the secret other\. They lack a grant .* `secrets` .*\(selected by "local", "a"\)\.$/,
+        /^The pipelines of component:default\/podinfo may not use the secret other\. Ask an administrator .* `secrets` .*\(selected by "local", "a"\)\.$/,
       ),
     });
     expect(server.recorded).toEqual([]);

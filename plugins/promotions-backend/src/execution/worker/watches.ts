@@ -45,7 +45,7 @@ function problemOf(
 ): string | undefined {
   const source = sources.get(uses);
   if (!source) {
-    return `No installed module provides the condition source ${uses}.`;
+    return `Unknown condition source ${uses}. Install the module that provides it.`;
   }
   if (target !== undefined && !stage.targets.some(t => t.name === target)) {
     return `Stage ${stage.name} has no target ${target}.`;

@@ -192,7 +192,7 @@ export class RevisionMatcher {
 
 export function createRevisionMatcher(
   access: PipelineAccess,
-  histories?: Pick<HistorySearch, 'ask'>,
+  histories?: Pick<HistorySearch, 'request'>,
 ): RevisionMatcher {
   return new RevisionMatcher({
     snapshotOf: id => readSnapshotIfDeclared(access, id, { withLeft: true }),

@@ -72,9 +72,9 @@ const MAX_CACHED_STAGES = 50_000;
 export class Environments {
   /**
    * Cached, because computing it is slower than many engine passes and stages
-   * rarely change.
+   * rarely change. Bounded by `maxSize`, because `max` preallocates for every
+   * instance.
    */
-  /** Bounded by `maxSize`, because `max` preallocates for every instance. */
   readonly #cache = new LRUCache<string, { membership?: Membership }>({
     maxSize: MAX_CACHED_STAGES,
     sizeCalculation: () => 1,

@@ -66,10 +66,10 @@ function checkStepExpressions(
 
 function checkStep(
   cursor: StepCursor,
-  { registry, reach, report, known, stepPlace }: StepCheckContext,
+  { registry, reach, report, known, stepPlace: listPlace }: StepCheckContext,
 ) {
   const { step, place, strategy } = cursor;
-  const stepPlace = stepPlace && placeFor(step, cursor, stepPlace);
+  const stepPlace = listPlace && placeFor(step, cursor, listPlace);
   const uses = step.get('uses').text;
   const runner = uses === undefined ? undefined : registry.steps.get(uses);
   if (runner) {
