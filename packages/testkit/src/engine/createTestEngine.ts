@@ -76,6 +76,7 @@ export async function createTestEngine(
     options.environments &&
     new EnvironmentCache(
       options.environments,
+      // eslint-disable-next-line @typescript-eslint/no-use-before-define -- the store and its cache refer to each other
       () => store.listEnvironments(),
       0,
     );

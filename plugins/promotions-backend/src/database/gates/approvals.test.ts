@@ -204,7 +204,7 @@ describeEachDatabase('overrides', databases => {
     expect(await read()).toEqual([]);
   });
 
-  it('are read only for freight in the snapshot', async () => {
+  it('are loaded only for freight in the snapshot', async () => {
     const { store, id, change, read } = await setUp();
     const newer = anOverride({ id: 'O2', freight: freight(2).id });
     await change({ overrides: [anOverride(), newer] });

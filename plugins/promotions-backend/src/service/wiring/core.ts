@@ -66,6 +66,7 @@ export async function createCore(
   });
   const known = new EnvironmentCache(
     () => config.environments,
+    // eslint-disable-next-line @typescript-eslint/no-use-before-define -- the store and its cache refer to each other
     () => store.listEnvironments(),
   );
   const environments = known.current;

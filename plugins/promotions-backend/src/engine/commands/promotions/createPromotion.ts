@@ -95,11 +95,11 @@ export async function createPromotion(
       now,
       actor: actor.ref,
     });
-    const steps = promotionSteps(stage).map(({ id, uses, name, target }) => ({
-      id,
-      uses,
-      name,
-      target,
+    const steps = promotionSteps(stage).map(step => ({
+      id: step.id,
+      uses: step.uses,
+      name: step.name,
+      target: step.target,
     }));
     if (request.dryRun) {
       return {
