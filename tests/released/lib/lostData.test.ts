@@ -32,6 +32,18 @@ it.each([
     ['stages[0]: "dev" became "prod"'],
   ],
   [
+    'rewords a computed message',
+    { asks: [{ requirements: [{ id: 'a', message: 'Old.' }] }] },
+    { asks: [{ requirements: [{ id: 'a', message: 'New.' }] }] },
+    [],
+  ],
+  [
+    'rewords a stored message',
+    { message: 'Old.' },
+    { message: 'New.' },
+    ['message: "Old." became "New."'],
+  ],
+  [
     'has more values',
     { stages: ['dev'] },
     { stages: ['dev', 'prod'] },

@@ -1,5 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 
+/** Computed for each request and not stored, so it may be reworded. */
+const COMPUTED_MESSAGE = /^asks\[\d+\]\.requirements\[[^\]]+\]\.message$/;
+
 /**
  * Lists the data that a response has lost, with paths. New fields are allowed,
  * and so are new items in lists whose items have an ID.
@@ -13,7 +16,8 @@ export function findLostData(then: unknown, now: unknown, path = ''): string[] {
       findLostData(value, now[key], path ? `${path}.${key}` : key),
     );
   }
-  return isDeepStrictEqual(then, now)
+  const isReworded = COMPUTED_MESSAGE.test(path) && typeof now === 'string';
+  return isReworded || isDeepStrictEqual(then, now)
     ? []
     : [`${path}: ${format(then)} became ${format(now)}`];
 }

@@ -163,7 +163,7 @@ export async function takenNames(
   return rows.map(({ name }) => name);
 }
 
-interface FreightQuery {
+export interface FreightQuery {
   limit: number;
   cursor?: string;
   origin?: string;
