@@ -149,7 +149,7 @@ describeSqlite('two pull requests, of which one is required', databases => {
       });
       await s.repo.close(2);
       expect(await untilReason(s, 'Failed', 'Deployed')).toMatchObject({
-        message: 'The deployment failed in eu.',
+        message: 'Deployment failed in eu.',
       });
       expect((await s.stage(1)).current).toEqual([]);
     }),

@@ -6,8 +6,9 @@ import { describeSchedule } from './describeSchedule';
 
 /**
  * Describes a window in words, such as
- * `Mondays to Fridays 09:00 for 8h, Europe/Berlin` or `Thu 24 Dec 2026 18:00
- * UTC to Mon 4 Jan 2027 06:00 UTC`. Complex schedules stay in cron syntax.
+ * `Mondays to Fridays 09:00 for 8h, Europe/Berlin` or
+ * `Thu 24 Dec 2026 18:00 UTC to Mon 4 Jan 2027 06:00 UTC`. Complex schedules
+ * stay in cron syntax.
  *
  * @param options - The time zone in which to show one-off windows.
  * @throws InputError if the schedule is invalid
