@@ -20,6 +20,7 @@ export type {
   OutboundRequest,
   OutboundResponse,
 } from './outbound';
+export type { HistoryQuery } from './histories';
 export type { SourceContext, WatchedCondition } from './sources';
 export type { StepContext } from './steps';
 

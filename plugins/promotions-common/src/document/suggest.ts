@@ -27,7 +27,11 @@ export function suggest(
   return best;
 }
 
-/** ` Did you mean …?`, to be put after a sentence, or nothing. */
+/**
+ * ` Did you mean …?`, to be put after a sentence, or nothing.
+ *
+ * @public
+ */
 export function didYouMean(word: string, known: Iterable<string>): string {
   const meant = suggest(word, known);
   return meant === undefined ? '' : ` Did you mean \`${meant}\`?`;

@@ -13,6 +13,8 @@ const DEFAULT_PORTS = ['', '22', '80', '443'];
  * escaped letters, digits and `-._~`, the case of the host and of escapes, the
  * default port, and a dot after the host. The scheme, the case of the path and
  * escaped slashes are preserved.
+ *
+ * @public
  */
 export function canonicalUrl(address: string | URL): URL {
   const url = new URL(address);
@@ -24,7 +26,11 @@ export function canonicalUrl(address: string | URL): URL {
   return url;
 }
 
-/** Resolves `.`, `..` and empty segments. The result has no outer slashes. */
+/**
+ * Resolves `.`, `..` and empty segments. The result has no outer slashes.
+ *
+ * @public
+ */
 export function resolvedPath(path: string): string {
   const segments: string[] = [];
   for (const segment of path.split('/')) {
@@ -40,6 +46,8 @@ export function resolvedPath(path: string): string {
 /**
  * Returns the path as the most lenient server reads it: fully decoded, with
  * backslashes as slashes, without `;parameters`, and resolved.
+ *
+ * @public
  */
 export function lenientPath({ pathname }: URL): string {
   // Unlike `decodeURIComponent`, this continues after an invalid escape.
@@ -55,6 +63,8 @@ export function lenientPath({ pathname }: URL): string {
  * Returns `host/path`, which is the same for every address under which a forge
  * may serve a repository: any scheme, user, case and default port, with or
  * without `.git`. Text that is no address is returned unchanged.
+ *
+ * @public
  */
 export function repositoryKey(address: string | URL): string {
   const text = String(address).replace(/^[\w.-]+@([\w.-]+):/, 'ssh://$1/');

@@ -9,8 +9,6 @@ import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
 
 const WAIT_STEP = 'git-wait-for-pr';
 
-type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
-
 /**
  * The steps that a promotion can skip to finish now, leaving its remaining pull
  * requests open. Empty while it has to continue.
@@ -18,7 +16,7 @@ type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
  * @public
  */
 export function skippableWaits(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): StepRecord[] {
   const unfinished = steps.filter(step => !hasEnded(step));
@@ -35,7 +33,7 @@ export function skippableWaits(
  * @public
  */
 export function whyTargetIsAwaited(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   step: StepRecord,
 ): string | undefined {
@@ -62,7 +60,7 @@ export function whyTargetIsAwaited(
  * @public
  */
 export function pointlessWaits(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): Array<{ step: StepRecord; failedTarget: string }> {
   const failedTarget = fatalFailure(stage.promotion.steps, steps)?.target;
@@ -93,7 +91,7 @@ export function targetsLeftOpen(steps: readonly StepRecord[]): string[] {
  * finish on the strength of targets that never had the bad version.
  */
 function hasEnoughTargets(
-  { promotion, requiredTargets }: PlannedStage,
+  { promotion, requiredTargets }: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): boolean {
   const succeeded = targetPhases(promotion.steps, steps)
@@ -111,7 +109,7 @@ function hasEnoughTargets(
 }
 
 function canLeaveOpen(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   target: string | undefined,
 ): boolean {
@@ -128,7 +126,7 @@ function canLeaveOpen(
  * `wait-for-deployment` can be: the deploy phase checks the same reports.
  */
 function requiredSteps(
-  { promotion }: PlannedStage,
+  { promotion }: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   target: string | undefined,
 ): StepRecord[] {

@@ -17,6 +17,8 @@ const AMBIGUOUS_ZONES = new Map([
 /**
  * Returns a warning for each ambiguous `timeZone` anywhere in a JSON value.
  * Such zones are not refused, because existing rules must keep their meaning.
+ *
+ * @public
  */
 export function timeZoneWarnings(value: unknown): string[] {
   return [...new Set(zonesIn(value))].flatMap(name => {
