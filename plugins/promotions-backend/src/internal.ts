@@ -67,6 +67,7 @@ export { createEventRouter } from './router/events/router';
 export { createRouter } from './router/router';
 /** @internal */
 export { type EventLimits, EventReceiver } from './senders/EventReceiver';
+/** @internal */
 export { createRevisionMatcher } from './watch/RevisionMatcher';
 /** @internal */
 export { type KnownSender } from './senders/Sender';
