@@ -73,12 +73,13 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 async function markEarlierRollbacks(knex) {
+  // Not `pluck`: the database client of the SQL report does not support it.
   const rollbacks = await knex('promotions')
     .whereNotNull('rollback_of')
     .whereNotNull('started_at')
     .orderBy('id')
-    .pluck('id');
-  for (const id of rollbacks) {
+    .select('id');
+  for (const { id } of rollbacks) {
     const row = await knex('promotions').where({ id }).first();
     const { pipeline_id, stage } = row;
     // `rollback_of` names only the first member of a set.

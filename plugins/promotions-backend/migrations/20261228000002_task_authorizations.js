@@ -40,8 +40,8 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 async function authorizeDeclaredTasks(knex) {
-  const ids = await knex('pipelines').whereNotNull('document').pluck('id');
-  for (const id of ids) {
+  const rows = await knex('pipelines').whereNotNull('document').select('id');
+  for (const { id } of rows) {
     const { document } = await knex('pipelines')
       .where({ id })
       .first('document');
