@@ -35,7 +35,7 @@ export const boardTexts = {
         writtenFile: 'written files',
       },
       continue: 'Continue this pipeline',
-      continueOf: 'Continue {{name}}',
+      continueOf: 'Continue this pipeline: {{name}}',
       continueHelp:
         'Its history, rejections, holds and approvals apply from now on. Versions and promotions of the unconfirmed pipeline are archived.',
       new: 'A new pipeline',

@@ -24,7 +24,7 @@ function renderUnconfirmed(identity: PipelineIdentity) {
 
 describe('the tab of an unconfirmed pipeline', () => {
   it.each([
-    ['Continue web of component:default/shop', 'old'],
+    ['Continue this pipeline: web of component:default/shop', 'old'],
     ['Confirm as new', null],
   ])('offers: %s', async (name, continues) => {
     const { id, confirmPipeline } = renderUnconfirmed({
