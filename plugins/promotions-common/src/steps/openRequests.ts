@@ -9,9 +9,6 @@ import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
 
 const WAIT_STEP = 'git-wait-for-pr';
 
-/** @public */
-export type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
-
 /**
  * The steps that a promotion can skip to finish now, leaving its remaining pull
  * requests open. Empty while it has to continue.

@@ -15,9 +15,6 @@ export interface Selection<Row> extends AnySelection {
   columns: ReadonlyArray<keyof Row & string>;
 }
 
-/** A row without its pipeline ID. */
-export type WithoutPipelineId<Row> = Omit<Row, 'pipeline_id'>;
-
 type RowsOf<Parts> = {
   [Name in keyof Parts]: Parts[Name] extends Selection<infer Row>
     ? Row[]

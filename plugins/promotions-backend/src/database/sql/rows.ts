@@ -46,13 +46,6 @@ export function optional<T>(value: T | null): T | undefined {
   return value ?? undefined;
 }
 
-export function whenDefined<T, U>(
-  value: T | undefined,
-  map: (value: T) => U,
-): U | undefined {
-  return value === undefined ? undefined : map(value);
-}
-
 /**
  * Removes undefined properties, so that a value read back strictly equals the
  * value written.
