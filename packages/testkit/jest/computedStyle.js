@@ -13,7 +13,7 @@ const DEFAULTS = {
 };
 
 /**
- * Class and tag names of which an element needs at least one to match the
+ * An element needs at least one of these class and tag names to match the
  * selector list. Includes `*` if any element might match.
  */
 const subjectsOf = memoize((/** @type {string} */ selectors) => {

@@ -85,7 +85,7 @@ function untilReason(
 const states = (s: Scenario) =>
   s.repo.pulls.map(({ state, merged }) => (merged ? 'merged' : state));
 
-describeSqlite('two pull requests, of which one is required', databases => {
+describeSqlite('two pull requests with one required target', databases => {
   it.concurrent(
     'the next stage proceeds after one merge, and a late merge is recognized after a restart',
     withScenario(async s => {

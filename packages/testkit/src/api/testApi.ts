@@ -191,7 +191,7 @@ export async function createTestApi(
   };
 }
 
-/** What a test changes to control the mock services, and what they record. */
+/** Mutable state of the mock services: their settings and recorded calls. */
 function createState(senders: string[]) {
   return {
     now: new Date('2026-12-01T12:00:00.000Z'),

@@ -18,7 +18,7 @@ type Ternary = 'yes' | 'no' | 'unknown';
  * Whether a decision allows access regardless of the rules that cannot be
  * evaluated. Used for past and future resources.
  *
- * @param known - returns whether a rule matches, or undefined if that is
+ * @param evaluateRule - returns whether a rule matches, or undefined if that is
  * unknown
  */
 export function alwaysAllows(

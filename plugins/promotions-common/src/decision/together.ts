@@ -49,7 +49,7 @@ export function jointDecision(decisions: readonly Decision[]): Decision {
   return others.length > 0 ? { ...furthest, with: others } : furthest;
 }
 
-/** Ranks waiting for time below waiting for users, and that below blocked. */
+/** Sort order: eligible, waiting for a time, waiting for users, blocked. */
 function distance({ verdict, eligibleAt }: Decision): number {
   const never = Number.MAX_SAFE_INTEGER;
   return {

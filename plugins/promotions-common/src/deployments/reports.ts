@@ -147,8 +147,8 @@ export function withReport(options: {
 }
 
 /**
- * Whether the report is older than the stored one. At the same time, a final
- * phase wins over `Started`.
+ * Whether the report is older than the stored one. If the timestamps are equal,
+ * a final phase wins over `Started`.
  */
 function isOutdated(known: TargetReport, report: TargetReport): boolean {
   return (

@@ -81,7 +81,7 @@ export class Budget {
     return this.#total.sum;
   }
 
-  /** Runs the work, and returns the result of `refuse` if it exceeds a limit. */
+  /** Runs the work. If it exceeds a limit, returns the result of `onOverrun`. */
   *run<T>(
     work: Work<T>,
     onOverrun: (overrun: Overrun) => T,

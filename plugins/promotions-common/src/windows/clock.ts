@@ -99,7 +99,7 @@ function uncachedOffset(zone: IANAZone, instant: number): number {
  * Converts a local time to an instant. A repeated time resolves to its first
  * occurrence, and a skipped time to the end of the gap.
  *
- * @param shown - The local time, expressed as if it were UTC.
+ * @param localTime - The local time, expressed as if it were UTC.
  */
 export function instantOf(zone: IANAZone, localTime: number): number {
   // Offsets are less than a day, so this is before the instant.

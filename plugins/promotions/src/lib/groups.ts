@@ -30,7 +30,7 @@ export function parallelStages<S extends Grouped>(stages: S[]): S[][] {
 }
 
 /**
- * Returns the nearest upstreams of each stage among `shown`, skipping hidden
+ * Returns the nearest upstreams of each stage among `visible`, skipping hidden
  * stages.
  */
 export function visibleUpstreams(

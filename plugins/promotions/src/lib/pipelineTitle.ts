@@ -2,7 +2,7 @@ import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common'
 
 /**
  * Returns the display name of a pipeline. One that never had a valid document
- * is named after its location, of which only the last segment is used.
+ * is named after the last segment of its location.
  */
 export function pipelineTitle(
   pipeline: Pick<PipelineSummary, 'name' | 'title' | 'document'>,

@@ -31,7 +31,7 @@ export function resourceOf({ summary, entity }: PipelineRecord) {
  * pipeline but the chosen one, so it requires the permissions to do both
  * manually.
  *
- * @param chosen - `current` to confirm it as new, or one of `predecessors`
+ * @param selected - `current` to confirm it as new, or one of `predecessors`
  */
 export async function confirmationRefusal(
   caller: Caller,

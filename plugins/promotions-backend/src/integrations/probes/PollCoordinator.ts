@@ -71,8 +71,8 @@ export class PollCoordinator {
    * Runs the poll if it is due and no other replica has the lease. Never
    * throws.
    *
-   * @param run - gets the number of consecutive failures, and returns undefined
-   * to stop polling
+   * @param run - receives the claimed lease, and returns undefined to stop
+   * polling
    * @returns the delay until the next attempt, or undefined to stop polling
    */
   async poll(

@@ -127,7 +127,7 @@ export class VisiblePipeline {
   /**
    * Returns a {@link Narrowing} that redacts a response for the caller.
    *
-   * @param answer - must contain every decision that will be narrowed
+   * @param response - must contain every decision that will be narrowed
    */
   async narrowing(response: unknown): Promise<Narrowing> {
     const [hidden, hiddenExternalStages] = await Promise.all([

@@ -35,7 +35,7 @@ export function duration(
  * Reads the numeric settings of one section and applies their defaults.
  *
  * @param config - the `promotions` configuration
- * @param others - valid keys of the section that are read elsewhere
+ * @param otherKeys - valid keys of the section that are read elsewhere
  * @throws InputError naming the invalid or unknown key
  */
 export function readNumbers<Key extends string>(

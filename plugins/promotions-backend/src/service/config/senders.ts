@@ -156,7 +156,7 @@ export const topics = z.array(
  * Reads `promotions.events`.
  *
  * @param config - the `promotions` configuration
- * @param heard - the parsed `events.topics`
+ * @param eventTopics - the parsed `events.topics`
  * @throws InputError naming the invalid key
  */
 export function readEvents(

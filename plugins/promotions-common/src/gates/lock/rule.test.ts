@@ -26,7 +26,7 @@ const evaluate = (snapshot: Partial<PipelineSnapshot>) =>
   );
 
 describe('a lock', () => {
-  it('is met while nobody holds it', () => {
+  it('is met while the lock is free', () => {
     expect(evaluate({})).toEqual({
       status: 'Met',
       message: 'Lock database is available.',

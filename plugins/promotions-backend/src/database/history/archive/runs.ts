@@ -17,8 +17,8 @@ const FAILED = `('Failed' in (r.state, r.deploy, r.verification, r.promotion_tas
  * current freight, the newest runs of a stage, and a failed run that is the
  * latest of its stage and freight.
  *
- * Within a stage and freight, the oldest goes first. Otherwise an older failed
- * run would appear to be the latest.
+ * Within a stage and freight, the oldest is archived first. Otherwise an older
+ * failed run would appear to be the latest.
  */
 export async function moveRuns(
   tx: Knex,

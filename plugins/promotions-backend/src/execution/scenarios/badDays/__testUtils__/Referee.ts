@@ -18,8 +18,8 @@ const RESPONSE_TIME = GRACE_PERIOD + 3 * POLL_INTERVAL;
  * Judges what the engine writes against the ground truth. It uses none of the
  * engine's own rules.
  *
- * - A stage goes back only if a person asked for that, or the version that it
- *   leaves was bad for the grace period.
+ * - A stage is rolled back only if a user requested it, or its version was bad
+ *   for the grace period.
  * - One incident causes at most one automatic rollback, which has evidence.
  * - A version is verified only while enough targets are known to run it.
  * - A policy does not promote a version that was rolled back.
