@@ -1,5 +1,5 @@
 export interface Config {
-  /** The demo of this repository. Leave it out everywhere else. */
+  /** Settings for this repository's demo. Do not use in production. */
   demo?: {
     /**
      * Lets visitors sign in as one of `users` without a password.
@@ -8,7 +8,7 @@ export interface Config {
      */
     enabled?: boolean;
     /**
-     * Who a visitor can be; each is a User of the catalog.
+     * Users that a visitor can sign in as. Each must exist in the catalog.
      *
      * @deepVisibility frontend
      */

@@ -23,11 +23,11 @@ spec:
         description:
           title: Description
           type: string
-          description: What people should know about the pipeline.
+          description: A short description of the pipeline.
         stages:
           title: Stages
           type: array
-          description: In the order in which versions pass them.
+          description: In promotion order.
           minItems: 1
           items:
             type: object
@@ -39,7 +39,7 @@ spec:
                 description: Lower-case letters, digits and dashes, such as dev.
                 pattern: ^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$
               approval:
-                title: Somebody has to approve each version first
+                title: Require approval
                 type: boolean
                 default: false
           default:
@@ -48,9 +48,9 @@ spec:
             - name: prod
               approval: true
         approvers:
-          title: Who approves
+          title: Approvers
           type: array
-          description: If you choose nobody, everybody with the permission can approve. Nobody approves their own promotion.
+          description: Leave empty to allow any user with the permission. Users cannot approve their own promotions.
           items:
             type: string
           ui:field: MultiEntityPicker
@@ -82,7 +82,7 @@ spec:
                 file:
                   title: YAML file with the version
                   type: string
-                  description: From the root of the repository. {stage} stands for the name of the stage. Files that are missing are created.
+                  description: Relative to the repository root. {stage} is replaced with the stage name. Missing files are created.
                   default: deploy/{stage}/values.yaml
                 key:
                   title: Key of the version in that file
@@ -117,7 +117,7 @@ spec:
         branchName: add-promotions-pipeline-${{ steps.pipeline.output.pipeline }}
         update: true
         title: Add a promotion pipeline for ${{ steps.component.output.entity.metadata.name }}
-        description: Once this is merged, the component has a tab Promotions in Backstage.
+        description: Once this is merged, the component has a Promotions tab in Backstage.
 
   output:
     links:
@@ -127,5 +127,5 @@ spec:
         icon: catalog
         entityRef: ${{ parameters.component }}
     text:
-      - title: What is next
+      - title: Next steps
         content: Merge the pull request. The component then has a tab _Promotions_, where you create freight and promote it.

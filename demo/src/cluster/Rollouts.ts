@@ -135,7 +135,7 @@ export class Rollouts {
         revision: reported,
         phase,
         url: `${this.options.pageUrl}/#${component.name}`,
-        message: message,
+        message,
       },
       attempts: 0,
       state: 'waiting',

@@ -161,7 +161,7 @@ function sourceCheckOf({ kind, object }: Link, context: ReconcileContext) {
 }
 
 function resultOf(
-  { label: label }: Link,
+  { label }: Link,
   { action, message, pollMs = POLL_MS }: NonNullable<Blocker>,
   progress: Progress,
 ): Result {

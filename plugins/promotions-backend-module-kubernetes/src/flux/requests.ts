@@ -47,7 +47,7 @@ export async function retry(
 }
 
 async function annotate(
-  { kind, label: label, object, cluster }: Link,
+  { kind, label, object, cluster }: Link,
   context: ReconcileContext,
   requests: Requests,
 ) {

@@ -142,7 +142,7 @@ export function evaluateStepApproval(
     ({ at }) => toMillis(at) >= toMillis(since),
   );
   const result = approvalRule.evaluate(gate, {
-    index: new SnapshotIndex({ ...snapshot, approvals: approvals }),
+    index: new SnapshotIndex({ ...snapshot, approvals }),
     // The rule reads only the stage name and the freight ID.
     stage: { name: approvalSpec.stage } as Stage,
     freight: { id: approvalSpec.freight } as FreightWithStatus,

@@ -111,7 +111,7 @@ export class Previewer {
 
   async #run(work: Work): Promise<Preview> {
     const { options } = this;
-    const { timeoutMs: timeoutMs = TIMEOUT_MS, workDirBase, logger } = options;
+    const { timeoutMs = TIMEOUT_MS, workDirBase, logger } = options;
     const halt = AbortSignal.any([
       this.#stopped.signal,
       AbortSignal.timeout(Math.max(0, timeoutMs - GRACE_MS)),

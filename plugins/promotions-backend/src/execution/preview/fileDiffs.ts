@@ -11,7 +11,7 @@ const MAX_TOTAL_LENGTH = 1_000_000;
  */
 export async function addDiffs(
   files: FileDiff[],
-  { diffSources: diffSources }: Pick<PreviewState, 'diffSources'>,
+  { diffSources }: Pick<PreviewState, 'diffSources'>,
   signal: AbortSignal,
 ): Promise<void> {
   let remaining = files.reduce(

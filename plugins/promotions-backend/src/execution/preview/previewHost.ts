@@ -114,7 +114,7 @@ export function previewHost(
 
 function withDiffTracking(
   runner: StepRunner,
-  { diffSources: diffSources }: PreviewState,
+  { diffSources }: PreviewState,
 ): StepRunner {
   const { uses, description, schema, defaults, buildsWorkDir } = runner;
   return {

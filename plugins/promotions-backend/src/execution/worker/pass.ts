@@ -174,7 +174,7 @@ const FIRST_FENCE = 1;
  * @throws LeaseLostError
  */
 export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
-  const { host, steps, writer: writer } = pass;
+  const { host, steps, writer } = pass;
   const canWait =
     host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST_FENCE;
   await writer.save([step], canWait);

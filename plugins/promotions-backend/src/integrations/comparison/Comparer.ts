@@ -64,7 +64,7 @@ export class Comparer {
 
   /** Never throws. */
   async compare(request: CompareRequest): Promise<Comparison> {
-    const { maxWaitMs: maxWaitMs = MAX_WAIT_MS } = this.options;
+    const { maxWaitMs = MAX_WAIT_MS } = this.options;
     const found = this.#limit(() => this.#query(request));
     return (
       (await resultWithin(maxWaitMs, found)) ?? {

@@ -228,7 +228,7 @@ export class ReportRound {
 
   #deploymentOf(
     { subject }: Report,
-    { state, suffix: suffix }: DesiredState,
+    { state, suffix }: DesiredState,
   ): ForgeDeployment {
     const version = escapeForgeText(subject.version, 'plain');
     return {

@@ -155,7 +155,7 @@ export class Watcher {
    */
   async #withConcurrencyLimit<T>(run: () => Promise<T>): Promise<T> {
     const result = await this.#limiter.run(run);
-    const { batchSize: batchSize } = this.#limiter;
+    const { batchSize } = this.#limiter;
     this.#scheduler.concurrency = this.options.concurrency + batchSize;
     this.#scheduler.minBatchSize = Math.max(1, Math.floor(batchSize / 2));
     return result;

@@ -63,8 +63,7 @@ export function ReleaseNotice(props: {
       />
     );
   }
-  const { failedPhaseName: failedPhaseName, parts: own } =
-    releaseFailure(promotion);
+  const { failedPhaseName, parts: own } = releaseFailure(promotion);
   const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
   return (
     <Alert

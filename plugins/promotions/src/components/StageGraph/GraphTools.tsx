@@ -16,7 +16,7 @@ const ALL = '*';
 export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   const t = useTexts();
   const { view, zoom } = props;
-  const { firstExpanded: firstExpanded } = view;
+  const { firstExpanded } = view;
   const focusAfter = useFocusAfter();
   const zoomIn = useRef<HTMLButtonElement>(null);
   const fit = () => {

@@ -23,7 +23,7 @@ export function detectJsonStyle(text: string): JsonStyle {
  */
 export function writeJson(
   value: Value,
-  { indent, lineBreak, hasSpaces: hasSpaces }: JsonStyle,
+  { indent, lineBreak, hasSpaces }: JsonStyle,
   column: string | undefined,
 ): string {
   return column === undefined

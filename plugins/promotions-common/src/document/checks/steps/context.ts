@@ -93,7 +93,7 @@ export function earlierIds(
  */
 export function placeFor(
   step: Cursor,
-  { task, phaseTimeout: phaseTimeout = Infinity, step: whole }: StepCursor,
+  { task, phaseTimeout = Infinity, step: whole }: StepCursor,
   stepPlace: StepPlace,
 ): StepPlace {
   const taskTimeout = task ? timeoutOf(whole, Infinity) : Infinity;

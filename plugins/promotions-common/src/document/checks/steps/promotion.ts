@@ -64,7 +64,7 @@ function* checkTasks(stage: Cursor, context: StepCheckContext): Work<number> {
     return declaredSteps(all).map(task => ({
       ...task,
       task: true,
-      phaseTimeout: phaseTimeout,
+      phaseTimeout,
     }));
   });
   const { stepPlace } = context;
