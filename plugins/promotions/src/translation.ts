@@ -5,6 +5,7 @@ import { calendarTexts } from './texts/calendar';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
 import { deliveryTexts } from './texts/delivery';
+import { dialogTexts } from './texts/dialog';
 import { fleetTexts } from './texts/fleet';
 import { historyTexts } from './texts/history';
 import { matrixTexts } from './texts/matrix';
@@ -29,6 +30,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...calendarTexts,
     ...changesTexts,
     ...deliveryTexts,
+    ...dialogTexts,
     ...matrixTexts,
     ...pageTexts,
     ...filterTexts,
