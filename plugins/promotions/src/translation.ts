@@ -8,6 +8,7 @@ import { deliveryTexts } from './texts/delivery';
 import { dialogTexts } from './texts/dialog';
 import { fleetTexts } from './texts/fleet';
 import { historyTexts } from './texts/history';
+import { inboxTexts } from './texts/inbox';
 import { matrixTexts } from './texts/matrix';
 import { pageTexts } from './texts/pages';
 import { promotionTexts } from './texts/promotion';
@@ -36,5 +37,6 @@ export const promotionsTranslationRef = createTranslationRef({
     ...filterTexts,
     ...fleetTexts,
     ...historyTexts,
+    ...inboxTexts,
   },
 });
