@@ -1,5 +1,5 @@
 import { IncomingDeployment } from '../api/schemas';
-import { freightCreatedEntry } from '../freight';
+import { freightCreatedEntry, nextFreightColor } from '../freight';
 import { Freight, PipelineSnapshot } from '../model';
 import { noChanges, PassChanges } from '../plan/changes';
 import { DeploymentOutcome } from './accept';
@@ -49,6 +49,7 @@ export function deploymentChanges(options: {
       labels: {},
       createdAt: receivedAt,
       createdBy: actor,
+      colorIndex: nextFreightColor(snapshot),
     };
     const before = snapshot.current.find(
       current => current.stage === event.stage && current.origin === origin,

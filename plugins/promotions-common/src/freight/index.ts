@@ -1,5 +1,6 @@
 export * from './alias';
 export * from './artifact';
+export * from './color';
 export * from './compare';
 export * from './created';
 export * from './freightId';

@@ -110,6 +110,12 @@ export const freightFields = {
   createdBy: text.describe(
     'Entity ref of a user, `origin:<name>` or `sender:<name>`.',
   ),
+  colorIndex: z
+    .number()
+    .optional()
+    .describe(
+      'Index of the color that identifies the freight on pages. Absent for freight created by earlier releases.',
+    ),
 };
 
 /**

@@ -1,5 +1,5 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { instant, json, text } from './column';
+import { instant, json, number, text } from './column';
 import { Table } from './Table';
 
 export const freight = new Table<Freight>({
@@ -15,5 +15,6 @@ export const freight = new Table<Freight>({
     createdAt: instant('created_at'),
     madeAt: instant('made_at'),
     createdBy: text('created_by'),
+    colorIndex: number('color_index'),
   },
 });

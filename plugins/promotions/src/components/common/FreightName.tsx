@@ -7,13 +7,17 @@ import { useTexts } from '../../hooks/useTexts';
 import { freightSubject } from '../../lib/freightSubject';
 import { rolledBackBy } from '../../lib/rollback';
 import styles from './common.module.css';
+import { VersionSwatch } from './VersionSwatch';
 
-/** Shows the display name and subject of freight. */
+/** Shows the color, display name and subject of freight. */
 export function FreightName(props: { freight?: Freight; name: string }) {
   const subject = props.freight && freightSubject(props.freight);
   return (
     <span className={styles.freight}>
-      <span className={styles.version}>{props.name}</span>
+      <span className={styles.version}>
+        <VersionSwatch freight={props.freight} />
+        {props.name}
+      </span>
       {subject && <span className={styles.subject}>{subject}</span>}
     </span>
   );

@@ -25,4 +25,5 @@ export * from './Sentence';
 export * from './Since';
 export * from './StatusBadge';
 export * from './ToneIcon';
+export * from './VersionSwatch';
 export * from './Warnings';
