@@ -1,6 +1,7 @@
 export * from './abort';
 export { decideStart, type StartDecision } from './condition';
 export * from './limits';
+export * from './name';
 export * from './publishedChanges';
 export * from './openRequests';
 export {
@@ -16,6 +17,7 @@ export {
   nextStep,
   nextAction,
   promotionPhase,
+  STEPS_THAT_WAIT_FOR_MERGE,
   targetPhases,
   type TimedStep,
   type NextAction,

@@ -19,7 +19,7 @@ const TERMINAL_STATES: ReadonlySet<StepState> = new Set<StepState>([
 /**
  * These steps can wait for days.
  *
- * @internal
+ * @public
  */
 export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
   'git-wait-for-pr',

@@ -1,4 +1,7 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { stepName } from '@promotions/backstage-plugin-promotions-common/engine';
+
+export { stepName };
 
 export interface StepProgress {
   /** Number of finished steps, regardless of outcome. */
@@ -22,30 +25,6 @@ export function stepProgress(steps: StepRecord[]): StepProgress | undefined {
     count: steps.length,
     step: at && { index: steps.indexOf(at) + 1, name: stepName(at) },
   };
-}
-
-/**
- * Returns the display name of a step: its name, or else its ID without the
- * bundle and target.
- */
-export function stepName(step: {
-  id: string;
-  name?: string;
-  uses: string;
-  target?: string;
-  bundle?: string;
-}): string {
-  if (step.name) {
-    return step.name;
-  }
-  let id = step.id;
-  if (step.target !== undefined && id.endsWith(`@${step.target}`)) {
-    id = id.slice(0, -step.target.length - 1);
-  }
-  if (step.bundle !== undefined && id.startsWith(`${step.bundle}/`)) {
-    id = id.slice(step.bundle.length + 1);
-  }
-  return /^step-\d+$/.test(id) ? step.uses : id;
 }
 
 /** Groups consecutive steps by target. */

@@ -1,6 +1,6 @@
 import { stepCommits } from '@promotions/backstage-plugin-promotions-common/engine';
 import { makeStep } from '../__testUtils__/build';
-import { stepName, stepProgress } from './stepProgress';
+import { stepProgress } from './stepProgress';
 
 const commit = 'c'.repeat(40);
 
@@ -23,14 +23,6 @@ describe('stepProgress', () => {
 
   it('returns undefined without steps', () => {
     expect(stepProgress([])).toBeUndefined();
-  });
-});
-
-describe('stepName', () => {
-  it('falls back from the name to the ID to the step kind', () => {
-    expect(stepName({ id: 'a', uses: 'http', name: 'Ask' })).toBe('Ask');
-    expect(stepName({ id: 'ask', uses: 'http' })).toBe('ask');
-    expect(stepName({ id: 'step-3', uses: 'http' })).toBe('http');
   });
 });
 

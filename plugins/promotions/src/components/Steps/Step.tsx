@@ -86,7 +86,6 @@ function StepLine(props: { step: StepRecord }) {
   return (
     <>
       <span className={styles.stepName}>
-        {step.bundle && <span className={styles.bundle}>{step.bundle} / </span>}
         {name}
         {name !== step.uses && <span className={styles.uses}>{step.uses}</span>}
       </span>
