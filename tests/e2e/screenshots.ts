@@ -39,7 +39,7 @@ async function main() {
         false,
       );
       await rita.openPromotions('billing');
-      await rita.openStage('prod', 'Why');
+      await rita.openStage('prod', 'Requirements');
       await rita.page.waitForTimeout(1500);
       await rita.screenshot(path.join(images, `why-${colorScheme}.png`), false);
       await rita.page.setViewportSize({ width: 1280, height: 1700 });

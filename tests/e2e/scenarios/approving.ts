@@ -89,7 +89,7 @@ export const approving: Story = {
     // both.
     await demo.setChanges('billing', false);
     await sam.openPromotions('billing');
-    await sam.openStage('prod', 'Why');
+    await sam.openStage('prod', 'Requirements');
     await sam.press(sam.button(`Override rules for ${version} in prod`));
     const overrideDialog = sam.page.getByRole('dialog', {
       name: /^Override rules/,
@@ -243,7 +243,7 @@ async function expectHistoryPanel(
   await person.openPromotions('billing');
   await person.openStage('prod', 'History');
   const panel = person.page.getByRole('dialog');
-  await person.press(panel.getByRole('switch', { name: 'Show everything' }));
+  await person.press(panel.getByRole('switch', { name: 'Show all events' }));
   const entries = person.page
     .getByRole('list', { name: 'History of prod, newest first' })
     .getByRole('listitem');
@@ -288,13 +288,13 @@ async function expectHistoryPanel(
     hasText: `The promotion of ${version} to prod started.`,
   });
   await person.press(
-    started.getByRole('button', { name: /^Why it was allowed/ }),
+    started.getByRole('button', { name: /^Requirements at start/ }),
   );
   await untilMatch(
     started,
-    /Freeze closing[^]*Reason: The tax office asks for/,
+    /Freeze: closing[^]*Reason: The tax office asks for/,
   );
-  await untilMatch(started, /Approval release[^]*2 of 2 approved/);
+  await untilMatch(started, /Approval: release[^]*2 of 2 approved/);
   await untilMatch(started, /Rita Release approved/);
   await untilMatch(started, /Rolf Release approved/);
   // The panel fits a phone, with every tab visible.

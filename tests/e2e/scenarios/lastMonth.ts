@@ -47,7 +47,7 @@ export const lastMonth: Story = {
     expectMatch(await guest.version(OLD_VERSION).innerText(), /(last |1 ?)mo/);
     await page.getByText('It was verified in dev, staging.').waitFor();
 
-    await guest.type(search('Search the history'), OLD_VERSION);
+    await guest.type(search('Search history'), OLD_VERSION);
     await releases.nth(1).waitFor();
     expectEqual(
       await releases.allInnerTexts(),

@@ -63,7 +63,7 @@ export const matrix: Scenario = {
     await pia.button('Promote').waitFor();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
-    await page.getByRole('tab', { name: 'Why' }).waitFor();
+    await page.getByRole('tab', { name: 'Requirements' }).waitFor();
     expectMatch(page.url(), /podinfo\/promotions\?.*stage=dev/);
   },
 };

@@ -20,10 +20,7 @@ export const refused: Story = {
     const rita = await person('rita');
     await rita.openPromotions('podinfo');
     await rita.press(rita.version(version));
-    await rita
-      .stage('prod')
-      .getByText('Cannot come', { exact: true })
-      .waitFor();
+    await rita.stage('prod').getByText('Blocked', { exact: true }).waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
     await rita.press(rita.button(`Why not ${version} to prod`));
     const panel = rita.page.getByRole('dialog', { name: 'Stage prod' });
@@ -32,7 +29,7 @@ export const refused: Story = {
     // The first cause can be fixed in the panel.
     await rita.press(
       panel.getByRole('button', {
-        name: `Withdraw the rejection of ${version} for prod`,
+        name: `Withdraw rejection of ${version} for prod`,
       }),
     );
     await panel.getByText(reason).waitFor({ state: 'detached' });
@@ -40,7 +37,7 @@ export const refused: Story = {
     // The second names the stage that must verify the version first.
     await panel
       .getByRole('listitem')
-      .filter({ hasText: /Verified in earlier stages.*staging/ })
+      .filter({ hasText: /Upstream verification.*staging/ })
       .waitFor();
     await rita.close(panel);
     await podinfo.verified(freight, 'dev');

@@ -100,7 +100,7 @@ export const tasks: Scenario[] = [
       );
       const announce = run.getByTestId('task-announce');
       await announce.getByText('succeeded with a warning').waitFor();
-      expectMatch(await announce.textContent(), /Tell the chat.*only warns/);
+      expectMatch(await announce.textContent(), /Announce in chat.*only warns/);
       await run.getByText('Round 1').click();
       await run.getByText('failed', { exact: true }).first().waitFor();
 
@@ -187,7 +187,7 @@ export const tasks: Scenario[] = [
       await card.getByText('Rolled back', { exact: true }).waitFor();
       await rita.page.goto(`${demo.url}/promotions/runs/${rollback.id}`);
       await rita.page
-        .getByText(`A policy rolls prod back from ${freightVersion(bad)}`)
+        .getByText(`Automatic rollback of prod from ${freightVersion(bad)}`)
         .waitFor();
       await rita.page
         .getByRole('list', { name: 'Evidence' })

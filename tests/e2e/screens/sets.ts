@@ -17,12 +17,12 @@ export const setScreens: Screen[] = [
     name: 'set dialog',
     path: waiting(TAB),
     act: press(/^Request .+ for asia/),
-    ready: `${DIALOG} >> text=Steps that will run`,
+    ready: `${DIALOG} >> text="Steps"`,
   },
   ...['why', 'approvals'].map(view => ({
     name: `set panel ${view}`,
     path: waiting(`${TAB}?stage=europe&view=${view}`),
-    ready: 'text=These versions go together',
+    ready: 'text=These versions are promoted together',
   })),
   {
     name: 'set inbox',

@@ -4,7 +4,7 @@ import { PromotionsTab } from '../components/PromotionsTab';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
 
-/** Opens the panel of a stage at the given tab. Defaults to *Why*. */
+/** Opens the panel of a stage at the given tab. Defaults to *Requirements*. */
 export async function openPanel(
   api: FakePromotionsApi,
   stage: string,

@@ -85,7 +85,7 @@ describe('approvals inbox', () => {
     renderPage('/promotions/approvals', api);
     const card = await item();
     expect(
-      card.getAllByRole('list', { name: 'Changes since the approval' })[0],
+      card.getAllByRole('list', { name: 'Changes since approval' })[0],
     ).toHaveTextContent('vars.tagBefore: "1.0.0"Now: "6.6.6"');
     await userEvent.click(card.getByRole('button', { name: APPROVE }));
     expect(approve.mock.lastCall?.[1].plan).toBe('new');
@@ -103,7 +103,7 @@ describe('approvals inbox', () => {
       /bob, 1 minute ago: Release of the week$/,
     );
     expect(card.getAllByText('0 of 2 approved')[0]).toBeVisible();
-    expect(card.getByText('Has to wait')).toBeVisible();
+    expect(card.getByText('Waiting')).toBeVisible();
     expect(
       card.getByRole('link', {
         name: 'Show on the page of its pipeline: 6.6.0 for prod of guarded',
@@ -112,7 +112,7 @@ describe('approvals inbox', () => {
       'href',
       '/catalog/default/component/podinfo/promotions?pipeline=pipeline-guarded&freight=id-of-calm-fox&stage=prod',
     );
-    await userEvent.click(card.getByText('Decision'));
+    await userEvent.click(card.getByText('Requirements'));
     expect(await card.findByText('staging has verified it.')).toBeVisible();
   });
 
@@ -284,7 +284,7 @@ describe('approvals inbox', () => {
     );
     const card = await item();
     expect(
-      await card.findByRole('button', { name: /^Withdraw my approval: 6/ }),
+      await card.findByRole('button', { name: /^Withdraw approval: 6/ }),
     ).toBeVisible();
     expect(
       card.queryByRole('button', { name: APPROVE }),

@@ -48,7 +48,7 @@ describe('pipeline-wide rejection', () => {
     choose(api, 'id-of-loud-magpie');
     await userEvent.click(
       await screen.findByRole('button', {
-        name: 'Withdraw the rejection of 6.4.9 in the whole pipeline',
+        name: 'Withdraw rejection of 6.4.9 for all stages',
       }),
     );
     expect(lift).toHaveBeenCalledWith('pipeline-busy', {
@@ -69,7 +69,7 @@ describe('pipeline-wide rejection', () => {
       .mockRejectedValue(new NotAllowedError('Not any more.'));
     choose(api, 'id-of-loud-magpie');
     await userEvent.click(
-      await screen.findByRole('button', { name: /^Withdraw the rejection/ }),
+      await screen.findByRole('button', { name: /^Withdraw rejection/ }),
     );
     expect(await screen.findByRole('alert')).toHaveTextContent('Not any more.');
   });
@@ -78,7 +78,7 @@ describe('pipeline-wide rejection', () => {
     choose(new FakePromotionsApi(guardedBoard()), 'id-of-loud-magpie');
     expect(await screen.findByText('Rejected: Leaks memory.')).toBeVisible();
     expect(
-      screen.queryByRole('button', { name: /^Withdraw the rejection/ }),
+      screen.queryByRole('button', { name: /^Withdraw rejection/ }),
     ).not.toBeInTheDocument();
   });
 });

@@ -18,11 +18,11 @@ describe('GateText', () => {
   it.each<[Gate, string]>([
     [
       { kind: 'wait', name: 'w', duration: HOUR },
-      'w: 1 hr after it became available',
+      'w: wait 1 hr after the version becomes available',
     ],
     [
       { kind: 'lock', name: 'l', lock: 'database' },
-      'l: one promotion at a time holds the lock database',
+      'l: one promotion at a time (lock database)',
     ],
     [
       {
@@ -32,7 +32,7 @@ describe('GateText', () => {
         stage: 'prod',
         constraint: '^2.0.0',
       },
-      'd: the last promotion of related entities (dependsOn) to prod has succeeded, with a version in ^2.0.0',
+      'd: the latest promotion of related entities (dependsOn) to prod succeeded, with a version matching ^2.0.0',
     ],
     [
       {
@@ -49,7 +49,7 @@ describe('GateText', () => {
     ],
     [
       { kind: 'noUpstreamFailure', name: 'n' },
-      'n: the same version has not failed in an earlier stage',
+      'n: the version has not failed in an upstream stage',
     ],
     [
       { kind: 'expression', name: 'e', expression: 'freight.risk < 3' },
@@ -64,7 +64,7 @@ describe('GateText', () => {
         preventSelfApproval: true,
         expiresAfter: 24 * HOUR,
       },
-      'a: 1 approval of owner An approval is valid for 1 day.',
+      'a: 1 approval from owner Approvals expire after 1 day.',
     ],
     [
       {
@@ -77,7 +77,7 @@ describe('GateText', () => {
       },
       'o: open: Mondays to Fridays 09:00 for 8h, UTC',
     ],
-    [{ kind: 'window', name: 'o', allow: [], deny: [] }, 'o: always open'],
+    [{ kind: 'window', name: 'o', allow: [], deny: [] }, 'o: always allowed'],
   ])('describes %j', async (gate, text) => {
     expect(await textOf(gate)).toBe(text);
   });
@@ -85,6 +85,6 @@ describe('GateText', () => {
   it('names the policy that requires the gate', async () => {
     expect(
       await textOf({ kind: 'lock', name: 'l', lock: 'database' }, 'careful'),
-    ).toMatch(/by the policy careful$/);
+    ).toMatch(/\(required by policy careful\)$/);
   });
 });

@@ -50,7 +50,7 @@ const created = () =>
 
 async function openHistory(api: FakePromotionsApi) {
   const panel = await openPanel(api, 'prod', { view: 'History' });
-  await userEvent.click(panel.getByRole('switch', { name: 'Show everything' }));
+  await userEvent.click(panel.getByRole('switch', { name: 'Show all events' }));
   return panel;
 }
 
@@ -94,21 +94,21 @@ describe('stage event history', () => {
   it('expands the recorded decision', async () => {
     const panel = await openHistory(apiWith(started(), created()));
     const button = await panel.findByRole('button', {
-      name: /^Why it was allowed: The promotion of 6.6.0/,
+      name: /^Requirements at start: The promotion of 6.6.0/,
     });
-    expect(panel.queryByText('Freeze year-end')).not.toBeInTheDocument();
+    expect(panel.queryByText('Freeze: year-end')).not.toBeInTheDocument();
     await userEvent.click(button);
     expect(button).toHaveAttribute('aria-expanded', 'true');
-    const freeze = panel.getByText('Freeze year-end').closest('li')!;
+    const freeze = panel.getByText('Freeze: year-end').closest('li')!;
     expect(freeze).toHaveTextContent('Reason: The shop is down.');
     expect(freeze).toHaveTextContent(/valid until \w{3}, /);
     // A recorded decision has no countdowns.
     expect(freeze).not.toHaveTextContent(/valid for|for another|ending now/);
-    const approval = panel.getByText('Approval release').closest('li')!;
+    const approval = panel.getByText('Approval: release').closest('li')!;
     expect(approval).toHaveTextContent('1 of 1 approved');
     expect(approval).toHaveTextContent(/bob approved/);
     await userEvent.click(button);
-    expect(panel.queryByText('Freeze year-end')).not.toBeInTheDocument();
+    expect(panel.queryByText('Freeze: year-end')).not.toBeInTheDocument();
   });
 
   it('appends older entries', async () => {
@@ -123,18 +123,18 @@ describe('stage event history', () => {
     expect(panel.queryByText('Number 20.')).not.toBeInTheDocument();
     const first = panel.getByText('Number 0.');
     await userEvent.click(
-      panel.getByRole('button', { name: 'Load older entries' }),
+      panel.getByRole('button', { name: 'Load older events' }),
     );
     expect(await panel.findByText('Number 24.')).toBeVisible();
     expect(first).toBeVisible();
     expect(
-      panel.queryByRole('button', { name: 'Load older entries' }),
+      panel.queryByRole('button', { name: 'Load older events' }),
     ).not.toBeInTheDocument();
   });
 
   it('shows an empty state', async () => {
     const panel = await openHistory(apiWith());
-    expect(await panel.findByText('Nothing has happened yet.')).toBeVisible();
+    expect(await panel.findByText('No events yet.')).toBeVisible();
   });
 
   it('shows an error when access is denied', async () => {
@@ -156,11 +156,11 @@ describe('pipeline event history', () => {
     );
     renderOnEntity(<PromotionsTab />, api);
     await userEvent.click(
-      await screen.findByRole('switch', { name: 'Show everything' }),
+      await screen.findByRole('switch', { name: 'Show all events' }),
     );
     const entries = within(
       await screen.findByRole('list', {
-        name: 'History of the pipeline, newest first',
+        name: 'Pipeline history, newest first',
       }),
     );
     expect(

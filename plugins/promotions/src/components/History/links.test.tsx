@@ -53,7 +53,7 @@ describe('history links', () => {
     ];
     expect(await linksIn(/^Releases, /)).toEqual(links);
     await userEvent.click(
-      screen.getByRole('switch', { name: 'Show everything' }),
+      screen.getByRole('switch', { name: 'Show all events' }),
     );
     expect(await linksIn(/^History of/)).toEqual(links);
     expect(getChanges).not.toHaveBeenCalled();

@@ -158,12 +158,12 @@ describe('release history', () => {
     await choose('Outcome', 'All outcomes');
     const history = within(screen.getByRole('region', { name: 'History' }));
     const search = history.getByRole('searchbox', {
-      name: 'Search the history',
+      name: 'Search history',
     });
     await userEvent.type(search, '6.5.1');
     expect((await releases())[0]).toHaveTextContent('6.5.1 to staging');
     await choose('Stage', 'prod');
-    expect(await history.findByText('No release matches.')).toBeVisible();
+    expect(await history.findByText('No matching releases.')).toBeVisible();
   });
 
   it('loads older versions that a release refers to', async () => {
@@ -189,12 +189,10 @@ describe('release history', () => {
     await releases();
     expect(screen.queryByText('jane set a hold.')).not.toBeInTheDocument();
     await userEvent.click(
-      screen.getByRole('switch', { name: 'Show everything' }),
+      screen.getByRole('switch', { name: 'Show all events' }),
     );
     expect(await screen.findByText('jane set a hold.')).toBeVisible();
-    await userEvent.click(
-      screen.getByRole('button', { name: 'Hide the history' }),
-    );
+    await userEvent.click(screen.getByRole('button', { name: 'Hide history' }));
     expect(screen.queryByText('jane set a hold.')).not.toBeInTheDocument();
   });
 
@@ -215,9 +213,7 @@ describe('release history', () => {
   it('shows an empty state', async () => {
     const api = apiWith();
     openTab(api);
-    expect(
-      await screen.findByText('Nothing has been released yet.'),
-    ).toBeVisible();
+    expect(await screen.findByText('No releases yet.')).toBeVisible();
   });
 
   it('shows an error when access is denied', async () => {

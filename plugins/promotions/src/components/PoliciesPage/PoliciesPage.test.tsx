@@ -44,7 +44,7 @@ describe('PoliciesPage', () => {
       eyes.getByText('Grace period before a rollback: 5 min'),
     ).toBeVisible();
     expect(eyes.getByText(/^release:/)).toHaveTextContent(
-      /^release: 2 approvals of .*release/,
+      /^release: 2 approvals from .*release/,
     );
     expect(eyes.getByText('risk=high')).toBeVisible();
     expect(policy('silent').getByText('Has no effect yet')).toBeVisible();

@@ -47,8 +47,8 @@ describe('PromoteDialog', () => {
 
   it('shows the steps that will run and the decision', async () => {
     const { dialog } = await openDialog(new FakePromotionsApi(straightBoard()));
-    await userEvent.click(await dialog.findByText('Steps that will run'));
-    const steps = within(dialog.getByRole('region', { name: 'What happens' }));
+    await userEvent.click(await dialog.findByText('Steps'));
+    const steps = within(dialog.getByRole('region', { name: 'Preview' }));
     expect(
       (await steps.findAllByRole('listitem')).map(step => step.textContent),
     ).toEqual([
@@ -57,14 +57,14 @@ describe('PromoteDialog', () => {
       'commitgit-commit',
       'pushgit-push',
     ]);
-    expect(dialog.getByText('All 3 requirements are met')).toBeVisible();
+    expect(dialog.getByText('All 3 requirements met')).toBeVisible();
   });
 
   it('sends the reason and reuses the idempotency key on retry', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     create.mockRejectedValueOnce(new Error('The connection was lost.'));
 
     await userEvent.type(
@@ -112,7 +112,7 @@ describe('PromoteDialog', () => {
     const create = jest.spyOn(api, 'createPromotion');
     const keys: unknown[] = [];
     const { dialog } = await openDialog(api);
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     create.mockRejectedValue(new Error('No.'));
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     await dialog.findByText('No.');
@@ -125,7 +125,7 @@ describe('PromoteDialog', () => {
       screen.getByRole('button', { name: 'Promote 6.6.0 to staging' }),
     );
     const reopened = within(await screen.findByRole('dialog'));
-    await reopened.findByRole('region', { name: 'What happens' });
+    await reopened.findByRole('region', { name: 'Preview' });
     await userEvent.click(reopened.getByRole('button', { name: 'Promote' }));
     keys.push(again.mock.lastCall?.[2]?.idempotencyKey);
     expect(keys[0]).toBeDefined();
@@ -136,13 +136,13 @@ describe('PromoteDialog', () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     create.mockRejectedValueOnce(
       new PromotionRefusedError('It may not go.', refusal),
     );
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(await dialog.findByRole('alert')).toHaveTextContent(
-      'It cannot be promoted now',
+      'Promotion blocked',
     );
     expect(dialog.getByText('dev has not verified it.')).toBeVisible();
     expect(
@@ -166,7 +166,7 @@ describe('PromoteDialog', () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     create.mockResolvedValueOnce({
       outcome: 'existing',
       promotion: makePromotion('staging', 'calm-fox', { id: 'theirs' }),
@@ -194,7 +194,7 @@ describe('PromoteDialog', () => {
     );
     expect(
       dialog.getByText(
-        'This is a rollback: staging has a newer version now (6.5.1).',
+        'This rollback replaces the newer version 6.5.1 in staging.',
       ),
     ).toBeVisible();
     expect(

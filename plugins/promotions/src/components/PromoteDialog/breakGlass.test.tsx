@@ -39,7 +39,7 @@ function apiWith(
 }
 
 async function openDialog(api: FakePromotionsApi) {
-  const panel = await openPanel(api, 'prod', { view: 'Why' });
+  const panel = await openPanel(api, 'prod', { view: 'Requirements' });
   await userEvent.click(panel.getByRole('button', { name: NAME }));
   const dialog = within(
     await screen.findByRole('dialog', {
@@ -87,16 +87,16 @@ describe('BreakGlassDialog', () => {
 
   it('shows a warning and preselects the blocking requirements', async () => {
     const dialog = await openDialog(apiWith());
-    expect(dialog.getByText(/^You are about to ignore rules/)).toBeVisible();
+    expect(dialog.getByText(/^This bypasses the selected rules/)).toBeVisible();
     expect(
-      await dialog.findByRole('checkbox', { name: /^Freeze year-end/ }),
+      await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
     ).toBeChecked();
     const unevaluated = dialog.getByRole('checkbox', {
-      name: /^Approval release/,
+      name: /^Approval: release/,
     });
     expect(unevaluated).not.toBeChecked();
     expect(
-      dialog.getByText('Not evaluated yet. It may not be met either.'),
+      dialog.getByText('Not evaluated yet. May also block the promotion.'),
     ).toBeVisible();
   });
 
@@ -106,9 +106,9 @@ describe('BreakGlassDialog', () => {
     );
     const frozen = await openDialog(apiWith(requirements));
     expect(
-      await frozen.findByRole('checkbox', { name: /^Freeze year-end/ }),
+      await frozen.findByRole('checkbox', { name: /^Freeze: year-end/ }),
     ).toBeChecked();
-    const approval = { name: /^Approval release/ };
+    const approval = { name: /^Approval: release/ };
     expect(frozen.getByRole('checkbox', approval)).not.toBeChecked();
     cleanup();
 
@@ -124,7 +124,7 @@ describe('BreakGlassDialog', () => {
     const dialog = await openDialog(api);
     await giveReason(dialog);
     await userEvent.click(
-      dialog.getByRole('checkbox', { name: /^Approval release/ }),
+      dialog.getByRole('checkbox', { name: /^Approval: release/ }),
     );
     expect(dialog.queryByText('Valid for')).not.toBeInTheDocument();
     await overrideAndPromote(dialog);
@@ -212,7 +212,7 @@ describe('BreakGlassDialog', () => {
       queue: [makePromotion('prod', 'quiet-heron', { phase: 'Pending' })],
     });
     api.decisions = [makeDecision('prod', 'quiet-heron', frozenRequirements())];
-    const panel = await openPanel(api, 'prod', { view: 'Why' });
+    const panel = await openPanel(api, 'prod', { view: 'Requirements' });
     await userEvent.click(
       await panel.findByRole('button', {
         name: 'Override rules for 6.5.1 in prod',
@@ -233,7 +233,7 @@ describe('BreakGlassDialog', () => {
     expect(override).not.toHaveBeenCalled();
     await giveReason(dialog);
     await userEvent.click(
-      await dialog.findByRole('checkbox', { name: /^Freeze year-end/ }),
+      await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
     );
     await overrideAndPromote(dialog);
     expect(dialog.getByRole('alert')).toHaveTextContent('Select at least one.');
@@ -248,10 +248,10 @@ describe('BreakGlassDialog', () => {
     await userEvent.click(dialog.getByRole('button', { name: /Valid for/ }));
     await userEvent.click(
       await screen.findByRole('option', {
-        name: 'Until a time of your choice',
+        name: 'Custom',
       }),
     );
-    const field = await dialog.findByLabelText('Until');
+    const field = await dialog.findByLabelText('Expires at');
     fireEvent.change(field, { target: { value: '2020-01-01T10:00' } });
     await overrideOnly(dialog);
     expect(dialog.getByRole('alert')).toHaveTextContent(
@@ -284,14 +284,14 @@ describe('BreakGlassDialog', () => {
       ),
     );
     await overrideAndPromote(dialog);
-    expect(await dialog.findByText('It cannot be promoted yet')).toBeVisible();
+    expect(await dialog.findByText('Still blocked')).toBeVisible();
     expect(dialog.getByText(/^Nothing is overridden yet/)).toBeVisible();
     expect(
-      dialog.getByRole('checkbox', { name: /^Freeze year-end/ }),
+      dialog.getByRole('checkbox', { name: /^Freeze: year-end/ }),
     ).toBeChecked();
     // The refusal evaluated the approval gate for the first time.
     const approval = dialog.getByRole('checkbox', {
-      name: /^Approval release.*bob has rejected it/,
+      name: /^Approval: release.*bob has rejected it/,
     });
     expect(approval).not.toBeChecked();
     await userEvent.click(approval);
@@ -347,7 +347,7 @@ describe('BreakGlassDialog', () => {
   it('explains that availability requirements cannot be overridden', async () => {
     const api = apiWith();
     const dialog = await openDialog(api);
-    await dialog.findByRole('checkbox', { name: /^Freeze year-end/ });
+    await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ });
     api.boards.set(
       'pipeline-guarded',
       guardedBoard({ permissions: permissions('promote', 'override') }, [

@@ -34,15 +34,15 @@ describe('promotion requests', () => {
   it('lists the waiting requirements and who is notified', async () => {
     const dialog = await openDialog(new FakePromotionsApi(guardedBoard()));
     const waits = within(
-      await dialog.findByRole('region', { name: 'What it waits for' }),
+      await dialog.findByRole('region', { name: 'Waiting for' }),
     );
     const [window, approval] = waits.getAllByRole('listitem');
     expect(window).toHaveTextContent(
-      'Window office-hours: The window opens at 09:00.',
+      'Window: office-hours: The window opens at 09:00.',
     );
-    expect(window).not.toHaveTextContent('Will be notified');
-    expect(approval).toHaveTextContent(/Will be notified:.*release/);
-    expect(dialog.getByText(/^The promotion cannot start yet/)).toBeVisible();
+    expect(window).not.toHaveTextContent('Notifies');
+    expect(approval).toHaveTextContent(/Notifies:.*release/);
+    expect(dialog.getByText(/^Starts automatically once/)).toBeVisible();
   });
 
   it('queues the promotion and shows what it waits for', async () => {
@@ -91,7 +91,7 @@ describe('promotion requests', () => {
       await screen.findByRole('button', { name: 'Promote 6.6.0 to prod' }),
     );
     const dialog = within(await screen.findByRole('dialog'));
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     create.mockRejectedValueOnce(
       new PromotionRefusedError(
         'It may not go.',
@@ -100,7 +100,7 @@ describe('promotion requests', () => {
     );
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(await dialog.findByRole('alert')).toHaveTextContent(
-      'It cannot be promoted now',
+      'Promotion blocked',
     );
     expect(create.mock.lastCall?.[1]).not.toHaveProperty('request');
     expect(dialog.getByRole('button', { name: 'Request' })).toBeEnabled();

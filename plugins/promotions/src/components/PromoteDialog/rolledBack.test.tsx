@@ -49,7 +49,7 @@ async function openDialog(freight: string, button: string) {
   const create = jest.spyOn(api, 'createPromotion');
   renderOnEntity(<PromotionsTab />, api, { search: `?freight=${freight}` });
   await userEvent.click(await screen.findByLabelText(button));
-  await screen.findByText('Steps that will run');
+  await screen.findByText('Steps');
   return create;
 }
 

@@ -169,7 +169,7 @@ describe('commits of a promotion', () => {
     jest.spyOn(api, 'getChanges').mockReturnValue(new Promise(() => {}));
     const { dialog, ships } = await openDialog(api);
     expect(ships.getByText('Loading')).toBeInTheDocument();
-    await dialog.findByRole('region', { name: 'What happens' });
+    await dialog.findByRole('region', { name: 'Preview' });
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(
       await screen.findByText('6.6.0 is being promoted to staging.'),

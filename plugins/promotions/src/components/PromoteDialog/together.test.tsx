@@ -44,7 +44,7 @@ describe('promoting freight of multiple origins', () => {
       'Promote 6.6.0, 2.0.0 to prod',
     );
     expect(
-      dialog.getByRole('region', { name: 'Changes of chart' }),
+      dialog.getByRole('region', { name: 'Changes in chart' }),
     ).toHaveTextContent('2.0.0');
     const button = dialog.getByRole('button', { name: 'Promote' });
     await waitFor(() => expect(button).toBeEnabled());
@@ -70,14 +70,14 @@ describe('promoting freight of multiple origins', () => {
       },
     });
     const override = jest.spyOn(api, 'overrideGates');
-    const panel = await openPanel(api, 'prod', { view: 'Why' });
+    const panel = await openPanel(api, 'prod', { view: 'Requirements' });
     await userEvent.click(panel.getByRole('button', { name: /^Override/ }));
     await userEvent.type(
       await screen.findByRole('textbox', { name: /^Reason/ }),
       'Fire',
     );
     expect(
-      screen.getByRole('region', { name: 'Changes of chart' }),
+      screen.getByRole('region', { name: 'Changes in chart' }),
     ).toHaveTextContent('2.0.0');
     await userEvent.click(screen.getByRole('button', { name: 'Override' }));
     expect(override.mock.lastCall?.[1]).toMatchObject({
@@ -93,7 +93,7 @@ describe('promoting freight of multiple origins', () => {
       makeRequirement('rejected', { status: 'Unmet', message: 'It leaks.' }),
     ]);
     await userEvent.click(
-      dialog.getByRole('button', { name: /Together with chart/ }),
+      dialog.getByRole('button', { name: /Also promote chart/ }),
     );
     create.mockResolvedValue({
       outcome: 'dryRun',

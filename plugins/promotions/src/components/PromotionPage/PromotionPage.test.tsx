@@ -82,9 +82,9 @@ describe('PromotionPage', () => {
     const now = within(
       await screen.findByRole('region', { name: 'Decision now' }),
     );
-    expect(await now.findByText('Window office-hours')).toBeVisible();
-    expect(now.getByText(/^can change/)).toHaveTextContent(/in (30|29) min/);
-    expect(now.queryByText('Freeze year-end')).not.toBeInTheDocument();
+    expect(await now.findByText('Window: office-hours')).toBeVisible();
+    expect(now.getByText(/^next update/)).toHaveTextContent(/in (30|29) min/);
+    expect(now.queryByText('Freeze: year-end')).not.toBeInTheDocument();
     expect(
       screen.queryByRole('region', { name: 'Decision at the start' }),
     ).not.toBeInTheDocument();
@@ -101,8 +101,8 @@ describe('PromotionPage', () => {
     const recorded = within(
       await screen.findByRole('region', { name: 'Decision at the request' }),
     );
-    expect(recorded.getByText('Freeze year-end')).toBeVisible();
-    expect(recorded.getByText(/^could change/)).toHaveTextContent(/20\d\d/);
+    expect(recorded.getByText('Freeze: year-end')).toBeVisible();
+    expect(recorded.getByText(/^next update/)).toHaveTextContent(/20\d\d/);
   });
 
   it('shows the source version and reason of an automatic rollback', async () => {
@@ -116,7 +116,7 @@ describe('PromotionPage', () => {
       }),
     );
     const title = await screen.findByText(
-      'A policy rolls prod back from 6.6.0 to 6.5.1.',
+      'Automatic rollback of prod from 6.6.0 to 6.5.1',
     );
     expect(title.closest('.bui-Alert')).toHaveTextContent(
       '6.6.0 has lost its health in prod: Healthy is False.',

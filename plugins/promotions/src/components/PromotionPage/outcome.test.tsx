@@ -94,7 +94,7 @@ describe('release outcome', () => {
   it('is a failure when verification fails after successful steps', async () => {
     const api = open(afterBadRun);
     const { alert, inside } = await findFailure(
-      'The verification failed in staging',
+      'Verification failed in staging',
     );
     expect(alert).toHaveAttribute('data-status', 'danger');
     // Shown once, although both the release and the task have the message.
@@ -125,7 +125,7 @@ describe('release outcome', () => {
     });
     await waitFor(() =>
       expect(
-        screen.queryByText('The verification failed in staging'),
+        screen.queryByText('Verification failed in staging'),
       ).not.toBeInTheDocument(),
     );
     expect(
@@ -177,7 +177,7 @@ describe('release outcome', () => {
 
   it('hides the rollback button once the stage runs other freight', async () => {
     open({ ...afterBadRun, freight: ['id-of-calm-fox'] }, withRollback);
-    await findFailure('The verification failed in staging');
+    await findFailure('Verification failed in staging');
     await screen.findByRole('button', { name: 'Verify again' });
     expect(
       screen.queryByRole('button', { name: /^Roll back/ }),
@@ -197,9 +197,7 @@ describe('release outcome', () => {
         }),
       ],
     });
-    const { alert, inside } = await findFailure(
-      'The promotion to staging failed',
-    );
+    const { alert, inside } = await findFailure('Promotion to staging failed');
     expect(alert).toHaveTextContent('git-push: the branch is protected.');
     expect(inside.getByRole('link', { name: 'push' })).toHaveAttribute(
       'href',
@@ -252,7 +250,7 @@ describe('release outcome', () => {
       { run: badDeploy, freight: ['id-of-brave-otter'] },
       { targets: badTargets },
     );
-    const { inside } = await findFailure('The deployment failed in staging');
+    const { inside } = await findFailure('Deployment failed in staging');
     await inside.findByRole('link', { name: 'Open staging' });
     expect(
       inside.queryByRole('link', { name: 'staging' }),
@@ -261,7 +259,7 @@ describe('release outcome', () => {
 
   it("links a failed deployment to the target's URL", async () => {
     open({ run: badDeploy }, { targets: badTargets });
-    const { inside } = await findFailure('The deployment failed in staging');
+    const { inside } = await findFailure('Deployment failed in staging');
     expect(
       await inside.findByRole('link', { name: 'staging' }),
     ).toHaveAttribute('href', 'https://argo.example.com/podinfo');

@@ -42,7 +42,7 @@ describe('rollback page', () => {
       },
     });
     expect(
-      await screen.findByText('A policy rolls prod back from 6.5.1 to 6.5.0.'),
+      await screen.findByText('Automatic rollback of prod from 6.5.1 to 6.5.0'),
     ).toBeVisible();
     expect(screen.getByLabelText('Evidence')).toHaveTextContent(
       /^Unhealthy since .+Healthy: False \(HTTP 503\), reported by probe:http on /,
@@ -64,11 +64,11 @@ describe('rollback page', () => {
     });
     expect(
       await screen.findByText(
-        'A policy restores 6.5.0 in prod after 6.6.0 failed.',
+        'Automatic rollback of prod to 6.5.0 after 6.6.0 failed',
       ),
     ).toBeVisible();
     expect(
-      screen.getByText('Open the failed promotion').closest('a'),
+      screen.getByText('View failed promotion').closest('a'),
     ).toHaveAttribute('href', '/promotions/runs/failed');
   });
 });

@@ -75,10 +75,9 @@ describe('PromotionsTab', () => {
     act(() => button.focus());
     await userEvent.keyboard('{Enter}');
     const panel = await screen.findByRole('dialog', { name: 'Stage prod' });
-    expect(within(panel).getByRole('tab', { name: 'Why' })).toHaveAttribute(
-      'aria-selected',
-      'true',
-    );
+    expect(
+      within(panel).getByRole('tab', { name: 'Requirements' }),
+    ).toHaveAttribute('aria-selected', 'true');
   });
 
   it('explains what a diamond pipeline waits for', async () => {

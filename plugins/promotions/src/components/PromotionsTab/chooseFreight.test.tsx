@@ -41,12 +41,12 @@ describe('freight selection', () => {
       ),
     ).toBeVisible();
     await waitFor(() =>
-      expect(action('prod').getByText('Cannot come')).toBeVisible(),
+      expect(action('prod').getByText('Blocked')).toBeVisible(),
     );
     expect(
       action('prod').getByText(/staging has not verified it\.$/),
     ).toBeVisible();
-    expect(action('staging').getByText('Can come')).toBeVisible();
+    expect(action('staging').getByText('Ready')).toBeVisible();
     expect(action('dev').getByText('6.6.0 runs here.')).toBeVisible();
     expect(
       screen.getAllByRole('article').filter(card => card.dataset.runsIt),
@@ -73,7 +73,7 @@ describe('freight selection', () => {
         'Eligible',
       ),
     );
-    expect(action('staging').queryByText('Can come')).not.toBeInTheDocument();
+    expect(action('staging').queryByText('Ready')).not.toBeInTheDocument();
   });
 
   it('offers a rollback for older freight', async () => {

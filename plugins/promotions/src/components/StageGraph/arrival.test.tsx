@@ -81,7 +81,7 @@ describe('failed promotion', () => {
     await userEvent.click(
       prod.getByRole('button', { name: 'Restore 6.5.1 in prod' }),
     );
-    await screen.findByText('Steps that will run');
+    await screen.findByText('Steps');
     await userEvent.click(screen.getByRole('button', { name: 'Restore' }));
     expect(create).toHaveBeenLastCalledWith(
       'pipeline-guarded',
@@ -122,7 +122,7 @@ describe('failed deployment', () => {
 
   it('names both versions in the panel', async () => {
     const panel = await openPanel(apiWith(failedDeployment(failed)), 'prod', {
-      view: 'Now',
+      view: 'Status',
     });
     expect(panel.getByText('The deployment of 6.6.0 failed.')).toBeVisible();
     expect(panel.getByText('6.5.1 is still running')).toBeVisible();
@@ -135,7 +135,7 @@ it('names the version of a condition that is not about the current one', async (
     makeCondition('prod', 'Healthy', { status: 'False', freight: NEW }),
   ];
   const panel = await openPanel(apiWith({ conditions }), 'prod', {
-    view: 'Now',
+    view: 'Status',
   });
   const chip = panel.getByRole('button', {
     name: /^Healthy: False \(about 6.6.0\)/,
@@ -158,13 +158,13 @@ describe('automatic rollback', () => {
     [
       'GracePeriod',
       'Unknown',
-      'Rolls back from 6.5.1 if this lasts',
+      'Rollback from 6.5.1 if the failure persists',
       'warning',
     ],
     [
       'NotPossible',
       'False',
-      'Not rolled back from 6.5.1. Action required',
+      'Action required: 6.5.1 was not rolled back',
       'danger',
     ],
   ])('shows %s on the card', async (reason, status, text, tone) => {

@@ -25,7 +25,7 @@ async function card(prod: Partial<BoardStage>) {
 
 const now = (prod: Partial<BoardStage>) =>
   openPanel(new FakePromotionsApi(guardedBoard(prod)), 'prod', {
-    view: 'Now',
+    view: 'Status',
   });
 
 const pending = makePromotion('prod', 'calm-fox', {
@@ -99,7 +99,9 @@ describe('NowTab', () => {
         }),
       ],
     });
-    expect(prod.getByText(/^Not rolled back from 6.6.0/)).toBeVisible();
+    expect(
+      prod.getByText(/^Action required: 6.6.0 was not rolled back/),
+    ).toBeVisible();
     expect(
       prod.getByText(
         'It is not rolled back: no other freight was verified there.',
@@ -117,7 +119,7 @@ describe('NowTab', () => {
         }),
       ],
     });
-    expect(prod.getByText(/rolls the stage back from 6.6.0/)).toBeVisible();
+    expect(prod.getByText(/rollback from 6.6.0/)).toBeVisible();
   });
 
   it('shows active and upcoming freezes', async () => {

@@ -57,8 +57,8 @@ async function open(search?: string) {
 describe('GroupCard', () => {
   it('counts the verdicts for the selected version and the queued promotions', async () => {
     const group = await open('?freight=id-of-calm-fox');
-    expect(await group.findByText('8 × Can come')).toBeVisible();
-    expect(group.getByText('3 × Has to wait')).toBeVisible();
+    expect(await group.findByText('8 × Ready')).toBeVisible();
+    expect(group.getByText('3 × Waiting')).toBeVisible();
     expect(group.getByText('1 promotion waits')).toBeVisible();
   });
 

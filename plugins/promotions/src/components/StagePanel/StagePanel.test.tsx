@@ -33,12 +33,12 @@ describe('StagePanel', () => {
       panel.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
       expect.stringMatching(
-        /^Long enough in earlier stagesWaitingIt has been in staging for 40 of 60 minutes\.for 40 min/,
+        /^Soak timeWaitingIt has been in staging for 40 of 60 minutes\.for 40 min/,
       ),
-      expect.stringMatching(/^Comes from the right sourceMet/),
+      expect.stringMatching(/^Accepted sourceMet/),
       expect.stringMatching(/^Not rejectedMet/),
-      expect.stringMatching(/^Verified in earlier stagesMet/),
-      expect.stringMatching(/^Condition staging-is-healthyNot evaluated yet/),
+      expect.stringMatching(/^Upstream verificationMet/),
+      expect.stringMatching(/^Condition: staging-is-healthyNot evaluated/),
     ]);
   });
 
@@ -47,7 +47,9 @@ describe('StagePanel', () => {
     const clear = jest.spyOn(api, 'clearFreight');
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
-      panel.getByRole('button', { name: 'Clear this version for prod: 6.5.1' }),
+      panel.getByRole('button', {
+        name: 'Skip upstream stages for 6.5.1 in prod',
+      }),
     );
     await userEvent.type(
       panel.getByRole('textbox', { name: 'Reason' }),
@@ -72,7 +74,7 @@ describe('StagePanel', () => {
       'prod',
     );
     expect(
-      panel.queryByRole('button', { name: /^Clear this version/ }),
+      panel.queryByRole('button', { name: /^Skip upstream stages/ }),
     ).not.toBeInTheDocument();
   });
 
@@ -82,7 +84,7 @@ describe('StagePanel', () => {
     const panel = await openPanel(api, 'staging');
     await userEvent.click(
       panel.getByRole('button', {
-        name: 'Resume automatic promotion of app to staging',
+        name: 'Resume automation for app in staging',
       }),
     );
     expect(lift).toHaveBeenCalledWith('pipeline-busy', {
@@ -91,7 +93,7 @@ describe('StagePanel', () => {
     });
     await waitFor(() =>
       expect(
-        panel.queryByRole('button', { name: /^Resume automatic promotion/ }),
+        panel.queryByRole('button', { name: /^Resume automation/ }),
       ).not.toBeInTheDocument(),
     );
   });
@@ -110,7 +112,7 @@ describe('StagePanel', () => {
 
   it('opens the conditions tab from a condition chip', async () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
-      view: 'Now',
+      view: 'Status',
     });
     await userEvent.click(
       await panel.findByRole('button', { name: /^ErrorBudget: Unknown/ }),
@@ -130,7 +132,7 @@ describe('StagePanel', () => {
     expect(panel.getByText('app, from staging')).toBeVisible();
     expect(
       panel.getByText(
-        'staging-is-healthy: Healthy of staging is True, for at least 10 min, about the same version',
+        'staging-is-healthy: Healthy in staging is True, for at least 10 min, for the same version',
       ),
     ).toBeVisible();
     expect(panel.getByText('risk=high')).toBeVisible();

@@ -17,7 +17,7 @@ import { openPanel } from '../../__testUtils__/openPanel';
 
 const APPROVE = 'Approve 6.6.0 for prod (release)';
 const REJECT = 'Reject 6.6.0 for prod (release)';
-const WITHDRAW = 'Withdraw my approval: 6.6.0 for prod (release)';
+const WITHDRAW = 'Withdraw approval: 6.6.0 for prod (release)';
 
 const open = (api: FakePromotionsApi) =>
   openPanel(api, 'prod', { view: 'Approvals' });
@@ -36,9 +36,9 @@ async function offersNothing(panel: Panel, why: string): Promise<boolean> {
 describe('ApprovalsTab', () => {
   it('shows the progress, decisions and approvers', async () => {
     const panel = await open(new FakePromotionsApi(guardedBoard()));
-    expect(panel.getByText('Approvals of 6.6.0 for prod')).toBeVisible();
+    expect(panel.getByText('Approvals for 6.6.0 in prod')).toBeVisible();
     expect(panel.getByText('1 of 2 approved')).toBeVisible();
-    expect(panel.getByText('1 more approval is needed')).toBeVisible();
+    expect(panel.getByText('1 more required')).toBeVisible();
     const decisions = within(panel.getByRole('list', { name: 'Decisions' }));
     expect(decisions.getByRole('listitem')).toHaveTextContent(
       /^bob approved, 10 minutes ago.*Notes are written\.$/,
@@ -52,7 +52,7 @@ describe('ApprovalsTab', () => {
       '/catalog/default/group/release',
     );
     expect(
-      panel.getByText('People cannot approve promotions that they requested.'),
+      panel.getByText('Requesters cannot approve their own promotions.'),
     ).toBeVisible();
   });
 
@@ -102,7 +102,7 @@ describe('ApprovalsTab', () => {
     ).getAllByRole('listitem');
     expect(items[0]).toHaveTextContent(/^bob rejected.*Too soon\.$/);
     expect(items[1]).toHaveTextContent(
-      /^tom approved.*does not count.*tom is not asked\.$/,
+      /^tom approved.*not counted.*tom is not asked\.$/,
     );
     expect(panel.getByText('Not in the catalog')).toBeVisible();
     expect(panel.getByRole('link', { name: /gone/ })).toBeVisible();
@@ -135,7 +135,7 @@ describe('ApprovalsTab', () => {
     const panel = await open(api);
     await userEvent.click(await panel.findByRole('button', { name: REJECT }));
     expect(panel.getByRole('alert')).toHaveTextContent(
-      'Enter a reason for the rejection.',
+      'Enter a comment to reject.',
     );
     expect(approve).not.toHaveBeenCalled();
     await userEvent.type(
@@ -185,7 +185,10 @@ describe('ApprovalsTab', () => {
       ),
     );
     expect(
-      await offersNothing(panel, 'You may not approve in this stage.'),
+      await offersNothing(
+        panel,
+        'You do not have permission to approve in this stage.',
+      ),
     ).toBe(true);
   });
 
@@ -195,7 +198,7 @@ describe('ApprovalsTab', () => {
     expect(
       await offersNothing(
         await open(api),
-        'Other people are asked for this approval.',
+        'You are not an approver for this gate.',
       ),
     ).toBe(true);
   });
@@ -209,10 +212,7 @@ describe('ApprovalsTab', () => {
       new FakePromotionsApi(guardedBoard({ queue: [waiting] })),
     );
     expect(
-      await offersNothing(
-        panel,
-        'You requested this promotion, so somebody else has to approve it.',
-      ),
+      await offersNothing(panel, 'You cannot approve your own request.'),
     ).toBe(true);
   });
 
@@ -248,7 +248,7 @@ describe('ApprovalsTab', () => {
       }),
     );
     const panel = await open(api);
-    expect(panel.getByText('Required by the policy four-eyes')).toBeVisible();
+    expect(panel.getByText('Required by policy four-eyes')).toBeVisible();
     expect(await panel.findByRole('button', { name: APPROVE })).toBeVisible();
   });
 
@@ -256,7 +256,9 @@ describe('ApprovalsTab', () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ gates: [] })),
     );
-    expect(panel.getByText('This stage needs no approvals.')).toBeVisible();
+    expect(
+      panel.getByText('This stage does not require approval.'),
+    ).toBeVisible();
     await waitFor(() => expect(screen.queryByRole('status')).toBeNull());
   });
 });

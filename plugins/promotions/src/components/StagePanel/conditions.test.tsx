@@ -39,7 +39,7 @@ describe('ConditionsTab', () => {
       new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
     );
     const whole = within(
-      panel.getByRole('region', { name: 'The whole stage' }),
+      panel.getByRole('region', { name: 'Stage conditions' }),
     );
     expect(whole.getByText('Incident')).toBeVisible();
     expect(whole.getByText(/Source service:pager/)).toBeVisible();
@@ -120,9 +120,7 @@ describe('ConditionsTab', () => {
     await userEvent.click(
       panel.getByRole('button', { name: 'History of Budget' }),
     );
-    expect(
-      await panel.findByText('The status has never changed.'),
-    ).toBeVisible();
+    expect(await panel.findByText('No status changes.')).toBeVisible();
     jest
       .spyOn(api, 'listConditionTransitions')
       .mockRejectedValue(new NotAllowedError(''));

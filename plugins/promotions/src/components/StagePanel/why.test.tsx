@@ -38,7 +38,7 @@ describe('WhyTab', () => {
       makeRequirement('upstream', { status: 'Unmet', who: ['staging'] }),
     ]);
     const panel = await openPanel(new FakePromotionsApi(board), 'prod');
-    expect(panel.getByText(/^It failed in staging/)).toBeVisible();
+    expect(panel.getByText(/^Failed in staging/)).toBeVisible();
     expect(panel.getByText(message)).toBeVisible();
   });
 
@@ -47,7 +47,7 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
     );
-    const passed = row(panel, 'Freeze year-end');
+    const passed = row(panel, 'Freeze: year-end');
     expect(passed).toHaveTextContent(
       /Overridden by bob, 5 minutes ago, for another (55 min|54 min \d+ sec)/,
     );
@@ -58,11 +58,11 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard()),
       'prod',
     );
-    expect(row(panel, 'Window office-hours')).toHaveTextContent(
+    expect(row(panel, 'Window: office-hours')).toHaveTextContent(
       /can change in (30 min|29 min \d+ sec)$/,
     );
-    const approval = within(row(panel, 'Approval release'));
-    expect(approval.getByText('Can be met by')).toBeVisible();
+    const approval = within(row(panel, 'Approval: release'));
+    expect(approval.getByText('Waiting on')).toBeVisible();
     expect(approval.getByRole('link', { name: /release/ })).toBeVisible();
     expect(approval.getByText('1 of 2 approved')).toBeVisible();
   });
@@ -85,11 +85,11 @@ describe('WhyTab', () => {
       ),
       'prod',
     );
-    expect(row(panel, 'Freeze year-end')).toHaveTextContent(
-      'Can be met byeverybody who may manage freezes',
+    expect(row(panel, 'Freeze: year-end')).toHaveTextContent(
+      'Waiting oneverybody who may manage freezes',
     );
     // Permissions of other plugins are shown by name.
-    expect(row(panel, 'Window office')).toHaveTextContent(
+    expect(row(panel, 'Window: office')).toHaveTextContent(
       'everybody who may acme.office.open',
     );
   });
@@ -107,7 +107,7 @@ describe('WhyTab', () => {
     const seconds = () =>
       Number(
         /valid for 1 min (\d+) sec/.exec(
-          row(panel, 'Window hours').textContent ?? '',
+          row(panel, 'Window: hours').textContent ?? '',
         )?.[1],
       );
     const first = seconds();
@@ -130,7 +130,7 @@ describe('WhyTab', () => {
       ),
       'prod',
     );
-    expect(panel.getByText('Required by the policy calm')).toBeVisible();
+    expect(panel.getByText('Required by policy calm')).toBeVisible();
     expect(
       panel.getByRole('link', { name: /More about Check no-incident/ }),
     ).toHaveAttribute('href', 'https://status.example.com/42');
@@ -141,9 +141,9 @@ describe('WhyTab', () => {
       new FakePromotionsApi(straightBoard()),
       'prod',
     );
-    expect(
-      panel.getByText(/^If nothing else changes, it can be promoted/),
-    ).toHaveTextContent(/in (20 min|19 min \d+ sec)\.$/);
+    expect(panel.getByText(/^Expected to be ready/)).toHaveTextContent(
+      /in (20 min|19 min \d+ sec)\.$/,
+    );
   });
 
   it('shows that action is required and when the decision next changes', async () => {
@@ -154,7 +154,7 @@ describe('WhyTab', () => {
     expect(
       panel.getByText('Waiting alone does not change this.'),
     ).toBeVisible();
-    expect(panel.getByText(/^The next automatic change is/)).toHaveTextContent(
+    expect(panel.getByText(/^Next scheduled change/)).toHaveTextContent(
       /in (30 min|29 min \d+ sec)\.$/,
     );
   });
@@ -166,7 +166,7 @@ describe('overridden gate', () => {
       new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
     );
-    const item = row(panel, 'Freeze year-end');
+    const item = row(panel, 'Freeze: year-end');
     expect(item).toHaveTextContent(/Overridden/);
     expect(item).toHaveTextContent(/Overridden by bob, 5 minutes ago/);
     expect(item).toHaveTextContent(/Reason: The shop is down\./);
@@ -183,14 +183,14 @@ describe('overridden gate', () => {
     const revoke = jest.spyOn(api, 'revokeOverride');
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
-      panel.getByRole('button', { name: 'Revoke the override of year-end' }),
+      panel.getByRole('button', { name: 'Revoke override of year-end' }),
     );
     expect(revoke).toHaveBeenCalledWith(
       'pipeline-guarded',
       'override-of-freeze/year-end',
     );
     await waitFor(() =>
-      expect(row(panel, 'Freeze year-end')).toHaveTextContent(/Not met/),
+      expect(row(panel, 'Freeze: year-end')).toHaveTextContent(/Not met/),
     );
   });
 });
@@ -211,7 +211,7 @@ describe('stage actions', () => {
     const reject = jest.spyOn(api, 'rejectFreight');
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
-      panel.getByRole('button', { name: 'Reject here: 6.6.0 for prod' }),
+      panel.getByRole('button', { name: 'Reject version 6.6.0 for prod' }),
     );
     const reason = panel.getByRole('textbox', { name: /^Reason/ });
     expect(reason).toHaveFocus();
@@ -245,7 +245,7 @@ describe('stage actions', () => {
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
       panel.getByRole('button', {
-        name: 'Withdraw the rejection of 6.6.0 for prod',
+        name: 'Withdraw rejection of 6.6.0 for prod',
       }),
     );
     expect(lift).toHaveBeenCalledWith('pipeline-guarded', {
@@ -254,7 +254,7 @@ describe('stage actions', () => {
     });
     await waitFor(() =>
       expect(
-        panel.queryByRole('button', { name: /^Withdraw the rejection/ }),
+        panel.queryByRole('button', { name: /^Withdraw rejection/ }),
       ).not.toBeInTheDocument(),
     );
   });
@@ -267,7 +267,7 @@ describe('stage actions', () => {
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
       panel.getByRole('button', {
-        name: 'Stop automatic promotion of app to prod',
+        name: 'Pause automation for app in prod',
       }),
     );
     await userEvent.type(
@@ -282,12 +282,12 @@ describe('stage actions', () => {
     });
     await userEvent.click(
       await panel.findByRole('button', {
-        name: 'Resume automatic promotion of app to prod',
+        name: 'Resume automation for app in prod',
       }),
     );
     expect(
       await panel.findByRole('button', {
-        name: 'Stop automatic promotion of app to prod',
+        name: 'Pause automation for app in prod',
       }),
     ).toBeVisible();
   });
@@ -304,7 +304,7 @@ describe('stage actions', () => {
     expect(panel.getByText('Fixes the outage')).toBeVisible();
     await userEvent.click(
       panel.getByRole('button', {
-        name: 'Withdraw the clearing of 6.5.1 for prod',
+        name: 'Require upstream stages for 6.5.1 in prod',
       }),
     );
     expect(withdraw).toHaveBeenCalledWith('pipeline-podinfo', {
@@ -324,7 +324,7 @@ describe('stage actions', () => {
       .spyOn(api, 'setHold')
       .mockRejectedValue(new ConflictError('It is on hold already.'));
     const panel = await openPanel(api, 'prod');
-    const button = { name: 'Stop automatic promotion of app to prod' };
+    const button = { name: 'Pause automation for app in prod' };
     await userEvent.click(panel.getByRole('button', button));
     await userEvent.keyboard('{Enter}');
     expect(await panel.findByRole('alert')).toHaveTextContent(
