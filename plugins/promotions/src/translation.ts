@@ -12,6 +12,7 @@ import { inboxTexts } from './texts/inbox';
 import { matrixTexts } from './texts/matrix';
 import { pageTexts } from './texts/pages';
 import { promotionTexts } from './texts/promotion';
+import { retryTexts } from './texts/retry';
 import { stageTexts } from './texts/stage';
 import { templateTexts } from './texts/templates';
 
@@ -28,6 +29,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...stageTexts,
     ...templateTexts,
     ...promotionTexts,
+    ...retryTexts,
     ...calendarTexts,
     ...changesTexts,
     ...deliveryTexts,

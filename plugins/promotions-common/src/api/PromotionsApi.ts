@@ -39,10 +39,13 @@ import {
   PolicyRequest,
   Preview,
   PreviewRequest,
+  PromotionChanges,
   PromotionDetails,
   RejectFreightRequest,
   ReportConditionRequest,
   RerunRequest,
+  RetryPreview,
+  RetryPromotionRequest,
   StageRunDetails,
   TaskDetails,
   UpdateFreightRequest,
@@ -111,7 +114,17 @@ export interface PromotionsApi {
     query?: PageQuery & { stage?: string; phase?: Promotion['phase'] },
   ): Promise<Page<Promotion>>;
   getPromotion(promotionId: string): Promise<PromotionDetails>;
+  /** Gets the commits and file changes that a promotion shipped. */
+  getPromotionChanges?(promotionId: string): Promise<PromotionChanges>;
   abortPromotion(promotionId: string): Promise<Promotion>;
+  /** Gets what a retry would do, without creating one. */
+  previewRetry?(promotionId: string): Promise<RetryPreview>;
+  /** Retries a failed, errored or aborted promotion as a new promotion. */
+  retryPromotion?(
+    promotionId: string,
+    request?: RetryPromotionRequest,
+    options?: { idempotencyKey?: string },
+  ): Promise<CreatePromotionResponse>;
   /** Gets the step log of a promotion, including a running one. */
   getPromotionLog(promotionId: string, query?: LogQuery): Promise<LogPage>;
   /** Lists stage runs, newest first. */
@@ -190,6 +203,11 @@ export interface PromotionsApi {
   /** Lists environments, the strictest last. Optional for implementations. */
   listEnvironments?(query?: PageQuery): Promise<Page<Environment>>;
   createEnvironment?(request: EnvironmentRequest): Promise<Environment>;
+  updateEnvironment?(
+    environmentId: string,
+    request: EnvironmentRequest,
+  ): Promise<Environment>;
+  deleteEnvironment?(environmentId: string): Promise<void>;
   listTimeline(
     id: string,
     query?: PageQuery & { stage?: string; freight?: string },

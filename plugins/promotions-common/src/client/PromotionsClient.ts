@@ -66,6 +66,12 @@ export class PromotionsClient {
           headers: { 'idempotency-key': idempotencyKey },
           body,
         }),
+      retryPromotion: (promotionId, body = {}, { idempotencyKey } = {}) =>
+        callOperation(options, operations.retryPromotion, {
+          params: { promotionId },
+          headers: { 'idempotency-key': idempotencyKey },
+          body,
+        }),
       setHold: (id, { stage, origin, reason }) =>
         callOperation(options, operations.setHold, {
           params: { id, stage, origin },

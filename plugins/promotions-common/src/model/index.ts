@@ -10,6 +10,7 @@ export * from './gates';
 export * from './pipeline';
 export * from './promotion';
 export * from './release';
+export * from './retry';
 export * from './rollback';
 export * from './snapshot';
 export * from './stage';

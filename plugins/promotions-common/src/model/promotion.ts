@@ -4,6 +4,7 @@ import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 import { madeByStepsSchema } from './stepResults';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { releaseOutcomeSchema } from './release';
+import { retryStartSchema } from './retry';
 import { rollbackSchema } from './rollback';
 
 /** @public */
@@ -98,6 +99,11 @@ export const stepRecordFields = {
     .array(outsideRevision)
     .optional()
     .describe('Revisions that the step has written.'),
+  reusedFrom: text
+    .optional()
+    .describe(
+      'In a retry, the id of the earlier promotion that ran this step and has its log.',
+    ),
 };
 
 /**
@@ -178,6 +184,12 @@ export const promotionFields = {
   rollback: rollbackSchema
     .optional()
     .describe('Present if the promotion is a rollback.'),
+  retryOf: text.optional().describe('Id of the promotion that it retries.'),
+  retryStart: retryStartSchema
+    .optional()
+    .describe(
+      'Present in a retry. A pending retry is checked again when it starts.',
+    ),
   wroteToEnvironment: flag
     .optional()
     .describe('Whether a step changed a resource that the environment owns.'),
@@ -226,7 +238,9 @@ export interface PromotionWithSteps extends Promotion {
 export interface PromotionPlan {
   /** Its `promotion.steps` has one definition for each step record. */
   stage: Stage;
-  /** Ids of the stage's previous freight from the same origins. */
+  /** Ids of the stage's freight from the same origins. Updated at the start. */
   replaces: string[];
+  /** In a retry, the promotions that ran its reused steps. */
+  reusedFrom?: Promotion[];
   trace?: TraceContext;
 }

@@ -41,6 +41,7 @@ export interface StepColumns {
   bundle: string | null;
   health_checks: string | null;
   left_outside: string | null;
+  reused_from: string | null;
 }
 
 export const COLUMNS = [
@@ -61,6 +62,7 @@ export const COLUMNS = [
   'bundle',
   'health_checks',
   'left_outside',
+  'reused_from',
 ] as const satisfies Array<keyof StepColumns>;
 
 /** The step table and its owner column for each kind of work. */
@@ -88,6 +90,7 @@ function toRow(work: WorkRef, step: StepRecord) {
     bundle: step.bundle ?? null,
     health_checks: toOptionalJson(step.healthChecks),
     left_outside: toOptionalJson(step.left),
+    reused_from: step.reusedFrom ?? null,
   };
   return { [STEPS[work.kind].owner]: work.id, ...columns };
 }
@@ -111,6 +114,7 @@ function toStep(row: StepColumns): StepRecord {
     bundle: optional(row.bundle),
     healthChecks: fromOptionalJson<ConditionWatch[]>(row.health_checks),
     left: fromOptionalJson<OutsideRevision[]>(row.left_outside),
+    reusedFrom: optional(row.reused_from),
   });
 }
 

@@ -22,6 +22,8 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     abortRequestedBy: text('abort_requested_by'),
     rollbackOf: text('rollback_of'),
     rollback: json('rollback_details'),
+    retryOf: text('retry_of'),
+    retryStart: json('retry_start'),
     desiredState: text('desired_state'),
     wroteToEnvironment: flag('wrote_to_environment'),
     environment: text('environment'),

@@ -11,7 +11,10 @@ import {
   pageOf,
   previewRequestSchema,
   previewSchema,
+  promotionChangesSchema,
   promotionDetailsSchema,
+  retryPreviewSchema,
+  retryPromotionSchema,
 } from '../schemas';
 import { refusedSchema } from '../schemas/errors';
 import { apiLimits, name } from '../schemas/text';
@@ -19,6 +22,16 @@ import { operation } from './operation';
 import { pipelineParams, promotionParams } from './parameters';
 
 const tag = 'promotions';
+
+const idempotencyHeaders = z.object({
+  'idempotency-key': z
+    .string()
+    .max(apiLimits.idempotencyKey)
+    .regex(/^[\x21-\x7e]+$/, {
+      message: 'must consist of visible ASCII characters',
+    })
+    .optional(),
+});
 
 /** @internal */
 export const promotionPageSchema = pageOf(promotionSchema);
@@ -50,15 +63,7 @@ export const promotionOperations = {
       'If the freight is not Eligible, the request fails and returns the decision. With `request`, a promotion that only needs approvals or time is created and waits until it can start.',
     permission: promotionCreatePermission,
     params: pipelineParams,
-    headers: z.object({
-      'idempotency-key': z
-        .string()
-        .max(apiLimits.idempotencyKey)
-        .regex(/^[\x21-\x7e]+$/, {
-          message: 'must consist of visible ASCII characters',
-        })
-        .optional(),
-    }),
+    headers: idempotencyHeaders,
     body: createPromotionSchema,
     result: createPromotionResponseSchema,
     success: {
@@ -92,6 +97,50 @@ export const promotionOperations = {
     params: promotionParams,
     result: promotionDetailsSchema,
     success: { 200: 'The promotion.' },
+  }),
+  previewRetry: operation({
+    id: 'previewRetry',
+    method: 'get',
+    path: '/promotions/{promotionId}/retry',
+    tag,
+    summary: 'Get what a retry of a promotion would do',
+    params: promotionParams,
+    result: retryPreviewSchema,
+    success: { 200: 'The decision and the first step, or the conflict.' },
+  }),
+  retryPromotion: operation({
+    id: 'retryPromotion',
+    method: 'post',
+    path: '/promotions/{promotionId}/retry',
+    tag,
+    summary: 'Retry a failed, errored or aborted promotion',
+    description:
+      'Creates a new promotion of the same freight, subject to the same decision as any other. It continues at the failed step if that is safe, and otherwise starts from the beginning; see `promotion.retryStart`. A retried rollback is a rollback. Other retries never replace a newer version.',
+    permission: promotionCreatePermission,
+    params: promotionParams,
+    headers: idempotencyHeaders,
+    body: retryPromotionSchema,
+    result: createPromotionResponseSchema,
+    success: {
+      200: 'Nothing was created: the promotion was already retried, or the freight is being promoted into the stage.',
+      201: 'The retry was created.',
+    },
+    refusals: {
+      409: 'The freight cannot enter the stage now, or the promotion has not failed or is superseded.',
+    },
+    conflict: refusedSchema,
+  }),
+  getPromotionChanges: operation({
+    id: 'getPromotionChanges',
+    method: 'get',
+    path: '/promotions/{promotionId}/changes',
+    tag,
+    summary: 'Get the commits and file changes that a promotion shipped',
+    description:
+      'File changes need the same permission as a preview. A diff is truncated after 100,000 characters, and all diffs after 1,000,000.',
+    params: promotionParams,
+    result: promotionChangesSchema,
+    success: { 200: 'The changes.' },
   }),
   abortPromotion: operation({
     id: 'abortPromotion',

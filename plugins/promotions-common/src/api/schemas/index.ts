@@ -15,6 +15,7 @@ export * from './matrix';
 export * from './page';
 export * from './pipeline';
 export * from './promotion';
+export * from './retry';
 export * from './run';
 export * from './service';
 export * from './stage';

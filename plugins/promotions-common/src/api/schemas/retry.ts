@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { decisionSchema, retryStartSchema } from '../../model';
+import { Fields, flag, Schema, text } from '../../model/fields';
+import { createPromotionFields } from './promotion';
+
+/** @public */
+export const retryPromotionFields = {
+  reason: createPromotionFields.reason.describe(
+    'Defaults to the reason of the retried promotion.',
+  ),
+  request: createPromotionFields.request,
+  override: createPromotionFields.override,
+  plan: createPromotionFields.plan,
+};
+
+/** @public */
+export type RetryPromotionRequest = Fields<typeof retryPromotionFields>;
+
+/** @internal */
+export const retryPromotionSchema: Schema<RetryPromotionRequest> =
+  z.strictObject(retryPromotionFields);
+
+/** @public */
+export const retryPreviewFields = {
+  permitted: flag.describe('Whether the caller may promote to the stage.'),
+  existing: text
+    .optional()
+    .describe(
+      'Id of the promotion that a retry would return instead of creating one.',
+    ),
+  conflict: text
+    .optional()
+    .describe(
+      'Why it cannot be retried whatever the decision, such as a newer version in the stage.',
+    ),
+  decision: decisionSchema
+    .optional()
+    .describe('Absent with `existing` or `conflict`.'),
+  start: retryStartSchema
+    .optional()
+    .describe('Absent with `existing` or `conflict`.'),
+};
+
+/** What a retry of a promotion would do now. @public */
+export type RetryPreview = Fields<typeof retryPreviewFields>;
+
+/** @internal */
+export const retryPreviewSchema: Schema<RetryPreview> =
+  z.object(retryPreviewFields);

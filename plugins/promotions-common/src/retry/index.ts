@@ -1,0 +1,1 @@
+export { isRetryable, whyNotRetryable } from './retryable';

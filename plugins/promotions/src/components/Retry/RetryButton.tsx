@@ -1,0 +1,124 @@
+import { useState } from 'react';
+import { useNavigate } from 'react-router-dom';
+import { Button, ButtonLink } from '@backstage/ui';
+import {
+  Decision,
+  Freight,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  memberDecisions,
+  rolledBackBy,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+import { errorMessage } from '../../lib/errorKind';
+import { ActionError, Hint } from '../common';
+import { RetryDialog } from './RetryDialog';
+import { useRetry } from './useRetry';
+import { useStartText } from './useStartText';
+import styles from './Retry.module.css';
+
+export interface RetryButtonProps {
+  promotion: Promotion;
+  /** Optional. Defaults to opening the page of the new promotion. */
+  onRetried?(retry: Promotion): void;
+  /** Names the versions in the dialog. */
+  knownFreight?: readonly Freight[];
+  variant?: 'primary' | 'secondary';
+}
+
+/**
+ * Retries a failed promotion: with one click if it is ready, and otherwise
+ * through a dialog that lists the requirements. Renders nothing if the
+ * promotion has not failed or the user may not promote.
+ */
+export function RetryButton(props: RetryButtonProps) {
+  const { promotion, knownFreight = [], variant = 'primary' } = props;
+  const t = useTexts();
+  const startText = useStartText();
+  const navigate = useNavigate();
+  const runHref = useRunHref();
+  const [isOpen, setOpen] = useState(false);
+  const { preview, previewError, busy, error, retry } = useRetry(promotion);
+
+  if (preview?.existing) {
+    const href = runHref(preview.existing);
+    return href ? (
+      <ButtonLink size="small" variant="secondary" href={href}>
+        {t('retry.view')}
+      </ButtonLink>
+    ) : null;
+  }
+  if (preview && !preview.permitted) {
+    return null;
+  }
+  if (!preview?.decision || !preview.start) {
+    const cause =
+      preview?.conflict ?? (previewError && errorMessage(previewError));
+    return cause ? <Hint>{t('retry.unavailable', { cause })}</Hint> : null;
+  }
+
+  const { decision, start } = preview;
+  const isBlocked = decision.verdict === 'Blocked';
+  const isRollback = rolledBackBy(promotion).length > 0;
+  const action = t(
+    (
+      {
+        Eligible: isRollback ? 'retry.actionRollback' : 'retry.action',
+        Waiting: 'retry.request',
+        Blocked: 'retry.blocked',
+      } as const
+    )[decision.verdict],
+  );
+  const title = t('retry.inStage', { action, stage: promotion.stage });
+  const submit = async () => {
+    const created = await retry();
+    if (!created) {
+      return;
+    }
+    setOpen(false);
+    const href = runHref(created.id);
+    if (props.onRetried) {
+      props.onRetried(created);
+    } else if (href) {
+      navigate(href);
+    }
+  };
+  return (
+    <div className={styles.retry}>
+      <Button
+        size="small"
+        variant={isBlocked ? 'secondary' : variant}
+        aria-label={title}
+        isPending={busy}
+        onPress={needsReview(decision) ? () => setOpen(true) : submit}
+      >
+        {action}
+      </Button>
+      {!isBlocked && <Hint>{startText(start)}</Hint>}
+      {isOpen ? (
+        <RetryDialog
+          title={title}
+          action={action}
+          decision={decision}
+          start={start}
+          knownFreight={knownFreight}
+          busy={busy}
+          error={error}
+          onSubmit={submit}
+          onClose={() => setOpen(false)}
+        />
+      ) : (
+        <ActionError error={error} title={t('retry.failed')} />
+      )}
+    </div>
+  );
+}
+
+function needsReview(decision: Decision): boolean {
+  return (
+    decision.verdict !== 'Eligible' ||
+    memberDecisions(decision).some(({ warnings }) => warnings?.length)
+  );
+}

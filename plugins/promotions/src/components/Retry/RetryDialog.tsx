@@ -1,0 +1,84 @@
+import {
+  Button,
+  DialogBody,
+  DialogFooter,
+  DialogHeader,
+  Flex,
+  Text,
+} from '@backstage/ui';
+import {
+  Decision,
+  Freight,
+  RetryStart,
+} from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../../hooks/useTexts';
+import { ActionError, Dialog, Hint, useVersion } from '../common';
+import { DecisionWarnings, MemberRequirements } from '../Decision';
+import { useStartText } from './useStartText';
+
+/** Explains a retry that is blocked, has to wait, or has warnings. */
+export function RetryDialog(props: {
+  title: string;
+  action: string;
+  decision: Decision;
+  start: RetryStart;
+  knownFreight: readonly Freight[];
+  busy: boolean;
+  error: Error | undefined;
+  onSubmit(): void;
+  onClose(): void;
+}) {
+  const t = useTexts();
+  const version = useVersion();
+  const startText = useStartText();
+  const { decision, knownFreight, busy, onClose } = props;
+  const isBlocked = decision.verdict === 'Blocked';
+  const isReady = decision.verdict === 'Eligible';
+  const nameOf = (id: string) =>
+    version(
+      knownFreight.find(freight => freight.id === id),
+      id,
+    );
+  return (
+    <Dialog
+      isOpen
+      isDismissable={!busy}
+      onOpenChange={open => !open && onClose()}
+      width={560}
+    >
+      <DialogHeader>{props.title}</DialogHeader>
+      <DialogBody>
+        <Flex direction="column">
+          <DecisionWarnings
+            decisions={memberDecisions(decision)}
+            nameOf={nameOf}
+          />
+          {!isReady && (
+            <>
+              <Text as="p">
+                {t(isBlocked ? 'retry.blockedHelp' : 'retry.waiting')}
+              </Text>
+              <MemberRequirements
+                decision={decision}
+                knownFreight={knownFreight}
+              />
+            </>
+          )}
+          {!isBlocked && <Hint>{startText(props.start)}</Hint>}
+          <ActionError error={props.error} title={t('retry.failed')} />
+        </Flex>
+      </DialogBody>
+      <DialogFooter>
+        <Button variant="secondary" isDisabled={busy} onPress={onClose}>
+          {t(isBlocked ? 'retry.close' : 'retry.cancel')}
+        </Button>
+        {!isBlocked && (
+          <Button isPending={busy} onPress={props.onSubmit}>
+            {isReady ? t('retry.anyway') : props.action}
+          </Button>
+        )}
+      </DialogFooter>
+    </Dialog>
+  );
+}

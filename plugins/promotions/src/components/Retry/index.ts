@@ -1,0 +1,3 @@
+export { RetryButton } from './RetryButton';
+export { RetryNotice } from './RetryNotice';
+export { ReusedStep } from './ReusedStep';
