@@ -47,6 +47,7 @@ export { pathsOf } from './expression/uses';
 export * from './forges';
 export * from './freight';
 export { memberName, setName, setNameIn } from './freight/name';
+export { promotionName } from './plan/promotionName';
 export { inStageOrder } from './freight/sets';
 export { windowStatus } from './gates/window/rule';
 export * from './lifecycle';

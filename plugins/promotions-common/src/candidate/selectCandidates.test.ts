@@ -324,10 +324,10 @@ describe('a candidate is skipped', () => {
       promote: null,
       candidate: 'f1',
       reason: 'hold',
-      message: 'ada put prod on hold: Broken.',
+      message: 'ada paused automation in prod: Broken.',
     });
     expect(select([ready(old)], { holds: [hold] }).message).toBe(
-      'ada put prod on hold.',
+      'ada paused automation in prod.',
     );
   });
 

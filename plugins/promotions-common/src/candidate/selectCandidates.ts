@@ -194,7 +194,7 @@ function held(
   const why = hold.reason ? `: ${hold.reason}` : '';
   return {
     reason: 'hold',
-    message: sentence(`${who} put ${stage.name} on hold${why}`),
+    message: sentence(`${who} paused automation in ${stage.name}${why}`),
   };
 }
 

@@ -7,7 +7,7 @@ const COLOR_COUNT = 8;
  * Returns the palette index of freight. Freight that was stored without one
  * gets an index that is derived from its ID.
  *
- * @internal
+ * @public
  */
 export function freightColor({
   id,
@@ -22,7 +22,7 @@ export function freightColor({
  * Picks the palette index for new freight: the least recently assigned one that
  * no stage shows. It always differs from that of the previous freight.
  *
- * @internal
+ * @public
  */
 export function nextFreightColor({
   freight,

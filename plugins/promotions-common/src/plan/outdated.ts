@@ -1,6 +1,5 @@
 import { snapshotIndex } from '../decision/SnapshotIndex';
 import { compareFreight, versionsIn } from '../freight';
-import { setNameIn } from '../freight/name';
 import { FreightWithStatus, Promotion } from '../model';
 import { findCondition } from '../state';
 import { rolledBackBy } from '../state/rollbacks';
@@ -9,6 +8,7 @@ import { own } from '../support/own';
 import { compareInstants } from '../time/instant';
 import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
+import { promotionName } from './promotionName';
 import { incidentsOf } from './rollback';
 
 type Ending = Required<Pick<Promotion, 'abortRequestedBy' | 'message'>>;
@@ -51,10 +51,10 @@ export function planOutdated(context: PassContext): PassChanges {
         stage,
         freight: freight[0],
         promotionId: id,
-        message: `The promotion of ${setNameIn(
+        message: `The ${promotionName(
           snapshot,
-          freight,
-        )} to ${stage} was aborted before it started. ${ending.message}`,
+          promotion,
+        )} was aborted before it started. ${ending.message}`,
       });
     }
   }
@@ -157,7 +157,7 @@ function rollbackCancelled(
       compareInstants(hold.at, createdAt) >= 0,
   );
   if (isHeld) {
-    return ending(`A user put ${name} on hold.`);
+    return ending(`A user paused automation in ${name}.`);
   }
   const failed = promotion.rollback?.evidence?.condition;
   const isFailing =

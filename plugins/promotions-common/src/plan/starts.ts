@@ -1,6 +1,6 @@
 import { decideTogether, memberDecisions } from '../decision';
 import { localRequirementMessage } from '../decision/redactedMessage';
-import { memberName, namesOfChange, setNameIn } from '../freight/name';
+import { memberName, namesOfChange } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
 import { planToRun } from '../releasePlan/pending';
 import { planDefinition } from '../releasePlan/releasePlan';
@@ -8,6 +8,7 @@ import { isSuperseding, supersedingActor } from '../steps/superseding';
 import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
 import { gateOf, isOpen } from './gates';
+import { promotionName } from './promotionName';
 import { comparePending } from './promotions';
 import { holdAfterRollback } from './rollback';
 
@@ -67,10 +68,7 @@ export function planStarts(context: PassContext): PassChanges {
           stage,
           freight: promotion.freight[0],
           promotionId: promotion.id,
-          message: `The promotion of ${setNameIn(
-            snapshot,
-            promotion.freight,
-          )} to ${stage} started.`,
+          message: `The ${promotionName(snapshot, promotion)} started.`,
           data: { decision },
         });
         holdAfterRollback(context, promotion, changes);

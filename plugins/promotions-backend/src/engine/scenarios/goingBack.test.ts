@@ -33,6 +33,33 @@ describeEachDatabase('rolling back', databases => {
     return { setup, team };
   }
 
+  it('is called a rollback in the history', async () => {
+    const { setup, team } = await start();
+    await team.release('1.1.0', 'prod');
+    await team.release('1.0.0', 'prod');
+    const { items } = await setup.store.listTimeline(setup.id, { limit: 50 });
+    expect(
+      items
+        .filter(({ kind }) => kind.startsWith('promotion.'))
+        .slice(0, 4)
+        .map(({ message }) => message),
+    ).toEqual([
+      'The rollback of prod to 1.0.0 completed its steps.',
+      'The rollback of prod to 1.0.0 started.',
+      'The rollback of prod to 1.0.0 was requested.',
+      'The promotion of 1.1.0 to prod completed its steps.',
+    ]);
+  });
+
+  it('leaves each version the color that it was created with', async () => {
+    const { setup, team } = await start();
+    await team.release('1.1.0', 'prod');
+    await team.release('1.0.0', 'prod');
+    await team.release('1.2.0', 'dev');
+    const { items } = await setup.store.listFreight(setup.id, { limit: 5 });
+    expect(items.map(({ colorIndex }) => colorIndex)).toEqual([2, 1, 0]);
+  });
+
   describe('to a version that the stage has verified', () => {
     /** Inserts qa before prod, with a soak time and gates that nothing meets. */
     async function afterEdit(gates: Gate[] = [], options?: TestEngineOptions) {

@@ -128,7 +128,7 @@ describeEachDatabase('outbox delivery', databases => {
         actor: RITA.ref,
         promotionId: promotion!.id,
         message: expect.stringMatching(
-          /^The promotion of 1.0.0 to dev ended as Aborted\. Aborted by rita\.$/,
+          /^The promotion of 1.0.0 to dev was aborted\. Aborted by rita\.$/,
         ),
       },
     ]);

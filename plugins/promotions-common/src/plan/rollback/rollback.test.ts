@@ -209,8 +209,7 @@ describe('automatic rollback', () => {
         ...about,
         kind: 'hold.set',
         freight: 'f3',
-        message:
-          'prod is on hold. Versions of app are not promoted automatically until the hold is lifted.',
+        message: 'Automation is paused for app in prod until it is resumed.',
         data: {
           stage: 'prod',
           origin: 'app',

@@ -85,9 +85,9 @@ export function holdAfterRollback(
         stage,
         kind: 'hold.set',
         freight: rollbackOf,
-        message: `${stage} is on hold. Versions of ${originName(
+        message: `Automation is paused for ${originName(
           origin,
-        )} are not promoted automatically until the hold is lifted.`,
+        )} in ${stage} until it is resumed.`,
         data: { ...hold },
       });
     }

@@ -149,9 +149,9 @@ describe('the rollback target', () => {
   });
 
   it.each([
-    [{}, 'The stage is on hold.'],
-    [{ reason: 'Investigating.' }, 'The stage is on hold: Investigating.'],
-    [{ at: minutesAgo(5) }, 'The stage is on hold.'],
+    [{}, 'Automation is paused.'],
+    [{ reason: 'Investigating.' }, 'Automation is paused: Investigating.'],
+    [{ at: minutesAgo(5) }, 'Automation is paused.'],
     [{ at: minutesAgo(6) }, 'good'],
     [{ stage: 'dev' }, 'good'],
     [{ origin: 'db' }, 'good'],

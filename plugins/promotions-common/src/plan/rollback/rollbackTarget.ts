@@ -134,7 +134,7 @@ function whyNotAutomatic(
     ),
   );
   return hold
-    ? `The stage is on hold${hold.reason ? `: ${hold.reason}` : '.'}`
+    ? `Automation is paused${hold.reason ? `: ${hold.reason}` : '.'}`
     : doubt;
 }
 

@@ -38,9 +38,9 @@ export async function withdrawClearing(
           kind: 'freight.clearingWithdrawn',
           actor: actor.ref,
           ...where,
-          message: `The clearing of ${freightVersion(
+          message: `${freightVersion(
             freight,
-          )} for ${stage} was withdrawn.`,
+          )} is no longer cleared for ${stage}.`,
         }),
         result: undefined,
       };

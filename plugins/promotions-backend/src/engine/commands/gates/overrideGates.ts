@@ -153,10 +153,10 @@ function overrideMember(
       stage: stage.name,
       freight: freight.id,
       promotionId,
-      message: `${gates.join(', ')} of ${stage.name} is overridden for ${
-        promotionId ? 'this promotion of ' : ''
-      }${freightVersion(freight)} until ${instantName(expiresAt)}${
-        promotionId ? ' at the latest' : ''
+      message: `Overrode ${gates.join(', ')} for ${freightVersion(
+        freight,
+      )} in ${stage.name}, ${
+        promotionId ? 'for this promotion' : `until ${instantName(expiresAt)}`
       }. ${reason}`,
       data: {
         gates,

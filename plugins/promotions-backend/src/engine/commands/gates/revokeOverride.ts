@@ -33,10 +33,10 @@ export async function revokeOverride(
           actor: actor.ref,
           stage,
           freight,
-          message: `The override of ${gate} of ${stage} for ${versionIn(
+          message: `Revoked the override of ${gate} for ${versionIn(
             snapshot,
             freight,
-          )} was revoked.`,
+          )} in ${stage}.`,
           data: { gates: [gate], overrides: [overrideId] },
         }),
         result: undefined,

@@ -58,9 +58,9 @@ export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
     kind: 'hold.set',
     actor: by,
     stage,
-    message: `There is a hold on ${stage}: policies do not promote versions of ${originName(
-      origin,
-    )} there.${reason ? ` ${reason}` : ''}`,
+    message: `Automation was paused for ${originName(origin)} in ${stage}.${
+      reason ? ` ${reason}` : ''
+    }`,
   });
 }
 
@@ -76,8 +76,6 @@ export function resume(
     kind: 'hold.lifted',
     actor: actor.ref,
     stage,
-    message: `The hold on ${stage} was lifted: policies may promote versions of ${originName(
-      origin,
-    )} there.`,
+    message: `Automation was resumed for ${originName(origin)} in ${stage}.`,
   });
 }

@@ -4,6 +4,7 @@ import {
   abortedBy,
   hasPromotionEnded,
   appendTimeline,
+  promotionName,
   withPromotionUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -60,7 +61,7 @@ export async function abortPromotion(
               stage: promotion.stage,
               freight: promotion.freight[0],
               promotionId,
-              message: `An abort of the promotion to ${promotion.stage} was requested.`,
+              message: `Aborting the ${promotionName(snapshot, promotion)}.`,
             },
       ),
       result: { ...promotion, ...abort },

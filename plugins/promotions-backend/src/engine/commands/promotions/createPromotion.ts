@@ -13,8 +13,8 @@ import {
   memberDecisions,
   memberName,
   newPromotion,
+  promotionName,
   promotionSteps,
-  setName,
   appendTimeline,
   withNewPromotions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -207,14 +207,11 @@ function create(options: {
     stage: stage.name,
     freight: freight.id,
     promotionId: created.promotion.id,
-    message:
+    message: `The ${promotionName(snapshot, created.promotion)} was requested.${
       decision.verdict === 'Eligible'
-        ? `The promotion of ${setName(members)} to ${stage.name} was requested.`
-        : `The promotion of ${setName(members)} to ${
-            stage.name
-          } was requested. It starts as soon as ${
-            others.length > 0 ? 'all of them are' : 'the version is'
-          } eligible.`,
+        ? ''
+        : ' It starts once all requirements are met.'
+    }`,
     data: { reason, decision, rollback: created.promotion.rollback },
   });
   return {

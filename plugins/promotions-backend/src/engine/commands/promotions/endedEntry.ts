@@ -5,8 +5,18 @@ import {
 import {
   Appended,
   PipelineSnapshot,
-  setNameIn,
+  promotionName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+
+const ENDINGS: Record<PromotionPhase, string> = {
+  Pending: 'is pending',
+  Running: 'is running',
+  // Later entries report the outcome of the whole release.
+  Succeeded: 'completed its steps',
+  Failed: 'failed',
+  Errored: 'failed with an error',
+  Aborted: 'was aborted',
+};
 
 /**
  * Builds the timeline entry for a promotion that ended, whether or not it had
@@ -18,14 +28,7 @@ export function endedEntry(
   end: { phase: PromotionPhase; actor: string; at: string; message?: string },
 ): Appended['timeline'][number] {
   const { phase, actor, at, message } = end;
-  const versions = setNameIn(snapshot, promotion.freight);
-  const subject = `the promotion of ${versions} to ${promotion.stage}`;
-  // Only the steps have succeeded; later entries report the outcome of the
-  // release.
-  const ended =
-    phase === 'Succeeded'
-      ? `The steps of ${subject} succeeded.`
-      : `T${subject.slice(1)} ended as ${phase}.`;
+  const ended = `The ${promotionName(snapshot, promotion)} ${ENDINGS[phase]}.`;
   return {
     at,
     kind: `promotion.${phase.toLowerCase()}`,

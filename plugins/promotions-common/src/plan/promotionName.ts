@@ -1,0 +1,19 @@
+import { setNameIn } from '../freight/name';
+import { PipelineSnapshot, Promotion } from '../model';
+import { rolledBackBy } from '../state/rollbacks';
+
+/**
+ * Names a promotion in a sentence: `promotion of 1.2.0 to prod`, or `rollback
+ * of prod to 1.1.0`.
+ *
+ * @public
+ */
+export function promotionName(
+  snapshot: Pick<PipelineSnapshot, 'freight'>,
+  promotion: Promotion,
+): string {
+  const versions = setNameIn(snapshot, promotion.freight);
+  return rolledBackBy(promotion).length > 0
+    ? `rollback of ${promotion.stage} to ${versions}`
+    : `promotion of ${versions} to ${promotion.stage}`;
+}
