@@ -25,7 +25,7 @@ export const approving: Story = {
     await ada.press(ada.button(`Request ${version} for prod`));
     const request = ada.page.getByRole('dialog');
     await ada.type(request.getByRole('textbox'), `Invoices need ${version}.`);
-    await ada.press(request.getByRole('button', { name: 'Request' }));
+    await ada.press(request.getByRole('button', { name: 'Request approval' }));
     await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
 
     // Neither the requester nor other non-approvers can approve it.
@@ -249,7 +249,7 @@ async function expectHistoryPanel(
     .getByRole('listitem');
   const steps: Array<[string, string]> = [
     [
-      `The promotion of ${version} to prod was requested. It starts as soon as the version may enter.`,
+      `The promotion of ${version} to prod was requested. It starts once all requirements are met.`,
       'Ada Owner',
     ],
     [

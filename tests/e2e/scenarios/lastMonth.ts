@@ -45,7 +45,10 @@ export const lastMonth: Story = {
     await guest.type(search('Search versions'), OLD_VERSION);
     await guest.press(guest.version(OLD_VERSION));
     expectMatch(await guest.version(OLD_VERSION).innerText(), /(last |1 ?)mo/);
-    await page.getByText('It was verified in dev, staging.').waitFor();
+    await page
+      .getByRole('status')
+      .getByText('Verified in staging, dev')
+      .waitFor();
 
     await guest.type(search('Search history'), OLD_VERSION);
     await releases.nth(1).waitFor();

@@ -15,7 +15,11 @@ export const together: Scenario = {
     await rolf.press(
       rolf.page.getByRole('button', { name: /^Request .+ for asia/ }),
     );
-    await rolf.press(rolf.button('Request'));
+    await rolf.press(
+      rolf.page
+        .getByRole('dialog')
+        .getByRole('button', { name: 'Request approval' }),
+    );
     await rolf.page.getByText('waits to be promoted to asia').waitFor();
 
     const rita = await person('rita');

@@ -10,6 +10,7 @@ import {
 import {
   hasApprovalExpired,
   isSelfApproval,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The signed-in user and all of their groups. */
@@ -154,4 +155,9 @@ export function missingApprovals(decision: Decision): number {
   return decision.requirements
     .filter(({ status }) => status === 'Waiting' || status === 'Unmet')
     .reduce((sum, { approval }) => sum + (approval?.missing ?? 0), 0);
+}
+
+/** Whether a request for the freight, or its set, would wait for approval. */
+export function needsApproval(decision: Decision): boolean {
+  return memberDecisions(decision).some(own => missingApprovals(own) > 0);
 }

@@ -120,7 +120,7 @@ describe('mergeFreight', () => {
 });
 
 describe('freightMarks', () => {
-  it('lists stages in pipeline order', () => {
+  it('lists the furthest stage first', () => {
     const freight = makeFreight('calm-fox', '1', {
       status: {
         currentlyIn: {},
@@ -143,8 +143,8 @@ describe('freightMarks', () => {
         makeStage('prod', 'brave-otter'),
       ]),
     ).toEqual({
-      runsIn: ['dev', 'staging'],
-      verifiedIn: ['dev', 'staging'],
+      runsIn: ['staging', 'dev'],
+      verifiedIn: ['staging', 'dev'],
       rejected: false,
       rejectedFor: ['prod'],
       rolledBackIn: [],

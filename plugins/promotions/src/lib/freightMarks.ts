@@ -2,12 +2,15 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { layoutStages } from './layers';
 import { rolledBackIn } from './rollback';
 
-/** Status of freight across stages, in pipeline order. */
+/** Status of freight across stages, furthest stage first. */
 export interface FreightMarks {
   runsIn: string[];
   verifiedIn: string[];
+  /** The furthest stage that it has been in, unless it still runs there. */
+  reached?: string;
   /** Rejected for the whole pipeline. */
   rejected: boolean;
   /** Stages with a stage-specific rejection. */
@@ -20,24 +23,32 @@ export interface FreightMarks {
 
 export function freightMarks(
   freight: FreightWithStatus,
-  stages: Pick<BoardStage, 'name' | 'current'>[],
+  stages: Pick<BoardStage, 'name' | 'current' | 'upstreams'>[],
 ): FreightMarks {
   const { status } = freight;
-  const names = (
-    test: (stage: Pick<BoardStage, 'name' | 'current'>) => unknown,
-  ) => stages.filter(test).map(stage => stage.name);
+  const names = layoutStages(stages).columns.flat().reverse();
+  const running = stages
+    .filter(({ current }) => current.some(it => it.freight === freight.id))
+    .map(({ name }) => name);
+  const runsIn = names.filter(name => running.includes(name));
+  const keysOf = (byStage: object) =>
+    names.filter(name => Object.hasOwn(byStage, name));
+  const verifiedIn = keysOf(status.verifiedIn);
+  const rolledBack = rolledBackIn(freight);
+  const furthest = names.find(name =>
+    [runsIn, verifiedIn, rolledBack].some(list => list.includes(name)),
+  );
   return {
-    runsIn: names(stage =>
-      stage.current.some(current => current.freight === freight.id),
-    ),
-    verifiedIn: names(stage => status.verifiedIn[stage.name]),
+    runsIn,
+    verifiedIn,
+    reached: furthest === runsIn[0] ? undefined : furthest,
     rejected: status.rejections.some(rejection => !rejection.stage),
-    rejectedFor: names(stage =>
-      status.rejections.some(rejection => rejection.stage === stage.name),
+    rejectedFor: names.filter(name =>
+      status.rejections.some(({ stage }) => stage === name),
     ),
-    rolledBackIn: rolledBackIn(freight),
-    clearedFor: names(stage => status.clearedFor[stage.name]),
-    approvedFor: stages.flatMap(({ name }) => approvedFor(freight, name)),
+    rolledBackIn: rolledBack,
+    clearedFor: keysOf(status.clearedFor),
+    approvedFor: names.flatMap(name => approvedFor(freight, name)),
   };
 }
 

@@ -65,3 +65,18 @@ export function canBreakGlass(decision: Decision): boolean {
 export function isBlocking({ status }: Requirement): boolean {
   return status === 'Unmet' || status === 'Waiting';
 }
+
+/**
+ * Whether a user has to act before the freight can be promoted. Locks, checks
+ * and upstream stages can resolve on their own.
+ */
+export function requiresAction(decision: Decision): boolean {
+  return jointRequirements(decision)
+    .filter(isBlocking)
+    .some(
+      ({ kind, until }) =>
+        kind === 'approval' ||
+        kind === 'rejected' ||
+        (kind === 'freeze' && until === undefined),
+    );
+}

@@ -64,6 +64,43 @@ export function releaseOf(promotion: Promotion, run?: StageRun): Release {
   };
 }
 
+/**
+ * Returns when a release shipped or ended, or else when it started or was
+ * requested. A request can wait for days.
+ */
+export function releaseTime({ promotion }: Release): string {
+  return promotion.finishedAt ?? promotion.startedAt ?? promotion.createdAt;
+}
+
+/**
+ * Sorts releases by {@link releaseTime}, newest first. The API pages by request
+ * time, so the board supplies the promotions that shipped recently but were
+ * requested before the loaded pages.
+ */
+export function inShippingOrder(
+  loaded: { items: Release[]; more: boolean },
+  stages: Pick<BoardStage, 'promotion' | 'lastPromotion' | 'run'>[],
+): Release[] {
+  const { items, more } = loaded;
+  const timeOf = (release: Release) => Date.parse(releaseTime(release));
+  const oldest = more ? items.at(-1)?.promotion.createdAt : undefined;
+  const late = stages
+    .flatMap(({ promotion, lastPromotion, run }) =>
+      [promotion, lastPromotion].flatMap(each =>
+        each
+          ? releaseOf(each, run?.promotionId === each.id ? run : undefined)
+          : [],
+      ),
+    )
+    .filter(
+      release =>
+        oldest !== undefined &&
+        timeOf(release) > Date.parse(oldest) &&
+        !items.some(({ promotion }) => promotion.id === release.promotion.id),
+    );
+  return [...items, ...late].sort((a, b) => timeOf(b) - timeOf(a));
+}
+
 /** Returns the target reports of a stage that concern the given release. */
 export function reportsOf(
   promotion: Pick<Promotion, 'freight'>,

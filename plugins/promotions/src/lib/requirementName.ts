@@ -1,14 +1,19 @@
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Returns the display name of a requirement, without the freeze or policy
- * prefix of its ID.
+ * Returns the display name of a requirement: the title of its freeze, or its ID
+ * without the freeze or policy prefix.
  */
 export function requirementName({
   id,
   kind,
   policy,
-}: Pick<Requirement, 'id' | 'kind' | 'policy'>): string {
+  details,
+}: Pick<Requirement, 'id' | 'kind' | 'policy' | 'details'>): string {
+  const freeze = details?.freeze as { title?: string } | undefined;
+  if (kind === 'freeze' && freeze?.title) {
+    return freeze.title;
+  }
   const prefix = kind === 'freeze' ? 'freeze/' : policy && `${policy}/`;
   return prefix && id.startsWith(prefix) ? id.slice(prefix.length) : id;
 }

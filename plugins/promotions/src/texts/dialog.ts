@@ -74,6 +74,8 @@ export const dialogTexts = {
     },
     cancel: 'Cancel',
     close: 'Close',
+    requirementsChanged: 'Not started: the requirements have changed',
+    selectBlocking: 'Also select {{rules}}, or the promotion stays blocked.',
     refusedTitle: 'Promotion blocked',
     failedTitle: 'Could not start the promotion',
     requirementsMet_one: '{{count}} requirement met',

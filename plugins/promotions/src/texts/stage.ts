@@ -1,5 +1,9 @@
-/** Messages for the stage panel. */
+/** Messages for the stage panel and the version strip. */
 export const stageTexts = {
+  strip: {
+    in: 'In {{stages}}',
+    reached: 'Reached {{stage}}',
+  },
   verdict: {
     Eligible: 'Ready',
     Waiting: 'Waiting',
@@ -180,7 +184,6 @@ export const stageTexts = {
       'No version is promoted automatically until automation is resumed.',
     liftHold: 'Resume automation',
     liftHoldOf: 'Resume automation for {{origin}} in {{stage}}',
-    holdRollbackHelp: 'Prevents an automatic rollback of the current version.',
   },
   configuration: {
     freight: 'Version sources',
@@ -229,6 +232,8 @@ export const stageTexts = {
     environmentOwners: 'Owners:',
     auto: 'Automatic promotion',
     rollback: 'Automatic rollback',
+    enabled: 'Enabled',
+    disabled: 'Disabled',
     none: 'None',
     description: 'Description',
   },

@@ -7,16 +7,13 @@ import { Countdown, Hint } from '../common';
  */
 export function DecisionTimes(props: { decision: Decision }) {
   const t = useTexts();
-  const { verdict, eligibleAt, nextChangeAt } = props.decision;
+  const { eligibleAt, nextChangeAt } = props.decision;
   return (
     <>
       {eligibleAt && (
         <Hint>
           {t('decisionTimes.eligibleAt')} <Countdown at={eligibleAt} />.
         </Hint>
-      )}
-      {verdict !== 'Eligible' && !eligibleAt && (
-        <Hint>{t('decisionTimes.notByTime')}</Hint>
       )}
       {nextChangeAt && nextChangeAt !== eligibleAt && (
         <Hint>

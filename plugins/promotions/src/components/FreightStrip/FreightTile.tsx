@@ -7,7 +7,7 @@ import { freightMadeAt } from '@promotions/backstage-plugin-promotions-common/en
 import { useTexts } from '../../hooks/useTexts';
 import { freightAuthor, freightSubject } from '../../lib/freightSubject';
 import { FreightMarks } from '../../lib/freightMarks';
-import { Actor, RelativeTime } from '../common';
+import { Actor, RelativeTime, VersionSwatch } from '../common';
 import { FreightMarksLine } from './FreightMarksLine';
 import styles from './FreightStrip.module.css';
 
@@ -48,6 +48,7 @@ export function FreightTile(props: FreightTileProps) {
     >
       <span className={styles.tileHead}>
         <span className={styles.name} title={freight.alias}>
+          <VersionSwatch freight={freight} />
           {freightVersion(freight)}
         </span>
         <span className={styles.age}>

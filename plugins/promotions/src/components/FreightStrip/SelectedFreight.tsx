@@ -20,6 +20,7 @@ import {
   RelativeTime,
   StatusBadge,
 } from '../common';
+import { useMarkTexts } from './useMarkTexts';
 import styles from './FreightStrip.module.css';
 
 export interface SelectedFreightProps {
@@ -35,16 +36,14 @@ export function SelectedFreight(props: SelectedFreightProps) {
   const api = useApi(promotionsApiRef);
   const { board, freight } = props;
   const { rejections } = freight.status;
-  // The tile shows only the first stage; the others are in a tooltip.
-  const { verifiedIn } = freightMarks(freight, board.stages);
+  // The tile names only the furthest stage.
+  const { progress } = useMarkTexts(freightMarks(freight, board.stages));
   const rejected = rejections.some(({ stage }) => !stage);
   return (
     <div className={styles.chosen}>
       <div className={styles.chosenText} role="status">
         <span>{t('freight.chosen', { freight: freightVersion(freight) })}</span>
-        {verifiedIn.length > 0 && (
-          <span>{t('freight.wentTo', { stages: verifiedIn.join(', ') })}</span>
-        )}
+        {progress.length > 0 && <span>{progress.join(' · ')}</span>}
         <ul className={styles.chosenArtifacts}>
           {freight.artifacts.map(artifact => (
             <li key={`${artifact.kind} ${artifact.name}`}>
@@ -136,7 +135,7 @@ function RejectionLine(props: SelectedFreightProps & { rejection: Rejection }) {
   };
   return (
     <div className={styles.rejection}>
-      <StatusBadge tone="danger" plain>
+      <StatusBadge tone="warning" plain>
         {stage && `${stage}: `}
         {t('freight.rejectedBy', { reason: rejection.reason })}
       </StatusBadge>

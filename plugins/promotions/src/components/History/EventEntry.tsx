@@ -23,6 +23,7 @@ import {
   StatusBadge,
   ToneIcon,
   useVersion,
+  VersionSwatch,
 } from '../common';
 import { RequirementList } from '../Decision';
 import { CommitLinks } from './CommitLinks';
@@ -58,7 +59,12 @@ export function EventEntry(props: {
           </span>
           <RelativeTime at={at} />
           {props.showStage && stage && <span>{stage}</span>}
-          {name && <span>{name}</span>}
+          {name && (
+            <span>
+              <VersionSwatch freight={entryFreight} />
+              {name}
+            </span>
+          )}
           {entryFreight && <CommitLinks freight={entryFreight} />}
           {promotionId && (
             <Link

@@ -5,11 +5,25 @@ import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { timeOfDay } from '../../lib/days';
 import { freightSubject } from '../../lib/freightSubject';
-import { isInProgress, Release, releaseTone } from '../../lib/release';
+import {
+  isInProgress,
+  Release,
+  releaseTime,
+  releaseTone,
+} from '../../lib/release';
+import { releaseOverrides } from '../../lib/releaseOverrides';
 import { exactTime } from '../../lib/time';
-import { Actor, Duration, Sentence, StatusBadge, useVersion } from '../common';
+import {
+  Actor,
+  Duration,
+  Sentence,
+  StatusBadge,
+  useVersion,
+  VersionSwatch,
+} from '../common';
 import { CommitLinks } from './CommitLinks';
 import { PromotionOutputLinks } from './PromotionOutputLinks';
+import { ReleaseOverrides } from './ReleaseOverrides';
 import styles from './History.module.css';
 
 /** Shows the freight, stage, outcome, actor and time of a release. */
@@ -27,7 +41,11 @@ export function ReleaseEntry(props: {
   const runHref = useRunHref();
   const { release, from, freightById } = props;
   const { promotion, outcome, endedAt } = release;
-  const { id, stage, createdAt, startedAt, reason, trigger } = promotion;
+  const { id, stage, startedAt, reason, trigger } = promotion;
+  const at = releaseTime(release);
+  const overrides = releaseOverrides(promotion.decision);
+  // Overriding while promoting stores the reason with both.
+  const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
   const statusMessage =
     (outcome.state !== 'Succeeded' && outcome.message) ||
@@ -47,9 +65,14 @@ export function ReleaseEntry(props: {
   return (
     <li className={styles.release} data-state={outcome.state}>
       <div className={styles.releaseHead}>
-        <Link href={runHref(id)} weight="bold" aria-label={name}>
-          {props.showStage ? name : freight.join(', ')}
-        </Link>
+        <span>
+          {releasedFreight.map(item => (
+            <VersionSwatch key={item.id} freight={item} />
+          ))}
+          <Link href={runHref(id)} weight="bold" aria-label={name}>
+            {props.showStage ? name : freight.join(', ')}
+          </Link>
+        </span>
         {from !== undefined && (
           <span className={styles.rollback}>
             {t('history.backFrom', {
@@ -69,13 +92,14 @@ export function ReleaseEntry(props: {
           <Sentence text={statusMessage} />
         </p>
       )}
-      {reason && isManual && <p className={styles.reason}>{reason}</p>}
+      {isManual && hasOwnReason && <p className={styles.reason}>{reason}</p>}
+      <ReleaseOverrides overrides={overrides} />
       <p className={styles.meta}>
-        <time dateTime={createdAt} title={exactTime(createdAt, language)}>
-          {timeOfDay(createdAt, language)}
+        <time dateTime={at} title={exactTime(at, language)}>
+          {timeOfDay(at, language)}
         </time>
         <span>
-          <Actor actor={promotion.requestedBy} />
+          {t('history.requestedBy')} <Actor actor={promotion.requestedBy} />
         </span>
         {startedAt && (endedAt || isRunning) && (
           <span>

@@ -5,7 +5,11 @@ import { useNamedFreight } from '../../hooks/useNamedFreight';
 import { useReleases } from '../../hooks/useReleases';
 import { useTexts } from '../../hooks/useTexts';
 import { byDay, dayName } from '../../lib/days';
-import { rolledBackFrom } from '../../lib/release';
+import {
+  inShippingOrder,
+  releaseTime,
+  rolledBackFrom,
+} from '../../lib/release';
 import { matchesRelease, ReleaseFilter } from '../../lib/releaseFilter';
 import { Hint, Loading, Problem } from '../common';
 import { ReleaseEntry } from './ReleaseEntry';
@@ -29,7 +33,10 @@ export function ReleaseList(props: {
     stage,
     searching,
   });
-  const all = data?.items ?? [];
+  const stages = (live.board?.stages ?? []).filter(
+    ({ name }) => stage === undefined || name === stage,
+  );
+  const all = data ? inShippingOrder(data, stages) : [];
   useNamedFreight(
     live,
     all.flatMap(({ promotion }) => [
@@ -56,32 +63,30 @@ export function ReleaseList(props: {
           <Hint>{t(searching ? 'history.noMatch' : 'history.noReleases')}</Hint>
         </div>
       )}
-      {byDay(visible, ({ promotion }) => promotion.createdAt).map(
-        ({ day, items }) => {
-          const name = dayName(day, new Date(), language);
-          return (
-            <div key={day} className={styles.day}>
-              <p aria-hidden className={styles.dayName}>
-                {name}
-              </p>
-              <ol
-                className={styles.releases}
-                aria-label={t('history.releasesOf', { day: name })}
-              >
-                {items.map(release => (
-                  <ReleaseEntry
-                    key={release.promotion.id}
-                    release={release}
-                    from={rolledBackFrom(release, all, freightById)}
-                    showStage={props.showStage}
-                    freightById={freightById}
-                  />
-                ))}
-              </ol>
-            </div>
-          );
-        },
-      )}
+      {byDay(visible, releaseTime).map(({ day, items }) => {
+        const name = dayName(day, new Date(), language);
+        return (
+          <div key={day} className={styles.day}>
+            <p aria-hidden className={styles.dayName}>
+              {name}
+            </p>
+            <ol
+              className={styles.releases}
+              aria-label={t('history.releasesOf', { day: name })}
+            >
+              {items.map(release => (
+                <ReleaseEntry
+                  key={release.promotion.id}
+                  release={release}
+                  from={rolledBackFrom(release, all, freightById)}
+                  showStage={props.showStage}
+                  freightById={freightById}
+                />
+              ))}
+            </ol>
+          </div>
+        );
+      })}
       {loadMore && (
         <Button size="small" variant="secondary" onPress={loadMore}>
           {t('history.moreReleases')}

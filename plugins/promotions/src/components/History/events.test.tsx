@@ -78,15 +78,15 @@ describe('stage event history', () => {
         .map(item => item.textContent),
     ).toEqual([
       expect.stringMatching(
-        /^The promotion of 6.6.0 to prod started\.Promotions5 minutes ago6.6.0Promotion/,
+        /^The promotion of 6.6.0 to prod started\.Promotions5 minutes ago6.6.0View promotion/,
       ),
       expect.stringMatching(
-        /^The promotion of 6.6.0 to prod was requested\.Release of the week.*jane.*5 minutes ago6.6.0Promotion$/,
+        /^The promotion of 6.6.0 to prod was requested\.Release of the week.*jane.*5 minutes ago6.6.0View promotion$/,
       ),
     ]);
     expect(
       panel.getAllByRole('link', {
-        name: 'Open the promotion of 6.6.0 to prod',
+        name: 'View promotion of 6.6.0 to prod',
       })[0],
     ).toHaveAttribute('href', '/promotions/runs/promotion-1');
   });

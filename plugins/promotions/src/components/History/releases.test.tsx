@@ -5,7 +5,11 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
 import {
   ago,
+  BOB,
+  makeDecision,
   makeEntry,
+  makeOverride,
+  makeRequirement,
   makePromotion,
   makeRunDetails,
 } from '../../__testUtils__/build';
@@ -118,6 +122,74 @@ describe('release history', () => {
       undefined,
       'Rollback from 6.6.0',
     ]);
+  });
+
+  it('shows a version in the same color as the strip', async () => {
+    const board = straightBoard();
+    board.freight = board.freight.map((it, n) => ({
+      ...it,
+      colorIndex: n + 3,
+    }));
+    const api = new FakePromotionsApi(board);
+    api.released = [released('staging', 'quiet-heron', 5)];
+    openTab(api);
+    const [release] = await releases();
+    const tile = screen.getByRole('option', { name: /^6\.5\.1/ });
+    expect(
+      [release, tile].map(it =>
+        it
+          .querySelector('[data-version-color]')
+          ?.getAttribute('data-version-color'),
+      ),
+    ).toEqual(['4', '4']);
+  });
+
+  it('shows who overrode which rules, and why', async () => {
+    const reason = 'The shop is down.';
+    const clearing = { by: BOB, at: ago(9), reason: 'Staging is broken.' };
+    const decision = makeDecision('prod', 'calm-fox', [
+      makeRequirement('upstream', {
+        status: 'Overridden',
+        details: { clearing },
+      }),
+      ...(['freeze', 'window'] as const).map(kind =>
+        makeRequirement(`${kind}-1`, {
+          kind,
+          status: 'Overridden',
+          override: makeOverride(`${kind}-1`, { reason }),
+        }),
+      ),
+    ]);
+    openTab(apiWith(released('prod', 'calm-fox', 5, { decision, reason })));
+    const [release] = await releases();
+    expect(release).toHaveTextContent(
+      /Upstream verification overridden by bob Staging is broken\.Freeze: freeze-1, Window: window-1 overridden by bob The shop is down\./,
+    );
+    expect(within(release).getAllByText(reason)).toHaveLength(1);
+  });
+
+  it('dates and sorts a release by when it shipped, even beyond the first page', async () => {
+    const waited = released('prod', 'quiet-heron', 3, {
+      createdAt: ago(5 * DAY),
+    });
+    const board = straightBoard();
+    board.stages[2].lastPromotion = waited;
+    const api = new FakePromotionsApi(board);
+    api.released = [
+      ...Array.from({ length: 10 }, (_, n) =>
+        released('dev', 'calm-fox', n + 9),
+      ),
+      waited,
+    ];
+    openTab(api);
+    const first = (await releases()).find(it =>
+      it.matches('[data-state=Succeeded]'),
+    );
+    expect(first).toHaveTextContent(/^6\.5\.1 to prod/);
+    expect(first?.querySelector('time')).toHaveAttribute(
+      'datetime',
+      waited.finishedAt,
+    );
   });
 
   it('shows the latest ten and loads older ones on demand', async () => {

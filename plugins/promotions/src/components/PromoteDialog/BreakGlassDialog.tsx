@@ -18,6 +18,7 @@ import {
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
+import { isRollback } from '../../lib/artifactChanges';
 import { isBlocking, overrideOptions } from '../../lib/overrides';
 import { rollbackIntent } from '../../lib/rollback';
 import { ActionError, Dialog, Loading, Problem, useVersion } from '../common';
@@ -109,14 +110,19 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     remaining.length > 0 &&
     remaining.every(({ status }) => status === 'Waiting');
 
-  const promoteText = willWait
-    ? 'dialog.passAndRequest'
+  // The backend would refuse the promotion, and record no override.
+  const unmet = promote
+    ? remaining.filter(({ status }) => status === 'Unmet')
+    : [];
+  const startText = isRollback(freight, props.current)
+    ? 'dialog.passAndRollBack'
     : 'dialog.passAndPromote';
+  const promoteText = willWait ? 'dialog.passAndRequest' : startText;
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const expiresAt = promote ? undefined : expiryAt(expiry, new Date());
-    if (gates.length === 0 || (!promote && !expiresAt)) {
+    if (gates.length === 0 || unmet.length > 0 || (!promote && !expiresAt)) {
       setMissing(true);
       return;
     }
@@ -177,6 +183,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
                 choices={overridable.choices}
                 chosen={gates}
                 missing={missing && gates.length === 0}
+                unmet={gates.length > 0 ? unmet : []}
                 onChange={ids => setChosen(new Set(ids))}
               />
               <TextAreaField
@@ -217,7 +224,13 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
           {t(possible ? 'dialog.cancel' : 'dialog.close')}
         </Button>
         {possible && (
-          <Button type="submit" form={formId} destructive isPending={busy}>
+          <Button
+            type="submit"
+            form={formId}
+            destructive
+            isPending={busy}
+            isDisabled={gates.length > 0 && unmet.length > 0}
+          >
             {t(promote ? promoteText : 'dialog.passOnly')}
           </Button>
         )}

@@ -27,7 +27,11 @@ export function DecisionPart(props: {
           role="alert"
           status="warning"
           icon
-          title={t('dialog.refusedTitle')}
+          title={t(
+            offer === 'refused'
+              ? 'dialog.refusedTitle'
+              : 'dialog.requirementsChanged',
+          )}
         />
       )}
       {offer === 'request' && (
@@ -44,13 +48,14 @@ export function DecisionPart(props: {
             <StatusBadge tone={verdictTone(decision.verdict)}>
               {t(`verdict.${decision.verdict}`)}
             </StatusBadge>
-            {offer === 'go' && (
-              <span className={styles.hint}>
-                {t('dialog.requirementsMet', {
-                  count: decision.requirements.length,
-                })}
-              </span>
-            )}
+            {decision.requirements.every(({ status }) => status === 'Met') &&
+              offer === 'go' && (
+                <span className={styles.hint}>
+                  {t('dialog.requirementsMet', {
+                    count: decision.requirements.length,
+                  })}
+                </span>
+              )}
           </>
         }
       >

@@ -11,6 +11,8 @@ export function GateChoice(props: {
   chosen: string[];
   /** Whether the form was submitted with nothing selected. */
   missing: boolean;
+  /** Unselected requirements that would still block the promotion. */
+  unmet: Requirement[];
   onChange(ids: string[]): void;
 }) {
   const t = useTexts();
@@ -40,6 +42,13 @@ export function GateChoice(props: {
           </Checkbox>
         ))}
       </CheckboxGroup>
+      {props.unmet.length > 0 && (
+        <p role="status" className={styles.hint}>
+          {t('dialog.selectBlocking', {
+            rules: props.unmet.map(requirementName).join(', '),
+          })}
+        </p>
+      )}
       {props.missing && (
         <p role="alert" className={styles.missing}>
           {t('dialog.passOverNone')}

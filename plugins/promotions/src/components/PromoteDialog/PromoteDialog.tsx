@@ -16,6 +16,7 @@ import {
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
+import { needsApproval } from '../../lib/approvals';
 import { freightToRestore } from '../../lib/arrival';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/overrides';
@@ -77,6 +78,8 @@ export function PromoteDialog(props: PromoteDialogProps) {
     stage.permissions.override && decision && canBreakGlass(decision);
   const restorable = freightToRestore(stage, props.freightById);
   const verb = verbOf({
+    requestRollback: request && rollback,
+    requestApproval: request && !!decision && needsApproval(decision),
     request,
     rollback,
     restore: ids.every(id => restorable.includes(id)),
@@ -176,7 +179,15 @@ export function PromoteDialog(props: PromoteDialogProps) {
   );
 }
 
-function verbOf(is: { request: boolean; rollback: boolean; restore: boolean }) {
-  const verbs = ['request', 'rollback', 'restore'] as const;
-  return verbs.find(verb => is[verb]) ?? 'promote';
+/** In order of precedence. */
+const VERBS = [
+  'requestRollback',
+  'requestApproval',
+  'request',
+  'rollback',
+  'restore',
+] as const;
+
+function verbOf(is: Record<(typeof VERBS)[number], boolean>) {
+  return VERBS.find(verb => is[verb]) ?? 'promote';
 }

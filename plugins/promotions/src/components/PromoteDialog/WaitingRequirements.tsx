@@ -26,7 +26,9 @@ export function WaitingRequirements(props: { decision: Decision }) {
                 name: requirementName(requirement),
               })}
             </strong>
-            : <Sentence text={requirement.message} />
+            <div>
+              <Sentence text={requirement.message} />
+            </div>
             <NotifiedApprovers requirement={requirement} />
           </li>
         ))}

@@ -285,7 +285,7 @@ describe('BreakGlassDialog', () => {
     );
     await overrideAndPromote(dialog);
     expect(await dialog.findByText('Still blocked')).toBeVisible();
-    expect(dialog.getByText(/^Nothing is overridden yet/)).toBeVisible();
+    expect(dialog.getByText(/^Nothing was overridden/)).toBeVisible();
     expect(
       dialog.getByRole('checkbox', { name: /^Freeze: year-end/ }),
     ).toBeChecked();
@@ -294,6 +294,10 @@ describe('BreakGlassDialog', () => {
       name: /^Approval: release.*bob has rejected it/,
     });
     expect(approval).not.toBeChecked();
+    expect(dialog.getByText(/^Also select release/)).toBeVisible();
+    expect(
+      dialog.getByRole('button', { name: 'Override and promote' }),
+    ).toBeDisabled();
     await userEvent.click(approval);
     await overrideAndPromote(dialog);
     expect(
@@ -307,7 +311,9 @@ describe('BreakGlassDialog', () => {
     const create = jest.spyOn(api, 'createPromotion');
     const dialog = await openDialog(api);
     expect(
-      await dialog.findByText(/^You may not promote to this stage\./),
+      await dialog.findByText(
+        /^You do not have permission to promote to this stage\./,
+      ),
     ).toBeVisible();
     await giveReason(dialog);
     const before = Date.now();

@@ -5,6 +5,7 @@ import { guardedBoard } from '../../__testUtils__/boards';
 import {
   makeApprovalRequirement,
   makeDecision,
+  makeRequirement,
   permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -17,7 +18,9 @@ async function openDialog(api: FakePromotionsApi) {
     await screen.findByRole('button', { name: 'Request 6.6.0 for prod' }),
   );
   return within(
-    await screen.findByRole('dialog', { name: 'Request 6.6.0 for prod' }),
+    await screen.findByRole('dialog', {
+      name: 'Request approval of 6.6.0 for prod',
+    }),
   );
 }
 
@@ -38,11 +41,32 @@ describe('promotion requests', () => {
     );
     const [window, approval] = waits.getAllByRole('listitem');
     expect(window).toHaveTextContent(
-      'Window: office-hours: The window opens at 09:00.',
+      'Window: office-hoursThe window opens at 09:00.',
     );
     expect(window).not.toHaveTextContent('Notifies');
     expect(approval).toHaveTextContent(/Notifies:.*release/);
     expect(dialog.getByText(/^Starts automatically once/)).toBeVisible();
+    expect(dialog.queryByText('Action required')).not.toBeInTheDocument();
+  });
+
+  it.each([
+    ['promotion', 'calm-fox', 'Request promotion of 6.6.0 to prod'],
+    ['rollback', 'brave-otter', 'Request rollback of prod to 6.5.0'],
+  ])('names a %s that waits only for time', async (noun, freight, name) => {
+    const suggestion = makeDecision('prod', freight, [
+      makeRequirement('hours', { kind: 'window', status: 'Waiting' }),
+    ]);
+    renderOnEntity(
+      <PromotionsTab />,
+      new FakePromotionsApi(guardedBoard({ suggestion })),
+    );
+    await userEvent.click(
+      await screen.findByRole('button', { name: /^Request / }),
+    );
+    const dialog = within(await screen.findByRole('dialog', { name }));
+    expect(
+      dialog.getByRole('button', { name: `Request ${noun}` }),
+    ).toBeEnabled();
   });
 
   it('queues the promotion and shows what it waits for', async () => {
@@ -54,7 +78,7 @@ describe('promotion requests', () => {
       'Release of the week',
     );
     await userEvent.click(
-      await dialog.findByRole('button', { name: 'Request' }),
+      await dialog.findByRole('button', { name: 'Request approval' }),
     );
     expect(create.mock.lastCall?.[1]).toEqual({
       stage: 'prod',
@@ -100,10 +124,12 @@ describe('promotion requests', () => {
     );
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(await dialog.findByRole('alert')).toHaveTextContent(
-      'Promotion blocked',
+      'Not started: the requirements have changed',
     );
     expect(create.mock.lastCall?.[1]).not.toHaveProperty('request');
-    expect(dialog.getByRole('button', { name: 'Request' })).toBeEnabled();
+    expect(
+      dialog.getByRole('button', { name: 'Request approval' }),
+    ).toBeEnabled();
   });
 
   it('is hidden without the promote permission', async () => {

@@ -78,7 +78,7 @@ describe('rolled-back version', () => {
   it('is named in the panel of an empty stage', async () => {
     const panel = await openPanel(apiWith(EMPTY), 'prod');
     expect(panel.getByText(SKIPPED)).toBeVisible();
-    expect(panel.queryByText('There is no version for this stage.')).toBeNull();
+    expect(panel.queryByText('No version to promote.')).toBeNull();
   });
 
   it('shows a warning to approvers in the panel', async () => {

@@ -134,7 +134,7 @@ describe('FreightStrip', () => {
       name: /6.5.0/,
     });
     expect(option).toHaveAccessibleName(
-      /6\.5\.0.*by jane.*brave-otter.*Current in prod.*Verified in dev, staging, prod/,
+      /6\.5\.0.*by jane.*brave-otter.*Running in prod.*Verified in prod, staging, dev/,
     );
   });
 
@@ -143,9 +143,9 @@ describe('FreightStrip', () => {
     const option = within(await list()).getByRole('option', { name: /6.5.0/ });
     expect(
       within(option)
-        .getAllByText(/^(dev|staging|prod)/)
+        .getAllByText(/^(In|Reached) /)
         .map(chip => chip.textContent),
-    ).toEqual(['prod', 'dev +1']);
+    ).toEqual(['In prod']);
   });
 
   it('searches by commit subject', async () => {

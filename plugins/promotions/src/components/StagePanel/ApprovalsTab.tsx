@@ -111,6 +111,10 @@ function ApprovalGateItem(
     freight: decision.freight,
     gate: gateApproval.id,
   };
+  // The backend refuses decisions on freight that the stage never takes.
+  const isAccepted = !decision.requirements.some(
+    ({ kind, status }) => kind === 'origin' && status === 'Unmet',
+  );
   const actions =
     me &&
     approvalActions({
@@ -159,7 +163,7 @@ function ApprovalGateItem(
       )}
       <EarlyApprovals approvals={gateApproval.early} />
       {actions?.why && <Hint>{t(`approvals.${actions.why}`)}</Hint>}
-      {actions && (
+      {actions && isAccepted && (
         <ApprovalForm
           // Resets the form when the freight or stage changes.
           key={`${stage.name} ${decision.freight}`}

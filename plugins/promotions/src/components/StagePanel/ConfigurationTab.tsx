@@ -43,7 +43,7 @@ export function ConfigurationTab(props: { stage: BoardStage }) {
         <Fact title={t('configuration.freezes')}>
           {stage.freezes.map(freeze => (
             <div key={freeze.id}>
-              {freeze.name}: {freeze.reason}
+              {freeze.title ?? freeze.name}: {freeze.reason}
               <div className={styles.hint}>
                 <WindowList windows={freeze.windows} />
               </div>
@@ -69,13 +69,21 @@ export function ConfigurationTab(props: { stage: BoardStage }) {
         {stage.targets.length === 0 && t('configuration.none')}
       </Fact>
       <Fact title={t('configuration.auto')}>
-        {t(autoPromotion.enabled ? 'graph.auto.on' : 'graph.auto.off')}
+        {t(
+          autoPromotion.enabled
+            ? 'configuration.enabled'
+            : 'configuration.disabled',
+        )}
         {autoPromotion.policy &&
           ` ${t('graph.auto.policy', { policy: autoPromotion.policy })}`}
         <div className={styles.hint}>{autoPromotion.message}</div>
       </Fact>
       <Fact title={t('configuration.rollback')}>
-        {t(autoRollback.enabled ? 'graph.auto.on' : 'graph.auto.off')}
+        {t(
+          autoRollback.enabled
+            ? 'configuration.enabled'
+            : 'configuration.disabled',
+        )}
         {autoRollback.policy &&
           ` ${t('graph.auto.policy', { policy: autoRollback.policy })}`}
         <div className={styles.hint}>{autoRollback.message}</div>
@@ -164,7 +172,7 @@ function RequestText(props: { request: FreightRequest }) {
         </div>
       )}
       {details.length > 0 && (
-        <div className={styles.hint}>{details.join('; ')}</div>
+        <div className={styles.hint}>{details.join(' · ')}</div>
       )}
     </>
   );

@@ -28,7 +28,7 @@ export function FreezeLines(props: { stage: BoardStage }) {
                 {t(
                   state.kind === 'open' ? 'graph.frozen' : 'graph.freezeComes',
                   {
-                    name: freeze.name,
+                    name: freeze.title ?? freeze.name,
                   },
                 )}{' '}
                 <When state={state} />

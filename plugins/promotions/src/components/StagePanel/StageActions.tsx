@@ -11,6 +11,7 @@ import {
   isBlocking,
   overrideOptions,
 } from '../../lib/overrides';
+import { stageMenuActions } from '../../lib/stageMenu';
 import { Hint, ReasonForm, Section } from '../common';
 import { Member } from './EachMember';
 import styles from './StagePanel.module.css';
@@ -30,15 +31,11 @@ export interface StageActionsProps {
 export function StageActions(props: StageActionsProps) {
   const t = useTexts();
   const { stage, decision, members, name } = props;
-  const { hold, clear, reject, override } = stage.permissions;
-  const origins = stage.controlFlow
-    ? []
-    : stage.requests
-        .map(({ origin }) => origin)
-        .filter(origin => !stage.holds.some(held => held.origin === origin));
+  const { clear, reject, override } = stage.permissions;
+  const origins = stageMenuActions(stage).pause;
   const actions = decision && availableActions(decision);
   const hasActions =
-    (hold && origins.length > 0) ||
+    origins.length > 0 ||
     members
       .map(member => availableActions(member.decision))
       .some(own => (clear && own.clear) || (reject && own.reject)) ||
@@ -49,10 +46,9 @@ export function StageActions(props: StageActionsProps) {
   return (
     <Section title={t('panel.manage')} level="h3">
       <div className={styles.manage}>
-        {hold &&
-          origins.map(origin => (
-            <HoldForm key={origin} {...props} origin={origin} />
-          ))}
+        {origins.map(origin => (
+          <HoldForm key={origin} {...props} origin={origin} />
+        ))}
         {members.map(member => (
           <FreightActions
             key={member.decision.freight}
@@ -98,7 +94,8 @@ function availableActions(decision: Decision): AvailableActions {
   const { choices, availability } = overrideOptions(decision);
   return {
     clear: open.some(({ kind }) => kind === 'upstream' || kind === 'soak'),
-    reject: !open.some(({ kind }) => kind === 'rejected'),
+    // A stage never takes freight from another origin.
+    reject: !open.some(({ kind }) => kind === 'rejected' || kind === 'origin'),
     breakGlass: canBreakGlass(decision),
     isUnavailable: choices.length > 0 && availability.length > 0,
   };

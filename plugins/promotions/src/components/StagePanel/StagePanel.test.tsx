@@ -55,7 +55,7 @@ describe('StagePanel', () => {
       panel.getByRole('textbox', { name: 'Reason' }),
       'Fixes the outage',
     );
-    await userEvent.click(panel.getByRole('button', { name: 'Clear' }));
+    await userEvent.click(panel.getByRole('button', { name: 'Skip' }));
     expect(clear).toHaveBeenCalledWith('pipeline-podinfo', {
       stage: 'prod',
       freight: 'id-of-quiet-heron',

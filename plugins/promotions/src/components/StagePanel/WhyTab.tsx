@@ -9,7 +9,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
-import { isBlocking } from '../../lib/overrides';
+import { isBlocking, requiresAction } from '../../lib/overrides';
 import { skippedVersion } from '../../lib/rollback';
 import { verdictTone } from '../../lib/tones';
 import {
@@ -61,6 +61,11 @@ export function WhyTab(props: WhyTabProps) {
             <StatusBadge tone={verdictTone(decision.verdict)}>
               {t(`verdict.${decision.verdict}`)}
             </StatusBadge>
+            {requiresAction(decision) && (
+              <StatusBadge tone="warning">
+                {t('decisionTimes.notByTime')}
+              </StatusBadge>
+            )}
             <Hint>
               {t('panel.whyFor', { freight: name, stage: stage.name })}{' '}
               <RelativeTime at={decision.at} />

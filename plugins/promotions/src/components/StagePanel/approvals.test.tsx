@@ -104,7 +104,7 @@ describe('ApprovalsTab', () => {
     expect(items[1]).toHaveTextContent(
       /^tom approved.*not counted.*tom is not asked\.$/,
     );
-    expect(panel.getByText('Not in the catalog')).toBeVisible();
+    expect(panel.getByText('Not found in the catalog:')).toBeVisible();
     expect(panel.getByRole('link', { name: /gone/ })).toBeVisible();
   });
 

@@ -55,9 +55,7 @@ describe('ConditionsTab', () => {
     expect(panel.getByText(/^Valid/)).toHaveTextContent(
       /^Valid for another (10|9) min/,
     );
-    expect(panel.getByText(/^Out of date/)).toHaveTextContent(
-      'Out of date for 3 min',
-    );
+    expect(panel.getByText(/^Expired/)).toHaveTextContent('Expired for 3 min');
   });
 
   it('loads the history on demand', async () => {

@@ -23,6 +23,8 @@ const overridden = () =>
     override: makeOverride('freeze/year-end'),
   });
 
+const autoPromotion = { enabled: true, message: 'Promotes automatically.' };
+
 const row = (panel: ReturnType<typeof within>, title: string) =>
   panel.getByText(title).closest('li')!;
 
@@ -132,7 +134,7 @@ describe('WhyTab', () => {
     );
     expect(panel.getByText('Required by policy calm')).toBeVisible();
     expect(
-      panel.getByRole('link', { name: /More about Check no-incident/ }),
+      panel.getByRole('link', { name: /View details of Check: no-incident/ }),
     ).toHaveAttribute('href', 'https://status.example.com/42');
   });
 
@@ -146,14 +148,35 @@ describe('WhyTab', () => {
     );
   });
 
+  it('requires no action for a requirement that resolves on its own', async () => {
+    const lock = makeRequirement('db', { kind: 'lock', status: 'Waiting' });
+    const panel = await openPanel(
+      new FakePromotionsApi(guardedBoard({}, [lock])),
+      'prod',
+    );
+    expect(panel.getByText('Lock: db')).toBeVisible();
+    expect(panel.queryByText('Action required')).not.toBeInTheDocument();
+  });
+
+  it('names a freeze by its title', async () => {
+    const freeze = makeRequirement('freeze/year-end', {
+      kind: 'freeze',
+      status: 'Unmet',
+      details: { freeze: { name: 'year-end', title: 'Year end' } },
+    });
+    const panel = await openPanel(
+      new FakePromotionsApi(guardedBoard({}, [freeze])),
+      'prod',
+    );
+    expect(panel.getByText('Freeze: Year end')).toBeVisible();
+  });
+
   it('shows that action is required and when the decision next changes', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard()),
       'prod',
     );
-    expect(
-      panel.getByText('Waiting alone does not change this.'),
-    ).toBeVisible();
+    expect(panel.getByText('Action required')).toBeVisible();
     expect(panel.getByText(/^Next scheduled change/)).toHaveTextContent(
       /in (30 min|29 min \d+ sec)\.$/,
     );
@@ -259,9 +282,39 @@ describe('stage actions', () => {
     );
   });
 
+  it('do not include pausing a manual stage', async () => {
+    const board = guardedBoard({ permissions: permissions('hold', 'reject') });
+    const panel = await openPanel(new FakePromotionsApi(board), 'prod');
+    expect(
+      panel.getByRole('button', { name: /^Reject version/ }),
+    ).toBeVisible();
+    expect(
+      panel.queryByRole('button', { name: /^Pause/ }),
+    ).not.toBeInTheDocument();
+  });
+
+  it('do not include deciding on a version that the stage never takes', async () => {
+    const board = guardedBoard(
+      { permissions: permissions('approve', 'reject') },
+      [makeRequirement('origin', { status: 'Unmet' })],
+    );
+    const panel = await openPanel(new FakePromotionsApi(board), 'prod');
+    expect(
+      panel.queryByRole('button', { name: /^Reject/ }),
+    ).not.toBeInTheDocument();
+    await userEvent.click(panel.getByRole('tab', { name: 'Approvals' }));
+    await waitFor(() =>
+      expect(panel.queryByRole('status')).not.toBeInTheDocument(),
+    );
+    expect(panel.getByText(/^Approvals for 6/)).toBeVisible();
+    expect(
+      panel.queryByRole('button', { name: /^(Approve|Reject)/ }),
+    ).not.toBeInTheDocument();
+  });
+
   it('set and lift a hold', async () => {
     const api = new FakePromotionsApi(
-      guardedBoard({ permissions: permissions('hold') }),
+      guardedBoard({ permissions: permissions('hold'), autoPromotion }),
     );
     const hold = jest.spyOn(api, 'setHold');
     const panel = await openPanel(api, 'prod');
@@ -274,7 +327,7 @@ describe('stage actions', () => {
       panel.getByRole('textbox', { name: 'Reason' }),
       'Until the fair is over',
     );
-    await userEvent.click(panel.getByRole('button', { name: 'Stop' }));
+    await userEvent.click(panel.getByRole('button', { name: 'Pause' }));
     expect(hold).toHaveBeenCalledWith('pipeline-guarded', {
       stage: 'prod',
       origin: 'app',
@@ -318,7 +371,7 @@ describe('stage actions', () => {
 
   it('show a failure and restore the focus on cancel', async () => {
     const api = new FakePromotionsApi(
-      guardedBoard({ permissions: permissions('hold') }),
+      guardedBoard({ permissions: permissions('hold'), autoPromotion }),
     );
     jest
       .spyOn(api, 'setHold')
