@@ -58,6 +58,7 @@ export * from './permissions';
 export * from './pipelineRef';
 export * from './plan';
 export { plannedWork } from './plan/promotions';
+export { stepRecords } from './plan/stepRecords';
 export { leadingRun } from './plan/runsTogether';
 export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';
 export {

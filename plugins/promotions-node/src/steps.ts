@@ -244,6 +244,11 @@ export interface StepRunner<
    */
   pure?: boolean;
   /**
+   * Whether `withdraw` has no effect once the step has succeeded. Without this,
+   * a retry of the promotion runs a step that has `withdraw` again.
+   */
+  finalOnSuccess?: boolean;
+  /**
    * Whether the step changes freight or pipeline data. If so, the context is
    * reloaded after it succeeds.
    */
@@ -258,6 +263,15 @@ export interface StepRunner<
    * directory. Called at the end of a preview.
    */
   changedFiles?(context: StepContext<TConfig>): Promise<ChangedFile[]>;
+  /**
+   * Returns the files that the step committed, to be stored with the promotion.
+   * Called after it succeeds. `workDirPath` is relative to the working
+   * directory, and determines whether the file may contain a secret.
+   */
+  committedFiles?(
+    context: StepContext<TConfig>,
+    output: TOutput,
+  ): Promise<Array<ChangedFile & { workDirPath: string }>>;
   /**
    * The keys of the configuration that accept secrets. Defaults to all. Omit
    * those that the step publishes, stores or evaluates.

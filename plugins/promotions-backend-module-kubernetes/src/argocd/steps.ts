@@ -19,6 +19,7 @@ export function argoCdSync(clusters: Clusters) {
     defaults,
     needs: config => needsSelection(config),
     run: context => sync(clusters, context),
+    finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),
   });
 }
@@ -43,6 +44,7 @@ export function argoCdUpdate(clusters: Clusters) {
     defaults,
     needs: config => needsSelection(config),
     run: context => sync(clusters, context),
+    finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),
   });
 }

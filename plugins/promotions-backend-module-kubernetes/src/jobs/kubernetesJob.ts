@@ -62,6 +62,7 @@ export function kubernetesJob(
         }
         return poll(context, cluster, job);
       }),
+    finalOnSuccess: true,
     async withdraw(context) {
       const cluster = await clusters.connect(context, context.config);
       const job = await cluster.get<Job>(JOBS, jobName(context));

@@ -32,6 +32,7 @@ import { listFreightWithoutPlans } from './gates/planParts';
 import * as policies from './administration/policies';
 import * as probes from './conditions/probes';
 import { saveOutsideRevisions } from './promotions/promotedRevisions';
+import * as promotionChanges from './promotions/promotionChanges';
 import * as promotions from './promotions/promotions';
 import { readPromotionOutcomes } from './promotions/releases';
 import { inBatches, toMillis } from './sql/rows';
@@ -157,9 +158,14 @@ export class Store {
   // Promotions, runs and tasks
   getPromotion = this.single(promotions.getPromotion);
   findPromotionByIdempotencyKey = this.single(promotions.findByIdempotencyKey);
+  findRetry = this.single(promotions.findRetry);
+  hasLaterPromotion = this.single(promotions.hasLaterPromotion);
   listPromotions = this.single(promotions.listPromotions);
   readPromotionOutcomes = this.single(readPromotionOutcomes);
   readCreatedBySteps = this.single(readCreatedBySteps);
+  readPromotionChanges = this.single(promotionChanges.readPromotionChanges);
+  saveSourceChanges = this.single(promotionChanges.saveSourceChanges);
+  saveStepChanges = this.write(promotionChanges.saveStepChanges);
   countOpenPromotions = this.single(promotions.countOpenPromotions);
   getRun = this.read(runs.getRun);
   listRuns = this.single(runs.listRuns);

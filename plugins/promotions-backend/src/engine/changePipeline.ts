@@ -24,7 +24,9 @@ import {
   RulesAccess,
   withRules,
 } from './administration/rules';
-import { startedWork } from './startedWork';
+import { startedPromotions, startedWork } from './startedWork';
+import type { Registry } from './registry';
+import { withRetriesRechecked } from './retryPlans';
 import { withTraces } from './traces';
 import { LeaseRef } from './work/leaseRef';
 import { ForgeReports } from '../database/forges/reports';
@@ -41,11 +43,14 @@ export interface Planned extends Pick<Pass, 'wakeAt' | 'asks' | 'questions'> {
   snapshot: PipelineSnapshot;
   /** Stages whose conditions may now refer to a different version. */
   stagesToProbe: string[];
+  /** The promotions that the write started. */
+  started: Promotion[];
 }
 
 /** Dependencies for reading and writing a pipeline. */
 export interface PipelineAccess extends RulesAccess {
   store: Store;
+  registry: RulesAccess['registry'] & Pick<Registry, 'steps'>;
   /** Absent if deployments are not reported to any Git host. */
   forges?: {
     reportsOf(
@@ -156,7 +161,8 @@ export async function changePipeline<T>(
       before.summary.state === 'Archived'
         ? undefined
         : await planWithFreeAliases(access, next, now);
-    const after = pass ? { ...pass.snapshot, waits: pass.waits } : next;
+    const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
+    const after = await withRetriesRechecked(access, before, planned, now);
     const changes = changesBetween(before, after);
     const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
       ? { wakeAt: now.toISOString() }
@@ -201,6 +207,7 @@ export async function changePipeline<T>(
         questions,
         snapshot: after,
         stagesToProbe: stagesWithVersionChanges(changes),
+        started: startedPromotions(changes).map(change => change.after),
       });
       return result;
     } catch (error) {

@@ -2,6 +2,7 @@ import {
   currentFacts,
   PipelineSnapshot,
   plannedWork,
+  replacedFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges, WorkRef } from '../database/Store';
 import { withoutStatus } from './lookup';
@@ -9,12 +10,13 @@ import { inputsOwner } from './work/facts';
 
 /**
  * Returns what has to be stored with the promotions and tasks that a change
- * starts: their inputs, and the approved plan if it is newer than the request.
- * Both come from the snapshot that the decision was made on.
+ * starts: their inputs, the freight that they replace, and the approved plan if
+ * it is newer than the request. All come from the snapshot that the decision
+ * was made on.
  */
 export function startedWork(
   snapshot: PipelineSnapshot,
-  { promotions = [], tasks = [] }: PipelineChanges,
+  changes: PipelineChanges,
 ): Pick<PipelineChanges, 'pinnedInputs' | 'replanned'> {
   const stageOf = (name: string) =>
     snapshot.pipeline.stages.filter(stage => stage.name === name);
@@ -27,24 +29,32 @@ export function startedWork(
         .map(withoutStatus);
       return { work, facts: { ...facts, freight } };
     });
+  const started = startedPromotions(changes);
   const pinnedInputs = [
-    ...promotions.flatMap(({ before, after }) =>
-      after?.phase === 'Running' && before?.phase !== 'Running'
-        ? pin({ kind: 'promotion', id: after.id }, after.stage, after.freight)
-        : [],
+    ...started.flatMap(({ after }) =>
+      pin({ kind: 'promotion', id: after.id }, after.stage, after.freight),
     ),
-    ...tasks.flatMap(({ before, after: task }) => {
+    ...(changes.tasks ?? []).flatMap(({ before, after: task }) => {
       const owner = task && !before && inputsOwner({ task });
       return task && owner && owner.kind === 'task'
         ? pin(owner, task.stage, [task.freight])
         : [];
     }),
   ];
-  const replanned = promotions.flatMap(({ before, after }) =>
-    before && after && before.planDigest !== after.planDigest
+  const replanned = started.flatMap(({ before, after }) =>
+    before
       ? stageOf(after.stage).map(stage => ({
           id: after.id,
-          ...plannedWork(stage),
+          replaces: replacedFreight(
+            snapshot.current,
+            stage.name,
+            snapshot.freight.filter(({ id }) => after.freight.includes(id)),
+          ),
+          ...(before.planDigest !== after.planDigest && {
+            work: plannedWork(stage),
+          }),
+          ...(before.retryStart?.continuesAt &&
+            !after.retryStart?.continuesAt && { restarts: true }),
         }))
       : [],
   );
@@ -52,4 +62,12 @@ export function startedWork(
     ...(pinnedInputs.length > 0 && { pinnedInputs }),
     ...(replanned.length > 0 && { replanned }),
   };
+}
+
+export function startedPromotions({ promotions = [] }: PipelineChanges) {
+  return promotions.flatMap(({ before, after }) =>
+    after?.phase === 'Running' && before?.phase !== 'Running'
+      ? { before, after }
+      : [],
+  );
 }

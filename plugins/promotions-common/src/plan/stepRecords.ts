@@ -3,7 +3,7 @@ import { StepDefinition, StepRecord } from '../model';
 /**
  * Creates a pending record for each step.
  *
- * @internal
+ * @public
  */
 export function stepRecords(steps: readonly StepDefinition[]): StepRecord[] {
   return steps.map((step, index) => ({

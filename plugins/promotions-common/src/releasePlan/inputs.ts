@@ -1,6 +1,6 @@
 import { ExpressionError, templateExpressions } from '../expression';
 import { pathsOf } from '../expression/uses';
-import { Stage } from '../model';
+import { Stage, StepDefinition } from '../model';
 import { enclosingBundles, isCondition } from '../steps/scope';
 import { memoize } from '../support/memoize';
 import { own } from '../support/own';
@@ -30,20 +30,26 @@ export function inputPathsOf(stage: Stage): InputPath[] {
     ...(stage.promotionTasks ?? []),
   ];
   const steps = [...declaredSteps(stage), ...tasks.flatMap(item => item.steps)];
-  const bundles = steps.flatMap(enclosingBundles);
   const expressions = new Set([
-    ...[
-      stage.promotion.vars,
-      ...steps.map(step => step.with),
-      ...bundles.map(bundle => bundle.parameters),
-    ].flatMap(expressionsIn),
-    ...[...steps, ...bundles].map(item => item.if).filter(isCondition),
+    ...expressionsIn(stage.promotion.vars),
+    ...steps.flatMap(stepExpressions),
   ]);
   const paths = [...expressions].flatMap(pathsIn);
   return [...new Map(paths.map(path => [nameOf(path), path])).values()];
 }
 
-function expressionsIn(template: unknown): string[] {
+/** Returns the expressions of a step and of the bundles around it. */
+export function stepExpressions(step: StepDefinition): string[] {
+  const bundles = enclosingBundles(step);
+  return [
+    ...[step.with, ...bundles.map(({ parameters }) => parameters)].flatMap(
+      expressionsIn,
+    ),
+    ...[step, ...bundles].map(item => item.if).filter(isCondition),
+  ];
+}
+
+export function expressionsIn(template: unknown): string[] {
   try {
     return templateExpressions(template).map(({ expression }) => expression);
   } catch (error) {

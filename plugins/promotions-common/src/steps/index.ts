@@ -1,5 +1,6 @@
 export * from './abort';
 export { decideStart, type StartDecision } from './condition';
+export * from './effects';
 export * from './limits';
 export * from './name';
 export * from './publishedChanges';

@@ -8,12 +8,13 @@ import {
   hasPromotionEnded,
   NewPromotion,
   PromotionPlan,
+  stepRecords,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { isEnding } from '../snapshots/difference';
 import { fromCursor, toPage } from '../sql/paging';
-import { fromJson, Millis, NO_LEASE, toJson } from '../sql/rows';
+import { fromJson, Millis, NO_LEASE, toJson, toMillis } from '../sql/rows';
 import { createSteps, selectSteps, toSteps } from './steps';
 import { PipelineChanges } from '../types';
 import { Changed } from '../tables';
@@ -82,18 +83,28 @@ export async function savePromotions(
   }
 }
 
-/** Replaces the stage and steps of promotions that have run no step. */
+/** Updates the plans of promotions that have run no step. */
 export async function replacePlans(
   tx: Knex,
   replanned: NonNullable<PipelineChanges['replanned']>,
 ): Promise<void> {
-  for (const { id, stage, steps } of replanned) {
-    const work = { kind: 'promotion' as const, id };
+  for (const { id, replaces, work, restarts } of replanned) {
+    const ref = { kind: 'promotion' as const, id };
     const row = await tx(promotions.name).where({ id }).first('plan');
-    const plan = toJson({ ...fromJson<PromotionPlan>(row.plan), stage });
-    await tx(promotions.name).where({ id }).update({ plan });
-    await selectSteps(tx, work).rows.delete();
-    await createSteps(tx, work, steps);
+    const stored = fromJson<PromotionPlan>(row.plan);
+    const plan = toJson({
+      ...stored,
+      replaces,
+      ...(work && { stage: work.stage }),
+    });
+    if (plan !== row.plan) {
+      await tx(promotions.name).where({ id }).update({ plan });
+    }
+    if (work || restarts) {
+      const steps = work?.steps ?? stepRecords(stored.stage.promotion.steps);
+      await selectSteps(tx, ref).rows.delete();
+      await createSteps(tx, ref, steps);
+    }
   }
 }
 
@@ -134,6 +145,30 @@ export async function findByIdempotencyKey(
     .where({ pipeline_id: pipelineId, idempotency_key: key })
     .first(promotions.columns);
   return row && promotions.fromRow(row);
+}
+
+/** Returns the promotion that retries this one, if any. */
+export async function findRetry(
+  tx: Knex,
+  id: string,
+): Promise<Promotion | undefined> {
+  const row = await tx(promotions.name)
+    .where({ retry_of: id })
+    .first(promotions.columns);
+  return row && promotions.fromRow(row);
+}
+
+/** Whether another promotion of the stage started after this one ended. */
+export async function hasLaterPromotion(
+  tx: Knex,
+  { id, pipelineId, stage, createdAt, finishedAt = createdAt }: Promotion,
+): Promise<boolean> {
+  const row = await tx(promotions.name)
+    .where({ pipeline_id: pipelineId, stage })
+    .whereNot({ id })
+    .where('started_at', '>=', toMillis(finishedAt))
+    .first('id');
+  return row !== undefined;
 }
 
 /** Lists promotions, newest first. */

@@ -42,8 +42,17 @@ export interface PipelineChanges extends TableChanges {
   planParts?: StoredPlanPart[];
   /** The inputs of the promotions and tasks that start. */
   pinnedInputs?: Array<{ work: WorkRef; facts: PromotionFacts }>;
-  /** Promotions that start with a newer plan than they were requested with. */
-  replanned?: Array<{ id: string; stage: Stage; steps: StepRecord[] }>;
+  /**
+   * Promotions that start after waiting, with the freight that they replace now.
+   * `work` is set if the plan is newer than the request.
+   */
+  replanned?: Array<{
+    id: string;
+    replaces: string[];
+    work?: { stage: Stage; steps: StepRecord[] };
+    /** Set for a retry that can no longer reuse steps. */
+    restarts?: boolean;
+  }>;
   /**
    * Step kinds to wake. Work of this pipeline that is waiting at such a step
    * becomes due immediately.

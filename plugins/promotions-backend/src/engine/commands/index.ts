@@ -14,6 +14,7 @@ export { rejectFreight } from './freight/rejectFreight';
 export { reportCondition } from './reportCondition';
 export { reportFromStep } from './reportFromStep';
 export { rerun } from './stageRuns/rerun';
+export { previewRetry, retryPromotion } from './promotions/retryPromotion';
 export { revokeOverride } from './gates/revokeOverride';
 export { setHold } from './holds/setHold';
 export { updateFreight } from './freight/updateFreight';

@@ -4,7 +4,10 @@ import {
   StepDefinition,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TaskPlan } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  PromotionPlan,
+  TaskPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   PromotionLease,
   TaskLease,
@@ -20,7 +23,7 @@ export interface Work {
   ref: WorkRef;
   pipelineId: string;
   /** `stage.promotion.steps` has one definition for each record in `steps`. */
-  plan: TaskPlan;
+  plan: TaskPlan & Pick<PromotionPlan, 'reusedFrom'>;
   /** Freight IDs. */
   freight: string[];
   /** When the promotion started or the task was created, in ISO 8601. */
@@ -85,9 +88,21 @@ export function definitionOf(
 /** Returns a key that is the same for every attempt of a step. */
 export function idempotencyKeyOf(
   { ref }: Pick<Work, 'ref'>,
-  { id }: Pick<StepRecord, 'id'>,
+  { id, reusedFrom }: Pick<StepRecord, 'id' | 'reusedFrom'>,
 ): string {
-  return `${ref.id}/${id}`;
+  return `${reusedFrom ?? ref.id}/${id}`;
+}
+
+/**
+ * Returns the promotion that a step runs for. A reused step keeps its original
+ * one, so that a replay rebuilds the same files and commits.
+ */
+export function promotionOfStep(
+  { plan, promotion, steps }: Pick<Work, 'plan' | 'promotion' | 'steps'>,
+  index: number,
+): Promotion | undefined {
+  const { reusedFrom } = steps[index];
+  return plan.reusedFrom?.find(({ id }) => id === reusedFrom) ?? promotion;
 }
 
 /** Returns the subject for a message, as in `The promotion was aborted.` */

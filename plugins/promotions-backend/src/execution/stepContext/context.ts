@@ -22,7 +22,11 @@ import { parseStepResult, ParsedStepResult } from '../retries/result';
 import { OutputSealer } from '../secrets/OutputSealer';
 import { HIDDEN, SecretFlow } from '../secrets/SecretFlow';
 import { secretsOf } from '../secrets/secrets';
-import { definitionOf, idempotencyKeyOf } from '../../engine/work/work';
+import {
+  definitionOf,
+  idempotencyKeyOf,
+  promotionOfStep,
+} from '../../engine/work/work';
 
 /** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
@@ -48,7 +52,11 @@ export async function renderConfig(
   const { mask, sealer } = secrets;
   const { with: declared } = definitionOf(pass, index);
   try {
-    const variables = stepVariables(secrets.work, index, secrets.values);
+    const variables = stepVariables(
+      { ...secrets.work, promotion: promotionOfStep(pass, index) },
+      index,
+      secrets.values,
+    );
     const { with: rendered } = renderTemplate(
       { with: declared },
       variables,
@@ -144,7 +152,7 @@ export function createStepContext(
   pass: WorkPass,
   options: RunOptions & { trace: TraceContext | undefined },
 ): StepContext<unknown> {
-  const { promotion, task, plan, facts, host } = pass;
+  const { task, plan, facts, host } = pass;
   const { stage } = plan;
   const step = pass.steps[options.index];
   // Blocks side effects of a runner that keeps running after its timeout.
@@ -162,7 +170,7 @@ export function createStepContext(
     pipeline: facts.pipeline,
     entity: facts.entity,
     stage,
-    promotion,
+    promotion: promotionOfStep(pass, options.index),
     task,
     target: stage.targets.find(({ name }) => name === step.target),
     trace: options.trace,

@@ -2,6 +2,7 @@ import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   AttemptResult,
   backoffDelay,
+  WORK_DIR_FAILURE,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -143,7 +144,7 @@ async function rebuild(
 function failed(message: string, terminal?: boolean) {
   return {
     status: 'Errored' as const,
-    message: `Failed to build the working directory: ${message}`,
+    message: `${WORK_DIR_FAILURE}: ${message}`,
     terminal,
   };
 }

@@ -2,21 +2,11 @@ import {
   Promotion,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isPassiveStep,
+  proposingStep,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
-
-/** Built-in steps that deploy nothing, or report it in `left` when they do. */
-const PASSIVE = new Set([
-  'git-merge-pr',
-  'git-open-pr',
-  'git-wait-for-pr',
-  'notify',
-  'set-alias',
-  'set-metadata',
-  'wait',
-  'wait-for-approval',
-  'wait-for-condition',
-  'wait-for-deployment',
-]);
 
 /**
  * Determines whether an unsuccessful promotion has already changed the stage's
@@ -27,7 +17,7 @@ export function desiredStateAfter(
   runnerOf: (uses: string) => Pick<StepRunner, 'preview' | 'pure'> | undefined,
 ): Promotion['desiredState'] {
   const started = steps.filter(
-    step => step.attempts > 0 && !onlyProposes(step, steps),
+    step => step.attempts > 0 && !proposingStep(step, steps),
   );
   if (started.some(({ left }) => left?.some(({ unchanged }) => !unchanged))) {
     return 'Changed';
@@ -35,7 +25,7 @@ export function desiredStateAfter(
   const mayHaveChanged = ({ uses, state, left }: StepRecord) => {
     const runner = runnerOf(uses);
     return (
-      !PASSIVE.has(uses) &&
+      !isPassiveStep({ uses }) &&
       !runner?.preview &&
       !runner?.pure &&
       state !== 'Skipped' &&
@@ -43,15 +33,4 @@ export function desiredStateAfter(
     );
   };
   return started.some(mayHaveChanged) ? 'Unknown' : undefined;
-}
-
-/** A push for a pull request changes nothing until the request is merged. */
-function onlyProposes(push: StepRecord, steps: StepRecord[]): boolean {
-  const next = steps.find(
-    ({ index, target, uses }) =>
-      index > push.index &&
-      target === push.target &&
-      (uses === 'git-open-pr' || uses === 'git-push'),
-  );
-  return push.uses === 'git-push' && next?.uses === 'git-open-pr';
 }

@@ -1,5 +1,6 @@
 import {
   ApproveRequest,
+  ArchivedRecord,
   CreateFreightRequest,
   CreatePromotionRequest,
   CreatePromotionResponse,
@@ -13,19 +14,25 @@ import {
   PipelineSummary,
   Preview,
   PreviewRequest,
+  PromotionChanges,
   promotionCreatePermission,
   PromotionRefusedError,
+  RetryPreview,
+  RetryPromotionRequest,
+  Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   ChangesAccess,
   freightChanges,
 } from '../../integrations/comparison/freightChanges';
+import { promotionChanges } from '../../integrations/comparison/promotionChanges';
 import { Engine } from '../../engine/createEngine';
 import { Caller } from '../../permissions/Caller';
 import { Previewer } from '../../execution/preview/Previewer';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { canonicalRef } from '../../lib/entityRef';
 import { RouterStore } from './store';
+import { visiblePromotion } from './visibleWork';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { VisiblePipeline } from '../../permissions/visibility';
 
@@ -145,6 +152,56 @@ export async function createPromotion(
   idempotencyKey?: string,
 ): Promise<CreatePromotionResponse> {
   const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  return promote(caller, pipeline, request, () =>
+    engine.createPromotion(pipeline.id, request, caller.actor, idempotencyKey),
+  );
+}
+
+/** @throws NotAllowedError, PromotionRefusedError, ConflictError */
+export async function retryPromotion(
+  { engine, store }: CallSources,
+  caller: Caller,
+  id: string,
+  request: RetryPromotionRequest,
+  idempotencyKey?: string,
+): Promise<CreatePromotionResponse> {
+  const { pipeline, promotion } = await visiblePromotion(store, caller, id);
+  return promote(caller, pipeline, { ...request, stage: promotion.stage }, () =>
+    engine.retryPromotion(id, request, caller.actor, idempotencyKey),
+  );
+}
+
+/** @throws NotFoundError */
+export async function previewRetry(
+  { engine, store }: CallSources,
+  caller: Caller,
+  id: string,
+): Promise<RetryPreview> {
+  const { pipeline, stage } = await visiblePromotion(store, caller, id);
+  const [preview, permitted] = await Promise.all([
+    engine.previewRetry(id, caller.actor),
+    caller.mayInStage(
+      promotionCreatePermission,
+      pipeline.summary,
+      pipeline.stages.find(({ name }) => name === stage.name) ?? stage,
+    ),
+  ]);
+  const { decision } = preview;
+  const narrow = await pipeline.narrowing(preview);
+  return {
+    ...preview,
+    permitted,
+    ...(decision && { decision: narrow.decision(decision) }),
+  };
+}
+
+/** Authorizes a promotion, and removes hidden stages from its result. */
+async function promote(
+  caller: Caller,
+  pipeline: VisiblePipeline,
+  request: Pick<CreatePromotionRequest, 'stage' | 'override'>,
+  submit: () => Promise<CreatePromotionResponse>,
+): Promise<CreatePromotionResponse> {
   const stage = pipeline.stage(request.stage);
   await caller.assertInStage(
     promotionCreatePermission,
@@ -155,12 +212,7 @@ export async function createPromotion(
     await caller.assertInStage(gateOverridePermission, pipeline.summary, stage);
   }
   try {
-    const response = await engine.createPromotion(
-      pipeline.id,
-      request,
-      caller.actor,
-      idempotencyKey,
-    );
+    const response = await submit();
     const narrow = await pipeline.narrowing(response);
     return narrow.response(response);
   } catch (error) {
@@ -173,12 +225,69 @@ export async function createPromotion(
 }
 
 /**
- * Allowed for callers who may promote, and for approvers of freight in their
- * inbox. A preview runs steps and shows repository content that the approver
- * may not otherwise have access to.
- *
- * @throws NotAllowedError
+ * Diffs show repository content that a caller may not otherwise have access to.
+ * Callers who may promote see all of the stage's, and approvers those of the
+ * freight in their inbox.
  */
+async function fileAccess(
+  engine: Engine,
+  caller: Caller,
+  pipeline: PipelineSummary,
+  stage: Stage,
+) {
+  const all = await caller.mayInStage(
+    promotionCreatePermission,
+    pipeline,
+    stage,
+  );
+  const onlyApproves =
+    !all && (await caller.mayInStage(gateApprovePermission, pipeline, stage));
+  const inbox = onlyApproves
+    ? await engine.inboxOf(pipeline.id, [stage.name], caller.actor)
+    : [];
+  return { all, inbox };
+}
+
+/** @throws NotFoundError */
+export async function getPromotionChanges(
+  { changes, engine, store }: CallSources & { changes: ChangesAccess },
+  caller: Caller,
+  id: string,
+): Promise<PromotionChanges> {
+  const { pipeline, stage } = await visiblePromotion(store, caller, id);
+  const [{ source, committed }, { all, inbox }] = await Promise.all([
+    promotionChanges(changes, id),
+    fileAccess(engine, caller, pipeline.summary, stage),
+  ]);
+  return all || inbox.some(({ promotion }) => promotion?.id === id)
+    ? { source, committed }
+    : { source };
+}
+
+/** Removes the diffs of an archived promotion, unless the caller may promote. */
+export async function withPermittedDiffs(
+  caller: Caller,
+  pipeline: VisiblePipeline,
+  archived: ArchivedRecord,
+): Promise<ArchivedRecord> {
+  const { record, stage: name = '' } = archived;
+  const changes = record.changes as PromotionChanges | undefined;
+  const stage = pipeline.stages.find(each => each.name === name);
+  return !changes ||
+    (stage &&
+      (await caller.mayInStage(
+        promotionCreatePermission,
+        pipeline.summary,
+        stage,
+      )))
+    ? archived
+    : {
+        ...archived,
+        record: { ...record, changes: { source: changes.source } },
+      };
+}
+
+/** @throws NotAllowedError without {@link fileAccess} */
 export async function previewPromotion(
   {
     engine,
@@ -192,12 +301,7 @@ export async function previewPromotion(
   const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
   const { id, summary } = pipeline;
   const stage = pipeline.stage(request.stage);
-  const onlyApproves =
-    !(await caller.mayInStage(promotionCreatePermission, summary, stage)) &&
-    (await caller.mayInStage(gateApprovePermission, summary, stage));
-  const inbox = onlyApproves
-    ? await engine.inboxOf(id, [stage.name], caller.actor)
-    : [];
+  const { inbox } = await fileAccess(engine, caller, summary, stage);
   const inboxItem = inbox.find(({ freight }) =>
     [freight.id, freight.alias].includes(request.freight),
   );

@@ -38,7 +38,7 @@ export const retryPreviewFields = {
     .describe('Absent with `existing` or `conflict`.'),
   start: retryStartSchema
     .optional()
-    .describe('Absent with `existing` or `conflict`.'),
+    .describe('Present if the decision is Eligible or Waiting.'),
 };
 
 /** What a retry of a promotion would do now. @public */

@@ -53,7 +53,7 @@ export function RetryButton(props: RetryButtonProps) {
   if (preview && !preview.permitted) {
     return null;
   }
-  if (!preview?.decision || !preview.start) {
+  if (!preview?.decision) {
     const cause =
       preview?.conflict ?? (previewError && errorMessage(previewError));
     return cause ? <Hint>{t('retry.unavailable', { cause })}</Hint> : null;
@@ -96,7 +96,7 @@ export function RetryButton(props: RetryButtonProps) {
       >
         {action}
       </Button>
-      {!isBlocked && <Hint>{startText(start)}</Hint>}
+      {start && <Hint>{startText(start)}</Hint>}
       {isOpen ? (
         <RetryDialog
           title={title}

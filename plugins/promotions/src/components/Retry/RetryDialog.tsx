@@ -22,7 +22,7 @@ export function RetryDialog(props: {
   title: string;
   action: string;
   decision: Decision;
-  start: RetryStart;
+  start: RetryStart | undefined;
   knownFreight: readonly Freight[];
   busy: boolean;
   error: Error | undefined;
@@ -65,7 +65,7 @@ export function RetryDialog(props: {
               />
             </>
           )}
-          {!isBlocked && <Hint>{startText(props.start)}</Hint>}
+          {props.start && <Hint>{startText(props.start)}</Hint>}
           <ActionError error={props.error} title={t('retry.failed')} />
         </Flex>
       </DialogBody>

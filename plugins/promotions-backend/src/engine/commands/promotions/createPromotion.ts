@@ -4,11 +4,13 @@ import {
   Decision,
   freightVersion,
   FreightWithStatus,
+  Promotion,
   PromotionRefusedError,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideTogether,
+  isRetryable,
   mayNotEnter,
   memberDecisions,
   memberName,
@@ -45,6 +47,7 @@ import {
 } from './existingPromotion';
 import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
+import { asRetry, assertRetryable, rollbackOfRetry } from './retries';
 import { rollbackIntent } from './rollbackIntent';
 
 /**
@@ -58,92 +61,34 @@ import { rollbackIntent } from './rollbackIntent';
  * request, the stage does not run the freight to be replaced, or the pipeline
  * is archived
  */
-export async function createPromotion(
+export function createPromotion(
   access: PipelineAccess,
   pipelineId: string,
   request: CreatePromotionRequest,
   actor: Actor,
   callerKey?: string,
 ): Promise<CreatePromotionResponse> {
-  // Scope the key to the caller, so that callers cannot collide.
-  const idempotencyKey = callerKey && `${actor.ref} ${callerKey}`;
-  const decideOn = async (
-    before: EngineSnapshot,
-    now: Date,
-  ): Promise<Change<CreatePromotionResponse>> => {
-    const stage = findStage(before, request.stage);
-    const members = findMembers(before, stage, request);
-    assertHasSteps(stage);
-    const target = { stage: stage.name, freight: members.map(({ id }) => id) };
-    const doneBy = fulfillingPromotionId(before, members, request);
-    const retried = request.dryRun
-      ? undefined
-      : (await promotionOfKey(access, before, target, idempotencyKey)) ??
-        (await promotionOfId(access, doneBy));
-    const existing = retried ?? openPromotion(before, target);
-    const promotionId = existing?.id ?? ulid(now.getTime());
-    // A retried request does not create its overrides again.
-    const snapshot = retried
-      ? before
-      : breakGlass(access, before, { request, actor, now, promotionId });
-    const decision = decideTogether({
-      snapshot,
-      stage,
-      members,
-      // A member may be running in another user's promotion.
-      requestedBy: existing ? undefined : actor.ref,
-      now,
-      actor: actor.ref,
-    });
-    const steps = promotionSteps(stage).map(step => ({
-      id: step.id,
-      uses: step.uses,
-      name: step.name,
-      target: step.target,
-    }));
-    if (request.dryRun) {
-      return {
-        result: {
-          outcome: 'dryRun',
-          decision: withPlanDigest(snapshot, decision),
-          steps,
-        },
-      };
-    }
-    if (existing) {
-      const addsOverrides = snapshot !== before && existing.phase === 'Pending';
-      if (addsOverrides) {
-        assertAccepted(members, decision, request);
-      }
-      return {
-        ...(addsOverrides && { next: snapshot }),
-        result: { outcome: 'existing', promotion: existing, decision, steps },
-      };
-    }
-    assertActive(snapshot);
-    assertNonePending(snapshot, stage.name, members);
-    assertStageUnchanged(
-      snapshot,
-      findFreight(snapshot, request.freight),
-      members,
-      request,
-    );
-    assertAccepted(members, decision, request);
-    return create({
-      id: promotionId,
-      snapshot,
-      stage,
-      members,
-      decision,
-      steps,
-      request,
-      actor,
-      idempotencyKey,
-      now,
-    });
-  };
+  return submitPromotion(access, pipelineId, { request, actor, callerKey });
+}
+
+interface Submission {
+  request: CreatePromotionRequest;
+  actor: Actor;
+  callerKey?: string;
+  /** For a retry, the promotion that is retried. */
+  failed?: Promotion;
+}
+
+/** Decides a request for a promotion or retry, and stores the result. */
+export async function submitPromotion(
+  access: PipelineAccess,
+  pipelineId: string,
+  submission: Submission,
+): Promise<CreatePromotionResponse> {
+  const decideOn = (before: EngineSnapshot, now: Date) =>
+    decidePromotion(access, before, submission, now);
   const response = await changePipeline(access, pipelineId, decideOn, {
-    freight: namedIn(request),
+    freight: namedIn(submission.request),
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
       count(access, error.decision);
@@ -164,25 +109,120 @@ export async function createPromotion(
   return { ...response, promotion };
 }
 
+/** Computes the change that a request causes, without storing it. */
+export async function decidePromotion(
+  access: PipelineAccess,
+  before: EngineSnapshot,
+  { request, actor, callerKey, failed }: Submission,
+  now: Date,
+): Promise<Change<CreatePromotionResponse>> {
+  // Scope the key to the caller, so that callers cannot collide.
+  const idempotencyKey = callerKey && `${actor.ref} ${callerKey}`;
+  const stage = findStage(before, request.stage);
+  const members = findMembers(before, stage, request);
+  assertHasSteps(stage);
+  const target = {
+    stage: stage.name,
+    freight: members.map(({ id }) => id),
+    retryOf: failed?.id,
+  };
+  const doneBy = fulfillingPromotionId(before, members, request);
+  const repeated = request.dryRun
+    ? undefined
+    : (await promotionOfKey(access, before, target, idempotencyKey)) ??
+      (await promotionOfId(access, doneBy)) ??
+      (failed && (await access.store.findRetry(failed.id)));
+  const existing = repeated ?? openPromotion(before, target);
+  // A promotion that is still open would be its own `existing`.
+  if (failed && !(existing && isRetryable(failed))) {
+    assertRetryable(before, failed);
+  }
+  const promotionId = existing?.id ?? ulid(now.getTime());
+  // A repeated request does not create its overrides again.
+  const snapshot = repeated
+    ? before
+    : breakGlass(access, before, { request, actor, now, promotionId });
+  const decision = decideTogether({
+    snapshot,
+    stage,
+    members,
+    // A member may be running in another user's promotion.
+    requestedBy: existing ? undefined : actor.ref,
+    now,
+    actor: actor.ref,
+  });
+  const steps = promotionSteps(stage).map(step => ({
+    id: step.id,
+    uses: step.uses,
+    name: step.name,
+    target: step.target,
+  }));
+  if (request.dryRun) {
+    return {
+      result: {
+        outcome: 'dryRun',
+        decision: withPlanDigest(snapshot, decision),
+        steps,
+      },
+    };
+  }
+  if (existing) {
+    const addsOverrides = snapshot !== before && existing.phase === 'Pending';
+    if (addsOverrides) {
+      assertAccepted(members, decision, request);
+    }
+    return {
+      ...(addsOverrides && { next: snapshot }),
+      result: { outcome: 'existing', promotion: existing, decision, steps },
+    };
+  }
+  assertActive(snapshot);
+  assertNonePending(snapshot, stage.name, members);
+  assertStageUnchanged(
+    snapshot,
+    findFreight(snapshot, request.freight),
+    members,
+    request,
+  );
+  assertAccepted(members, decision, request);
+  return create(access, {
+    id: promotionId,
+    snapshot,
+    stage,
+    members,
+    decision,
+    steps,
+    request,
+    actor,
+    idempotencyKey,
+    failed,
+    now,
+  });
+}
+
 function count({ telemetry }: PipelineAccess, { verdict }: Decision): void {
   telemetry?.count('decisions', { verdict });
 }
 
-function create(options: {
-  id: string;
-  snapshot: EngineSnapshot;
-  stage: Stage;
-  members: FreightWithStatus[];
-  decision: Decision;
-  steps: CreatePromotionResponse['steps'];
-  request: CreatePromotionRequest;
-  actor: Actor;
-  idempotencyKey?: string;
-  now: Date;
-}): Change<CreatePromotionResponse> {
-  const { snapshot, stage, members, decision, actor, now } = options;
+async function create(
+  access: PipelineAccess,
+  options: {
+    id: string;
+    snapshot: EngineSnapshot;
+    stage: Stage;
+    members: FreightWithStatus[];
+    decision: Decision;
+    steps: CreatePromotionResponse['steps'];
+    request: CreatePromotionRequest;
+    actor: Actor;
+    idempotencyKey?: string;
+    failed?: Promotion;
+    now: Date;
+  },
+): Promise<Change<CreatePromotionResponse>> {
+  const { snapshot, stage, members, decision, actor, failed, now } = options;
   const [freight, ...others] = members;
-  const created = newPromotion({
+  const fresh = newPromotion({
     id: options.id,
     pipelineId: snapshot.pipelineId,
     stage,
@@ -193,9 +233,14 @@ function create(options: {
     trigger: actor.kind,
     requestedBy: actor.ref,
     reason: options.request.reason,
-    rollback: rollbackIntent(snapshot, members, options.request),
+    rollback: failed
+      ? rollbackOfRetry(failed)
+      : rollbackIntent(snapshot, members, options.request),
     now,
   });
+  const created = failed
+    ? await asRetry(access, snapshot, fresh, failed, now)
+    : fresh;
   const after = withNewPromotions(snapshot, [
     { ...created, idempotencyKey: options.idempotencyKey },
   ]);
@@ -207,12 +252,19 @@ function create(options: {
     stage: stage.name,
     freight: freight.id,
     promotionId: created.promotion.id,
-    message: `The ${promotionName(snapshot, created.promotion)} was requested.${
+    message: `The ${promotionName(snapshot, created.promotion)} was ${
+      failed ? 'retried' : 'requested'
+    }.${
       decision.verdict === 'Eligible'
         ? ''
         : ' It starts once all requirements are met.'
     }`,
-    data: { reason, decision, rollback: created.promotion.rollback },
+    data: {
+      reason,
+      decision,
+      rollback: created.promotion.rollback,
+      retryOf: failed?.id,
+    },
   });
   return {
     next: members.reduce(

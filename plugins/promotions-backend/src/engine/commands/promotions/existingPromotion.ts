@@ -14,6 +14,8 @@ interface PromotionTarget {
   stage: string;
   /** A freight ID, or the IDs of a set. */
   freight: string | string[];
+  /** For a retry, the ID of the failed promotion. */
+  retryOf?: string;
 }
 
 /**
@@ -31,7 +33,10 @@ export async function promotionOfKey(
     idempotencyKey === undefined
       ? undefined
       : await store.findPromotionByIdempotencyKey(pipelineId, idempotencyKey);
-  if (sameKey && !matchesTarget(sameKey, target)) {
+  if (
+    sameKey &&
+    (!matchesTarget(sameKey, target) || sameKey.retryOf !== target.retryOf)
+  ) {
     throw new ConflictError(
       'The idempotency key was used for another promotion of this pipeline.',
     );

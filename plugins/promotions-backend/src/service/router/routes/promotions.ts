@@ -6,6 +6,7 @@ import { operations } from '@promotions/backstage-plugin-promotions-common/engin
 import { Router } from 'express';
 import { Engine } from '../../../engine/createEngine';
 import { Previewer } from '../../../execution/preview/Previewer';
+import { ChangesAccess } from '../../../integrations/comparison/freightChanges';
 import * as calls from '../calls';
 import { withOutcomes } from '../../../engine/queries/outcomes';
 import { RouterStore } from '../store';
@@ -20,6 +21,7 @@ export function addPromotionRoutes(
   context: RouteContext & {
     engine: Engine;
     store: RouterStore;
+    changes: ChangesAccess;
     previewer: Pick<Previewer, 'preview'>;
   },
 ): void {
@@ -112,6 +114,49 @@ export function addPromotionRoutes(
           ...narrow.details(details),
           permissions: { abort, ...(approve !== undefined && { approve }) },
         },
+      };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.getPromotionChanges,
+    async ({ caller, params }) => ({
+      status: 200,
+      body: await calls.getPromotionChanges(
+        context,
+        caller,
+        params.promotionId,
+      ),
+    }),
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.previewRetry,
+    async ({ caller, params }) => ({
+      status: 200,
+      body: await calls.previewRetry(context, caller, params.promotionId),
+    }),
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.retryPromotion,
+    async ({ caller, params, headers, body }) => {
+      const response = await calls.retryPromotion(
+        context,
+        caller,
+        params.promotionId,
+        body,
+        headers['idempotency-key'],
+      );
+      return {
+        status: response.outcome === 'created' ? 201 : 200,
+        body: response,
       };
     },
   );

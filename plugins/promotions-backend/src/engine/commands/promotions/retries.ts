@@ -1,0 +1,58 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  Promotion,
+  Rollback,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  NewPromotion,
+  PipelineSnapshot,
+  rolledBackBy,
+  whyNotRetryable,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineAccess } from '../../changePipeline';
+import { currentRetryPlan } from '../../retryPlans';
+
+/** @throws ConflictError */
+export function assertRetryable(
+  snapshot: PipelineSnapshot,
+  failed: Promotion,
+): void {
+  const conflict = whyNotRetryable(snapshot, failed);
+  if (conflict) {
+    throw new ConflictError(conflict);
+  }
+}
+
+/**
+ * A retry is a rollback only if the failed promotion was one. It has no
+ * evidence, because its requester decided on it, not a policy.
+ */
+export function rollbackOfRetry(failed: Promotion): Rollback | undefined {
+  const from = rolledBackBy(failed);
+  return from.length > 0 ? { from } : undefined;
+}
+
+/** Links a new promotion to the failed one, and adds the steps that it reuses. */
+export async function asRetry(
+  access: PipelineAccess,
+  snapshot: PipelineSnapshot,
+  fresh: NewPromotion,
+  failed: Promotion,
+  now: Date,
+): Promise<NewPromotion> {
+  const retry = { ...fresh.promotion, retryOf: failed.id };
+  const { start, reuse } = await currentRetryPlan(access, snapshot, retry, now);
+  const promotion = { ...retry, retryStart: start };
+  if (!reuse) {
+    return { ...fresh, promotion };
+  }
+  const hasWritten = reuse.from.some(earlier => earlier.wroteToEnvironment);
+  return {
+    promotion: {
+      ...promotion,
+      ...(hasWritten && { wroteToEnvironment: true }),
+    },
+    plan: { ...fresh.plan, reusedFrom: reuse.from },
+    steps: reuse.steps,
+  };
+}

@@ -1,0 +1,156 @@
+import { RetryStart, Stage, StepRecord } from '../model';
+import { earlierSteps } from '../steps/earlier';
+import { isPassiveStep, proposingStep } from '../steps/effects';
+import { sealedOutputOf } from '../steps/outputs';
+import {
+  continuesOnError,
+  hasEnded,
+  hasFailure,
+  STEPS_THAT_WAIT_FOR_MERGE,
+} from '../steps/phase';
+import { readsPromotionId } from './promotionId';
+
+export type RestartReason = NonNullable<RetryStart['restartReason']>;
+
+/** The fields of a step runner that decide whether its result is reusable. @public */
+export interface RunnerTraits {
+  buildsWorkDir?: boolean;
+  pure?: boolean;
+  preview?: boolean;
+  withdraw?: unknown;
+  finalOnSuccess?: boolean;
+}
+
+/** The steps of a promotion that did not succeed. */
+export interface EndedSteps {
+  stage: Stage;
+  steps: readonly StepRecord[];
+  runnerOf(uses: string): RunnerTraits | undefined;
+}
+
+/** Steps that only quote the promotion ID, so no other step depends on it. */
+const QUOTING_STEPS = ['git-commit', 'notify'];
+
+/**
+ * Selects the steps of one target whose results still stand: those before the
+ * failure, up to the first whose effect is gone.
+ *
+ * @returns `reason` if that excludes a step that succeeded
+ */
+export function reusableSteps(
+  ended: EndedSteps,
+  target: string | undefined,
+): { steps: StepRecord[]; reason?: RestartReason } {
+  const all = ended.steps.filter(step => step.target === target);
+  const failed = all.find(
+    step => hasFailed(ended, step) || followsFailure(ended, step),
+  );
+  if (failed?.uses === 'wait-for-deployment' && failed.state === 'Failed') {
+    // Waiting again would not trigger another deployment.
+    return { steps: [], reason: 'DeploymentFailed' };
+  }
+  let steps = failed ? all.slice(0, all.indexOf(failed)) : all;
+  let reason: RestartReason | undefined;
+  // Backwards, because a step can depend on which later ones run again.
+  for (let position = steps.length - 1; position >= 0; position--) {
+    const problem = whyNotReusable(ended, steps[position], steps, all);
+    if (problem) {
+      steps = steps.slice(0, position);
+      reason = problem;
+    }
+  }
+  if (steps.length === all.length) {
+    return { steps };
+  }
+  // A rebuilt directory has the same files, so it would fail the same way.
+  const needsFreshFiles =
+    reason !== undefined ||
+    (failed !== undefined &&
+      (isLocal(ended, failed) ||
+        (failed.state === 'Errored' && failed.attempts === 0)));
+  const runsAgain = (step: StepRecord) =>
+    step.state !== 'Succeeded' ||
+    // It guards the next step, and may no longer hold.
+    step.uses === 'wait-for-condition' ||
+    step.uses === 'wait-for-approval' ||
+    (needsFreshFiles && isLocal(ended, step));
+  while (steps.length > 0 && runsAgain(steps[steps.length - 1])) {
+    steps = steps.slice(0, -1);
+  }
+  return {
+    // An approval was given to one promotion and one requester.
+    steps: steps.filter(({ uses }) => uses !== 'wait-for-approval'),
+    reason,
+  };
+}
+
+/** Whether a step that ran after the failure may have undone earlier ones. */
+export function hasCleanupRun(ended: EndedSteps): boolean {
+  return ended.steps.some(
+    step =>
+      step.attempts > 0 &&
+      !isLocal(ended, step) &&
+      !isPassiveStep(step) &&
+      followsFailure(ended, step),
+  );
+}
+
+/** @param reused - the steps that are reused unless this one is not */
+function whyNotReusable(
+  { stage, runnerOf }: EndedSteps,
+  step: StepRecord,
+  reused: StepRecord[],
+  all: StepRecord[],
+): RestartReason | undefined {
+  if (step.state !== 'Succeeded') {
+    return undefined;
+  }
+  const opening = step.uses === 'git-open-pr' ? step : proposingStep(step, all);
+  if (opening && !wasMerged(opening, reused)) {
+    return 'PullRequestNotMerged';
+  }
+  const runner = runnerOf(step.uses);
+  if (!opening && runner?.withdraw && !runner.finalOnSuccess) {
+    return 'EffectsWithdrawn';
+  }
+  // They are encrypted for one promotion, with secrets that may have changed.
+  if (sealedOutputOf(step)) {
+    return 'SecretOutputs';
+  }
+  const usesId = ({ uses, index }: StepRecord) =>
+    !QUOTING_STEPS.includes(uses) &&
+    readsPromotionId(stage, stage.promotion.steps[index]);
+  return usesId(step) && all.slice(reused.length).some(usesId)
+    ? 'UsesPromotionId'
+    : undefined;
+}
+
+/** A promotion that ends unsuccessfully closes its other pull requests. */
+function wasMerged(opening: StepRecord, steps: StepRecord[]): boolean {
+  return steps.some(
+    ({ uses, state, output }) =>
+      STEPS_THAT_WAIT_FOR_MERGE.includes(uses) &&
+      state === 'Succeeded' &&
+      output?.url === opening.output?.url,
+  );
+}
+
+function hasFailed({ stage }: EndedSteps, step: StepRecord): boolean {
+  const failureIgnored = continuesOnError(stage.promotion.steps[step.index]);
+  return !hasEnded(step) || hasFailure([{ state: step.state, failureIgnored }]);
+}
+
+function followsFailure(
+  { stage, steps }: EndedSteps,
+  { index, target }: StepRecord,
+): boolean {
+  return hasFailure(
+    earlierSteps(stage.promotion.steps, steps, { index, target }),
+  );
+}
+
+/** Whether a step affects nothing but the working directory. */
+function isLocal({ runnerOf }: EndedSteps, { uses }: StepRecord): boolean {
+  const runner = runnerOf(uses);
+  return Boolean(runner?.buildsWorkDir || runner?.pure || runner?.preview);
+}
