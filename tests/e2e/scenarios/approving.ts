@@ -22,11 +22,11 @@ export const approving: Story = {
     // An owner requests the promotion. It stays pending and shows the missing
     // approvals.
     await ada.openPromotions('billing');
-    await ada.press(ada.button(`Request ${version} for prod`));
+    await ada.press(ada.button(`Request promotion of ${version} to prod`));
     const request = ada.page.getByRole('dialog');
     await ada.type(request.getByRole('textbox'), `Invoices need ${version}.`);
     await ada.press(request.getByRole('button', { name: 'Request approval' }));
-    await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
+    await ada.stage('prod').getByText('needs 2 more approvals').waitFor();
 
     // Neither the requester nor other non-approvers can approve it.
     for (const user of ['ada', 'ben', 'sam', 'guest']) {
@@ -56,7 +56,7 @@ export const approving: Story = {
     const approve = `Approve ${version} for prod (release)`;
     await rita.press(rita.button(approve));
     await rita.page.getByText('1 of 2 approved').waitFor();
-    await ada.stage('prod').getByText('waits for 1 more approval').waitFor();
+    await ada.stage('prod').getByText('needs 1 more approval').waitFor();
 
     // Production is frozen. The page shows the freeze, and the promotion keeps
     // waiting.
@@ -110,7 +110,9 @@ export const approving: Story = {
     // approval.
     await rolf.open(await linkSentTo(demo, 'rolf', freight.id));
     await rolf.press(rolf.button(approve));
-    await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();
+    await rolf.page
+      .getByText(`You approved Billing ${version} for prod.`)
+      .waitFor();
     const prod = await billing.verified(freight, 'prod');
     await demo.setChanges('billing', true);
     await ada.stage('prod').getByText(version).first().waitFor();

@@ -74,7 +74,7 @@ export const promoting: Scenario[] = [
       const prod = rita.stage('prod');
       await prod
         .getByRole('button', {
-          name: `Why not ${freightVersion(freight)} to prod`,
+          name: `Why not? Requirements for ${freightVersion(freight)} in prod`,
         })
         .waitFor();
       expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');

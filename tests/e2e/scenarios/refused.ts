@@ -22,7 +22,9 @@ export const refused: Story = {
     await rita.press(rita.version(version));
     await rita.stage('prod').getByText('Blocked', { exact: true }).waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
-    await rita.press(rita.button(`Why not ${version} to prod`));
+    await rita.press(
+      rita.button(`Why not? Requirements for ${version} in prod`),
+    );
     const panel = rita.page.getByRole('dialog', { name: 'Stage prod' });
     await panel.getByText(reason).waitFor();
 

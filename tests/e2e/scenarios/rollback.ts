@@ -38,7 +38,7 @@ export const rollback: Story = {
     const { lastPromotion } = await podinfo.verified(good, 'prod');
     expectEqual(
       lastPromotion?.reason,
-      `${freightVersion(bad)} is not good in prod.`,
+      `${freightVersion(bad)} failed in prod.`,
       'the reason',
     );
     await rita.page.getByText(`Rollback from ${freightVersion(bad)}`).waitFor();
@@ -62,7 +62,7 @@ export const losingHealth: Scenario = {
       await rita.openPromotions('podinfo');
       await rita
         .stage('prod')
-        .getByText('Not healthy', { exact: true })
+        .getByText('Unhealthy', { exact: true })
         .waitFor();
       await rita
         .button(`Roll back to ${freightVersion(before)} in prod`)
@@ -93,14 +93,14 @@ export const suspect: Scenario = {
     await rita.press(rita.button('Roll back to 1.0.0 in staging'));
     await rita.type(dialog.getByRole('textbox'), 'It leaks memory.');
     await rita.press(rita.button('Roll back'));
-    await rita.press(rita.button('Remove the selection'));
+    await rita.press(rita.button('Clear selection'));
     await rita
       .version('1.1.0')
       .getByText('Rolled back', { exact: true })
       .waitFor();
     await rita
       .stage('prod')
-      .getByText('1.1.0 is not suggested: it was rolled back in staging.')
+      .getByText('1.1.0 is skipped: it was rolled back in staging.')
       .waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
 

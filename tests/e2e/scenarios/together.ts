@@ -13,7 +13,9 @@ export const together: Scenario = {
     const rolf = await person('rolf');
     await rolf.openPromotions('packing');
     await rolf.press(
-      rolf.page.getByRole('button', { name: /^Request .+ for asia/ }),
+      rolf.page.getByRole('button', {
+        name: /^Request promotion of .+ to asia/,
+      }),
     );
     await rolf.press(
       rolf.page

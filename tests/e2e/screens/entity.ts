@@ -63,7 +63,7 @@ export const entityScreens: Screen[] = [
   {
     name: 'dialog request',
     path: allStates(({ component }) => tabOf(component)),
-    act: press(/^Request .+ for banks/),
+    act: press(/^Request promotion of .+ to banks/),
     ready: DIALOG,
   },
   {

@@ -24,7 +24,7 @@ export const extremeScreens: Screen[] = [
   {
     name: 'long names dialog',
     path: longNames(tab),
-    act: press(/^Request .+ for banks/),
+    act: press(/^Request promotion of .+ to banks/),
     ready: DIALOG,
   },
   {

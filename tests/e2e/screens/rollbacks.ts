@@ -166,7 +166,7 @@ export const rollbackScreens: Screen[] = [
   {
     name: 'rollback tab',
     path: rolledBack(TAB),
-    ready: 'text=is not suggested',
+    ready: 'text=is skipped',
   },
   {
     name: 'rollback version',

@@ -16,7 +16,7 @@ export const setScreens: Screen[] = [
   {
     name: 'set dialog',
     path: waiting(TAB),
-    act: press(/^Request .+ for asia/),
+    act: press(/^Request promotion of .+ to asia/),
     ready: `${DIALOG} >> text="Steps"`,
   },
   ...['why', 'approvals'].map(view => ({
@@ -27,6 +27,6 @@ export const setScreens: Screen[] = [
   {
     name: 'set inbox',
     path: waiting('/promotions/approvals'),
-    ready: 'text=Ships together with',
+    ready: 'text=Ships with',
   },
 ];

@@ -141,7 +141,7 @@ describe('the deploy phase', () => {
     const definition = { healthy: ['Healthy'], conditions: [watchHealthy] };
     expect(deploy({ stage: definition, targets: deployed })).toMatchObject({
       state: 'Progressing',
-      message: 'Waiting for a new Healthy report.',
+      message: 'Waiting for the next health check.',
     });
     expect(
       deploy({
@@ -151,7 +151,7 @@ describe('the deploy phase', () => {
       }),
     ).toMatchObject({
       state: 'Progressing',
-      message: 'Waiting for Healthy, currently False (HTTP 503).',
+      message: 'Unhealthy (HTTP 503). Waiting for it to recover.',
     });
     expect(
       deploy({ stage: definition, targets: deployed, conditions: [healthy()] }),
@@ -165,10 +165,10 @@ describe('the deploy phase', () => {
       deploy({ stage: definition, targets, conditions }).message;
     expect(message([], [])).toBe('Deployed to 0 of 3 targets (2 required).');
     expect(message(deployed, [smoke])).toBe(
-      'Waiting for a new Healthy report.',
+      'Waiting for the next health check.',
     );
     expect(message(deployed, [healthy()])).toBe(
-      'Waiting for a new Smoke report.',
+      'Waiting for the next Smoke report.',
     );
     const both = { stage: definition, targets: deployed };
     expect(deploy({ ...both, conditions: [smoke, healthy()] })).toEqual({
@@ -200,11 +200,14 @@ describe('the deploy phase', () => {
   });
 
   it.each([
-    [{ status: 'False' }, 'currently False.'],
-    [{ status: 'False', reason: 'Crashed' }, 'currently False (Crashed).'],
+    [{ status: 'False' }, 'Unhealthy in us. Waiting for it to recover.'],
+    [
+      { status: 'False', reason: 'Crashed' },
+      'Unhealthy in us (Crashed). Waiting for it to recover.',
+    ],
     [
       { status: 'Unknown', reason: 'Http', message: 'HTTP 5.3 is odd.' },
-      'currently Unknown (HTTP 5.3 is odd).',
+      'Healthy is Unknown in us (HTTP 5.3 is odd). Waiting for it to become True.',
     ],
   ])('reports which target is not healthy, and why: %j', (report, why) => {
     const message = (conditions: Condition[]) =>
@@ -221,11 +224,9 @@ describe('the deploy phase', () => {
         conditions,
       }).message;
     const eu = healthy({ target: 'eu' });
-    expect(message([eu, healthy({ target: 'us', ...report })])).toBe(
-      `Waiting for Healthy in us, ${why}`,
-    );
+    expect(message([eu, healthy({ target: 'us', ...report })])).toBe(why);
     expect(message([eu, healthy({ target: 'us', observedAt: at(9) })])).toBe(
-      'Waiting for a new Healthy report in us.',
+      'Waiting for the next health check in us.',
     );
   });
 

@@ -6,6 +6,7 @@ import {
   TargetState,
   TaskState,
 } from '../model';
+import { parenthetical } from '../support/sentences';
 import { healthTypes } from './health';
 
 /** @public */
@@ -207,14 +208,17 @@ function describeMissing(
   condition: Condition | undefined,
 ): string {
   const where = place ? ` in ${place}` : '';
+  const isHealth = type === 'Healthy';
   if (!condition) {
-    return `Waiting for a new ${type} report${where}.`;
+    return `Waiting for the next ${
+      isHealth ? 'health check' : `${type} report`
+    }${where}.`;
   }
-  // The text goes in parentheses, so drop its period.
-  const why = (condition.message ?? condition.reason)?.replace(/\.$/, '');
-  return `Waiting for ${type}${where}, currently ${condition.status}${
-    why ? ` (${why})` : ''
-  }.`;
+  const { status } = condition;
+  const why = parenthetical(condition.message ?? condition.reason);
+  return isHealth && status === 'False'
+    ? `Unhealthy${where}${why}. Waiting for it to recover.`
+    : `${type} is ${status}${where}${why}. Waiting for it to become True.`;
 }
 
 function later(a: string, b: string): string {

@@ -11,11 +11,12 @@ const POLL_INTERVAL_MS = 5 * 60_000;
  * Returns the signed-in user with their groups, resolved as approval gates
  * resolve them.
  */
-export function useCurrentUser(): Polled<CurrentUser> {
+export function useCurrentUser(enabled = true): Polled<CurrentUser> {
   const identity = useApi(identityApiRef);
   const catalog = useApi(catalogApiRef);
   return usePolling<CurrentUser>({
     key: 'me',
+    enabled,
     load: async () => {
       const { userEntityRef } = await identity.getBackstageIdentity();
       return {

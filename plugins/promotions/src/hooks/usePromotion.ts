@@ -10,10 +10,14 @@ const POLL_INTERVAL_MS = 2000;
 const FINISHED_POLL_INTERVAL_MS = 15_000;
 
 /** Polls a promotion with its steps and stage run. */
-export function usePromotion(id: string): Polled<PromotionDetails> {
+export function usePromotion(
+  id: string,
+  enabled = true,
+): Polled<PromotionDetails> {
   const api = useApi(promotionsApiRef);
   const polled = usePolling({
     key: id,
+    enabled,
     load: () => api.getPromotion(id),
     interval: promotion =>
       promotion &&

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { NavigateOptions, useSearchParams } from 'react-router-dom';
 
 /**
  * Arrays are joined with commas. Empty and false values remove the parameter.
@@ -14,11 +14,11 @@ export type QueryParamChanges = Record<
  */
 export function useQueryParams(): [
   URLSearchParams,
-  (change: QueryParamChanges) => void,
+  (change: QueryParamChanges, options?: NavigateOptions) => void,
 ] {
   const [params, setParams] = useSearchParams();
   const change = useCallback(
-    (changes: QueryParamChanges) =>
+    (changes: QueryParamChanges, options?: NavigateOptions) =>
       setParams(
         previous => {
           const next = new URLSearchParams(previous);
@@ -32,7 +32,7 @@ export function useQueryParams(): [
           }
           return next;
         },
-        { replace: true },
+        { replace: true, ...options },
       ),
     [setParams],
   );

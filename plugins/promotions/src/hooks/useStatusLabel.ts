@@ -1,20 +1,13 @@
-import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { failedToArrive } from '../lib/arrival';
-import { stageStatus } from '../lib/stageStatus';
+import { STATUS_TONES, StageState } from '../lib/stageStatus';
 import { useTexts } from './useTexts';
 
-/**
- * Labels the status of a stage next to its current version. A failed promotion
- * is about another version, so the label names it.
- */
+/** Labels the status of a stage, with the failing health check of one in progress. */
 export function useStatusLabel() {
   const t = useTexts();
-  return (stage: BoardStage, nameOf: (freight: string) => string): string => {
-    const { status } = stageStatus(stage);
-    return status === 'promotionFailed'
-      ? t('arrival.promotionFailed', {
-          freight: failedToArrive(stage).map(nameOf).join(', '),
-        })
-      : t(`stageStatus.${status}`);
+  return ({ status, tone }: StageState): string => {
+    const label = t(`stageStatus.${status}`);
+    return tone === STATUS_TONES[status]
+      ? label
+      : t('stageCard.atRisk', { status: label });
   };
 }

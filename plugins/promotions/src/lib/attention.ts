@@ -92,7 +92,11 @@ function problemOf(stage: BoardStage): Attention | undefined {
           message: run.message,
         }
       );
-    case 'unhealthy': {
+    case 'unhealthy':
+    case 'promoting':
+    case 'deploying':
+    case 'verifying':
+    case 'finishing': {
       const condition = unhealthyCondition(stage);
       return condition && { kind: 'unhealthy', stage: name, condition };
     }

@@ -22,6 +22,11 @@ export function companionsIn(
   return ids?.includes(freight) ? ids.filter(id => id !== freight) : undefined;
 }
 
+/** Returns the IDs of the decision's freight, or of all members of its set. */
+export function memberIds(decision: Decision): string[] {
+  return memberDecisions(decision).map(({ freight }) => freight);
+}
+
 const WORST_FIRST: Requirement['status'][] = [
   'Unmet',
   'Waiting',

@@ -6,6 +6,7 @@ import {
 import {
   goodStatus,
   stageState,
+  unhealthyCondition,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { conditionTone, Tone } from './tones';
 
@@ -43,7 +44,19 @@ export interface StageState {
 /** Returns the status of a stage with its tone. */
 export function stageStatus(stage: BoardStage): StageState {
   const [status, message] = stageState(stage);
-  return { status, tone: STATUS_TONES[status], message };
+  const tone = STATUS_TONES[status];
+  // Progress must not hide a failing health check.
+  const isAtRisk = tone === 'info' && unhealthyCondition(stage) !== undefined;
+  return { status, tone: isAtRisk ? 'warning' : tone, message };
+}
+
+/** Like `stageStatus`, but ignores the promotions of other versions. */
+export function runningStatus(stage: BoardStage): StageState {
+  return stageStatus({
+    ...stage,
+    promotion: undefined,
+    lastPromotion: undefined,
+  });
 }
 
 /**

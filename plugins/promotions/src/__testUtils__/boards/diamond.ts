@@ -27,7 +27,7 @@ export function diamondBoard(): Board {
           state: 'Progressing',
           deploy: 'Progressing',
           verification: 'Pending',
-          message: 'Waiting for Healthy: it is False (connection refused).',
+          message: 'Unhealthy (connection refused). Waiting for it to recover.',
         }),
         conditions: [
           makeCondition('staging-b', 'Healthy', {

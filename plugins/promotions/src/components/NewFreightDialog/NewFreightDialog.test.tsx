@@ -39,9 +39,7 @@ describe('NewFreightDialog', () => {
       ],
     });
     expect(
-      await screen.findByText(
-        'The stages show where 7.0.0 is, and where it can go.',
-      ),
+      await screen.findByText('The stages show the status of 7.0.0.'),
     ).toBeVisible();
   });
 

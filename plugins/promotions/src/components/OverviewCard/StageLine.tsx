@@ -4,8 +4,13 @@ import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { groupStagesByState } from '../../lib/groups';
 import { layoutStages } from '../../lib/layers';
-import { stageStatus } from '../../lib/stageStatus';
-import { Hint, StatusBadge, useVersion } from '../common';
+import { rolledBackBy } from '../../lib/rollback';
+import {
+  failedPromotion,
+  runningStatus,
+  stageStatus,
+} from '../../lib/stageStatus';
+import { Hint, StatusBadge, useVersion, VersionSwatch } from '../common';
 import styles from './OverviewCard.module.css';
 
 /** Shows the stages in a row, in promotion order. */
@@ -29,17 +34,17 @@ export function StageLine(props: {
   const all = board.stages.flatMap(({ current }) =>
     current.slice(0, 1).map(({ freight }) => freightById.get(freight)),
   );
+  const namesOf = (ids: string[]) =>
+    ids.map(id => version(freightById.get(id), id, all)).join(', ');
   return (
     <ol
       className={styles.stages}
       aria-label={t('card.line', { pipeline: board.pipeline.name })}
     >
       {tiles.map(([stage, ...others]) => {
-        const { status, tone } = stageStatus(stage);
-        const current = stage.current[0];
-        const name =
-          current &&
-          version(freightById.get(current.freight), current.freight, all);
+        const state = runningStatus(stage);
+        const current = stage.current[0]?.freight;
+        const failed = stage.promotion ? undefined : failedPromotion(stage);
         return (
           <li key={stage.name} className={styles.stage}>
             <Link
@@ -52,18 +57,30 @@ export function StageLine(props: {
             {others.length > 0 && (
               <Hint>{t('card.alike', { number: String(others.length) })}</Hint>
             )}
-            {current ? (
-              <>
-                <span className={styles.version} title={name}>
-                  {name}
-                </span>
-                <StatusBadge tone={tone} plain>
-                  {label(stage, id => version(freightById.get(id), id, all))}
-                </StatusBadge>
-              </>
-            ) : (
-              <StatusBadge tone={tone} plain>
-                {t(`stageStatus.${status}`)}
+            {current && (
+              <span className={styles.version}>
+                <VersionSwatch freight={freightById.get(current)} />
+                {namesOf([current])}
+              </span>
+            )}
+            <StatusBadge tone={state.tone} plain>
+              {label(state)}
+            </StatusBadge>
+            {stage.promotion && (
+              <StatusBadge tone="info" plain>
+                {t(
+                  rolledBackBy(stage.promotion).length > 0
+                    ? 'stageCard.rollingBack'
+                    : 'graph.promoting',
+                  { freight: namesOf(stage.promotion.freight) },
+                )}
+              </StatusBadge>
+            )}
+            {failed && (
+              <StatusBadge tone="danger" plain>
+                {t('arrival.promotionFailed', {
+                  freight: namesOf(failed.freight),
+                })}
               </StatusBadge>
             )}
           </li>

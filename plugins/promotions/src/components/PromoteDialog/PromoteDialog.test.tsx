@@ -78,11 +78,11 @@ describe('PromoteDialog', () => {
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
 
     expect(
-      await screen.findByText('6.6.0 is being promoted to staging.'),
+      await screen.findByText('Promoting 6.6.0 to staging.'),
     ).toBeVisible();
     expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
     expect(
-      screen.getByRole('link', { name: 'Open the promotion' }),
+      screen.getByRole('link', { name: 'View promotion' }),
     ).toHaveAttribute('href', '/promotions/runs/promotion-staging-calm-fox');
     expect(await screen.findByText('Promoting 6.6.0')).toBeVisible();
     expect(
@@ -180,7 +180,7 @@ describe('PromoteDialog', () => {
       ),
     ).toBeVisible();
     expect(
-      screen.getByRole('link', { name: 'Open the promotion' }),
+      screen.getByRole('link', { name: 'View promotion' }),
     ).toHaveAttribute('href', '/promotions/runs/theirs');
   });
 

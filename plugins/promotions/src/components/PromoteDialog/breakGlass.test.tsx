@@ -144,7 +144,7 @@ describe('BreakGlassDialog', () => {
     );
     expect(override).not.toHaveBeenCalled();
     expect(
-      await screen.findByText('6.6.0 is being promoted to prod.'),
+      await screen.findByText('Promoting 6.6.0 to prod.'),
     ).toBeInTheDocument();
   });
 
@@ -203,7 +203,7 @@ describe('BreakGlassDialog', () => {
     });
     await overrideAndPromote(dialog);
     expect(
-      await screen.findByText('6.6.0 is being promoted to prod.'),
+      await screen.findByText('Promoting 6.6.0 to prod.'),
     ).toBeInTheDocument();
   });
 
@@ -301,7 +301,7 @@ describe('BreakGlassDialog', () => {
     await userEvent.click(approval);
     await overrideAndPromote(dialog);
     expect(
-      await screen.findByText('6.6.0 is being promoted to prod.'),
+      await screen.findByText('Promoting 6.6.0 to prod.'),
     ).toBeInTheDocument();
   });
 

@@ -15,7 +15,9 @@ import { PromotionsTab } from '../PromotionsTab';
 async function openDialog(api: FakePromotionsApi) {
   renderOnEntity(<PromotionsTab />, api);
   await userEvent.click(
-    await screen.findByRole('button', { name: 'Request 6.6.0 for prod' }),
+    await screen.findByRole('button', {
+      name: 'Request promotion of 6.6.0 to prod',
+    }),
   );
   return within(
     await screen.findByRole('dialog', {
@@ -28,7 +30,7 @@ describe('promotion requests', () => {
   it('shows a request button with the reason for waiting', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(guardedBoard()));
     const button = await screen.findByRole('button', {
-      name: 'Request 6.6.0 for prod',
+      name: 'Request promotion of 6.6.0 to prod',
     });
     expect(button).toBeEnabled();
     expect(button).toHaveAccessibleDescription(/^The window opens at 09:00\./);
@@ -94,14 +96,14 @@ describe('promotion requests', () => {
       ),
     ).toBeVisible();
     const prod = within(screen.getByRole('article', { name: 'prod' }));
-    expect(
-      await prod.findByText(/waits for 1 more approval/),
-    ).toHaveTextContent(/^6\.6\.0 waits/);
+    expect(await prod.findByText(/needs 1 more approval/)).toHaveTextContent(
+      /^6\.6\.0 waits/,
+    );
     await userEvent.click(
       prod.getByRole('button', { name: 'Details of prod' }),
     );
     const panel = within(await screen.findByRole('dialog'));
-    expect(panel.getByText('1 promotion waits')).toBeVisible();
+    expect(panel.getByText('1 promotion queued')).toBeVisible();
     expect(panel.getByText('The window opens at 09:00.')).toBeVisible();
   });
 

@@ -10,7 +10,7 @@ import { PromotionsTab } from '../PromotionsTab';
 
 const SUSPECT = 'id-of-calm-fox';
 const WARNING = 'Rolled back in staging by jane: It leaks memory.';
-const SKIPPED = '6.6.0 is not suggested: it was rolled back in staging.';
+const SKIPPED = '6.6.0 is skipped: it was rolled back in staging.';
 const EMPTY = { current: [], run: undefined, suggestion: undefined };
 
 /** prod runs 6.5.1, and staging was rolled back from 6.6.0. */

@@ -172,7 +172,7 @@ describe('commits of a promotion', () => {
     await dialog.findByRole('region', { name: 'Preview' });
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(
-      await screen.findByText('6.6.0 is being promoted to staging.'),
+      await screen.findByText('Promoting 6.6.0 to staging.'),
     ).toBeVisible();
   });
 

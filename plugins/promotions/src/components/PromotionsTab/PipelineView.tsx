@@ -12,7 +12,7 @@ import { useDecisions } from '../../hooks/useDecisions';
 import { useRestoreFocus } from '../../hooks/useRestoreFocus';
 import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
-import { TabState } from '../../hooks/useTabState';
+import { CLOSED_PANEL, TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
 import { seenFreight, StageSnapshot, snapshotOf } from '../../lib/seen';
 import { companionsIn } from '../../lib/freightSets';
@@ -38,11 +38,7 @@ export interface PipelineViewProps {
   onRefreshed(): void;
 }
 
-const EMPTY_SELECTION = {
-  freight: undefined,
-  stage: undefined,
-  view: undefined,
-};
+const EMPTY_SELECTION = { ...CLOSED_PANEL, freight: undefined };
 
 interface PromotionDraft extends StageSnapshot {
   stage: string;
@@ -122,7 +118,7 @@ export function PipelineView(props: PipelineViewProps) {
         setDone({ ...draft, response });
         setDraft(undefined);
         // Close the panel, which would cover the confirmation.
-        change({ stage: undefined, view: undefined });
+        change(CLOSED_PANEL);
         changed();
       },
     };
@@ -184,7 +180,10 @@ export function PipelineView(props: PipelineViewProps) {
               })
             }
             onRollback={handleRollback}
-            onOpen={(stage, view) => change({ stage, view })}
+            onOpen={(stage, view, condition) =>
+              change({ stage, view, condition })
+            }
+            onChanged={changed}
           />
           <FreightStrip
             board={board}
@@ -229,8 +228,9 @@ export function PipelineView(props: PipelineViewProps) {
                 breakGlass: true,
               })
             }
-            onView={view => change({ view })}
-            onClose={() => change({ stage: undefined, view: undefined })}
+            condition={state.condition}
+            onView={view => change({ view, condition: undefined })}
+            onClose={() => change(CLOSED_PANEL)}
           />
         </>
       )}

@@ -29,7 +29,7 @@ export function PromotedAlert(props: {
       role="status"
       status={existing ? 'info' : 'success'}
       icon
-      title={t(`tab.${textOf(response, existing)}`, {
+      title={t(promotedTextOf(response, props.isOverridden), {
         freight,
         stage,
       })}
@@ -59,19 +59,22 @@ export function wasAlreadyPromoted(
   );
 }
 
-function textOf(
+/** Returns the key of the message that confirms a promotion request. */
+export function promotedTextOf(
   response: CreatePromotionResponse | undefined,
-  existing: boolean,
+  isOverridden: boolean | undefined,
 ) {
   if (wasAlreadyPromoted(response)) {
-    return 'promotedBefore';
+    return 'tab.promotedBefore';
   }
-  if (existing) {
-    return 'promotedExisting';
+  if (response?.outcome === 'existing' && !isOverridden) {
+    return 'tab.promotedExisting';
   }
   if (!response) {
-    return 'passedOver';
+    return 'tab.passedOver';
   }
   // The verdict distinguishes a waiting request from a started promotion.
-  return response.decision.verdict === 'Waiting' ? 'requested' : 'promoted';
+  return response.decision.verdict === 'Waiting'
+    ? 'tab.requested'
+    : 'tab.promoted';
 }

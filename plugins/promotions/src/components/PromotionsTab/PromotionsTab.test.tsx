@@ -65,7 +65,9 @@ describe('PromotionsTab', () => {
       new FakePromotionsApi({ ...board, stages }),
     );
     const prod = within(await stage('prod'));
-    const button = prod.getByRole('button', { name: 'Why not 6.5.1 to prod' });
+    const button = prod.getByRole('button', {
+      name: 'Why not? Requirements for 6.5.1 in prod',
+    });
     expect(button).toHaveAccessibleDescription(
       /^6\.5\.1 cannot come yet\. It has been in staging for 40 of 60 minutes\. It can be promoted in (20 min|19 min \d+ sec)\.$/,
     );
@@ -84,7 +86,7 @@ describe('PromotionsTab', () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(diamondBoard()));
     expect(
       within(await stage('prod')).getByRole('button', {
-        name: 'Why not 6.6.0 to prod',
+        name: 'Why not? Requirements for 6.6.0 in prod',
       }),
     ).toHaveAccessibleDescription(
       '6.6.0 cannot come yet. All of staging-a, staging-b must have verified it; staging-b has not.',
@@ -122,10 +124,10 @@ describe('PromotionsTab', () => {
         name: 'Progress of the promotion to staging',
       }),
     ).toHaveAttribute('aria-valuenow', '25');
-    expect(staging.getByText('Automatic promotion stopped')).toBeVisible();
+    expect(staging.getByText('Automation paused')).toBeVisible();
     expect(
       staging.getAllByRole('link', {
-        name: 'Open the promotion of 6.6.0 to staging',
+        name: 'View log of 6.6.0 in staging',
       })[0],
     ).toHaveAttribute('href', '/promotions/runs/promotion-staging-calm-fox');
 
@@ -136,7 +138,7 @@ describe('PromotionsTab', () => {
     expect(prod.queryByText(/deployed/)).not.toBeInTheDocument();
 
     const checks = within(await stage('checks'));
-    expect(checks.getByText('Passes versions on')).toBeVisible();
+    expect(checks.getByText('Pass-through')).toBeVisible();
     expect(
       checks.queryByRole('button', { name: /^Promote/ }),
     ).not.toBeInTheDocument();
@@ -147,7 +149,7 @@ describe('PromotionsTab', () => {
     const alert = await screen.findByRole('alert');
     expect(alert).toHaveTextContent('The pipeline document has errors');
     expect(alert).toHaveTextContent(
-      'keeps the last valid document until the errors are corrected',
+      'The last valid document stays active until you fix the errors',
     );
     expect(
       within(alert).getByText(

@@ -61,7 +61,7 @@ export function TabHead(props: TabHeadProps) {
           )}
         </div>
         {pipeline.description && (
-          <Text as="p" variant="body-medium" color="secondary">
+          <Text as="p" variant="body-small" color="secondary">
             {pipeline.description}
           </Text>
         )}
@@ -72,6 +72,7 @@ export function TabHead(props: TabHeadProps) {
             href={document.url}
             target="_blank"
             rel="noopener"
+            size="small"
             variant="tertiary"
             aria-label={t('tab.sourceOf', { name: title })}
             iconEnd={<OpenInNewIcon aria-hidden fontSize="inherit" />}
@@ -104,6 +105,7 @@ function RefreshButton(props: { pipelineId: string; onRefreshed(): void }) {
   };
   return (
     <Button
+      size="small"
       variant="secondary"
       isPending={busy}
       iconStart={<RefreshIcon aria-hidden fontSize="inherit" />}

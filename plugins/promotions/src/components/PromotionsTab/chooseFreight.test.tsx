@@ -36,9 +36,7 @@ describe('freight selection', () => {
       within(await list()).getByRole('option', { name: /6.6.0/ }),
     );
     expect(
-      await screen.findByText(
-        'The stages show where 6.6.0 is, and where it can go.',
-      ),
+      await screen.findByText('The stages show the status of 6.6.0.'),
     ).toBeVisible();
     await waitFor(() =>
       expect(action('prod').getByText('Blocked')).toBeVisible(),
@@ -110,11 +108,11 @@ describe('freight selection', () => {
       search: '?freight=id-of-calm-fox',
     });
     await userEvent.click(
-      await screen.findByRole('button', { name: 'Remove the selection' }),
+      await screen.findByRole('button', { name: 'Clear selection' }),
     );
     expect(
       await screen.findByText(
-        'Select a version to see where it is and where it can go.',
+        'Select a version to see its status in each stage.',
       ),
     ).toBeVisible();
   });
@@ -160,9 +158,7 @@ describe('FreightStrip', () => {
       screen.getByRole('searchbox', { name: 'Search versions' }),
       ' nothing',
     );
-    expect(
-      await screen.findByText('No version matches the search.'),
-    ).toBeVisible();
+    expect(await screen.findByText('No matching versions')).toBeVisible();
   });
 
   it('searches freight that is not loaded', async () => {
@@ -196,9 +192,7 @@ describe('FreightStrip', () => {
       },
     );
     expect(
-      await screen.findByText(
-        'The stages show where 1.0.0 is, and where it can go.',
-      ),
+      await screen.findByText('The stages show the status of 1.0.0.'),
     ).toBeVisible();
   });
 
@@ -238,6 +232,6 @@ describe('FreightStrip', () => {
       <PromotionsTab />,
       new FakePromotionsApi(straightBoard({ freight: [], freightTotal: 0 })),
     );
-    expect(await screen.findByText('There is no version yet.')).toBeVisible();
+    expect(await screen.findByText('No versions yet')).toBeVisible();
   });
 });

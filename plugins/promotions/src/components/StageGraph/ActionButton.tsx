@@ -1,5 +1,5 @@
 import { useTexts } from '../../hooks/useTexts';
-import styles from './PromoteAction.module.css';
+import styles from './ActionButton.module.css';
 
 export interface ActionButtonProps {
   kind: 'promote' | 'request' | 'rollback' | 'restore' | 'again';
@@ -8,8 +8,6 @@ export interface ActionButtonProps {
   stage: string;
   /** Whether another action is preferred. */
   isSecondary?: boolean;
-  /** ID of the element that describes the action. */
-  describedBy?: string;
   onPress(): void;
 }
 
@@ -32,7 +30,6 @@ export function ActionButton(props: ActionButtonProps) {
     <button
       type="button"
       aria-label={t(`action.${ARIA_LABEL_KEYS[kind]}`, { freight, stage })}
-      aria-describedby={props.describedBy}
       className={styles.button}
       data-variant={props.isSecondary ? 'secondary' : 'primary'}
       onClick={props.onPress}

@@ -8,9 +8,16 @@ import { StageDecisions } from '../../hooks/useDecisions';
 import { useTexts } from '../../hooks/useTexts';
 import { countBy } from '../../lib/countBy';
 import { promoteState } from '../../lib/promoteState';
+import { stageChecks } from '../../lib/stageChecks';
 import { STATUS_TONES, stageStatus } from '../../lib/stageStatus';
-import { verdictTone } from '../../lib/tones';
-import { EnvironmentMark, StatusBadge, useVersion } from '../common';
+import {
+  EnvironmentMark,
+  StatusBadge,
+  useVersion,
+  VersionSwatch,
+} from '../common';
+import { ConditionCounts } from './ConditionCounts';
+import { Verdict } from './Verdict';
 import styles from './StageCard.module.css';
 
 /**
@@ -34,7 +41,7 @@ export function GroupCard(props: {
   );
   const versions = countBy(
     stages.flatMap(({ current }) => current.slice(0, 1)),
-    ({ freight }) => version(freightById.get(freight), freight, all),
+    ({ freight }) => freight,
   );
   const waiting = stages.flatMap(({ queue }) => queue).length;
   const states = countBy(stages, stage => stageStatus(stage).status);
@@ -46,7 +53,7 @@ export function GroupCard(props: {
       className={styles.card}
       data-stage={first.name}
     >
-      <div className={styles.head}>
+      <div className={styles.groupHead}>
         <Text
           as="h3"
           id={id}
@@ -63,24 +70,24 @@ export function GroupCard(props: {
         <Button
           size="small"
           variant="tertiary"
-          className={styles.details}
           aria-label={t('graph.showGroupOf', { first: first.name })}
           onPress={props.onExpand}
         >
           {t('graph.showGroup')}
         </Button>
       </div>
-      <div className={styles.lines}>
+      <div className={styles.part}>
         <span className={styles.secondary}>
           {first.name} … {stages[stages.length - 1].name}
         </span>
-        {versions.map(([name, count]) => (
-          <span key={name}>
-            {count} × {name}
+        {versions.map(([freight, count]) => (
+          <span key={freight}>
+            <VersionSwatch freight={freightById.get(freight)} />
+            {count} × {version(freightById.get(freight), freight, all)}
           </span>
         ))}
       </div>
-      <div className={styles.state}>
+      <div className={styles.inline}>
         {states.map(([status, count]) => (
           <StatusBadge key={status} tone={STATUS_TONES[status]} plain>
             {count} {t(`stageStatus.${status}`)}
@@ -92,6 +99,7 @@ export function GroupCard(props: {
           </StatusBadge>
         )}
       </div>
+      <ConditionCounts checks={stages.flatMap(stageChecks)} />
       {props.selected && <Verdicts {...props} />}
     </Box>
   );
@@ -99,7 +107,6 @@ export function GroupCard(props: {
 
 /** Counts the stages by their verdict for the selected freight. */
 function Verdicts(props: { stages: BoardStage[]; decisions: StageDecisions }) {
-  const t = useTexts();
   const verdicts = props.stages.flatMap(stage => {
     const decision = props.decisions.byStage.get(stage.name);
     const { kind } = promoteState({
@@ -111,11 +118,9 @@ function Verdicts(props: { stages: BoardStage[]; decisions: StageDecisions }) {
     return decision && kind !== 'current' ? decision.verdict : [];
   });
   return verdicts.length > 0 ? (
-    <div className={styles.state}>
+    <div className={styles.inline}>
       {countBy(verdicts, verdict => verdict).map(([verdict, count]) => (
-        <StatusBadge key={verdict} tone={verdictTone(verdict)}>
-          {count} × {t(`verdict.${verdict}`)}
-        </StatusBadge>
+        <Verdict key={verdict} verdict={verdict} count={count} />
       ))}
     </div>
   ) : null;

@@ -1,11 +1,16 @@
-import { Link } from '@backstage/ui';
 import LinearProgress from '@material-ui/core/LinearProgress';
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Promotion,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
 import { usePromotion } from '../../hooks/usePromotion';
-import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
+import { promotionPullRequest } from '../../lib/pullRequest';
+import { rolledBackBy } from '../../lib/rollback';
 import { stepProgress } from '../../lib/stepProgress';
+import { ChangeRequestLink } from '../Changes/ChangeRequestLink';
 import { Hint, Notice, StatusBadge } from '../common';
+import { LogLink } from './LogLink';
 import styles from './RunningPromotion.module.css';
 
 /** Shows the running promotion of a stage and its current step. */
@@ -13,46 +18,60 @@ export function RunningPromotion(props: {
   promotion: Promotion;
   /** Returns the display name for a freight ID. */
   nameOf(freight: string): string;
+  /** Omits the steps, which take a request. */
+  isCompact?: boolean;
 }) {
   const t = useTexts();
   const { promotion } = props;
-  const name = promotion.freight.map(props.nameOf).join(', ');
-  const runHref = useRunHref();
-  const { data } = usePromotion(promotion.id);
-  const progress = data && stepProgress(data.steps);
-  const message = data?.message ?? promotion.message;
+  const freight = promotion.freight.map(props.nameOf).join(', ');
+  const { data } = usePromotion(promotion.id, !props.isCompact);
+  const isRollback = rolledBackBy(promotion).length > 0;
   return (
     <Notice tone="info">
       <div className={styles.noticeHead}>
         <StatusBadge tone="info" plain>
-          {t('graph.promoting', { freight: name })}
-        </StatusBadge>
-        <Link
-          href={runHref(promotion.id)}
-          variant="body-small"
-          aria-label={t('graph.openRunOf', {
-            freight: name,
-            stage: promotion.stage,
+          {t(isRollback ? 'stageCard.rollingBack' : 'graph.promoting', {
+            freight,
           })}
-        >
-          {t('graph.openRun')}
-        </Link>
+        </StatusBadge>
+        <LogLink
+          promotionId={promotion.id}
+          freight={freight}
+          stage={promotion.stage}
+        />
       </div>
+      {!props.isCompact && (
+        <Progress promotion={data ?? promotion} steps={data?.steps ?? []} />
+      )}
+    </Notice>
+  );
+}
+
+function Progress(props: { promotion: Promotion; steps: StepRecord[] }) {
+  const t = useTexts();
+  const { promotion, steps } = props;
+  const progress = stepProgress(steps);
+  const pullRequest = promotionPullRequest(steps);
+  return (
+    <>
       <LinearProgress
         className={styles.progress}
         aria-label={t('graph.progress', { stage: promotion.stage })}
         variant={progress ? 'determinate' : 'indeterminate'}
         value={progress ? (100 * progress.done) / progress.count : undefined}
       />
-      <Hint>
-        {progress?.step
-          ? t('graph.step', {
-              index: String(progress.step.index),
-              number: String(progress.count),
-              name: progress.step.name,
-            })
-          : message}
-      </Hint>
-    </Notice>
+      <div className={styles.noticeHead}>
+        <Hint>
+          {progress?.step
+            ? t('graph.step', {
+                index: String(progress.step.index),
+                number: String(progress.count),
+                name: progress.step.name,
+              })
+            : promotion.message}
+        </Hint>
+        {pullRequest && <ChangeRequestLink {...pullRequest} />}
+      </div>
+    </>
   );
 }

@@ -1,11 +1,13 @@
 import { KeyboardEvent, useId, useRef } from 'react';
 import { VisuallyHidden } from '@backstage/ui';
+import { useCurrentUser } from '../../hooks/useCurrentUser';
 import { useEdgePaths } from '../../hooks/useEdgePaths';
 import { useFocusAfter } from '../../hooks/useFocusAfter';
 import { useGraphView } from '../../hooks/useGraphView';
 import { useTexts } from '../../hooks/useTexts';
 import { useZoom } from '../../hooks/useZoom';
 import { stageBeside } from '../../lib/arrowKeys';
+import { mayApproveIn } from '../../lib/cardApprovals';
 import { buttonOfStage, focusStage, goToStage } from '../../lib/focusStage';
 import { GROUPING_THRESHOLD } from '../../lib/groups';
 import { edgesWithinRows } from '../../lib/layers';
@@ -26,6 +28,7 @@ export function StageGraph(props: StageGraphProps) {
   const frame = useRef<HTMLDivElement>(null);
   const track = useRef<HTMLDivElement>(null);
   const view = useGraphView(board.stages);
+  const me = useCurrentUser(board.stages.some(mayApproveIn)).data;
   const focusAfter = useFocusAfter();
   const { layout, groups } = view;
   const zoom = useZoom(frame, track, layout.columns.length);
@@ -132,7 +135,12 @@ export function StageGraph(props: StageGraphProps) {
                         }}
                       />
                     ) : (
-                      <StageCard {...props} stage={byName.get(name)!} />
+                      <StageCard
+                        {...props}
+                        stage={byName.get(name)!}
+                        me={me}
+                        isCompact={view.isDense}
+                      />
                     )}
                   </li>
                 ))}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Button } from '@backstage/ui';
 import ArrowDownwardIcon from '@material-ui/icons/ArrowDownward';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { stagesWithProblems } from '../../lib/attention';
 import { stageStatus } from '../../lib/stageStatus';
@@ -16,6 +17,7 @@ export function AttentionList(props: {
   onSelect(stage: string): void;
 }) {
   const t = useTexts();
+  const label = useStatusLabel();
   const [all, setAll] = useState(false);
   const troubled = stagesWithProblems(props.stages);
   if (troubled.length === 0) {
@@ -24,7 +26,7 @@ export function AttentionList(props: {
   return (
     <ul aria-label={t('graph.attention')} className={styles.troubles}>
       {(all ? troubled : troubled.slice(0, COLLAPSED_COUNT)).map(stage => {
-        const { status, tone } = stageStatus(stage);
+        const state = stageStatus(stage);
         return (
           <li key={stage.name}>
             <Button
@@ -33,10 +35,10 @@ export function AttentionList(props: {
               iconEnd={<ArrowDownwardIcon aria-hidden fontSize="inherit" />}
               onPress={() => props.onSelect(stage.name)}
             >
-              <StatusBadge tone={tone} plain>
+              <StatusBadge tone={state.tone} plain>
                 {t('graph.trouble', {
                   stage: stage.name,
-                  status: t(`stageStatus.${status}`),
+                  status: label(state),
                 })}
               </StatusBadge>
             </Button>

@@ -62,13 +62,13 @@ describe('failed promotion', () => {
     const prod = await card(apiWith(ended()));
     expect(prod.getByText('Promotion failed: 6.6.0')).toBeVisible();
     expect(prod.getByText('6.5.1 is still running')).toBeVisible();
-    expect(prod.queryByText(/Desired state|Restore|Not healthy/)).toBeNull();
+    expect(prod.queryByText(/Desired state|Restore|Unhealthy/)).toBeNull();
   });
 
   it('does not hide that the running version is unhealthy', async () => {
     const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
     const prod = await card(apiWith({ ...ended(), conditions }));
-    expect(prod.getByText('Not healthy')).toBeVisible();
+    expect(prod.getByText('Unhealthy')).toBeVisible();
   });
 
   it('offers to restore the current version if it changed the desired state', async () => {
@@ -124,7 +124,7 @@ describe('failed deployment', () => {
     const panel = await openPanel(apiWith(failedDeployment(failed)), 'prod', {
       view: 'Status',
     });
-    expect(panel.getByText('The deployment of 6.6.0 failed.')).toBeVisible();
+    expect(panel.getByText('Deployment of 6.6.0 failed')).toBeVisible();
     expect(panel.getByText('6.5.1 is still running')).toBeVisible();
     expect(panel.getByText('6.6.0 (runs 6.5.1)')).toBeVisible();
   });
@@ -138,7 +138,7 @@ it('names the version of a condition that is not about the current one', async (
     view: 'Status',
   });
   const chip = panel.getByRole('button', {
-    name: /^Healthy: False \(about 6.6.0\)/,
+    name: /^Healthy: False \(for 6.6.0\)/,
   });
   expect(chip).toHaveAttribute('data-tone', 'neutral');
   expect(panel.getByText('Verified')).toBeVisible();

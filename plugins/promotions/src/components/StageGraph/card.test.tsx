@@ -78,7 +78,7 @@ describe('NowTab', () => {
     expect(prod.getByText(/^Rolled back from 6.6.0/)).toBeVisible();
     // Shown once and not as a chip, although the hold has the same reason.
     expect(prod.getByText(why)).toBeVisible();
-    expect(prod.getByText(/^Automatic promotion stopped/)).toBeVisible();
+    expect(prod.getByText(/^Automation paused/)).toBeVisible();
     expect(prod.queryByText(/RolledBack/)).not.toBeInTheDocument();
   });
 
@@ -138,7 +138,7 @@ describe('NowTab', () => {
       expect.stringMatching(
         /^Frozen: year-end for another (2 hr|1 hr 59 min)Nobody is there to fix it\.$/,
       ),
-      'Frozen: outage until somebody ends itThe shop is down.',
+      'Frozen: outage until liftedThe shop is down.',
       expect.stringMatching(/^Freeze fair begins in 1 day 2[23] hrNobody/),
     ]);
   });
@@ -155,8 +155,8 @@ describe('NowTab', () => {
         }),
       ]),
     });
-    const item = prod.getByText(/waits for 1 more approval/).closest('li')!;
-    expect(item).toHaveTextContent(/^6.6.0 waits for 1 more approval/);
+    const item = prod.getByText(/needs 1 more approval/).closest('li')!;
+    expect(item).toHaveTextContent(/^6.6.0 needs 1 more approval/);
     expect(item).toHaveTextContent('billing holds the lock shared-database.');
     expect(item).toHaveTextContent('requested by bob');
   });

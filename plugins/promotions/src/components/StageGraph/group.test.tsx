@@ -45,7 +45,7 @@ function manyStages() {
   );
 }
 
-const GROUP = '12 stages side by side';
+const GROUP = '12 parallel stages';
 
 async function open(search?: string) {
   renderOnEntity(<PromotionsTab />, new FakePromotionsApi(manyStages()), {
@@ -59,7 +59,7 @@ describe('GroupCard', () => {
     const group = await open('?freight=id-of-calm-fox');
     expect(await group.findByText('8 × Ready')).toBeVisible();
     expect(group.getByText('3 × Waiting')).toBeVisible();
-    expect(group.getByText('1 promotion waits')).toBeVisible();
+    expect(group.getByText('1 promotion queued')).toBeVisible();
   });
 
   it('expands and collapses by keyboard without losing the focus', async () => {
@@ -72,9 +72,7 @@ describe('GroupCard', () => {
     await waitFor(() =>
       expect(first.getByRole('button', { name: /^Details/ })).toHaveFocus(),
     );
-    act(() =>
-      screen.getByRole('button', { name: 'Show fewer stages' }).focus(),
-    );
+    act(() => screen.getByRole('button', { name: 'Collapse stages' }).focus());
     await userEvent.keyboard('{Enter}');
     expect(
       within(await screen.findByRole('article', { name: GROUP })).getByRole(
@@ -90,9 +88,7 @@ describe('stage graph accessibility', () => {
     await open();
     expect(
       screen.getByRole('group', { name: 'Stages' }),
-    ).toHaveAccessibleDescription(
-      'On a button of a stage, the arrow keys move to the stages around it.',
-    );
+    ).toHaveAccessibleDescription('Use the arrow keys to move between stages.');
   });
 });
 

@@ -5,6 +5,7 @@ import {
 import { StageView } from '../StagePanel';
 import { LiveBoard } from '../../hooks/useBoard';
 import { StageDecisions } from '../../hooks/useDecisions';
+import { CurrentUser } from '../../lib/approvals';
 
 export interface StageGraphProps {
   board: Board;
@@ -16,9 +17,21 @@ export interface StageGraphProps {
   onPromote(stage: BoardStage, freight: string, others?: string[]): void;
   /** Rolls back immediately, without a dialog. */
   onRollback(stage: BoardStage, freight: string): void;
-  onOpen(stage: string, view?: StageView): void;
+  /** Opens the panel, optionally with the history of a condition type. */
+  onOpen(stage: string, view: StageView, condition?: string): void;
+  /** Called after an action that may have changed the board. */
+  onChanged(): void;
 }
 
 export interface StageCardProps extends StageGraphProps {
   stage: BoardStage;
+  /** Loaded only if the user can approve in some stage. */
+  me: CurrentUser | undefined;
+  /** Whether to use the short form, which makes no requests. */
+  isCompact: boolean;
+}
+
+export interface CardPartProps extends StageCardProps {
+  /** Returns the display name for a freight ID. */
+  nameOf(freight: string): string;
 }

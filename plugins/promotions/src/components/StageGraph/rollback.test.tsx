@@ -50,13 +50,11 @@ describe('stage with a bad version', () => {
         rollback: true,
         seen: ['id-of-calm-fox'],
         freight: 'id-of-brave-otter',
-        reason: '6.6.0 is not good in prod.',
+        reason: '6.6.0 failed in prod.',
       },
       { idempotencyKey: expect.any(String) },
     );
-    expect(
-      await screen.findByText('6.5.0 is being promoted to prod.'),
-    ).toBeVisible();
+    expect(await screen.findByText('Promoting 6.5.0 to prod.')).toBeVisible();
   });
 
   it('emphasizes the rollback and does not suggest the failed version', async () => {

@@ -26,6 +26,8 @@ export function ConditionsTab(props: {
   pipelineId: string;
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;
+  /** Type of the condition to list first, with its history open. */
+  expanded?: string;
 }) {
   const t = useTexts();
   const { pipelineId, stage } = props;
@@ -33,9 +35,14 @@ export function ConditionsTab(props: {
   if (stage.conditions.length === 0) {
     return <Hint>{t('panel.noConditions')}</Hint>;
   }
-  const targets = [...new Set(stage.conditions.map(({ target }) => target))];
-  // Stage-wide conditions come first.
-  targets.sort((a, b) => (a ?? '').localeCompare(b ?? ''));
+  const isExpanded = ({ type }: Condition) => type === props.expanded;
+  const conditions = [...stage.conditions].sort(
+    (a, b) =>
+      Number(isExpanded(b)) - Number(isExpanded(a)) ||
+      // Stage-wide conditions come before those of targets.
+      (a.target ?? '').localeCompare(b.target ?? ''),
+  );
+  const targets = [...new Set(conditions.map(({ target }) => target))];
   return (
     <>
       {targets.map(target => (
@@ -45,7 +52,7 @@ export function ConditionsTab(props: {
           title={target ? t('panel.target', { target }) : t('panel.wholeStage')}
         >
           <ul className={styles.list}>
-            {stage.conditions
+            {conditions
               .filter(condition => condition.target === target)
               .map(condition => (
                 <ConditionRow
@@ -54,6 +61,7 @@ export function ConditionsTab(props: {
                   stage={stage}
                   condition={condition}
                   nameOf={nameOf}
+                  startsOpen={isExpanded(condition)}
                 />
               ))}
           </ul>
@@ -68,13 +76,14 @@ function ConditionRow(props: {
   stage: BoardStage;
   condition: Condition;
   nameOf(freight: string): string;
+  startsOpen: boolean;
 }) {
   const t = useTexts();
   const historyId = useId();
   const { stage, condition } = props;
   const { type, target, status, reason, message, url } = condition;
   const other = otherFreightOf(stage, condition);
-  const [open, setOpen] = useState(false);
+  const [open, setOpen] = useState(props.startsOpen);
   return (
     <li className={styles.item}>
       <div className={styles.itemHead}>

@@ -59,6 +59,8 @@ export interface StagePanelProps {
   decision: Decision | undefined;
   /** The selected tab. Falls back to the first if it is unknown. */
   view: string | undefined;
+  /** Type of the condition whose history is open at first. */
+  condition?: string;
   /** Called after an action that may have changed the decision. */
   onChanged(): void;
   onBreakGlass(stage: string, freight: string): void;
@@ -184,6 +186,7 @@ function PanelBody(
         </TabPanel>
         <TabPanel id="conditions" className={styles.panel}>
           <ConditionsTab
+            expanded={props.condition}
             freightById={live.freightById}
             pipelineId={board.pipeline.id}
             stage={stage}

@@ -6,6 +6,7 @@ import {
   FreightWithStatus,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import { rootCauses } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -17,10 +18,12 @@ import {
   Fold,
   Hint,
   RelativeTime,
+  Section,
   Sentence,
   StatusBadge,
 } from '../common';
 import { DecisionTimes, DecisionWarnings, RequirementList } from '../Decision';
+import { RootCauses } from '../RootCauses';
 import { SkippedVersion } from '../StageGraph/SkippedVersion';
 import { EachMember, Member } from './EachMember';
 import { HoldList } from './HoldList';
@@ -80,6 +83,7 @@ export function WhyTab(props: WhyTabProps) {
                   nameOf={() => member.name}
                 />
                 <ClearedBy {...props} {...member} />
+                <Causes {...props} {...member} />
                 <Failures {...props} {...member} />
                 <Requirements {...props} {...member} />
               </>
@@ -132,6 +136,18 @@ function ClearedBy(props: WhyTabProps & Member) {
       )}
     </div>
   );
+}
+
+/** Shows the stages where the freight is stuck. */
+function Causes(props: WhyTabProps & Member) {
+  const t = useTexts();
+  const { pipelineId, stages, freight, decision } = props;
+  const causes = freight ? rootCauses({ ...decision, stages, freight }) : [];
+  return causes.length > 0 ? (
+    <Section title={t('rootCause.heading')} level="h3">
+      <RootCauses pipelineId={pipelineId} causes={causes} />
+    </Section>
+  ) : null;
 }
 
 /** Lists blocking requirements first and collapses the others. */

@@ -14,7 +14,7 @@ export function Countdown(props: {
   /**
    * Translation key that wraps the duration. Defaults to `decisionTimes.in`.
    */
-  messageKey?: 'decisionTimes.in' | 'times.forAnother';
+  messageKey?: 'decisionTimes.in' | 'times.forAnother' | 'checklist.remaining';
   /** Text to show once the time has passed. */
   elapsedText?: string;
 }) {

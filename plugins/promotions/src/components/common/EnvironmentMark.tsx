@@ -1,14 +1,21 @@
 import { StageEnvironment } from '@promotions/backstage-plugin-promotions-common';
-import styles from './common.module.css';
+import styles from './EnvironmentMark.module.css';
 
-/** Shows an environment's name and color. */
+/** Shows the name of an environment as a neutral tag. */
 export function EnvironmentMark(props: {
   environment: Pick<StageEnvironment, 'name' | 'title' | 'color'>;
+  /**
+   * Adds the configured color. Not for use next to a status, where a red or
+   * green environment would be mistaken for health.
+   */
+  showColor?: boolean;
 }) {
   const { name, title = name, color } = props.environment;
   return (
     <span className={styles.environment}>
-      <span aria-hidden style={color ? { background: color } : undefined} />
+      {props.showColor && color && (
+        <span aria-hidden style={{ background: color }} />
+      )}
       {title}
     </span>
   );

@@ -1,0 +1,73 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { Button } from '@backstage/ui';
+import {
+  Decision,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../../api';
+import { useAction } from '../../hooks/useAction';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
+import { useTexts } from '../../hooks/useTexts';
+import { approvableMembers } from '../../lib/cardApprovals';
+import { requirementName } from '../../lib/requirementName';
+import { CardPartProps } from './props';
+import styles from './RequirementChecklist.module.css';
+
+interface ApprovalProps extends CardPartProps {
+  decision: Decision;
+  requirement: Requirement;
+}
+
+/**
+ * Approves a requirement for every version of a decision that waits for the
+ * user. The error outlives the button, which a refresh may remove.
+ */
+export function useApproval(props: ApprovalProps) {
+  const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
+  const { busy, error, run } = useAction();
+  const { board, stage, decision, requirement, me } = props;
+  const pipelineId = board.pipeline.id;
+  const members =
+    me && requirement.kind === 'approval'
+      ? approvableMembers({ stage, decision, id: requirement.id, me })
+      : [];
+  const approve = async () => {
+    await run(async () => {
+      for (const { freight, plan } of members) {
+        await api.approve(pipelineId, {
+          stage: stage.name,
+          freight,
+          gate: requirement.id,
+          decision: 'approve',
+          plan,
+        });
+      }
+      track('approve', { pipelineId, stage: stage.name });
+    });
+    props.onChanged();
+  };
+  return { members, busy, error, approve };
+}
+
+export function ApproveButton(
+  props: ApprovalProps & { approval: ReturnType<typeof useApproval> },
+) {
+  const t = useTexts();
+  const { members, busy, approve } = props.approval;
+  return (
+    <Button
+      size="small"
+      className={styles.approve}
+      aria-label={t('approvals.approveOf', {
+        freight: members.map(({ freight }) => props.nameOf(freight)).join(', '),
+        stage: props.stage.name,
+        gate: requirementName(props.requirement),
+      })}
+      isPending={busy}
+      onPress={approve}
+    >
+      {t('approvals.approveAction')}
+    </Button>
+  );
+}

@@ -1,0 +1,23 @@
+import { useTexts } from '../../hooks/useTexts';
+import { CHECK_TONES, StageCheck } from '../../lib/stageChecks';
+import { StatusBadge } from '../common';
+import styles from './StageCard.module.css';
+
+/** Counts conditions by status, most severe first. */
+export function ConditionCounts({ checks }: { checks: StageCheck[] }) {
+  const t = useTexts();
+  return (
+    <span className={styles.inline}>
+      {CHECK_TONES.map(tone => {
+        const count = checks.filter(check => check.tone === tone).length;
+        return (
+          count > 0 && (
+            <StatusBadge key={tone} tone={tone} plain>
+              {t(`stageCard.counts.${tone}`, { number: String(count) })}
+            </StatusBadge>
+          )
+        );
+      })}
+    </span>
+  );
+}

@@ -1,0 +1,90 @@
+import { useStatusLabel } from '../../hooks/useStatusLabel';
+import { useTexts } from '../../hooks/useTexts';
+import { rollbackOutcomes } from '../../lib/rollback';
+import { stageChecks } from '../../lib/stageChecks';
+import { runningStatus, unhealthyCondition } from '../../lib/stageStatus';
+import { FreightName, RelativeTime, StatusBadge } from '../common';
+import { ArrivalLines } from './ArrivalLines';
+import { ConditionCounts } from './ConditionCounts';
+import { ConditionList } from './ConditionList';
+import { LastRollback } from './LastRollback';
+import { LogLink } from './LogLink';
+import { Message } from './Message';
+import { CardPartProps } from './props';
+import { RollbackBadge } from './RollbackBadge';
+import styles from './StageCard.module.css';
+
+/** The upper half of a card: the current versions and their conditions. */
+export function CurrentVersion(props: CardPartProps) {
+  const t = useTexts();
+  const { stage, live, nameOf, onOpen, isCompact } = props;
+  const label = useStatusLabel();
+  const state = runningStatus(stage);
+  const { status, tone, message } = state;
+  const checks = stageChecks(stage);
+  const { run } = stage;
+  const unhealthy = run?.state === 'Progressing' && unhealthyCondition(stage);
+  const cause = (unhealthy && unhealthy.message) || message;
+  return (
+    <div className={styles.part} data-testid="current-version">
+      {stage.current.map(({ origin, freight, since }) => (
+        <div key={origin} className={styles.version}>
+          <FreightName
+            freight={live.freightById.get(freight)}
+            name={nameOf(freight)}
+          />
+          <span className={styles.aside}>
+            {stage.current.length > 1 && `${origin}, `}
+            <RelativeTime at={since} narrow />
+          </span>
+        </div>
+      ))}
+      {status === 'empty' && (
+        <p className={styles.secondary}>{t('graph.empty')}</p>
+      )}
+      {status === 'passesOn' && (
+        <p className={styles.secondary} title={t('graph.controlFlowHelp')}>
+          {t('stageStatus.passesOn')}
+        </p>
+      )}
+      {isCompact && checks.length > 0 && (
+        <div className={styles.inline}>
+          <StatusBadge tone={tone}>{label(state)}</StatusBadge>
+          <button
+            type="button"
+            className={styles.plainButton}
+            title={t('graph.showConditions', { stage: stage.name })}
+            onClick={() => onOpen(stage.name, 'conditions')}
+          >
+            <ConditionCounts checks={checks} />
+          </button>
+        </div>
+      )}
+      {!isCompact && checks.length > 0 && (
+        <ConditionList
+          stage={stage}
+          checks={checks}
+          nameOf={nameOf}
+          onOpen={type => onOpen(stage.name, 'conditions', type)}
+        />
+      )}
+      {cause && (!isCompact || tone !== 'info') && <Message text={cause} />}
+      {run?.promotionId && run.state === 'Failed' && (
+        <LogLink
+          promotionId={run.promotionId}
+          freight={nameOf(run.freight)}
+          stage={stage.name}
+        />
+      )}
+      {status === 'deployFailed' && (
+        <ArrivalLines stage={stage} freightById={live.freightById} />
+      )}
+      <LastRollback stage={stage} nameOf={nameOf} isCompact={isCompact} />
+      {rollbackOutcomes(stage.conditions)
+        .filter(({ kind }) => kind !== 'done')
+        .map(outcome => (
+          <RollbackBadge key={outcome.from} outcome={outcome} nameOf={nameOf} />
+        ))}
+    </div>
+  );
+}

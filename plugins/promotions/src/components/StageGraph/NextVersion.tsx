@@ -1,0 +1,107 @@
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { NextOffer } from '../../lib/cardPlan';
+import { memberIds } from '../../lib/freightSets';
+import { failedInStage } from '../../lib/rollbackDecision';
+import { Actors, StatusBadge } from '../common';
+import { ActionButton, ActionButtonProps } from './ActionButton';
+import { CardPartProps } from './props';
+import { RequirementChecklist } from './RequirementChecklist';
+import { Verdict } from './Verdict';
+import { VersionHeading } from './VersionHeading';
+import { WhyNot } from './WhyNot';
+import styles from './StageCard.module.css';
+
+/** Shows the suggested or selected version, its requirements and its action. */
+export function NextVersion(props: CardPartProps & NextOffer) {
+  const t = useTexts();
+  const { stage, decision, state, selected, isSecondary } = props;
+  const ids = memberIds(decision);
+  const freight = ids.map(props.nameOf).join(', ');
+  const hasFailed = failedInStage(stage, decision.freight);
+  const hasWarnings = decision.warnings !== undefined;
+  const isReady = decision.verdict === 'Eligible';
+  const kind = actionOf(state, hasFailed);
+  const button = kind && (
+    <ActionButton
+      kind={kind}
+      freight={freight}
+      stage={stage.name}
+      isSecondary={isSecondary || hasFailed || hasWarnings}
+      onPress={() => props.onPromote(stage, decision.freight)}
+    />
+  );
+  if (isSecondary) {
+    return <div className={styles.inline}>{button}</div>;
+  }
+  const isForbidden =
+    !stage.controlFlow &&
+    !stage.permissions.promote &&
+    decision.verdict !== 'Blocked';
+  return (
+    <div className={styles.part}>
+      <VersionHeading
+        {...props}
+        label={t(selected ? 'stageCard.selected' : 'stageCard.next')}
+        ids={ids}
+      >
+        {isReady && hasFailed ? (
+          <StatusBadge tone="warning">{t('stageCard.failedHere')}</StatusBadge>
+        ) : (
+          !(isReady && hasWarnings) && <Verdict verdict={decision.verdict} />
+        )}
+      </VersionHeading>
+      {hasWarnings && (
+        <StatusBadge tone="warning" plain>
+          {t('rolledBack.warning', { freight })}
+        </StatusBadge>
+      )}
+      <RequirementChecklist {...props} />
+      {isForbidden && (
+        <p className={styles.secondary}>
+          {isReady
+            ? t('action.forbidden', { freight })
+            : t('action.forbiddenRequest')}
+          <EnvironmentOwners stage={stage} plain={props.isCompact} />
+        </p>
+      )}
+      {stage.controlFlow && isReady && (
+        <p className={styles.secondary}>{t('action.mayPass', { freight })}</p>
+      )}
+      {(button || !isReady) && (
+        <div className={styles.inline}>
+          {button}
+          {!isReady && <WhyNot {...props} freight={freight} />}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function actionOf(
+  state: NextOffer['state'],
+  hasFailed: boolean,
+): ActionButtonProps['kind'] | undefined {
+  if (state.kind !== 'eligible') {
+    return state.kind === 'requestable' ? 'request' : undefined;
+  }
+  if (hasFailed) {
+    return 'again';
+  }
+  return state.rollback ? 'rollback' : 'promote';
+}
+
+/** Lists the environment owners, who are permitted to promote. */
+function EnvironmentOwners(props: { stage: BoardStage; plain: boolean }) {
+  const t = useTexts();
+  const { environment } = props.stage;
+  return environment && environment.owners.length > 0 ? (
+    <>
+      {' '}
+      {t('action.environmentOwners', {
+        environment: environment.title ?? environment.name,
+      })}{' '}
+      <Actors actors={environment.owners} plain={props.plain} />.
+    </>
+  ) : null;
+}

@@ -1,0 +1,32 @@
+import {
+  BoardStage,
+  Decision,
+  FreightWithStatus,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  memberDecisions,
+  RootCause,
+  rootCauses,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** Returns the root causes of one requirement, for the member that has it. */
+export function causesOf(
+  stages: BoardStage[],
+  freightById: ReadonlyMap<string, FreightWithStatus>,
+  decision: Decision,
+  requirement: Requirement,
+): RootCause[] {
+  const member = memberDecisions(decision).find(({ requirements }) =>
+    requirements.includes(requirement),
+  );
+  const freight = member && freightById.get(member.freight);
+  return freight
+    ? rootCauses({
+        stages,
+        stage: decision.stage,
+        freight,
+        requirements: [requirement],
+      })
+    : [];
+}

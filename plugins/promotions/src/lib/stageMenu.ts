@@ -1,0 +1,56 @@
+import {
+  BoardStage,
+  Decision,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** The actions in a stage's menu that the user can take now. */
+export interface StageMenuActions {
+  rollback?: Decision;
+  verifyAgain?: StageRun;
+  /** Origins whose automatic promotion can be paused. */
+  pause: string[];
+  /** Origins whose automatic promotion can be resumed. */
+  resume: string[];
+}
+
+export function stageMenuActions(stage: BoardStage): StageMenuActions {
+  const { permissions, rollback, run, holds } = stage;
+  const origins =
+    permissions.hold && stage.autoPromotion.enabled
+      ? stage.requests.map(({ origin }) => origin)
+      : [];
+  const isHeld = (origin: string) => holds.some(h => h.origin === origin);
+  return {
+    rollback:
+      permissions.promote && rollback && canRollBack(stage, rollback)
+        ? rollback
+        : undefined,
+    verifyAgain:
+      permissions.promote && run && canVerifyAgain(stage, run)
+        ? run
+        : undefined,
+    pause: origins.filter(origin => !isHeld(origin)),
+    resume: origins.filter(isHeld),
+  };
+}
+
+function canRollBack(stage: BoardStage, { verdict, freight }: Decision) {
+  return (
+    verdict !== 'Blocked' &&
+    ![stage.promotion, ...stage.queue].some(promotion =>
+      promotion?.freight.includes(freight),
+    )
+  );
+}
+
+function canVerifyAgain({ current, tasks }: BoardStage, run: StageRun) {
+  return (
+    (run.state === 'Succeeded' || run.state === 'Failed') &&
+    hasPassed(run.deploy) &&
+    current.some(({ freight }) => freight === run.freight) &&
+    tasks.some(({ phase }) => phase === 'verification') &&
+    !tasks.some(({ state }) => state === 'Pending' || state === 'Progressing')
+  );
+}
