@@ -171,7 +171,7 @@ describe('the lifecycle of a pull request', () => {
       expect(details).toMatchObject({
         phase: 'Succeeded',
         message:
-          "Step 'wait-for-pr@us': Pull request #2 was closed without being merged. eu succeeded.",
+          "Step 'wait-for-pr' in us: Pull request #2 was closed without being merged. eu succeeded.",
       });
       const { conditions, current } = await s.stage();
       expect(current).toHaveLength(1);

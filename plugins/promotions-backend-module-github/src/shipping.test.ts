@@ -122,7 +122,7 @@ it('lists the commits and pull requests of a promotion and of a rollback', async
         direction: 'unknown',
         commits: [],
         more: 0,
-        message: 'The stage has no earlier version to compare with.',
+        message: 'No previous version to compare with.',
       },
     ],
   });

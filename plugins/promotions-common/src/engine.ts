@@ -57,7 +57,7 @@ export { isControlFlow } from './model';
 export * from './permissions';
 export * from './pipelineRef';
 export * from './plan';
-export { plannedWork } from './plan/promotions';
+export { plannedWork, replacedFreight } from './plan/promotions';
 export { stepRecords } from './plan/stepRecords';
 export { leadingRun } from './plan/runsTogether';
 export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';

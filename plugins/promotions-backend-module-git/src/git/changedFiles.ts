@@ -7,6 +7,9 @@ import { WorkRepository } from './WorkRepository';
  */
 const FILE = /^(?=diff --git )/m;
 
+/** Matches one entry of `--raw -z`: the status and the path. */
+const ENTRY = /:[^\0]* (\w+)\0([^\0]*)\0/gy;
+
 /**
  * Lists the changes since the base commit, committed or not. Excludes ignored
  * files, as a commit does.
@@ -14,24 +17,36 @@ const FILE = /^(?=diff --git )/m;
 export async function changedFiles(
   repository: WorkRepository,
 ): Promise<ChangedFile[]> {
-  const { base, url } = repository;
   await repository.git(['add', '--all']);
-  const diff = (...options: string[]) =>
-    repository.git([
-      ...['diff', '--cached', '--no-renames', '--no-ext-diff', '--no-textconv'],
-      // Nested clones report their own changes.
-      ...['--ignore-submodules=all', ...options, base, '--'],
-    ]);
-  const { stdout: names } = await diff('--name-status', '-z');
-  const { stdout: text } = await diff('--patch', '--no-color');
-  const parts = text.split(FILE);
-  const fields = names.split('\0').slice(0, -1);
-  const files: ChangedFile[] = [];
-  for (let index = 0; index < fields.length; index += 2) {
-    const [status, path] = fields.slice(index, index + 2);
+  return diffFiles(repository, ['--cached', repository.base]);
+}
+
+/** Lists the changes of one commit. */
+export function committedFiles(
+  repository: WorkRepository,
+  commit: string,
+): Promise<ChangedFile[]> {
+  return diffFiles(repository, [`${commit}^`, commit]);
+}
+
+async function diffFiles(
+  repository: WorkRepository,
+  range: string[],
+): Promise<ChangedFile[]> {
+  const { stdout } = await repository.git([
+    ...['diff', '--raw', '-z', '--patch', '--no-color', '--no-renames'],
+    // Nested clones report their own changes.
+    ...['--no-ext-diff', '--no-textconv', '--ignore-submodules=all'],
+    ...[...range, '--'],
+  ]);
+  const entries = [...stdout.matchAll(ENTRY)];
+  // A NUL separates the entries from the patch.
+  const start = entries.reduce((sum, [entry]) => sum + entry.length, 1);
+  const parts = stdout.slice(start).split(FILE);
+  return entries.map(([, status, path]) => ({
+    repository: repository.url,
+    path,
     // A type change (file to symlink) appears as a deletion and an addition.
-    const own = parts.splice(0, status === 'T' ? 2 : 1);
-    files.push({ repository: url, path, diff: own.join('') });
-  }
-  return files;
+    diff: parts.splice(0, status === 'T' ? 2 : 1).join(''),
+  }));
 }

@@ -5,6 +5,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { committedFiles } from '../git/changedFiles';
 import { Identity, identityEnvironment } from '../git/identity';
 import { checkChanges, findChanges, describeIgnored } from '../git/changes';
 import { findStepCommits, withTrailers } from '../git/trailers';
@@ -47,6 +48,16 @@ export function createGitCommitRunner(committer: Identity) {
     schema: { config, output },
     buildsWorkDir: true,
     preview: true,
+    async committedFiles({ workDir, config: { path }, signal }, result) {
+      if (!result.changed) {
+        return [];
+      }
+      const clone = await WorkRepository.open({ workDir, path }, { signal });
+      return (await committedFiles(clone, result.commit)).map(file => ({
+        ...file,
+        workDirPath: `${path}/${file.path}`,
+      }));
+    },
     async run(context) {
       const repository = await WorkRepository.open(
         { workDir: context.workDir, path: context.config.path },

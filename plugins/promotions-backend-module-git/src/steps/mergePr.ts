@@ -9,6 +9,7 @@ import {
   conditionOf,
   finalResultOf,
   mergedOutput,
+  outputOf,
   PULL_REQUEST_TIMEOUT_MS,
   requestFields,
   retryIfRateLimited,
@@ -79,12 +80,14 @@ export function createMergePrRunner(forges: Forges) {
           ? {
               status: 'Running',
               message: outcome.message,
+              output: outputOf(request),
               conditions,
               retryAfterMs: outcome.retryAfterMs ?? interval,
             }
           : {
               status: 'Failed',
               message: outcome.message,
+              output: outputOf(request),
               conditions,
               terminal: true,
             };

@@ -103,8 +103,8 @@ export function finalResultOf(
   context: Pick<StepContext<unknown>, 'target'>,
   repository: string,
 ) {
-  const { number, url, mergeCommit } = request;
   const common = {
+    output: outputOf(request),
     message: stateOf(request),
     conditions: [conditionOf(request, context)],
   };
@@ -113,7 +113,6 @@ export function finalResultOf(
       return {
         ...common,
         status: 'Succeeded' as const,
-        output: { number, url, commit: mergeCommit ?? '' },
         left: mergedRevisions(request, repository),
       };
     case 'closed':
@@ -121,6 +120,11 @@ export function finalResultOf(
     default:
       return undefined;
   }
+}
+
+/** Also returned before the merge, so that pages can link the pull request. */
+export function outputOf({ number, url, state, mergeCommit }: PullRequest) {
+  return { number, url, commit: (state === 'merged' && mergeCommit) || '' };
 }
 
 export const mergedOutput = z.object({

@@ -5,6 +5,7 @@ import {
   conditionOf,
   finalResultOf,
   mergedOutput,
+  outputOf,
   PULL_REQUEST_TIMEOUT_MS,
   requestFields,
   retryIfRateLimited,
@@ -37,6 +38,7 @@ export function createWaitForPrRunner(forges: Forges) {
           finalResultOf(request, context, call.repository.url) ?? {
             status: 'Running',
             message: `Waiting for pull request #${number} to be merged.`,
+            output: outputOf(request),
             conditions: [conditionOf(request, context)],
             retryAfterMs: interval,
           }

@@ -1,4 +1,5 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isUnfinished,
   Pass,

@@ -60,15 +60,20 @@ export function newPromotion(options: {
   const { stage, steps } = plannedWork(options.stage);
   const plan: PromotionPlan = {
     stage,
-    replaces: options.current
-      .filter(
-        c =>
-          c.stage === options.stage.name &&
-          members.some(({ origin }) => origin === c.origin),
-      )
-      .map(c => c.freight),
+    replaces: replacedFreight(options.current, options.stage.name, members),
   };
   return { promotion, plan, steps };
+}
+
+/** Returns the IDs of the stage's freight that `members` replace. @public */
+export function replacedFreight(
+  current: readonly CurrentFreight[],
+  stage: string,
+  members: ReadonlyArray<{ origin: string }>,
+): string[] {
+  return current
+    .filter(c => c.stage === stage && members.some(m => m.origin === c.origin))
+    .map(c => c.freight);
 }
 
 /** Returns the stage and the step records that a promotion stores. @public */

@@ -145,7 +145,10 @@ function isTracked(steps: readonly StepRecord[]): boolean {
     .flatMap(({ healthChecks = [] }) => healthChecks)
     .filter(({ type }) => type === 'PullRequestOpen');
   const isMerged = (url: string | undefined) =>
-    steps.some(step => step.uses === WAIT_STEP && step.output?.url === url);
+    steps.some(
+      ({ uses, state, output }) =>
+        uses === WAIT_STEP && state === 'Succeeded' && output?.url === url,
+    );
   return (
     checks.length > 0 &&
     checks.slice(0, -1).every(({ about }) => isMerged(about))

@@ -25,11 +25,7 @@ export async function readPromotionChanges(
     .where({ promotion_id: promotionId })
     // A retry also ships what its reused steps committed.
     .unionAll(
-      tx(`${TABLE} as c`)
-        .join('promotion_steps as s', {
-          's.reused_from': 'c.promotion_id',
-          's.position': 'c.position',
-        })
+      reusedChanges(tx)
         .where({ 's.promotion_id': promotionId })
         .select('c.position', 'c.changes'),
     )
@@ -65,6 +61,38 @@ export async function saveStepChanges(
 ): Promise<void> {
   await assertLeased(tx, { kind: 'promotion', id: promotionId }, fence);
   await upsert(tx, promotionId, changes.step, changes);
+}
+
+/** Copies diffs to the retries that reuse them, before their owner is deleted. */
+export async function copyChangesToRetries(
+  tx: Knex,
+  pipelineId: string,
+  promotionId: string,
+): Promise<void> {
+  const rows: Row[] = await reusedChanges(tx)
+    .where({ 'c.promotion_id': promotionId })
+    // Narrow the steps first, because `reused_from` has no index.
+    .whereIn(
+      's.promotion_id',
+      tx('promotions')
+        .where({ pipeline_id: pipelineId })
+        .whereNotNull('retry_of')
+        .select('id'),
+    )
+    .select('s.promotion_id', 'c.position', 'c.changes');
+  for (const row of rows) {
+    await tx<Row>(TABLE)
+      .insert(row)
+      .onConflict(['promotion_id', 'position'])
+      .ignore();
+  }
+}
+
+function reusedChanges(tx: Knex) {
+  return tx(`${TABLE} as c`).join('promotion_steps as s', {
+    's.reused_from': 'c.promotion_id',
+    's.position': 'c.position',
+  });
 }
 
 async function upsert(

@@ -38,7 +38,7 @@ export function refusalOf(
 /** Like {@link refusalOf}, for an approval that a step requests. */
 export function stepRefusalOf(
   snapshot: PipelineSnapshot,
-  { gate, stage, step, requestedBy }: StepApproval,
+  { gate, stage, requestedBy }: StepApproval,
   freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>,
   vote: Vote,
 ): string | undefined {
@@ -48,7 +48,7 @@ export function stepRefusalOf(
     freight,
     stage,
     requestedBy,
-    subject: `The step ${step}`,
+    subject: 'The approval step',
   });
 }
 

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   PromotionPlan,
+  stepName,
   TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -111,14 +112,7 @@ export function nameOf({ ref }: Pick<Work, 'ref'>): string {
 }
 
 /** Formats the reason why a step did not succeed. */
-export function stepFailureMessage({
-  id,
-  name,
-  target,
-  state,
-  message = state,
-}: StepRecord): string {
-  // The ID already includes the target.
-  const where = name && target ? ` of ${target}` : '';
-  return `Step '${name ?? id}'${where}: ${message}`;
+export function stepFailureMessage(step: StepRecord): string {
+  const { target, state, message = state } = step;
+  return `Step '${stepName(step)}'${target ? ` in ${target}` : ''}: ${message}`;
 }

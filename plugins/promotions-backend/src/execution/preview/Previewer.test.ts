@@ -155,6 +155,31 @@ describeSqlite('Previewer', databases => {
     });
   });
 
+  it('explains that it stopped before the steps that change files', async () => {
+    const preview = await previewOf({
+      steps: [
+        { uses: 'http', with: { url: 'https://example.com' } },
+        { uses: 'open' },
+        write('1'),
+      ],
+    });
+
+    expect(preview).toEqual({
+      files: [],
+      stoppedBefore: 'step-1',
+      message:
+        "Step 'http' cannot run in a preview, so later file changes are not shown.",
+    });
+  });
+
+  it('names a failed step without an ID by its kind', async () => {
+    const { message } = await previewOf({
+      steps: [{ uses: 'fail', with: { message: 'It is Friday.' } }],
+    });
+
+    expect(message).toBe("Step 'fail': It is Friday.");
+  });
+
   it('reports a failed step and the changes before it', async () => {
     const preview = await previewOf({
       steps: [

@@ -7,7 +7,9 @@ import {
   decideTogether,
   endStep,
   continuesOnError,
+  hasEnded,
   newPromotion,
+  stepName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
@@ -129,7 +131,7 @@ export class Previewer {
         await advance(part, host);
         await addDiffs(files, seen, halt);
       }
-      return { files, ...stopReason(work, seen, halt) };
+      return { files, ...stopReason(work, seen, halt, options.registry) };
     } catch (error) {
       return { files: [], message: this.#errorMessage(error, halt) };
     } finally {
@@ -176,6 +178,7 @@ function stopReason(
   work: Work,
   { steps, stopped }: PreviewState,
   halt: AbortSignal,
+  registry: PreviewDependencies['registry'],
 ): Pick<Preview, 'stoppedBefore' | 'message'> {
   if (halt.aborted) {
     return { message: TIMEOUT_MESSAGE };
@@ -187,8 +190,17 @@ function stopReason(
       (state === 'Failed' || state === 'Errored' || consecutiveErrors > 0),
   );
   const first = steps.find(({ id }) => stopped.has(id));
+  const missesFiles = steps.some(
+    step => !hasEnded(step) && registry.steps.get(step.uses)?.buildsWorkDir,
+  );
   return {
     ...(first && { stoppedBefore: first.id }),
+    ...(first &&
+      missesFiles && {
+        message: `Step '${stepName(
+          first,
+        )}' cannot run in a preview, so later file changes are not shown.`,
+      }),
     ...(failed && { message: stepFailureMessage(failed) }),
   };
 }

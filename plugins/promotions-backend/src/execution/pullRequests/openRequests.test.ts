@@ -145,7 +145,7 @@ describe('a promotion with a pull request for each target', () => {
     const { host, closed, after } = await start([OPEN, WAIT, { uses: 'fail' }]);
     expect(await after({ eu: MERGED })).toBe('Failed');
     expect(host.finished?.message).toBe(
-      "Step 'fail@eu': It did not work. Step 'git-wait-for-pr@us': Stopped waiting because eu failed.",
+      "Step 'fail' in eu: It did not work. Step 'git-wait-for-pr' in us: Stopped waiting because eu failed.",
     );
     expect(closed).toContain('us');
   });

@@ -12,6 +12,7 @@ import {
   whyTargetIsAwaited,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
+import { recordCommittedFiles } from '../changes/recordCommittedFiles';
 import { logResult } from '../logs/logResult';
 import { AttemptOutcome, hasFailed, runAttempt } from './runAttempt';
 import { RenderedConfig, renderConfig, runStep } from '../stepContext/context';
@@ -193,10 +194,11 @@ async function record(
  */
 async function recordResult(
   pass: WorkPass,
-  { index, runner, limits }: Attempt,
+  attempt: Attempt,
   stepResult: ParsedStepResult,
 ): Promise<void> {
   const { host } = pass;
+  const { index, runner, limits } = attempt;
   const step = pass.steps[index];
   const { result, healthChecks } = withWatches(pass, stepResult);
   const after: StepRecord = {
@@ -206,6 +208,9 @@ async function recordResult(
   };
   if (stepResult.conditions?.length) {
     await host.report(step, stepResult.conditions);
+  }
+  if (after.state === 'Succeeded') {
+    await recordCommittedFiles(pass, attempt, after.output);
   }
   if (runner.buildsWorkDir && after.state === 'Succeeded') {
     await markBuilt(pass, index);

@@ -120,7 +120,7 @@ describeEachDatabase('bundles that run per target', databases => {
     expect(deployed).toEqual([]);
     expect(ended).toMatchObject({
       phase: 'Failed',
-      message: "Step 'roll/deploy@eu': eu-1.0.0 is broken.",
+      message: "Step 'roll / deploy' in eu: eu-1.0.0 is broken.",
     });
     expect(ended.steps.map(({ id, state }) => [id, state])).toEqual([
       ['roll/plan@eu', 'Succeeded'],

@@ -176,7 +176,7 @@ describe('steps that run per target', () => {
       });
       expect(host.finished).toEqual({
         phase,
-        message: "Step 'git-wait-for-pr@eu': It was closed. us succeeded.",
+        message: "Step 'git-wait-for-pr' in eu: It was closed. us succeeded.",
       });
     },
   );

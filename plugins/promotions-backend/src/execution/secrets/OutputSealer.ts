@@ -3,6 +3,7 @@ import {
   SEALED_OUTPUT,
   SealedOutput,
   sealedOutputOf,
+  stepName,
   withoutSealedOutput,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -69,7 +70,9 @@ export class OutputSealer {
       return sealed ? this.#decrypt(sealed) : {};
     } catch {
       throw new RenderError(
-        `The secret outputs of step '${step.id}' are unavailable because a secret has changed or is no longer granted. Promote again, or rerun the task.`,
+        `The secret outputs of step '${stepName(
+          step,
+        )}' are unavailable because a secret has changed or is no longer granted. Promote again, or rerun the task.`,
       );
     }
   }

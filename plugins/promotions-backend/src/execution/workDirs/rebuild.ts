@@ -2,6 +2,7 @@ import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   AttemptResult,
   backoffDelay,
+  stepName,
   WORK_DIR_FAILURE,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
@@ -126,12 +127,12 @@ async function rebuild(
       return 'halted';
     }
     if (outcome.kind === 'timedOut') {
-      return failed(`replaying step '${step.id}' timed out.`);
+      return failed(`replaying step '${stepName(step)}' timed out.`);
     }
     if (outcome.result.status !== 'Succeeded') {
       const { message, status } = outcome.result;
       return failed(
-        `replaying step '${step.id}' returned ${status}: ${
+        `replaying step '${stepName(step)}' returned ${status}: ${
           message ?? 'no reason'
         }`,
         'terminal' in outcome.result && outcome.result.terminal,

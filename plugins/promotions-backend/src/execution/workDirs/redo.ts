@@ -3,6 +3,7 @@ import {
   resetStep,
   endStep,
   hasEnded,
+  stepName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WorkPass, save, saveAll } from '../worker/pass';
 import { idempotencyKeyOf } from '../../engine/work/work';
@@ -45,7 +46,9 @@ export async function redo(
   for (const step of toRerun) {
     host.log
       .loggerFor(step, host.logger)
-      .info(`Rerunning for step '${requester.id}': ${requester.message}`);
+      .info(
+        `Rerunning for step '${stepName(requester)}': ${requester.message}`,
+      );
   }
   await host.log.flush();
   await saveAll(pass, changed);

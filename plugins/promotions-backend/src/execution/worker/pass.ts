@@ -3,6 +3,7 @@ import {
   ConditionWatch,
   Promotion,
   PromotionPhase,
+  StepChanges,
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -71,6 +72,12 @@ export interface WorkHost {
    * @throws LeaseLostError
    */
   report(step: StepRecord, conditions: StepCondition[]): Promise<void>;
+  /** The stored diffs of the steps. Only promotions have them. */
+  committedFiles?: {
+    read(): Promise<StepChanges[]>;
+    /** @throws LeaseLostError */
+    save(changes: StepChanges): Promise<void>;
+  };
   /**
    * Stores the final result.
    *

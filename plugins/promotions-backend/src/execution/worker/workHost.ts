@@ -30,7 +30,12 @@ const warned = new LRUCache<string, true>({ max: 10_000 });
 export interface WorkDependencies {
   store: Pick<
     Store,
-    'appendLog' | 'markWroteToEnvironment' | 'readWorkFacts' | 'saveSteps'
+    | 'appendLog'
+    | 'markWroteToEnvironment'
+    | 'readPromotionChanges'
+    | 'saveStepChanges'
+    | 'readWorkFacts'
+    | 'saveSteps'
   > &
     EarlierWorkStore;
   engine: Pick<Engine, 'finishPromotion' | 'finishTask' | 'reportFromStep'>;
@@ -143,6 +148,17 @@ export function workHost(
         }
       }
     },
+    ...(work.ref.kind === 'promotion' && {
+      committedFiles: {
+        read: async () =>
+          (await store.readPromotionChanges(work.ref.id)).committed,
+        save: changes =>
+          writeUntilStored(
+            () => store.saveStepChanges(work.ref.id, lease.fence, changes),
+            retryOptions,
+          ),
+      },
+    }),
     finish: end => finish(engine, lease, end),
     beforeEffect: despiteAbort =>
       despiteAbort ? renewer.confirmHeld() : renewer.confirm(),

@@ -65,13 +65,17 @@ export class Comparer {
   /** Never throws. */
   async compare(request: CompareRequest): Promise<Comparison> {
     const { maxWaitMs = MAX_WAIT_MS } = this.options;
-    const found = this.#limit(() => this.#query(request));
     return (
-      (await resultWithin(maxWaitMs, found)) ?? {
+      (await resultWithin(maxWaitMs, this.compareFully(request))) ?? {
         message: 'The commits are still loading. Try again in a minute.',
         unfinished: true,
       }
     );
+  }
+
+  /** Like {@link compare}, but waits until the repository is read. */
+  compareFully(request: CompareRequest): Promise<Comparison> {
+    return this.#limit(() => this.#query(request));
   }
 
   async #query({ snapshot, ...query }: CompareRequest): Promise<Comparison> {

@@ -84,13 +84,13 @@ export function commitsOf(
         };
   }
   if (before?.kind !== 'commit') {
-    return { message: 'The stage has no earlier version to compare with.' };
+    return { message: 'No previous version to compare with.' };
   }
   return before.repository === after.repository
     ? { from: before, to: after }
     : {
         message:
-          'Cannot compare: the version in the stage comes from another repository.',
+          'Cannot compare: the previous version comes from another repository.',
       };
 }
 
@@ -140,8 +140,13 @@ export function withCommits(
   };
 }
 
+/** Whether the commits were read from the repository. */
+export function hasCommitList({ commits }: ArtifactChanges): boolean {
+  return commits.length > 0;
+}
+
 function revertedMessage(lost: number): string {
   return lost === 1
-    ? 'The stage also has 1 commit that this version lacks. It will be reverted.'
-    : `The stage also has ${lost} commits that this version lacks. They will be reverted.`;
+    ? 'Also reverts 1 commit of the previous version.'
+    : `Also reverts ${lost} commits of the previous version.`;
 }

@@ -134,8 +134,7 @@ describeSqlite('freightChanges', databases => {
 
     expect(changes).toMatchObject({
       direction: 'diverged',
-      message:
-        'The stage also has 2 commits that this version lacks. They will be reverted.',
+      message: 'Also reverts 2 commits of the previous version.',
     });
   });
 

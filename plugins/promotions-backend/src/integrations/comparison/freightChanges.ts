@@ -1,5 +1,6 @@
 import {
   ArtifactChanges,
+  Freight,
   FreightChanges,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
@@ -8,12 +9,13 @@ import {
   changedArtifacts,
   ChangedArtifact,
   commitsOf,
+  hasCommitList,
   isSame,
   repositoryOf,
   versionsOf,
   withCommits,
 } from './artifactChanges';
-import { Comparer } from './Comparer';
+import { Comparer, CompareRequest } from './Comparer';
 
 /** Maximum number of commits returned per repository. */
 const MAX_COMMITS = 250;
@@ -35,11 +37,11 @@ export interface ChangesAccess {
  * @throws InputError if the pipeline has no such stage or freight
  */
 export async function freightChanges(
-  { access, comparer, forgeOf }: ChangesAccess,
+  dependencies: ChangesAccess,
   pipelineId: string,
   query: { stage: string; freight: string },
 ): Promise<FreightChanges> {
-  const snapshot = await readSnapshot(access, pipelineId, {
+  const snapshot = await readSnapshot(dependencies.access, pipelineId, {
     freight: [query.freight],
     forDisplay: true,
   });
@@ -49,6 +51,23 @@ export async function freightChanges(
     each => each.stage === stage.name && each.origin === after.origin,
   );
   const before = snapshot.freight.find(({ id }) => id === current?.freight);
+  return changesBetween(dependencies, snapshot, { before, after });
+}
+
+/**
+ * Returns the changes from one freight to another.
+ *
+ * Reuses the commit lists of `stored`.
+ */
+export async function changesBetween(
+  { comparer, forgeOf }: ChangesAccess,
+  snapshot: CompareRequest['snapshot'],
+  {
+    before,
+    after,
+    stored,
+  }: { before?: Freight; after: Freight; stored?: FreightChanges },
+): Promise<FreightChanges> {
   const stillLoading = new Set<string>();
   const changesOf = async (
     changed: ChangedArtifact,
@@ -61,6 +80,12 @@ export async function freightChanges(
     const commits = commitsOf(changed, after);
     if (!('from' in commits)) {
       return { ...versions, ...commits };
+    }
+    const earlier = stored?.repositories.find(
+      each => each.artifact === versions.artifact && hasCommitList(each),
+    );
+    if (earlier) {
+      return earlier;
     }
     const comparison = await comparer.compare({
       snapshot,

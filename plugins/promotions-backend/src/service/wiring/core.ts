@@ -76,7 +76,9 @@ export async function createCore(
     enqueue: queue.enqueue,
     limits: config.limits,
   });
-  const fleet = new Fleet(store.database, known).scheduleCatchUp(services);
+  const fleet = new Fleet(store.database, known, config).scheduleCatchUp(
+    services,
+  );
   environmentWarnings(config, await environments()).forEach(text =>
     logger.warn(text),
   );
@@ -168,6 +170,7 @@ export async function createCore(
     reporter,
     histories,
     comparer,
+    forgeOf: (repository: string) => integrations.byUrl(repository)?.type,
     access,
     engine,
     uiBaseUrl,

@@ -1,3 +1,4 @@
+import { recordSourceChanges } from '../../integrations/comparison/recordSourceChanges';
 import { Core, EngineListener } from './core';
 import { Documents } from './documents';
 import { Watching } from './watching';
@@ -14,7 +15,8 @@ export function createEngineListener(
   getParts: () => Parts | undefined,
 ): EngineListener {
   return {
-    written: (pipelineId, { wakeAt, asks, questions, stagesToProbe }) => {
+    written: (pipelineId, planned) => {
+      const { wakeAt, asks, questions, stagesToProbe } = planned;
       const parts = getParts();
       if (!parts) {
         return;
@@ -30,6 +32,7 @@ export function createEngineListener(
       }
       histories.request(pipelineId, questions);
       outbox.wake();
+      void recordSourceChanges(parts, planned);
     },
     stageTouched: (pipelineId, stage) => {
       const parts = getParts();

@@ -11,7 +11,7 @@ import { Workers } from './workers';
 /** Registers permissions, actions and routes. */
 export async function serveApi(parts: Core & Workers & Watching & Documents) {
   const { services, config, logger, environments, store, fleet } = parts;
-  const { health, integrations, comparer, access, engine, previewer } = parts;
+  const { health, forgeOf, comparer, access, engine, previewer } = parts;
   const { receiver, templates } = parts;
   registerPermissions({ ...services, store, environments });
   const authorizer = createAuthorizer({ ...services, environments });
@@ -23,11 +23,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     createRouter({
       ...calls,
       fleet,
-      changes: {
-        access,
-        comparer,
-        forgeOf: repository => integrations.byUrl(repository)?.type,
-      },
+      changes: { access, comparer, forgeOf },
       previewer,
       httpAuth: services.httpAuth,
       logger,

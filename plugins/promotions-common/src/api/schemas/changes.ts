@@ -117,6 +117,10 @@ export const fileDiffFields = {
   path: text,
   diff: text.describe('Unified diff, as produced by Git.'),
   truncated: z.boolean().optional().describe('Whether the diff was truncated.'),
+  hidden: z
+    .boolean()
+    .optional()
+    .describe('Whether the diff is omitted because it may contain a secret.'),
 };
 
 /**
@@ -144,3 +148,53 @@ export type Preview = Fields<typeof previewFields>;
 
 /** @public */
 export const previewSchema: Schema<Preview> = z.object(previewFields);
+
+/**
+ * The files that one step of a promotion committed.
+ *
+ * @public
+ */
+export interface StepChanges {
+  /** Index of the step. */
+  step: number;
+  /** Absent if the diff was not recorded. */
+  files?: FileDiff[];
+  /** Number of omitted files. */
+  more?: number;
+}
+
+/**
+ * The commits and file changes that a promotion shipped.
+ *
+ * @public
+ */
+export interface PromotionChanges {
+  /** For each freight, the commits since the freight that it replaced. */
+  source: FreightChanges[];
+  /** Absent if the caller may not preview promotions to the stage. */
+  committed?: StepChanges[];
+}
+
+/** @public */
+export const promotionChangesSchema: Schema<PromotionChanges> = z.object({
+  source: z
+    .array(freightChangesSchema)
+    .describe(
+      'For each freight, the commits since the freight that it replaced.',
+    ),
+  committed: z
+    .array(
+      z.object({
+        step: z.number().describe('Index of the step.'),
+        files: z
+          .array(fileDiff)
+          .optional()
+          .describe('At most 300. Absent if the diff was not recorded.'),
+        more: z.number().optional().describe('Number of omitted files.'),
+      }),
+    )
+    .optional()
+    .describe(
+      'One for each step that committed. Absent if the caller may not preview promotions to the stage.',
+    ),
+});

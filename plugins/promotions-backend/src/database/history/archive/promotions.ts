@@ -1,6 +1,10 @@
 import { Knex } from 'knex';
 import { isPostgres, keyIn } from '../../sql/dialect';
 import { carries, getPromotion, IS_SET } from '../../promotions/promotions';
+import {
+  copyChangesToRetries,
+  readPromotionChanges,
+} from '../../promotions/promotionChanges';
 import { toJson } from '../../sql/rows';
 import { allLines, deleteLines } from '../../promotions/stepLogs';
 import { insertArchiveRows, ArchiveOptions } from './records';
@@ -8,8 +12,8 @@ import { insertArchiveRows, ArchiveOptions } from './records';
 const FINISHED = "phase not in ('Pending', 'Running')";
 
 /**
- * Archives finished promotions with their steps and logs. Keeps those that
- * decisions need:
+ * Archives finished promotions with their steps, logs and changes. Keeps those
+ * that decisions need:
  *
  * - the latest of a stage and freight, if it did not succeed (to prevent a
  *   retry) or was a rollback (to prevent a return to the rolled-back freight);
@@ -123,6 +127,11 @@ export async function movePromotions(
   for (const row of rows) {
     const { promotion, steps } = (await getPromotion(tx, row.id)) ?? {};
     const log = await allLines(tx, row.id);
+    const changes = await readPromotionChanges(tx, row.id);
+    const hasChanges = changes.source.length + changes.committed.length > 0;
+    if (hasChanges && promotion?.phase !== 'Succeeded') {
+      await copyChangesToRetries(tx, pipelineId, row.id);
+    }
     // One insert per record, because logs can make it large.
     await insertArchiveRows(tx, [
       {
@@ -131,7 +140,12 @@ export async function movePromotions(
         kind: 'promotion',
         stage: row.stage,
         at: row.finished_at,
-        record: toJson({ promotion, steps, log }),
+        record: toJson({
+          promotion,
+          steps,
+          log,
+          ...(hasChanges && { changes }),
+        }),
       },
     ]);
   }

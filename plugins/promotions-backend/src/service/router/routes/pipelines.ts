@@ -4,7 +4,12 @@ import { Router } from 'express';
 import { ChangesAccess } from '../../../integrations/comparison/freightChanges';
 import { Engine } from '../../../engine/createEngine';
 import { boardPermissions } from '../../../permissions/Caller';
-import { getChanges, getDecisions, listPipelines } from '../calls';
+import {
+  getChanges,
+  getDecisions,
+  listPipelines,
+  withPermittedDiffs,
+} from '../calls';
 import { requireFreight, RouterStore } from '../store';
 import { addRoute, RouteContext } from '../route';
 import {
@@ -138,10 +143,12 @@ export function addPipelineRoutes(
         limit: query.limit ?? DEFAULT_PAGE_SIZE,
       });
       const narrow = await pipeline.narrowing(page.items);
-      return {
-        status: 200,
-        body: { ...page, items: page.items.map(each => narrow.archived(each)) },
-      };
+      const items = await Promise.all(
+        page.items.map(each =>
+          withPermittedDiffs(caller, pipeline, narrow.archived(each)),
+        ),
+      );
+      return { status: 200, body: { ...page, items } };
     },
   );
 }

@@ -45,7 +45,12 @@ function requestsFor({
   const policy = { name: 'policy', autoPromotion: false };
   return {
     listPipelines: [{}, { query: { limit: '1' } }],
-    getMatrix: [{}, { query: { limit: '1' } }, { query: { state: 'behind' } }],
+    getMatrix: [
+      {},
+      { query: { limit: '1' } },
+      { query: { state: 'behind' } },
+      { query: { state: 'frozen,farBehind' } },
+    ],
     getFleetChoices: [{}],
     getPipeline: [{ params: pipeline }, { params: { id: brokenId } }],
     getBoard: [
@@ -131,7 +136,17 @@ function requestsFor({
     getPromotion: Object.values(waiting).map(promotionId => ({
       params: { promotionId },
     })),
+    getPromotionChanges: Object.values(waiting).map(promotionId => ({
+      params: { promotionId },
+    })),
     abortPromotion: [{ params: { promotionId: waiting.lab } }],
+    previewRetry: Object.values(waiting).map(promotionId => ({
+      params: { promotionId },
+    })),
+    retryPromotion: [{}, { request: true }].map(body => ({
+      params: { promotionId: waiting.lab },
+      body,
+    })),
     getPromotionLog: [
       { params: { promotionId: inDev.promotionId } },
       { params: { promotionId: waiting.lab }, query: { limit: '1' } },
@@ -229,6 +244,7 @@ function requestsFor({
     listFreezes: [{}],
     getCalendar: [{}],
     previewFreeze: [{ body: {} }],
+    previewPolicy: [{ body: {} }],
     createFreeze: [{ body: freeze }],
     updateFreeze: [{ params: { freezeId: 'config:holidays' }, body: freeze }],
     deleteFreeze: [{ params: { freezeId: 'config:holidays' } }],
@@ -514,6 +530,17 @@ describeSqlite(
       }
       for (const promotion of hidden.promotions) {
         both('getPromotion', p => ({ params: { promotionId: p } }), promotion);
+        both(
+          'getPromotionChanges',
+          p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+        both('previewRetry', p => ({ params: { promotionId: p } }), promotion);
+        both(
+          'retryPromotion',
+          p => ({ params: { promotionId: p }, body: {} }),
+          promotion,
+        );
         both(
           'abortPromotion',
           p => ({ params: { promotionId: p } }),

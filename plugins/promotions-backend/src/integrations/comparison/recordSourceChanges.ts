@@ -1,0 +1,38 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { Planned } from '../../engine/changePipeline';
+import { Comparer } from './Comparer';
+import { ChangesAccess } from './freightChanges';
+import { promotionChanges } from './promotionChanges';
+
+/**
+ * Stores the source commits of promotions that have just started, while the
+ * repository still has them. Never throws: the first request for the changes
+ * repeats a read that failed.
+ */
+export async function recordSourceChanges(
+  parts: Omit<ChangesAccess, 'comparer'> & {
+    comparer: Pick<Comparer, 'compareFully'>;
+    logger: LoggerService;
+  },
+  { snapshot, started }: Planned,
+): Promise<void> {
+  const { access, forgeOf, comparer, logger } = parts;
+  const hasCommit = (id: string) =>
+    snapshot.freight
+      .find(freight => freight.id === id)
+      ?.artifacts.some(({ kind }) => kind === 'commit');
+  for (const { id } of started.filter(({ freight }) =>
+    freight.some(hasCommit),
+  )) {
+    await promotionChanges(
+      {
+        access,
+        forgeOf,
+        comparer: { compare: request => comparer.compareFully(request) },
+      },
+      id,
+    ).catch(error =>
+      logger.warn(`Failed to store the commits of promotion ${id}`, error),
+    );
+  }
+}
