@@ -59,11 +59,11 @@ export const tasks: Scenario[] = [
       const smoke = run.getByTestId('task-smoke-us');
       expectMatch(
         await smoke.textContent(),
-        /Smoke test in us.*failed.*answered that "failed" is true/,
+        /Smoke test in us.*Failed.*answered that "failed" is true/,
       );
       expectMatch(
         await run.getByTestId('task-smoke-eu').textContent(),
-        /Smoke test in eu.*succeeded/,
+        /Smoke test in eu.*Succeeded/,
       );
       await smoke
         .getByTestId(/^step-/)
@@ -73,7 +73,7 @@ export const tasks: Scenario[] = [
       // Only the verification is rerun; nothing is redeployed.
       await demo.setSmokeTests('search', 'us', true);
       await page.getByRole('button', { name: 'Verify again' }).click();
-      await run.getByText('Round 2').first().waitFor();
+      await run.getByText('Attempt 2').first().waitFor();
       const verified: any = await until(
         'search is verified in prod',
         async () => {
@@ -99,10 +99,13 @@ export const tasks: Scenario[] = [
         'the promotion',
       );
       const announce = run.getByTestId('task-announce');
-      await announce.getByText('succeeded with a warning').waitFor();
-      expectMatch(await announce.textContent(), /Announce in chat.*only warns/);
-      await run.getByText('Round 1').click();
-      await run.getByText('failed', { exact: true }).first().waitFor();
+      await announce.getByText('Succeeded with warnings').waitFor();
+      expectMatch(
+        await announce.textContent(),
+        /Announce in chat.*Non-blocking/,
+      );
+      await run.getByText('Attempt 1').click();
+      await run.getByText('Failed', { exact: true }).first().waitFor();
 
       // Once the chat is available, only that task is rerun.
       await fetch(`${demo.clusterUrl}/admin/chat`, {
@@ -110,9 +113,7 @@ export const tasks: Scenario[] = [
         headers: { 'Content-Type': 'application/json' },
         body: JSON.stringify({ component: 'search', open: true }),
       });
-      await run
-        .getByRole('button', { name: 'Run promotion tasks again' })
-        .click();
+      await run.getByRole('button', { name: 'Rerun promotion tasks' }).click();
       await until('the announcement has been sent', async () => {
         const stage = await demo.stage('search', 'prod');
         return stage.run?.promotionTasks === 'Succeeded';
@@ -184,7 +185,9 @@ export const tasks: Scenario[] = [
 
       // Both the stage and the promotion explain the rollback.
       const card = rita.stage('prod');
-      await card.getByText('Rolled back', { exact: true }).waitFor();
+      await card
+        .getByText(`Rolled back automatically from ${freightVersion(bad)}`)
+        .waitFor();
       await rita.page.goto(`${demo.url}/promotions/runs/${rollback.id}`);
       await rita.page
         .getByText(`Automatic rollback of prod from ${freightVersion(bad)}`)

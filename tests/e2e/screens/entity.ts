@@ -23,6 +23,12 @@ export const entityScreens: Screen[] = [
   },
   { name: 'tab', path: billing, ready: STAGE },
   {
+    name: 'tab with the menu of a stage',
+    path: billing,
+    act: press('Actions for prod'),
+    ready: '[role=menu]',
+  },
+  {
     name: 'tab of a visitor',
     user: 'guest',
     path: everyday(tabOf('podinfo')),
@@ -56,7 +62,7 @@ export const entityScreens: Screen[] = [
     path: everyday(tabOf('podinfo')),
     act: async page => {
       await press(/^Promote .+ to staging/)(page);
-      await page.getByText('Changes to files').click();
+      await page.getByText('Files changed').click();
     },
     ready: `${DIALOG} >> text=values.yaml`,
   },

@@ -17,13 +17,28 @@ export const pageScreens: Screen[] = [
   {
     name: 'pipelines grouped and selected',
     path: everyday('/promotions?group=system&tag=java,go'),
-    act: page => page.getByRole('link', { name: 'Billing' }).press('Space'),
+    act: page =>
+      page
+        .getByRole('grid')
+        .getByRole('link', { name: 'Billing' })
+        .press('Space'),
     ready: 'text=1 selected',
+  },
+  {
+    name: 'dialog promote cell',
+    path: everyday('/promotions?name=accounts'),
+    act: press(/^Promote Accounts to/),
+    ready: `${DIALOG} >> text=Accounts:`,
+  },
+  {
+    name: 'home page widget',
+    path: everyday('/home'),
+    ready: 'text=My failing stages',
   },
   {
     name: 'pipelines filter',
     path: '/promotions',
-    act: press('State'),
+    act: press('Status'),
     ready: '[role=listbox]',
   },
   {
@@ -31,9 +46,9 @@ export const pageScreens: Screen[] = [
     path: '/promotions',
     async act(page) {
       await press('Views')(page);
-      await page.getByRole('menuitem', { name: 'Save this view' }).click();
+      await page.getByRole('menuitem', { name: 'Save view' }).click();
     },
-    ready: 'text=A view keeps',
+    ready: 'text=Saves the current filters',
   },
   {
     name: 'inbox',
@@ -44,14 +59,14 @@ export const pageScreens: Screen[] = [
     name: 'inbox empty',
     user: 'guest',
     path: '/promotions/approvals',
-    ready: 'text=Nothing needs your approval',
+    ready: 'text=No pending approvals',
   },
-  { name: 'find a version', path: foundImage, ready: 'text=Runs in live' },
+  { name: 'find a version', path: foundImage, ready: 'text=Running in live' },
   {
     name: 'dialog bulk roll back',
     path: foundImage,
-    act: press('Roll all back'),
-    ready: 'text=Not possible: 1',
+    act: press('Roll back everywhere'),
+    ready: 'text=Blocked: 1',
   },
   {
     name: 'calendar',
@@ -130,6 +145,13 @@ export const pageScreens: Screen[] = [
     path: everyday(data => `/promotions/runs/${data.succeeded}`),
     act: press(/push/),
     ready: STEPS,
+  },
+  {
+    name: 'promotion log search',
+    path: everyday(data => `/promotions/runs/${data.succeeded}`),
+    act: page =>
+      page.getByRole('searchbox', { name: 'Search logs' }).fill('commit'),
+    ready: 'mark[aria-current]',
   },
   {
     name: 'promotion waiting',

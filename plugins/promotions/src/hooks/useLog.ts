@@ -2,26 +2,32 @@ import { toError } from '@backstage/errors';
 import {
   LogLine,
   LogPage,
+  LogQuery,
 } from '@promotions/backstage-plugin-promotions-common';
+import { apiLimits } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useEffect, useRef, useState } from 'react';
 
 const POLL_INTERVAL_MS = 1500;
 const RETRY_INTERVAL_MS = 5000;
-/** Only the newest lines are retained. */
-const MAX_LINES = 2000;
 
-/** Polls the log of a step for new lines until the step ends. */
-export function useLog(
-  load: (query: { step: number; cursor?: string }) => Promise<LogPage>,
-  step: number,
-): { lines: LogLine[]; error?: Error; loading: boolean } {
+/** Loads a page of the log of a promotion or task. */
+export type LoadLog = (query: LogQuery) => Promise<LogPage>;
+
+export interface Log {
+  lines: LogLine[];
+  error?: Error;
+  /** Whether the lines that already exist are still being loaded. */
+  loading: boolean;
+}
+
+/**
+ * Loads the whole log, which the backend limits in size, and polls for new
+ * lines until it ends.
+ */
+export function useLog(load: LoadLog, enabled: boolean): Log {
   const latest = useRef(load);
   latest.current = load;
-  const [state, setState] = useState<{
-    lines: LogLine[];
-    error?: Error;
-    loading: boolean;
-  }>({ lines: [], loading: true });
+  const [state, setState] = useState<Log>({ lines: [], loading: true });
 
   useEffect(() => {
     let stopped = false;
@@ -29,35 +35,37 @@ export function useLog(
     let cursor: string | undefined;
     let lines: LogLine[] = [];
     async function poll() {
-      let delayMs: number | undefined = POLL_INTERVAL_MS;
+      let delayMs: number | undefined;
+      let next: Log | undefined;
       try {
-        const page = await latest.current({ step, cursor });
+        const limit = apiLimits.logLines;
+        const page = await latest.current({ cursor, limit });
         cursor = page.cursor ?? cursor;
-        lines = [...lines, ...page.items].slice(-MAX_LINES);
-        if (page.items.length > 0) {
-          // More lines may already be available.
+        lines = page.items.length > 0 ? [...lines, ...page.items] : lines;
+        if (page.items.length === limit && !page.ended) {
           delayMs = 0;
-        } else if (page.ended) {
-          delayMs = undefined;
-        }
-        if (!stopped) {
-          setState({ lines, loading: false });
+        } else {
+          delayMs = page.ended ? undefined : POLL_INTERVAL_MS;
+          next = { lines, loading: false };
         }
       } catch (error) {
         delayMs = RETRY_INTERVAL_MS;
-        if (!stopped) {
-          setState({ lines, loading: false, error: toError(error) });
-        }
+        next = { lines, loading: false, error: toError(error) };
+      }
+      if (!stopped && next) {
+        setState(next);
       }
       if (!stopped && delayMs !== undefined) {
         timer = setTimeout(poll, delayMs);
       }
     }
-    poll();
+    if (enabled) {
+      poll();
+    }
     return () => {
       stopped = true;
       clearTimeout(timer);
     };
-  }, [step]);
+  }, [enabled]);
   return state;
 }

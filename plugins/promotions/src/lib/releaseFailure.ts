@@ -64,3 +64,11 @@ export function releaseFailure({
       })),
   };
 }
+
+/** Returns the anchor of the running step, or of the failed step or task. */
+export function activeAnchor(promotion: PromotionDetails): string | undefined {
+  const running = promotion.steps.find(({ state }) => state === 'Running');
+  return running
+    ? stepAnchor(running.id)
+    : releaseFailure(promotion).parts[0]?.href.slice(1);
+}

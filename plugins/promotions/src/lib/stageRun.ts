@@ -14,11 +14,12 @@ export interface RunPhase {
 
 /**
  * Returns the phases of a run in order, with the tasks of the current round.
+ * Omits the promotion tasks if there are none.
  */
 export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
   const of = (phase: TaskPhase) =>
     currentTasks(run, tasks, phase).sort((a, b) => a.position - b.position);
-  return [
+  const phases: RunPhase[] = [
     { name: 'deploy', state: run.deploy, tasks: [] },
     {
       name: 'verification',
@@ -31,6 +32,12 @@ export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
       tasks: of('promotionTasks'),
     },
   ];
+  return phases.filter(
+    ({ name, state }) =>
+      name !== 'promotionTasks' ||
+      state === 'Failed' ||
+      tasks.some(({ phase }) => phase === name),
+  );
 }
 
 /**

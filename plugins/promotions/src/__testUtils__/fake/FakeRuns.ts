@@ -3,6 +3,7 @@ import {
   EngineHealth,
   LogLine,
   LogPage,
+  LogQuery,
   Page,
   RerunRequest,
   StageRun,
@@ -23,15 +24,12 @@ export class FakeRuns extends FakeClearances {
 
   async getPromotionLog(
     promotionId: string,
-    query?: { step?: number; cursor?: string },
+    query?: LogQuery,
   ): Promise<LogPage> {
     return this.log(promotionId, query);
   }
 
-  async getTaskLog(
-    taskId: string,
-    query?: { step?: number; cursor?: string },
-  ): Promise<LogPage> {
+  async getTaskLog(taskId: string, query?: LogQuery): Promise<LogPage> {
     return this.log(taskId, query);
   }
 
@@ -92,17 +90,18 @@ export class FakeRuns extends FakeClearances {
 
   private log(
     work: string,
-    { step, cursor }: { step?: number; cursor?: string } = {},
+    { step, cursor, limit = 200 }: LogQuery = {},
   ): LogPage {
-    const items = (this.logs.get(work) ?? []).filter(
+    const rest = (this.logs.get(work) ?? []).filter(
       line =>
         (step === undefined || line.step === step) &&
         (cursor === undefined || line.id > cursor),
     );
+    const items = rest.slice(0, limit);
     return {
       items,
       cursor: items[items.length - 1]?.id ?? cursor,
-      ended: !this.writing.has(work),
+      ended: !this.writing.has(work) && rest.length <= limit,
     };
   }
 }

@@ -5,6 +5,7 @@ import {
   FreightChanges,
   Preview,
   PreviewRequest,
+  PromotionChanges,
 } from '@promotions/backstage-plugin-promotions-common';
 import { makeDecision } from '../build';
 import { FakeRuns } from './FakeRuns';
@@ -13,6 +14,7 @@ import { FakeRuns } from './FakeRuns';
 export class FakeShipping extends FakeRuns {
   changes: ArtifactChanges[] = [];
   preview: Preview = { files: [] };
+  shipped: PromotionChanges = { source: [], committed: [] };
 
   async getChanges(
     id: string,
@@ -20,6 +22,10 @@ export class FakeShipping extends FakeRuns {
   ): Promise<FreightChanges> {
     const { id: to } = this.freight(id, query.freight);
     return { to, repositories: this.changes };
+  }
+
+  async getPromotionChanges(_id: string): Promise<PromotionChanges> {
+    return this.shipped;
   }
 
   async previewPromotion(

@@ -1,16 +1,20 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { ArtifactChanges } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ArtifactChanges,
+  FreightChanges,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
-import { Changes, useChanges } from '../../hooks/useChanges';
+import { useChanges } from '../../hooks/useChanges';
+import { Polled } from '../../hooks/usePolling';
 import { useTexts } from '../../hooks/useTexts';
 import { Fold, Hint, Loading } from '../common';
 import { CommitList } from './CommitList';
 import { NotLoaded } from './NotLoaded';
 
 /**
- * Lists the commits between a stage's current freight and the target freight.
+ * Lists the commits between two versions.
  */
-export function Commits({ changes }: { changes: Changes }) {
+export function Commits({ changes }: { changes: Polled<FreightChanges> }) {
   const t = useTexts();
   const { data, error, loading, refresh } = changes;
   if (loading) {

@@ -16,7 +16,7 @@ export function FileChange(props: {
   open: boolean;
 }) {
   const t = useTexts();
-  const { repository, path, diff, truncated } = props.file;
+  const { repository, path, diff, truncated, hidden } = props.file;
   const { parts, added, removed, file } = parseDiff(diff);
   return (
     <div className={styles.file}>
@@ -26,18 +26,21 @@ export function FileChange(props: {
         note={
           <>
             {file && <span className={styles.note}>{t(`files.${file}`)}</span>}
-            <span className={styles.note}>
-              <Count
-                sign="+"
-                number={added}
-                text={t('files.linesAdded', { count: added })}
-              />{' '}
-              <Count
-                sign="−"
-                number={removed}
-                text={t('files.linesRemoved', { count: removed })}
-              />
-            </span>
+            {/* The counts of a partial diff would be wrong. */}
+            {!hidden && !truncated && (
+              <span className={styles.note}>
+                <Count
+                  sign="+"
+                  number={added}
+                  text={t('files.linesAdded', { count: added })}
+                />{' '}
+                <Count
+                  sign="−"
+                  number={removed}
+                  text={t('files.linesRemoved', { count: removed })}
+                />
+              </span>
+            )}
             {props.named && (
               <span className={styles.note}>{repositoryName(repository)}</span>
             )}
@@ -65,7 +68,9 @@ export function FileChange(props: {
             ))}
           </div>
         ) : (
-          <Hint>{t('files.noLines')}</Hint>
+          !truncated && (
+            <Hint>{t(hidden ? 'files.hidden' : 'files.noLines')}</Hint>
+          )
         )}
         {truncated && <Hint>{t('files.truncated')}</Hint>}
       </Fold>

@@ -45,7 +45,7 @@ async function open(preview: Partial<Preview>, prepare?: (a: Api) => void) {
     />,
     api,
   );
-  const title = await screen.findByText('Changes to files');
+  const title = await screen.findByText('Files changed');
   expect(previewSpy).not.toHaveBeenCalled();
   await userEvent.click(title);
   return previewSpy;
@@ -76,13 +76,15 @@ describe('FilesFold', () => {
   it('collapses the files when there are several', async () => {
     await open({ files: [values, fresh] });
     const path = await screen.findByText('prod/new.yaml');
-    expect(screen.getByText('New file')).toBeVisible();
+    expect(screen.getByText('Added')).toBeVisible();
     expect(
       screen.queryByRole('region', { name: /^Changes to/ }),
     ).not.toBeInTheDocument();
     await userEvent.click(path);
     expect(await screen.findByText('+ a: 1')).toBeVisible();
-    expect(screen.getByText('The rest is too long to be shown.')).toBeVisible();
+    expect(
+      screen.getByText('Diff truncated. It exceeds the size limit.'),
+    ).toBeVisible();
   });
 
   it('shows short repository names when there are several', async () => {
@@ -93,15 +95,23 @@ describe('FilesFold', () => {
     expect(screen.queryByText(/git\.example\.com/)).not.toBeInTheDocument();
   });
 
-  it('shows where the preview stops and why it is incomplete', async () => {
-    await open({
-      stoppedBefore: 'step-3',
-      message: 'File values.yaml not found.',
-    });
+  it('shows where the preview stops', async () => {
+    await open({ stoppedBefore: 'step-3' });
     expect(
-      await screen.findByText(/^This ends before the step git-push,/),
+      await screen.findByText('Preview stops before git-push.'),
     ).toBeVisible();
-    expect(screen.getByText('File values.yaml not found.')).toBeVisible();
+    expect(screen.getByText('No file changes.')).toBeVisible();
+  });
+
+  it.each([
+    ['Preview unavailable', []],
+    ['Preview incomplete', [values]],
+  ])('shows "%s" with the reason', async (title, files) => {
+    const message = "Step 'http' cannot run in a preview.";
+    await open({ files, stoppedBefore: 'step-3', message });
+    expect(await screen.findByText(title)).toBeVisible();
+    expect(screen.getByText(message)).toBeVisible();
+    expect(screen.queryByText('No file changes.')).not.toBeInTheDocument();
   });
 
   it('shows a notice when access is denied', async () => {
@@ -110,10 +120,6 @@ describe('FilesFold', () => {
         throw new NotAllowedError('');
       };
     });
-    expect(
-      await screen.findByText(
-        'Only people who may promote to this stage, or are asked to approve this version, can see this.',
-      ),
-    ).toBeVisible();
+    expect(await screen.findByText(/^Permission required\./)).toBeVisible();
   });
 });

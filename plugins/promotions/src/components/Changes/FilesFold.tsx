@@ -8,7 +8,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { errorKind } from '../../lib/errorKind';
 import { stepName } from '../../lib/stepProgress';
 import { Fold, Hint, Loading, Sentence } from '../common';
-import { FileChange } from './FileChange';
+import { FileList } from './FileList';
 import { NotLoaded } from './NotLoaded';
 
 type Step = Parameters<typeof stepName>[0];
@@ -69,27 +69,19 @@ function Files(props: { preview: Preview; steps: Step[] | undefined }) {
   const t = useTexts();
   const { files, stoppedBefore, message } = props.preview;
   const step = props.steps?.find(({ id }) => id === stoppedBefore);
-  const repositories = new Set(files.map(({ repository }) => repository));
   return (
     <>
       {message && (
         <Alert
           status="warning"
           icon
-          title={t('files.incomplete')}
+          title={t(files.length > 0 ? 'files.incomplete' : 'files.unavailable')}
           description={<Sentence text={message} />}
         />
       )}
       {files.length === 0 && !message && <Hint>{t('files.none')}</Hint>}
-      {files.map(file => (
-        <FileChange
-          key={`${file.repository} ${file.path}`}
-          file={file}
-          named={repositories.size > 1}
-          open={files.length === 1}
-        />
-      ))}
-      {stoppedBefore && (
+      <FileList files={files} />
+      {stoppedBefore && !message && (
         <Hint>
           {step
             ? t('files.stoppedBefore', { step: stepName(step) })

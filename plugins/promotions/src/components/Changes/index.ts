@@ -1,4 +1,6 @@
 export { ChangeRequestLink } from './ChangeRequestLink';
 export { ChangesTable } from './ChangesTable';
 export { Commits, CommitsFold } from './Commits';
+export { FileList } from './FileList';
 export { FilesFold } from './FilesFold';
+export { NotLoaded } from './NotLoaded';

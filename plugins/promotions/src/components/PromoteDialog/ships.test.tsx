@@ -58,15 +58,13 @@ describe('commits of a promotion', () => {
     expect(cart).toHaveTextContent('Add a cartAda Owner, 2 hours ago · #12');
     expect(fix).toHaveTextContent('Fix the cartBen Builder, 2 hours ago');
     expect(
-      within(cart).getByRole('link', { name: 'Change request #12' }),
+      within(cart).getByRole('link', { name: 'Pull request #12' }),
     ).toHaveAttribute('href', 'https://git.example.com/shop/podinfo/pull/12');
     expect(ships.getByRole('link', { name: 'Fix the cart' })).toHaveAttribute(
       'href',
       expect.stringContaining('/commit/'),
     );
-    expect(
-      ships.getByRole('link', { name: 'Compare the code of source' }),
-    ).toHaveAttribute(
+    expect(ships.getByRole('link', { name: 'Compare source' })).toHaveAttribute(
       'href',
       'https://git.example.com/shop/podinfo/compare/a...b',
     );
@@ -78,10 +76,8 @@ describe('commits of a promotion', () => {
     expect(ships.getAllByRole('listitem')).toHaveLength(10);
     await userEvent.click(ships.getByRole('button', { name: 'Show 4 more' }));
     expect(ships.getAllByRole('listitem')).toHaveLength(14);
-    expect(
-      ships.getByText('3 older commits are not listed here.'),
-    ).toBeVisible();
-    expect(ships.getByRole('button', { name: 'Show fewer' })).toHaveFocus();
+    expect(ships.getByText('3 older commits not shown')).toBeVisible();
+    expect(ships.getByRole('button', { name: 'Show less' })).toHaveFocus();
   });
 
   it('labels each artifact when there are several', async () => {
@@ -106,23 +102,21 @@ describe('commits of a promotion', () => {
       {
         search: '?freight=id-of-brave-otter',
         button: 'Roll back to 6.5.0 in staging',
-        part: 'What is taken back',
+        part: 'Changes to revert',
       },
     );
-    expect(await ships.findByText('1 commit is taken back')).toBeVisible();
+    expect(await ships.findByText('Reverts 1 commit')).toBeVisible();
   });
 
   it('falls back to the versions when commits are unavailable', async () => {
     const { ships } = await openDialog(
       apiWith([], {
         direction: 'unknown',
-        message: 'The stage has no earlier version to compare with.',
+        message: 'No previous version to compare with.',
       }),
     );
     expect(
-      await ships.findByText(
-        'The stage has no earlier version to compare with.',
-      ),
+      await ships.findByText('No previous version to compare with.'),
     ).toBeVisible();
     expect(ships.getByRole('row', { name: /^podinfo/ })).toBeVisible();
   });
@@ -151,9 +145,7 @@ describe('commits of a promotion', () => {
       .spyOn(api, 'getChanges')
       .mockRejectedValue(new Error('The repository does not answer.'));
     const { dialog, ships } = await openDialog(api);
-    expect(
-      await ships.findByText('The commits could not be loaded'),
-    ).toBeVisible();
+    expect(await ships.findByText('Failed to load commits')).toBeVisible();
     expect(ships.getByText('The repository does not answer.')).toBeVisible();
     expect(ships.getByRole('row', { name: /^podinfo/ })).toBeVisible();
     await waitFor(() =>
@@ -182,6 +174,6 @@ describe('commits of a promotion', () => {
     earlier.getChanges = undefined;
     const { ships } = await openDialog(api);
     expect(ships.getByRole('row', { name: /^podinfo/ })).toBeVisible();
-    expect(ships.queryByText('Exact versions')).not.toBeInTheDocument();
+    expect(ships.queryByText('Artifacts')).not.toBeInTheDocument();
   });
 });

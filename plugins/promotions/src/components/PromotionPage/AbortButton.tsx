@@ -4,16 +4,21 @@ import { useTexts } from '../../hooks/useTexts';
 import { ConfirmButton } from '../common';
 
 /** Button that aborts a promotion after confirmation. */
-export function AbortButton(props: { promotionId: string; onAborted(): void }) {
+export function AbortButton(props: {
+  promotionId: string;
+  isRollback: boolean;
+  onAborted(): void;
+}) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const labels = props.isRollback ? 'run.rollback' : 'run';
   return (
     <ConfirmButton
       label={t('run.abort')}
-      title={t('run.abortTitle')}
+      title={t(`${labels}.abortTitle`)}
       help={t('run.abortHelp')}
       keep={t('run.keep')}
-      confirm={t('run.abortConfirm')}
+      confirm={t(`${labels}.abortConfirm`)}
       failed={t('run.abortFailed')}
       act={() => api.abortPromotion(props.promotionId)}
       onDone={props.onAborted}

@@ -12,6 +12,7 @@ import { CurrentStage } from '../../hooks/useCurrentStage';
 import { useTexts } from '../../hooks/useTexts';
 import { rollbackDecision } from '../../lib/rollbackDecision';
 import { ActionError, useVersion } from '../common';
+import { RetryButton } from '../Retry';
 import { RunActions } from '../StageRun';
 import styles from './PromotionPage.module.css';
 
@@ -48,6 +49,10 @@ export function NextActions(props: {
   return (
     <>
       <div className={styles.actions}>
+        <RetryButton
+          promotion={promotion}
+          knownFreight={promotion.freightDetails}
+        />
         {props.run && <RunActions run={props.run} onChanged={onChanged} />}
         {rollbackTarget && (
           <Button

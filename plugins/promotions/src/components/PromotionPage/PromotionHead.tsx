@@ -37,7 +37,11 @@ export function PromotionHead(props: {
   const freight = promotion.freightDetails
     .map(item => version(item, item.id, rolledBackFreight))
     .join(', ');
-  const title = t('run.title', { freight, stage: promotion.stage });
+  const isRollback = rolledBack.length > 0;
+  const title = t(isRollback ? 'run.rollback.title' : 'run.title', {
+    freight,
+    stage: promotion.stage,
+  });
   useDocumentTitle(`${title} | ${t('nav.label')}`);
   const mayAbort =
     promotion.permissions.abort &&
@@ -66,10 +70,12 @@ export function PromotionHead(props: {
         </Text>
         <span role="status">
           <StatusBadge tone={releaseTone(state)}>
-            {t(`release.${state}`)}
+            {isRollback && state === 'Promoting'
+              ? t('run.rollback.running')
+              : t(`release.${state}`)}
           </StatusBadge>
         </span>
-        {rolledBack.length > 0 && (
+        {isRollback && (
           <Text as="span" variant="body-medium" color="secondary">
             {t('history.backFrom', {
               freight: rolledBack
@@ -84,6 +90,7 @@ export function PromotionHead(props: {
           <div className={styles.headActions}>
             <AbortButton
               promotionId={promotion.id}
+              isRollback={isRollback}
               onAborted={props.onChanged}
             />
           </div>

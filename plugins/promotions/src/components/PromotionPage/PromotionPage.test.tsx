@@ -49,7 +49,7 @@ describe('PromotionPage', () => {
       '6.5.06.5.1',
     );
     const decision = within(
-      screen.getByRole('region', { name: 'Decision at the start' }),
+      screen.getByRole('region', { name: 'Requirements at start' }),
     );
     expect(decision.getAllByText('Met')).toHaveLength(3);
     expect(screen.getByRole('link', { name: /^Back to/ })).toHaveAttribute(
@@ -80,13 +80,13 @@ describe('PromotionPage', () => {
     );
     openPage(api);
     const now = within(
-      await screen.findByRole('region', { name: 'Decision now' }),
+      await screen.findByRole('region', { name: 'Current requirements' }),
     );
     expect(await now.findByText('Window: office-hours')).toBeVisible();
     expect(now.getByText(/^next update/)).toHaveTextContent(/in (30|29) min/);
     expect(now.queryByText('Freeze: year-end')).not.toBeInTheDocument();
     expect(
-      screen.queryByRole('region', { name: 'Decision at the start' }),
+      screen.queryByRole('region', { name: 'Requirements at start' }),
     ).not.toBeInTheDocument();
   });
 
@@ -99,7 +99,7 @@ describe('PromotionPage', () => {
       }),
     );
     const recorded = within(
-      await screen.findByRole('region', { name: 'Decision at the request' }),
+      await screen.findByRole('region', { name: 'Requirements at request' }),
     );
     expect(recorded.getByText('Freeze: year-end')).toBeVisible();
     expect(recorded.getByText(/^next update/)).toHaveTextContent(/20\d\d/);
@@ -151,7 +151,7 @@ describe('PromotionPage', () => {
       }),
     );
     const commits = within(
-      await screen.findByRole('region', { name: 'Commits' }),
+      await screen.findByRole('region', { name: 'Git activity' }),
     );
     expect(commits.getByText(COMMIT.slice(0, 8))).toBeVisible();
     expect(
@@ -187,31 +187,39 @@ describe('PromotionPage', () => {
       }),
     );
     const asks = within(
-      await screen.findByRole('region', { name: 'A step needs an approval' }),
+      await screen.findByRole('region', { name: 'Approval required' }),
     );
     expect(asks.getByText('Waits for 1 approval of release.')).toBeVisible();
     expect(
       asks.getByRole('link', {
-        name: 'Open what needs my approval',
+        name: 'Review approvals',
       }),
     ).toHaveAttribute('href', '/promotions/approvals');
   });
 
-  it('links to the change request that a step opened', async () => {
+  it('links the pull request at the steps that open it and wait for it', async () => {
+    const url = 'https://git.example.com/pull/12';
     openPage(
       apiWith({
         steps: [
           makeStep(0, 'pr', 'git-open-pr', {
             state: 'Succeeded',
             attempts: 1,
-            output: { number: 12, url: 'https://git.example.com/pull/12' },
+            output: { number: 12, url },
           }),
+          makeStep(1, 'wait', 'git-wait-for-pr', { state: 'Running' }),
         ],
       }),
     );
-    expect(
-      await screen.findByRole('link', { name: /^Change request 12/ }),
-    ).toHaveAttribute('href', 'https://git.example.com/pull/12');
+    for (const part of [
+      await screen.findByRole('region', { name: 'Git activity' }),
+      screen.getByTestId('step-pr'),
+      screen.getByTestId('step-wait'),
+    ]) {
+      expect(
+        within(part).getByRole('link', { name: /^Pull request #12/ }),
+      ).toHaveAttribute('href', url);
+    }
   });
 
   it('shows the short repository name of a commit', async () => {
@@ -230,7 +238,7 @@ describe('PromotionPage', () => {
         ],
       }),
     );
-    const commits = await screen.findByRole('region', { name: 'Commits' });
+    const commits = await screen.findByRole('region', { name: 'Git activity' });
     expect(commits).toHaveTextContent(/cccccccc\s*shop\/deploy · main/);
     expect(commits).not.toHaveTextContent('git.example.com');
   });

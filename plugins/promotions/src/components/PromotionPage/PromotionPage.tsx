@@ -5,22 +5,27 @@ import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common
 import { promotionsApiRef } from '../../api';
 import { useFocusRecovery } from '../../hooks/useFocusRecovery';
 import { usePromotion } from '../../hooks/usePromotion';
+import { usePromotionChanges } from '../../hooks/usePromotionChanges';
+import { useRevealLog } from '../../hooks/useRevealLog';
 import { useRolledBackFreight } from '../../hooks/useRolledBackFreight';
 import { useCurrentStage } from '../../hooks/useCurrentStage';
 import { useStageRun } from '../../hooks/useStageRun';
 import { useTexts } from '../../hooks/useTexts';
 import { releaseOf } from '../../lib/release';
+import { activeAnchor } from '../../lib/releaseFailure';
 import { Loading, Problem, Section } from '../common';
-import { ChangesTable } from '../Changes';
+import { RetryNotice } from '../Retry';
 import { StageRunSection } from '../StageRun';
 import { StepList } from '../Steps';
 import { StepApprovals } from './StepApprovals';
 import { CommitList } from './CommitList';
+import { CommittedFiles } from './CommittedFiles';
 import { PromotionDecision } from './PromotionDecision';
 import { PromotionFacts } from './PromotionFacts';
 import { PromotionHead } from './PromotionHead';
 import { ReleaseNotice } from './ReleaseNotice';
 import { RollbackNotice } from './RollbackNotice';
+import { ShippedVersions } from './ShippedVersions';
 import styles from './PromotionPage.module.css';
 
 /** Live page of one release, with its progress, changes and decision. */
@@ -43,7 +48,7 @@ export function PromotionPage() {
   }
   return (
     <Container>
-      <Release promotion={data} error={error} refresh={refresh} />
+      <Release key={id} promotion={data} error={error} refresh={refresh} />
     </Container>
   );
 }
@@ -61,6 +66,8 @@ function Release(props: {
   const now = useCurrentStage(data.pipeline.id, data.stage);
   const run = useStageRun(data.run?.id);
   const rolledBack = useRolledBackFreight(data);
+  const changes = usePromotionChanges(data);
+  useRevealLog(activeAnchor(data));
   const changed = () => {
     refresh();
     run.refresh();
@@ -77,10 +84,12 @@ function Release(props: {
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}
       <RollbackNotice promotion={data} from={rolledBack} />
+      <RetryNotice promotion={data} />
       <ReleaseNotice
         promotion={data}
         run={run.data}
         now={now}
+        isRollback={rolledBack.length > 0}
         onChanged={changed}
       />
       <div className={styles.columns}>
@@ -95,6 +104,7 @@ function Release(props: {
                 <StepList
                   anchored
                   steps={data.steps}
+                  fileName={`promotion-${data.id}`}
                   loadLog={query => api.getPromotionLog(data.id, query)}
                 />
               </CardBody>
@@ -108,23 +118,12 @@ function Release(props: {
               onChanged={refresh}
             />
           )}
+          {changes.data && (
+            <CommittedFiles steps={data.steps} changes={changes.data} />
+          )}
         </div>
         <div className={styles.side}>
-          <Section title={t('run.changes')}>
-            <Card>
-              <CardBody className={styles.stack}>
-                {data.freightDetails.map(freight => (
-                  <ChangesTable
-                    key={freight.id}
-                    to={freight}
-                    from={data.replaces.find(
-                      replaced => replaced.origin === freight.origin,
-                    )}
-                  />
-                ))}
-              </CardBody>
-            </Card>
-          </Section>
+          <ShippedVersions promotion={data} changes={changes} />
           <CommitList steps={data.steps} />
           <Section title={t('run.details')}>
             <Card>

@@ -24,6 +24,7 @@ export function ReleaseNotice(props: {
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: CurrentStage;
+  isRollback: boolean;
   onChanged(): void;
 }) {
   const t = useTexts();
@@ -65,22 +66,34 @@ export function ReleaseNotice(props: {
   }
   const { failedPhaseName, parts: own } = releaseFailure(promotion);
   const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
+  // Show a single failed step once, under its name in the list. Messages stored
+  // by earlier versions use its generated ID.
+  const isStepMessage =
+    failedPhaseName === 'steps' &&
+    parts.length === 1 &&
+    message?.endsWith(`: ${parts[0].message}`);
+  const summary = isStepMessage ? undefined : message;
   return (
     <Alert
       icon
       status="danger"
-      title={t(`release.failed.${failedPhaseName}`, { stage: promotion.stage })}
+      title={t(
+        props.isRollback && failedPhaseName === 'steps'
+          ? 'run.rollback.failed'
+          : `release.failed.${failedPhaseName}`,
+        { stage: promotion.stage },
+      )}
       description={
         <div className={styles.failure}>
-          {message && (
+          {summary && (
             <p>
-              <Sentence text={message} />
+              <Sentence text={summary} />
             </p>
           )}
           {parts.length > 0 && (
             <ul className={styles.parts} aria-label={t('release.failedParts')}>
               {parts.map(part => (
-                <Part key={part.href} part={part} parentMessage={message} />
+                <Part key={part.href} part={part} parentMessage={summary} />
               ))}
             </ul>
           )}

@@ -30,6 +30,17 @@ describe('rollback page', () => {
     expect(screen.queryByText(/^A policy/)).toBeNull();
   });
 
+  it.each([
+    ['Running', 'Rolling back'],
+    ['Failed', 'Rollback of prod failed'],
+  ] as const)('calls it a rollback: %s', async (phase, status) => {
+    open({ phase, rollback: { from: [middle.id] } });
+    expect(await screen.findByText(status)).toBeVisible();
+    expect(
+      screen.getByRole('heading', { name: 'Rollback of prod to 6.5.0' }),
+    ).toBeVisible();
+  });
+
   it('shows the condition that a policy acted on', async () => {
     const condition = makeCondition('prod', 'Healthy', {
       status: 'False',
@@ -75,9 +86,9 @@ describe('rollback page', () => {
 
 describe('page of a promotion that ended early', () => {
   it.each([
-    ['promotion:two', 'Superseded by', 'a newer promotion'],
-    ['promotion:', 'Superseded by', 'a newer version'],
-    ['promotions', 'Ended', 'automatically'],
+    ['promotion:two', 'Superseded by', 'Newer promotion'],
+    ['promotion:', 'Superseded by', 'Newer version'],
+    ['promotions', 'Ended', 'Automatically'],
   ])('does not show %s as a user', async (abortRequestedBy, term, value) => {
     open({ phase: 'Aborted', abortRequestedBy });
     expect((await screen.findByText(term)).nextSibling).toHaveTextContent(

@@ -68,14 +68,26 @@ describe('stage run of a promotion', () => {
     const run = await findRun();
     const verification = within(await run.findByTestId('phase-verification'));
     const [first, second] = verification.getAllByRole('listitem');
-    expect(first).toHaveTextContent(/smoke.*http.*1 min.*succeeded/);
-    expect(second).toHaveTextContent(/load.*in progress/);
+    expect(first).toHaveTextContent(/smoke.*http.*1 min.*Succeeded/);
+    expect(second).toHaveTextContent(/load.*In progress/);
     expect(second).toHaveTextContent('40 of 60 requests answered.');
     expect(run.getByTestId('phase-deploy')).toHaveTextContent(
-      'Deploymentsucceeded',
+      'DeploymentSucceeded',
     );
-    expect(run.getByTestId('phase-promotionTasks')).toHaveTextContent(
-      'Promotion taskspending',
+  });
+
+  it('omits the promotion tasks if there are none', async () => {
+    openPage(apiWith({ promotionTasks: 'Succeeded', tasks: [smoke] }));
+    const run = await findRun();
+    await run.findByTestId('phase-verification');
+    expect(run.queryByText(/promotion tasks/i)).not.toBeInTheDocument();
+  });
+
+  it('shows a task that did not run as skipped', async () => {
+    openPage(apiWith({ tasks: [{ ...announce, state: 'Deprecated' }] }));
+    const phase = await (await findRun()).findByTestId('phase-promotionTasks');
+    expect(within(phase).getByTestId('task-announce')).toHaveTextContent(
+      'Skipped',
     );
   });
 
@@ -95,8 +107,8 @@ describe('stage run of a promotion', () => {
     );
     const run = await findRun();
     expect(await run.findByText(message)).toBeVisible();
-    expect(run.getByTestId('task-smoke')).toHaveTextContent(/failed.*HTTP 500/);
-    expect(run.getByTestId('task-load')).toHaveTextContent(/in progress/);
+    expect(run.getByTestId('task-smoke')).toHaveTextContent(/Failed.*HTTP 500/);
+    expect(run.getByTestId('task-load')).toHaveTextContent(/In progress/);
     expect(run.getByRole('button', { name: 'Abort' })).toBeVisible();
     expect(
       run.queryByRole('button', { name: 'Verify again' }),
@@ -106,14 +118,14 @@ describe('stage run of a promotion', () => {
   it('shows a non-blocking failure as a warning', async () => {
     openPage(apiWith({ promotionTasks: 'Warning', tasks: [smoke, announce] }));
     const task = await (await findRun()).findByTestId('task-announce');
-    expect(task).toHaveTextContent(/only warns.*succeeded with a warning/);
+    expect(task).toHaveTextContent(/Non-blocking.*Succeeded with warnings/);
     expect(task).toHaveTextContent('HTTP 503');
   });
 
   it('marks a read-only task with the reason', async () => {
     const readOnly = 'This task is read-only, because it has changed.';
     openPage(apiWith({ tasks: [{ ...smoke, readOnly }] }));
-    const label = await (await findRun()).findByText('read-only');
+    const label = await (await findRun()).findByText('Read-only');
     expect(label).toHaveAttribute('title', readOnly);
   });
 
@@ -128,7 +140,7 @@ describe('stage run of a promotion', () => {
     await userEvent.click(
       await (
         await findRun()
-      ).findByRole('button', { name: 'Run promotion tasks again' }),
+      ).findByRole('button', { name: 'Rerun promotion tasks' }),
     );
     expect(await screen.findByRole('alert')).toHaveTextContent(
       'Other freight runs there now.',
@@ -146,9 +158,7 @@ describe('stage run of a promotion', () => {
     const run = await findRun();
     await userEvent.click(await run.findByRole('button', { name: 'Abort' }));
     const dialog = within(await screen.findByRole('dialog'));
-    await userEvent.click(
-      dialog.getByRole('button', { name: 'Abort the checks' }),
-    );
+    await userEvent.click(dialog.getByRole('button', { name: 'Abort checks' }));
     expect(await screen.findByText(/aborted by jane/i)).toBeVisible();
   });
 
@@ -165,7 +175,7 @@ describe('stage run of a promotion', () => {
     api.logs.set(smoke.id, [makeLine('1', 0, 'GET /healthz answered 200.')]);
     openPage(api);
     const run = await findRun();
-    await userEvent.click(await run.findByLabelText('Steps and log of smoke'));
+    await userEvent.click(await run.findByLabelText('Steps and logs of smoke'));
     await userEvent.click(await run.findByRole('button', { name: /^call/ }));
     expect(await run.findByText('GET /healthz answered 200.')).toBeVisible();
   });
@@ -179,7 +189,7 @@ describe('stage run of a promotion', () => {
       }),
     );
     const run = await findRun();
-    const earlier = await run.findByText('Round 1');
+    const earlier = await run.findByText('Attempt 1');
     expect(run.getByText('HTTP 500')).not.toBeVisible();
     await userEvent.click(earlier);
     expect(run.getByText('HTTP 500')).toBeVisible();

@@ -1,7 +1,6 @@
 import { useTexts } from '../../hooks/useTexts';
 import { RunPhase } from '../../lib/stageRun';
-import { taskTone } from '../../lib/tones';
-import { StatusBadge } from '../common';
+import { TaskBadge } from './TaskBadge';
 import { TaskList } from './TaskList';
 import styles from './StageRun.module.css';
 
@@ -16,9 +15,7 @@ export function PhaseList(props: { phases: RunPhase[] }) {
             <span className={styles.phaseName}>
               {t(`stageRun.phases.${name}`)}
             </span>
-            <StatusBadge tone={taskTone(state)} plain>
-              {t(`task.${state}`)}
-            </StatusBadge>
+            <TaskBadge state={state} />
           </div>
           {tasks.length > 0 && <TaskList tasks={tasks} />}
         </li>

@@ -6,9 +6,9 @@ import { useTask } from '../../hooks/useTask';
 import { useTexts } from '../../hooks/useTexts';
 import { taskAnchor } from '../../lib/releaseFailure';
 import { stateInRun, taskMessage } from '../../lib/stageRun';
-import { taskTone } from '../../lib/tones';
-import { Duration, Loading, Problem, Sentence, StatusBadge } from '../common';
+import { Duration, Loading, Problem, Sentence } from '../common';
 import { StepList } from '../Steps';
+import { TaskBadge } from './TaskBadge';
 import styles from './StageRun.module.css';
 
 /** Lists parallel tasks with their details. */
@@ -56,9 +56,7 @@ function TaskRow(props: { task: StageTask }) {
               <Duration from={task.startedAt} to={task.finishedAt} />
             </span>
           )}
-          <StatusBadge tone={taskTone(state)} plain>
-            {t(`task.${state}`)}
-          </StatusBadge>
+          <TaskBadge state={state} />
         </span>
       </div>
       {message && (
@@ -94,6 +92,7 @@ function TaskSteps(props: { taskId: string }) {
   return (
     <StepList
       steps={data.steps}
+      fileName={`task-${data.id}`}
       loadLog={query => api.getTaskLog(data.id, query)}
     />
   );

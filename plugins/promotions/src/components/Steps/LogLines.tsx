@@ -1,8 +1,9 @@
-import { useLayoutEffect, useRef } from 'react';
+import { Fragment, memo, useEffect, useLayoutEffect, useRef } from 'react';
 import { VisuallyHidden } from '@backstage/ui';
 import { LogLine } from '@promotions/backstage-plugin-promotions-common';
 import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
+import { LogMatch } from '../../lib/logs';
 import styles from './Steps.module.css';
 
 /**
@@ -11,24 +12,45 @@ import styles from './Steps.module.css';
  */
 const FOLLOW_THRESHOLD_PX = 24;
 
+/** The log of one step, with its search results. */
+export interface StepLog {
+  lines: LogLine[];
+  matches: LogMatch[];
+  /** The selected match, if it is in this step. */
+  selected?: LogMatch;
+}
+
 /** Live log that keeps scrolling while the user is at the bottom. */
-export function LogLines(props: { lines: LogLine[]; label: string }) {
-  const { lines, label } = props;
-  const t = useTexts();
+export function LogLines(props: StepLog & { label: string }) {
+  const { lines, matches, selected, label } = props;
   const language = useLanguage();
   const list = useRef<HTMLDivElement>(null);
   const follows = useRef(true);
   useLayoutEffect(() => {
-    if (list.current && follows.current) {
+    if (list.current && follows.current && !selected) {
       list.current.scrollTop = list.current.scrollHeight;
     }
-  }, [lines.length]);
+  }, [lines.length, selected]);
+  // Matches are recomputed for every new line, which must not scroll.
+  const selection = selected && `${selected.line.id} ${selected.start}`;
+  useEffect(() => {
+    list.current
+      ?.querySelector('mark[aria-current]')
+      ?.scrollIntoView?.({ block: 'nearest' });
+  }, [selection]);
+  const byLine = new Map<LogLine, LogMatch[]>();
+  for (const match of matches) {
+    byLine.set(match.line, [...(byLine.get(match.line) ?? []), match]);
+  }
   return (
     <div
       ref={list}
       className={styles.log}
       role="log"
       aria-label={label}
+      // The log scrolls, so it must be keyboard focusable.
+      // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+      tabIndex={0}
       onScroll={({ currentTarget: it }) => {
         follows.current =
           it.scrollHeight - it.scrollTop - it.clientHeight <
@@ -37,23 +59,53 @@ export function LogLines(props: { lines: LogLine[]; label: string }) {
     >
       <ol className={styles.lines}>
         {lines.map(line => (
-          <li key={line.id} className={styles.line} data-level={line.level}>
-            <time dateTime={line.at} title={line.at}>
-              {new Date(line.at).toLocaleTimeString(language, {
-                hour12: false,
-              })}
-            </time>
-            <span className={styles.text}>
-              {line.level !== 'info' && (
-                <VisuallyHidden>
-                  {t(`run.level.${line.level}`)}:{' '}
-                </VisuallyHidden>
-              )}
-              {line.message}
-            </span>
-          </li>
+          <MemoizedLine
+            key={line.id}
+            line={line}
+            language={language}
+            matches={byLine.get(line)}
+            selected={selected?.line === line ? selected : undefined}
+          />
         ))}
       </ol>
     </div>
   );
+}
+
+// A log can have 10,000 lines, and is rendered again at every poll.
+const MemoizedLine = memo(Line);
+
+function Line(props: {
+  line: LogLine;
+  language: string;
+  matches?: LogMatch[];
+  selected?: LogMatch;
+}) {
+  const { line, language, matches = [], selected } = props;
+  const { at, level, message } = line;
+  const endOf = (index: number) => matches[index]?.end ?? 0;
+  return (
+    <li className={styles.line} data-level={level}>
+      <time dateTime={at} title={at}>
+        {new Date(at).toLocaleTimeString(language, { hour12: false })}
+      </time>
+      <span className={styles.text}>
+        {level !== 'info' && <Level level={level} />}
+        {matches.map((match, index) => (
+          <Fragment key={match.start}>
+            {message.slice(endOf(index - 1), match.start)}
+            <mark aria-current={match === selected || undefined}>
+              {message.slice(match.start, match.end)}
+            </mark>
+          </Fragment>
+        ))}
+        {message.slice(endOf(matches.length - 1))}
+      </span>
+    </li>
+  );
+}
+
+function Level({ level }: Pick<LogLine, 'level'>) {
+  const t = useTexts();
+  return <VisuallyHidden>{t(`run.level.${level}`)}: </VisuallyHidden>;
 }

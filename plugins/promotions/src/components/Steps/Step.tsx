@@ -1,6 +1,8 @@
 import { useId, useState } from 'react';
+import { Link } from '@backstage/ui';
 import ChevronRightIcon from '@material-ui/icons/ChevronRight';
 import {
+  StepChangeRequest,
   StepRecord,
   StepState,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -9,8 +11,9 @@ import { stepAnchor } from '../../lib/releaseFailure';
 import { stepName } from '../../lib/stepProgress';
 import { stepTone } from '../../lib/tones';
 import { Duration, ToneIcon } from '../common';
+import { ReusedStep } from '../Retry';
+import { StepLog } from './LogLines';
 import { StepDetails } from './StepDetails';
-import { LoadLog } from './StepLog';
 import styles from './Steps.module.css';
 
 /** Steps in these states start expanded. */
@@ -24,19 +27,30 @@ const EXPANDED_STATES: StepState[] = [
 /** A step summary with collapsible message, output and log. */
 export function Step(props: {
   step: StepRecord;
-  loadLog: LoadLog;
+  /** Undefined until the log has loaded. */
+  log: StepLog | undefined;
+  pullRequest: StepChangeRequest | undefined;
   /** Whether to render an anchor that the page can link to. */
   anchored?: boolean;
 }) {
   const id = useId();
-  const { step, loadLog, anchored } = props;
-  const [chosen, setChosen] = useState<boolean>();
+  const t = useTexts();
+  const { step, log, pullRequest, anchored } = props;
+  const hasMatches = Boolean(log?.matches.length);
+  // A search overrides the user's choice, to show the selected match.
+  const searchState = `${hasMatches} ${log?.selected?.line.id}`;
+  const [choice, setChoice] = useState<{
+    open: boolean;
+    searchState: string;
+  }>();
+  const chosen = choice?.searchState === searchState ? choice.open : undefined;
   const tone = stepTone(step.state);
   const hasMore =
     step.attempts > 0 ||
     Boolean(step.message) ||
     Object.keys(step.output ?? {}).length > 0;
-  const open = hasMore && (chosen ?? EXPANDED_STATES.includes(step.state));
+  const open =
+    hasMore && (chosen ?? (hasMatches || EXPANDED_STATES.includes(step.state)));
   return (
     <li
       id={anchored ? stepAnchor(step.id) : undefined}
@@ -55,7 +69,7 @@ export function Step(props: {
             className={styles.stepHead}
             aria-expanded={open}
             aria-controls={open ? id : undefined}
-            onClick={() => setChosen(!open)}
+            onClick={() => setChoice({ open: !open, searchState })}
           >
             <StepLine step={step} />
             <ChevronRightIcon
@@ -69,9 +83,21 @@ export function Step(props: {
             <StepLine step={step} />
           </div>
         )}
+        {pullRequest && (
+          <Link
+            className={styles.pullRequest}
+            href={pullRequest.url}
+            target="_blank"
+            rel="noopener"
+            variant="body-small"
+          >
+            {t('run.changeRequest', { number: pullRequest.number })}
+          </Link>
+        )}
         {open && (
           <div id={id}>
-            <StepDetails step={step} loadLog={loadLog} />
+            {step.reusedFrom && <ReusedStep reusedFrom={step.reusedFrom} />}
+            <StepDetails step={step} log={log} />
           </div>
         )}
       </div>
@@ -99,7 +125,9 @@ function StepLine(props: { step: StepRecord }) {
           </span>
         )}
         <span className={styles.stateWord}>
-          {t(`run.stepState.${step.state}`)}
+          {step.reusedFrom && step.state === 'Succeeded'
+            ? t('retry.reused')
+            : t(`run.stepState.${step.state}`)}
         </span>
       </span>
     </>

@@ -1,14 +1,17 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { stepName } from '../../lib/stepProgress';
-import { Countdown, Sentence } from '../common';
-import { LoadLog, StepLog } from './StepLog';
+import { Countdown, Hint, Sentence } from '../common';
+import { LogLines, StepLog } from './LogLines';
 import styles from './Steps.module.css';
 
 /** Shows the message, output and log of a step. */
-export function StepDetails(props: { step: StepRecord; loadLog: LoadLog }) {
+export function StepDetails(props: {
+  step: StepRecord;
+  log: StepLog | undefined;
+}) {
   const t = useTexts();
-  const { step, loadLog } = props;
+  const { step, log } = props;
   const name = stepName(step);
   const output = step.output ?? {};
   return (
@@ -37,8 +40,14 @@ export function StepDetails(props: { step: StepRecord; loadLog: LoadLog }) {
           <pre>{JSON.stringify(output, null, 2)}</pre>
         </details>
       )}
-      {step.attempts > 0 && (
-        <StepLog step={step} name={name} loadLog={loadLog} />
+      {step.attempts > 0 && log && (
+        <div data-log>
+          {log.lines.length > 0 ? (
+            <LogLines {...log} label={t('run.logOf', { step: name })} />
+          ) : (
+            !step.reusedFrom && <Hint>{t('run.noLog')}</Hint>
+          )}
+        </div>
       )}
     </>
   );

@@ -1,2 +1,1 @@
 export * from './StepList';
-export type { LoadLog } from './StepLog';

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
+import { saveFile } from '../../lib/saveFile';
 import { ActionError } from './ActionError';
 
 /** Excel needs this to detect UTF-8. */
@@ -20,13 +21,10 @@ export function CsvButton(props: {
   const { busy, error, run } = useAction();
   async function save() {
     const csv = toCsv(await props.rows());
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(
+    saveFile(
+      `${props.name}.csv`,
       new Blob([BYTE_ORDER_MARK, csv], { type: 'text/csv;charset=utf-8' }),
     );
-    link.download = `${props.name}.csv`;
-    link.click();
-    URL.revokeObjectURL(link.href);
   }
   return (
     <>
