@@ -357,6 +357,8 @@ export interface Config {
     freezes?: Array<{
       /** Lower-case letters, digits and dashes. */
       name: string;
+      /** Display name, such as `Year end`. Default: the name. */
+      title?: string;
       reason: string;
       /** Catalog entity filter. Default: all. */
       entities?: object;
@@ -513,6 +515,7 @@ export interface Config {
         | 'stage-failed'
         | 'rolled-back'
         | 'pipeline-message'
+        | 'document-broken'
         | 'drift'
       >;
     };

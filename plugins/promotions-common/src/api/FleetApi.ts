@@ -1,5 +1,10 @@
 import { FreezeScopeRequest } from './schemas/administration';
-import { Calendar, CalendarQuery, FreezePreview } from './schemas/calendar';
+import {
+  Calendar,
+  CalendarQuery,
+  FreezePreview,
+  RuleReach,
+} from './schemas/calendar';
 import { FleetChoices, MatrixPage, MatrixQuery } from './schemas/matrix';
 import { BulkQuery, BulkRow, VersionHit, VersionQuery } from './schemas/bulk';
 import {
@@ -35,9 +40,13 @@ export interface FleetApi {
   // Delivery metrics
   getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
-  // Calendar and freeze preview
+  // Calendar and scope previews
   getCalendar(query?: CalendarQuery): Promise<Calendar>;
   previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;
+  /** Optional for implementations. */
+  previewPolicy?(
+    scope: Omit<FreezeScopeRequest, 'selection'>,
+  ): Promise<RuleReach>;
   // Pipeline templates
   listTemplates(): Promise<{ items: TemplateSummary[] }>;
   listTemplateAssignments(): Promise<{ items: TemplateAssignment[] }>;

@@ -6,7 +6,7 @@ export { stageGates, type StageGate } from './stageGates';
 export * from './stepApprovals';
 export * from './stepConditions';
 export { compares, type Comparisons } from '../gates/condition/comparison';
-export { isFreezeOver } from '../gates/freeze';
+export { freezeLabel, isFreezeOver } from '../gates/freeze';
 export { overridesInForce } from './overrides';
 export { localRequirementMessage } from './redactedMessage';
 export * from './together';

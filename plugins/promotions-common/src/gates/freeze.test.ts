@@ -24,6 +24,15 @@ const evaluate = (now: string, options: Partial<Freeze> = {}) =>
   freezeRule.evaluate(aFreeze(options), aGateContext({ now: Date.parse(now) }));
 
 describe('a freeze', () => {
+  it('is named by its title', () => {
+    expect(
+      evaluate('2026-12-24T17:59:59Z', { title: 'Year end' }),
+    ).toMatchObject({
+      message: 'Freeze "Year end" starts Thu 24 Dec 2026 18:00 UTC.',
+      details: { freeze: { name: 'holidays', title: 'Year end' } },
+    });
+  });
+
   it('is met until it starts', () => {
     expect(evaluate('2026-12-24T17:59:59Z')).toEqual({
       status: 'Met',

@@ -19,7 +19,7 @@ export const freezeRule: GateRule<Freeze> = {
       const text = error instanceof Error ? error.message : String(error);
       return {
         status: 'Unmet',
-        message: `Freeze ${freeze.name} has invalid windows: ${text}`,
+        message: `Freeze ${freezeLabel(freeze)} has invalid windows: ${text}`,
         details: { error: text },
         ...who(freeze),
       };
@@ -51,6 +51,18 @@ export function isFreezeOver(
   }
 }
 
+/**
+ * Names a freeze in a sentence, by its quoted title if it has one.
+ *
+ * @public
+ */
+export function freezeLabel({
+  name,
+  title,
+}: Pick<Freeze, 'name' | 'title'>): string {
+  return title ? `"${title}"` : name;
+}
+
 function evaluateFreeze(freeze: Freeze, now: number): GateResult {
   const { name, windows } = freeze;
   const state = evaluateWindows({ allow: [], deny: windows, now });
@@ -59,6 +71,7 @@ function evaluateFreeze(freeze: Freeze, now: number): GateResult {
     freeze: {
       id: freeze.id,
       name,
+      ...(freeze.title ? { title: freeze.title } : {}),
       reason: freeze.reason,
       source: freeze.source,
       ...(freeze.createdBy ? { createdBy: freeze.createdBy } : {}),
@@ -73,10 +86,12 @@ function evaluateFreeze(freeze: Freeze, now: number): GateResult {
 }
 
 function messageOf(
-  { name, createdBy, reason }: Freeze,
+  freeze: Freeze,
   { open, nextChangeAt }: WindowsState,
   timeZone: string | undefined,
 ): string {
+  const { createdBy, reason } = freeze;
+  const name = freezeLabel(freeze);
   const change =
     nextChangeAt === null ? undefined : describeInstant(nextChangeAt, timeZone);
   if (open) {

@@ -128,6 +128,7 @@ export type FreezeScope = RuleScope & { selection?: FreezeSelection };
 export const freezeFields = {
   id,
   name: text,
+  title: text.optional().describe('Display name. Defaults to `name`.'),
   reason: text,
   ...ruleScopeFields,
   selection: selection.optional(),

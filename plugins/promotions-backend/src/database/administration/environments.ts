@@ -1,9 +1,10 @@
+import { NotFoundError } from '@backstage/errors';
 import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { wakePipelines } from '../pipelines/pipelineLinks';
 import { Selection, sortedBy } from '../sql/batchedReads';
 import { fromJson, toJson } from '../sql/rows';
-import { guardName } from './ruleScope';
+import { assertUnmodified, guardName, Precondition } from './conflicts';
 
 interface EnvironmentRow {
   id: string;
@@ -37,13 +38,23 @@ export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
  * Creates or updates an environment. Wakes all pipelines, because any stage may
  * now belong to a different environment.
  *
- * @throws ConflictError if the name is taken
+ * @throws ConflictError if the name is taken or the precondition fails
  */
 export async function saveEnvironment(
   tx: Knex,
-  { id, name, position, ...definition }: Environment,
+  { expectedUpdatedAt, ...environment }: Environment & Precondition,
   now: Date,
 ): Promise<void> {
+  const { id, name, position, ...definition } = environment;
+  if (expectedUpdatedAt !== undefined) {
+    const [stored] = toEnvironments(
+      await tx<EnvironmentRow>('environments').where({ id }).forUpdate(),
+    );
+    if (!stored) {
+      throw new NotFoundError(`Unknown environment ${id}.`);
+    }
+    assertUnmodified('environment', stored, expectedUpdatedAt);
+  }
   const row = { id, name, position, definition: toJson(definition) };
   await guardName('environment', name, () =>
     tx<EnvironmentRow>('environments').insert(row).onConflict('id').merge(),

@@ -9,16 +9,12 @@ import { savePastFreeze } from '../calendar/pastFreezes';
 import { fromCursor, toPage } from '../sql/paging';
 import { changeRules, RuleChange } from '../pipelines/pipelineStages';
 import { fromJson, toJson, toOptionalJson } from '../sql/rows';
-import {
-  guardName,
-  RULE_COLUMNS,
-  RuleRow,
-  toRule,
-  toRuleRow,
-} from './ruleScope';
+import { guardName } from './conflicts';
+import { RULE_COLUMNS, RuleRow, toRule, toRuleRow } from './ruleScope';
 import { Selection, sortedBy } from '../sql/batchedReads';
 
 export interface FreezeRow extends RuleRow {
+  title: string | null;
   reason: string;
   selection: string | null;
   windows: string;
@@ -31,7 +27,7 @@ const ORDER = [
 
 export function selectFreezes(tx: Knex): Selection<FreezeRow> {
   return {
-    columns: [...RULE_COLUMNS, 'reason', 'selection', 'windows'],
+    columns: [...RULE_COLUMNS, 'title', 'reason', 'selection', 'windows'],
     rows: tx('freezes'),
   };
 }
@@ -39,6 +35,10 @@ export function selectFreezes(tx: Knex): Selection<FreezeRow> {
 /** Converts rows and sorts them, newest first. */
 export function toFreezes(rows: FreezeRow[]): Freeze[] {
   return sortedBy(rows, ['created_at', 'id']).reverse().map(toFreeze);
+}
+
+export async function allFreezes(tx: Knex): Promise<Freeze[]> {
+  return toFreezes(await tx<FreezeRow>('freezes'));
 }
 
 /** Lists freezes, newest first. */
@@ -132,6 +132,7 @@ export async function deleteFreeze(
 function toRow(freeze: Freeze): FreezeRow {
   return {
     ...toRuleRow(freeze),
+    title: freeze.title ?? null,
     reason: freeze.reason,
     selection: toOptionalJson(freeze.selection),
     windows: toJson(freeze.windows),
@@ -141,6 +142,7 @@ function toRow(freeze: Freeze): FreezeRow {
 function toFreeze(row: FreezeRow): Freeze {
   return {
     ...toRule(row),
+    ...(row.title && { title: row.title }),
     reason: row.reason,
     ...(row.selection && {
       selection: fromJson<FreezeSelection>(row.selection),

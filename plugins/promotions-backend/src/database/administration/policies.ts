@@ -7,13 +7,8 @@ import { Knex } from 'knex';
 import { fromCursor, toPage } from '../sql/paging';
 import { changeRules, RuleChange } from '../pipelines/pipelineStages';
 import { compact, fromJson, optional, toJson } from '../sql/rows';
-import {
-  guardName,
-  RULE_COLUMNS,
-  RuleRow,
-  toRule,
-  toRuleRow,
-} from './ruleScope';
+import { assertUnmodified, guardName, Precondition } from './conflicts';
+import { RULE_COLUMNS, RuleRow, toRule, toRuleRow } from './ruleScope';
 import { Selection, sortedBy } from '../sql/batchedReads';
 
 export interface PolicyRow extends RuleRow {
@@ -96,15 +91,22 @@ export async function createPolicy(
   });
 }
 
-/** Like `createPolicy`, but returns undefined if the policy does not exist. */
+/**
+ * Like `createPolicy`, but returns undefined if the policy does not exist.
+ *
+ * @throws ConflictError if the precondition fails
+ */
 export async function updatePolicy(
   tx: Knex,
-  policy: Policy,
+  { expectedUpdatedAt, ...policy }: Policy & Precondition,
   change: RuleChange,
 ): Promise<string[] | undefined> {
   let found = 0;
   const woken = await changeRules(tx, change, async () => {
     const before = await getPolicy(tx, policy.id);
+    if (before) {
+      assertUnmodified('policy', before, expectedUpdatedAt);
+    }
     await guardName('policy', policy.name, async () => {
       found = await tx<PolicyRow>('policies')
         .where({ id: policy.id })

@@ -1,6 +1,4 @@
-import { ConflictError } from '@backstage/errors';
 import { RuleScope } from '@promotions/backstage-plugin-promotions-common';
-import { isUniqueViolation } from '../sql/errors';
 import {
   compact,
   fromJson,
@@ -82,21 +80,4 @@ export function toRuleRow(rule: Rule): RuleRow {
     updated_by: rule.updatedBy ?? null,
     updated_at: toOptionalMillis(rule.updatedAt),
   };
-}
-
-export async function guardName(
-  kind: string,
-  name: string,
-  write: () => PromiseLike<unknown>,
-): Promise<void> {
-  try {
-    await write();
-  } catch (error) {
-    throw isUniqueViolation(error)
-      ? new ConflictError(
-          `Another ${kind} is already named '${name}'. Choose a different name.`,
-          error,
-        )
-      : error;
-  }
 }

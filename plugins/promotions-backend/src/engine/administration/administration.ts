@@ -76,7 +76,7 @@ export async function createPolicy(
 export async function updatePolicy(
   access: PipelineAccess,
   id: string,
-  request: PolicyRequest,
+  { expectedUpdatedAt, ...request }: PolicyRequest,
   actor: Actor,
 ): Promise<Policy> {
   const { createdBy, createdAt } = await storedPolicy(access, id);
@@ -89,7 +89,7 @@ export async function updatePolicy(
     updatedAt: now.toISOString(),
   });
   const woken = await access.store.updatePolicy(
-    policy,
+    { ...policy, expectedUpdatedAt },
     now,
     policyEntries(policy, { actor: actor.ref, now }),
   );

@@ -3,6 +3,7 @@ import {
   InvalidRequestError,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
+import { withFieldErrors } from '../../lib/fieldErrors';
 import { Parsed } from './schemas';
 
 /* Validation shared by policies, freezes and environments. */
@@ -54,10 +55,16 @@ export function assertNameIsFree(
   configured: ReadonlyArray<{ name: string }>,
 ): void {
   if (configured.some(each => each.name === name)) {
-    throw new ConflictError(
-      `name: ${name} is already used in the configuration. Choose another name.`,
+    throw nameConflict(
+      `${name} is already used in the configuration. Choose another name.`,
     );
   }
+}
+
+export function nameConflict(message: string): ConflictError {
+  return withFieldErrors(new ConflictError(`name: ${message}`), [
+    { path: 'name', message },
+  ]);
 }
 
 /** @throws InvalidRequestError with the path of each error */

@@ -10,6 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { parseEnvironment } from './schemas';
+import { Precondition } from '../../database/administration/conflicts';
 import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { shadowWarnings } from '../../outbound/environments/shadowWarnings';
@@ -19,6 +20,7 @@ import {
   assertNameIsFree,
   assertNotConfigured,
   assertPosition,
+  nameConflict,
   orNotFound,
   AuditFields,
   orThrow,
@@ -66,7 +68,7 @@ export async function createEnvironment(
 export async function updateEnvironment(
   access: PipelineAccess,
   id: string,
-  request: EnvironmentRequest,
+  { expectedUpdatedAt, ...request }: EnvironmentRequest,
   actor: Actor,
 ): Promise<Environment> {
   const {
@@ -85,6 +87,7 @@ export async function updateEnvironment(
     createdAt,
     updatedBy: actor.ref,
     updatedAt: access.now().toISOString(),
+    expectedUpdatedAt,
   });
 }
 
@@ -110,7 +113,10 @@ export async function deleteEnvironment(
 async function save(
   access: PipelineAccess,
   { position = 0, ...fields }: EnvironmentRequest,
-  audit: AuditFields & Pick<Environment, 'formerNames'>,
+  {
+    expectedUpdatedAt,
+    ...audit
+  }: AuditFields & Pick<Environment, 'formerNames'> & Precondition,
 ): Promise<Environment> {
   assertPosition(position);
   const environment: Environment = {
@@ -128,11 +134,14 @@ async function save(
       formerNames?.includes(environment.name),
   );
   if (renamed) {
-    throw new ConflictError(
-      `name: ${environment.name} is a former name of the environment ${renamed.name} and still refers to it. Choose another name.`,
+    throw nameConflict(
+      `${environment.name} is a former name of the environment ${renamed.name} and still refers to it. Choose another name.`,
     );
   }
-  await access.store.saveEnvironment(environment, access.now());
+  await access.store.saveEnvironment(
+    { ...environment, expectedUpdatedAt },
+    access.now(),
+  );
   access.environments?.invalidate();
   return withWarnings(environment, configured);
 }

@@ -1,4 +1,5 @@
 import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
+import { freezeLabel } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DescribeStage } from '../../database/Store';
 
 /** Who changed a rule, and when. */
@@ -12,10 +13,10 @@ interface ChangeContext {
  * ended.
  */
 export function freezeEntries(
-  freeze: Pick<Freeze, 'name' | 'reason'>,
+  freeze: Pick<Freeze, 'name' | 'title' | 'reason'>,
   context: ChangeContext,
 ): DescribeStage {
-  return ruleEntries('freeze', freeze.name, freeze.reason, context);
+  return ruleEntries('freeze', freeze, freeze.reason, context);
 }
 
 /**
@@ -26,12 +27,12 @@ export function policyEntries(
   policy: Pick<Policy, 'name' | 'autoPromotion' | 'autoRollback' | 'gates'>,
   context: ChangeContext,
 ): DescribeStage {
-  return ruleEntries('policy', policy.name, summarizePolicy(policy), context);
+  return ruleEntries('policy', policy, summarizePolicy(policy), context);
 }
 
 function ruleEntries(
   label: 'freeze' | 'policy',
-  name: string,
+  { name, title }: Pick<Freeze, 'name' | 'title'>,
   summary: string,
   { actor, now }: ChangeContext,
 ): DescribeStage {
@@ -42,7 +43,7 @@ function ruleEntries(
       stage,
       data: { [label]: name },
     };
-    const rule = `The ${label} ${name}`;
+    const rule = `The ${label} ${freezeLabel({ name, title })}`;
     if (!is) {
       return {
         ...entry,

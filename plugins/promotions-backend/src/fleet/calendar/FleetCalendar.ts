@@ -2,14 +2,19 @@ import {
   Calendar,
   CalendarQuery,
   FreezePreview,
+  FreezeScope,
   FreezeScopeRequest,
+  RuleReach,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   dateIn,
   daysOfMonth,
   matchingStages,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { parseFreezeScope } from '../../engine/administration/schemas';
+import {
+  parseFreezeScope,
+  parsePolicyScope,
+} from '../../engine/administration/schemas';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { orThrow } from '../../engine/administration/declarations';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
@@ -73,11 +78,25 @@ export class FleetCalendar {
     caller: Caller,
     request: FreezeScopeRequest,
   ): Promise<FreezePreview> {
-    const freeze = ruleWithCurrentNames(
+    return this.#preview(caller, orThrow(parseFreezeScope(request)));
+  }
+
+  /** @throws InputError if the scope is not valid for a policy */
+  async previewPolicy(
+    caller: Caller,
+    request: Omit<FreezeScopeRequest, 'selection'>,
+  ): Promise<RuleReach> {
+    const scope = orThrow(parsePolicyScope(request));
+    const { missed: _missed, ...reach } = await this.#preview(caller, scope);
+    return reach;
+  }
+
+  async #preview(caller: Caller, parsed: FreezeScope): Promise<FreezePreview> {
+    const rule = ruleWithCurrentNames(
       await this.fleet.environments.current(),
-      orThrow(parseFreezeScope(request)),
+      parsed,
     );
-    const { entityRefs, owners } = freeze.selection ?? {};
+    const { entityRefs, owners } = rule.selection ?? {};
     // The filter is only an optimization. It cannot express "these entities or
     // those owners".
     const filter =
@@ -87,7 +106,7 @@ export class FleetCalendar {
     const unmatched = new Set(entityRefs);
     for await (const batch of this.#pipelines.within(scope)) {
       for (const pipeline of batch) {
-        const stages = matchingStages(freeze, pipeline.entity, pipeline.stages);
+        const stages = matchingStages(rule, pipeline.entity, pipeline.stages);
         reach.add(pipeline, stages);
         if (stages.length > 0) {
           unmatched.delete(pipeline.entityRef);

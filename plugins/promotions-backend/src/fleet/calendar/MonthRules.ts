@@ -75,6 +75,7 @@ export class MonthRules {
       .map<CalendarRule>(({ freeze, times, reach }) => ({
         kind: 'freeze',
         name: freeze.name,
+        title: freeze.title,
         reason: freeze.reason,
         endedAt: freeze.endedAt,
         policies: [],

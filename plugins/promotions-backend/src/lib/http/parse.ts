@@ -5,9 +5,12 @@ import {
   OperationTypes,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
+import { withFieldErrors } from '../fieldErrors';
 
 /** Limits the size of the error response to a malicious body. */
 const MAX_ISSUES = 10;
+
+const BODY_PREFIX = /^body(\.|$)/;
 
 /** Rejects repeated and nested parameters, such as `a=1&a=2` and `a[b]=1`. */
 const SINGLE_VALUES = z.object({
@@ -58,14 +61,18 @@ export function parseAs<S extends z.ZodType>(
   const { issues } = parsed.error;
   const listed = issues.slice(0, MAX_ISSUES).map(describe);
   const omitted = issues.length - listed.length;
-  throw new InputError(
-    `The request is not valid: ${listed.join('; ')}${
-      omitted > 0 ? `; and ${omitted} more` : ''
-    }`,
+  const error = new InputError(
+    `The request is not valid: ${listed
+      .map(({ path, message }) => `${path}: ${message}`)
+      .join('; ')}${omitted > 0 ? `; and ${omitted} more` : ''}`,
   );
+  const inBody = listed
+    .filter(({ path }) => BODY_PREFIX.test(path))
+    .map(item => ({ ...item, path: item.path.replace(BODY_PREFIX, '') }));
+  throw inBody.length > 0 ? withFieldErrors(error, inBody) : error;
 }
 
-function describe(issue: z.core.$ZodIssue): string {
+function describe(issue: z.core.$ZodIssue): { path: string; message: string } {
   const { path, message } = bestIssue(issue);
   const field = path
     .map(part =>
@@ -73,7 +80,7 @@ function describe(issue: z.core.$ZodIssue): string {
     )
     .join('')
     .replace(/^\./, '');
-  return `${field}: ${message.slice(0, 200)}`;
+  return { path: field, message: message.slice(0, 200) };
 }
 
 /** For a union, returns the issue of the alternative that fits best. */

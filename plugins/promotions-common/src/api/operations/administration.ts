@@ -25,6 +25,9 @@ const nameInUse = 'The name is already in use.';
 const configured =
   'It is defined in the configuration and is read-only, or the name is already in use.';
 
+const configuredOrChanged =
+  'It is defined in the configuration and is read-only, the name is already in use, or it has changed since `expectedUpdatedAt`.';
+
 /** @internal */
 export const freezePageSchema = pageOf(freezeSchema);
 
@@ -123,7 +126,7 @@ export const administrationOperations = {
     body: policyRequestSchema,
     result: policySchema,
     success: { 200: 'The updated policy.' },
-    refusals: { 400: invalid, 409: configured },
+    refusals: { 400: invalid, 409: configuredOrChanged },
   }),
   deletePolicy: operation({
     id: 'deletePolicy',
@@ -175,7 +178,7 @@ export const administrationOperations = {
     body: environmentRequestSchema,
     result: environmentSchema,
     success: { 200: 'The updated environment.' },
-    refusals: { 400: invalid, 409: configured },
+    refusals: { 400: invalid, 409: configuredOrChanged },
   }),
   deleteEnvironment: operation({
     id: 'deleteEnvironment',

@@ -1,10 +1,15 @@
 import { z } from 'zod';
-import { freezeManagePermission } from '../../permissions';
+import {
+  freezeManagePermission,
+  policyManagePermission,
+} from '../../permissions';
 import {
   calendarQueryFields,
   calendarSchema,
   freezePreviewSchema,
   freezeScopeRequestSchema,
+  policyScopeRequestSchema,
+  ruleReachSchema,
 } from '../schemas';
 import { operation } from './operation';
 
@@ -31,6 +36,19 @@ export const calendarOperations = {
     result: freezePreviewSchema,
     success: {
       200: 'The matching stages that you can read. No freeze is created.',
+    },
+  }),
+  previewPolicy: operation({
+    id: 'previewPolicy',
+    method: 'post',
+    path: '/fleet/policy-preview',
+    tag: 'administration',
+    summary: 'Preview the stages that a policy would apply to',
+    permission: policyManagePermission,
+    body: policyScopeRequestSchema,
+    result: ruleReachSchema,
+    success: {
+      200: 'The matching stages that you can read. No policy is created.',
     },
   }),
 };

@@ -8,6 +8,7 @@ import { jsonOf, labels } from './metadata';
 import {
   apiLimits,
   entityRef,
+  instant,
   line,
   name,
   prose,
@@ -42,6 +43,15 @@ const scopeInput = {
       'The stage must belong to one of these environments. By default, the environment is ignored.',
     ),
 };
+
+/** @internal */
+export const policyScopeRequestSchema = z.strictObject(scopeInput);
+
+const expectedUpdatedAt = instant
+  .optional()
+  .describe(
+    'Only for a replacement: the `updatedAt` that you last read, or `createdAt` if it is absent. The request fails with 409 if it has changed since.',
+  );
 
 /** @public */
 export const policyRequestFields = {
@@ -83,6 +93,7 @@ export const policyRequestFields = {
     .describe(
       'Order among the policies in the database, lowest first. Defaults to 0.',
     ),
+  expectedUpdatedAt,
 };
 
 /**
@@ -191,6 +202,9 @@ export const freezeScopeRequestSchema: Schema<FreezeScopeRequest> =
 /** @public */
 export const freezeRequestFields = {
   name,
+  title: line(apiLimits.title)
+    .optional()
+    .describe('Display name, such as `Year end`. Defaults to `name`.'),
   reason: requiredReason,
   ...freezeScopeRequestFields,
   windows: z.array(anyWindow).min(1).max(apiLimits.windows),
@@ -241,6 +255,7 @@ export const environmentRequestFields = {
     .describe(
       'Order among the environments in the database, the strictest last. Configured environments are always stricter. Defaults to 0.',
     ),
+  expectedUpdatedAt,
 };
 
 /**

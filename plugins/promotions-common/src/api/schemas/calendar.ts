@@ -21,14 +21,15 @@ export const ruleReachFields = {
 };
 
 /**
- * The pipelines and stages that a freeze or window applies to, limited to those
- * that the caller can read.
+ * The pipelines and stages that a freeze, policy or window applies to, limited
+ * to those that the caller can read.
  *
  * @public
  */
 export type RuleReach = Fields<typeof ruleReachFields>;
 
-const reach: Schema<RuleReach> = z.object(ruleReachFields);
+/** @internal */
+export const ruleReachSchema: Schema<RuleReach> = z.object(ruleReachFields);
 
 /** @public */
 export const freezePreviewFields = {
@@ -84,6 +85,7 @@ export const calendarRuleFields = {
       'The state during the spans. A window gate is `open` if it has `allow`, and `closed` if it has only `deny`.',
     ),
   name: text.describe('For identical gates, the name of the first.'),
+  title: text.optional().describe('Display name of a freeze.'),
   reason: text.optional(),
   endedAt: timestamp
     .optional()
@@ -98,7 +100,7 @@ export const calendarRuleFields = {
     .describe(
       'Set if there are too many spans. Spans from this time on are omitted.',
     ),
-  reach,
+  reach: ruleReachSchema,
 };
 
 /** A freeze, or all gates with the same windows. @public */

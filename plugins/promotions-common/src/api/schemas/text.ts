@@ -54,6 +54,8 @@ export const apiLimits = {
   name: 63,
   reference: 253,
   reason: 1000,
+  /** Title of a freeze. */
+  title: 200,
   artifacts: 50,
   labels: 50,
   labelValue: 255,

@@ -1,4 +1,5 @@
 import {
+  apiLimits,
   DocumentError,
   Freeze,
   FreezeScope,
@@ -35,6 +36,7 @@ export type PolicyFields = Pick<
 export type FreezeFields = Pick<
   Freeze,
   | 'name'
+  | 'title'
   | 'reason'
   | 'entities'
   | 'stages'
@@ -141,6 +143,7 @@ const freezeSchema = z.strictObject({
       .match(/[^\s,]+/g);
     return names ? [...new Set(names)] : patterns;
   }),
+  title: z.string().trim().min(1).max(apiLimits.title).optional(),
   reason: z
     .string()
     .max(1000)
@@ -151,9 +154,12 @@ const freezeSchema = z.strictObject({
 
 const freezeScopeSchema = freezeSchema.omit({
   name: true,
+  title: true,
   reason: true,
   windows: true,
 });
+
+const policyScopeSchema = z.strictObject(scope).omit({ name: true });
 
 /** @param options - `path` is the prefix for the paths of errors */
 export function parsePolicy(
@@ -188,6 +194,14 @@ export function parseFreeze(value: unknown, path = ''): Parsed<FreezeFields> {
  */
 export function parseFreezeScope(value: unknown): Parsed<FreezeScope> {
   const { data, error } = freezeScopeSchema.safeParse(value);
+  return data ? { value: data } : { problems: errorsOf('', error) };
+}
+
+/**
+ * Parses only the scope of a policy, in the same way as {@link parsePolicy}.
+ */
+export function parsePolicyScope(value: unknown): Parsed<FreezeScope> {
+  const { data, error } = policyScopeSchema.safeParse(value);
   return data ? { value: data } : { problems: errorsOf('', error) };
 }
 

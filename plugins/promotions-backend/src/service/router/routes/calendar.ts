@@ -1,4 +1,7 @@
-import { freezeManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import {
+  freezeManagePermission,
+  policyManagePermission,
+} from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { PipelineAccess } from '../../../engine/changePipeline';
@@ -6,7 +9,7 @@ import { FleetCalendar } from '../../../fleet/calendar/FleetCalendar';
 import { Fleet } from '../../../fleet/scope';
 import { addRoute, RouteContext } from '../route';
 
-/** Routes for the calendar and freeze previews. */
+/** Routes for the calendar and scope previews. */
 export function addCalendarRoutes(
   router: Router,
   context: RouteContext & { fleet: Fleet; changes: { access: PipelineAccess } },
@@ -30,6 +33,16 @@ export function addCalendarRoutes(
     async ({ caller, body }) => {
       await caller.assert(freezeManagePermission);
       return { status: 200, body: await calendar.previewFreeze(caller, body) };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.previewPolicy,
+    async ({ caller, body }) => {
+      await caller.assert(policyManagePermission);
+      return { status: 200, body: await calendar.previewPolicy(caller, body) };
     },
   );
 }

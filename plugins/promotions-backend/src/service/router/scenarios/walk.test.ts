@@ -78,6 +78,7 @@ function validRequest(
     rejectFreight: { freight, reason: 'Because.' },
     createPromotion: { stage: 'dev', freight },
     previewPromotion: { stage: 'dev', freight },
+    retryPromotion: { reason: 'Because.' },
     rerun: { phase: 'promotionTasks' },
     approve: { stage: 'dev', freight, gate: 'release', decision: 'approve' },
     overrideGates: {
@@ -91,6 +92,7 @@ function validRequest(
     setHold: { reason: 'Because.' },
     reportCondition: { status: 'True', message: 'Well.', ttl: '10m' },
     previewFreeze: { stages: ['prod'] },
+    previewPolicy: { stages: ['prod'] },
     createFreeze: freeze,
     updateFreeze: freeze,
     createEnvironment: { name: 'production', owns: { targets: ['prod'] } },
@@ -441,9 +443,12 @@ describeEachDatabase('published operations', databases => {
 
     for (const { path, method, operationId } of described.filter(
       ({ requestBody, operationId: called }) =>
-        // An empty body is valid for a hold and for a freeze preview.
+        // An empty body is valid for a hold and for a scope preview.
         requestBody &&
-        !(['setHold', 'previewFreeze'].includes(called) && body === ''),
+        !(
+          ['setHold', 'previewFreeze', 'previewPolicy'].includes(called) &&
+          body === ''
+        ),
     )) {
       const { params } = validRequest(operationId, given);
       const response = await api
