@@ -41,7 +41,9 @@ export const entityPage = (
     <EntityLayout.Route
       path="/promotions"
       title="Promotions"
-      if={isPromotionsAvailable}
+      if={entity =>
+        isKind('component')(entity) || isPromotionsAvailable(entity)
+      }
     >
       <EntityPromotionsContent />
     </EntityLayout.Route>

@@ -32,12 +32,24 @@ describe('legacy frontend system', () => {
     ).not.toBeInTheDocument();
   });
 
+  it('explains how to add a pipeline if the app always shows the tab', async () => {
+    renderLegacyApp(
+      '/catalog/default/component/handbook/promotions',
+      new FakePromotionsApi(),
+      new FakeMatrix(),
+      'always',
+    );
+    expect(
+      await screen.findByRole('heading', { name: 'Add a pipeline' }),
+    ).toBeVisible();
+  });
+
   it('shows a card that links to the tab', async () => {
     renderLegacyApp(PODINFO, new FakePromotionsApi(straightBoard()));
     expect(
       await screen.findByRole('list', { name: 'Stages of podinfo' }),
     ).toBeVisible();
-    await userEvent.click(await link('Open promotions'));
+    await userEvent.click(await link('View promotions'));
     expect(
       await screen.findByRole('article', { name: 'staging' }),
     ).toBeVisible();

@@ -49,12 +49,14 @@ describe('promotionsPlugin', () => {
     expect(ids.map(id => String(plugin.getExtension(id)))).toHaveLength(5);
   });
 
-  it('shows its tab and card for entities that declare a pipeline', () => {
+  it('shows its tab for components, and other entities with a pipeline', () => {
     const filter = createExtensionTester(promotionsEntityContent).get(
       EntityContentBlueprint.dataRefs.filterFunction,
     );
     expect(filter?.(podinfo)).toBe(true);
-    expect(filter?.(plain)).toBe(false);
+    expect(filter?.(plain)).toBe(true);
+    expect(filter?.({ ...podinfo, kind: 'Resource' })).toBe(true);
+    expect(filter?.({ ...plain, kind: 'Resource' })).toBe(false);
   });
 
   it('adds the tab to the entity page', async () => {
@@ -68,6 +70,20 @@ describe('promotionsPlugin', () => {
     });
     expect(
       await screen.findByRole('article', { name: 'staging' }),
+    ).toBeVisible();
+  });
+
+  it('explains how to add a pipeline on the tab of a component without one', async () => {
+    renderTestApp({
+      extensions: [
+        createTestEntityPage({ entity: plain }),
+        promotionsEntityContent,
+      ],
+      apis: [...apis(new FakePromotionsApi())],
+      mountedRoutes,
+    });
+    expect(
+      await screen.findByRole('heading', { name: 'Add a pipeline' }),
     ).toBeVisible();
   });
 

@@ -16,6 +16,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  softwareTemplateRouteRef,
   templatesRouteRef,
   versionsRouteRef,
 } from './routes';
@@ -41,6 +42,7 @@ export const promotionsPlugin = createFrontendPlugin({
     templates: templatesRouteRef,
     environments: environmentsRouteRef,
   },
+  externalRoutes: { softwareTemplate: softwareTemplateRouteRef },
   extensions: [
     promotionsApi,
     fleetApi,

@@ -1,4 +1,5 @@
 import {
+  createExternalRouteRef,
   createRouteRef,
   createSubRouteRef,
 } from '@backstage/frontend-plugin-api';
@@ -58,6 +59,12 @@ export const templatesRouteRef = createSubRouteRef({
 export const environmentsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/environments',
+});
+
+/** The form of a software template, if the app has the scaffolder. */
+export const softwareTemplateRouteRef = createExternalRouteRef({
+  params: ['namespace', 'templateName'],
+  defaultTarget: 'scaffolder.selectedTemplate',
 });
 
 /** Path of the entity tab, relative to the entity page. */

@@ -7,6 +7,7 @@ import { filterTexts } from './texts/filters';
 import { deliveryTexts } from './texts/delivery';
 import { dialogTexts } from './texts/dialog';
 import { fleetTexts } from './texts/fleet';
+import { formTexts } from './texts/forms';
 import { historyTexts } from './texts/history';
 import { inboxTexts } from './texts/inbox';
 import { matrixTexts } from './texts/matrix';
@@ -38,6 +39,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...pageTexts,
     ...filterTexts,
     ...fleetTexts,
+    ...formTexts,
     ...historyTexts,
     ...inboxTexts,
   },

@@ -20,6 +20,7 @@ import {
   EntityPromotionsCard,
   EntityPromotionsContent,
   HasPipelinePicker,
+  HomePagePromotionsCard,
   isPromotionsAvailable,
   PromotionsPage,
   PromotionsSidebarItem,
@@ -34,16 +35,12 @@ const handbook = {
   metadata: { ...podinfo.metadata, name: 'handbook', annotations: {} },
 };
 
-const entityPage = (
+const entityPage = (showTab?: typeof isPromotionsAvailable) => (
   <EntityLayout>
     <EntityLayout.Route path="/" title="Overview">
       <EntityPromotionsCard />
     </EntityLayout.Route>
-    <EntityLayout.Route
-      path="/promotions"
-      title="Promotions"
-      if={isPromotionsAvailable}
-    >
+    <EntityLayout.Route path="/promotions" title="Promotions" if={showTab}>
       <EntityPromotionsContent />
     </EntityLayout.Route>
   </EntityLayout>
@@ -54,6 +51,7 @@ export function renderLegacyApp(
   path: string,
   api: FakePromotionsApi,
   fleet: Partial<FleetApi> = new FakeMatrix(),
+  tab: 'always' | 'ifAvailable' = 'ifAvailable',
 ): void {
   const app = createApp({
     apis: [
@@ -106,8 +104,9 @@ export function renderLegacyApp(
           path="/catalog/:namespace/:kind/:name"
           element={<CatalogEntityPage />}
         >
-          {entityPage}
+          {entityPage(tab === 'always' ? undefined : isPromotionsAvailable)}
         </Route>
+        <Route path="/home" element={<HomePagePromotionsCard />} />
         <Route path="/promotions" element={<PromotionsPage />} />
       </FlatRoutes>
     </AppRouter>,

@@ -10,7 +10,9 @@ export const promotionsEntityContent = EntityContentBlueprint.make({
     path: ENTITY_TAB_PATH,
     title: 'Promotions',
     group: 'deployment',
-    filter: isPromotionsAvailable,
+    // For a component without a pipeline, the tab explains how to add one.
+    filter: entity =>
+      entity.kind === 'Component' || isPromotionsAvailable(entity),
     loader: () =>
       import('../components/PromotionsTab').then(m => <m.PromotionsTab />),
   },

@@ -10,6 +10,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  softwareTemplateRouteRef,
   templatesRouteRef,
   versionsRouteRef,
 } from '../routes';
@@ -33,5 +34,8 @@ export const promotionsPlugin = createPlugin({
     policies: convertLegacyRouteRef(policiesRouteRef),
     templates: convertLegacyRouteRef(templatesRouteRef),
     environments: convertLegacyRouteRef(environmentsRouteRef),
+  },
+  externalRoutes: {
+    softwareTemplate: convertLegacyRouteRef(softwareTemplateRouteRef),
   },
 });

@@ -6,8 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Returns whether an entity declares a pipeline, and therefore gets the tab and
- * card.
+ * Returns whether an entity declares a pipeline.
  *
  * @public
  */

@@ -11,3 +11,13 @@ export function toTimestamp(local: string): string | undefined {
 export function localTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
+
+/** Converts an ISO timestamp to the value of a date-time input. */
+export function toLocalInput(timestamp: string | undefined): string {
+  if (timestamp === undefined) {
+    return '';
+  }
+  const at = new Date(timestamp);
+  const local = at.getTime() - at.getTimezoneOffset() * 60_000;
+  return new Date(local).toISOString().replace(/:[\d.]+Z$/, '');
+}

@@ -1,25 +1,5 @@
 import { TemplateRollout } from '@promotions/backstage-plugin-promotions-common';
-
-type Predicate = TemplateRollout['assign'];
-
-const PATHS = {
-  name: 'metadata.name',
-  owner: 'spec.owner',
-  system: 'spec.system',
-  type: 'spec.type',
-  lifecycle: 'spec.lifecycle',
-  tag: 'metadata.tags',
-};
-
-export const FILTER_FIELDS = Object.keys(PATHS) as Array<keyof typeof PATHS>;
-
-/** Form state of a component filter on one field. */
-export interface FilterForm {
-  by: keyof typeof PATHS | 'none' | 'kept';
-  values: string;
-  /** The original filter, if the form cannot represent it. */
-  kept?: Predicate;
-}
+import { FilterForm, toFilterForm, toPredicate } from './entityFilter';
 
 /** Form state of a rollout. */
 export interface RolloutForm {
@@ -60,32 +40,4 @@ export function toRollout(form: RolloutForm): TemplateRollout | undefined {
 
 export function isForAll({ share, only }: RolloutForm): boolean {
   return Number(share) === 100 && only.by === 'none';
-}
-
-export function toFilterForm(predicate: Predicate): FilterForm {
-  if (predicate === undefined) {
-    return { by: 'none', values: '' };
-  }
-  const values = stringsIn(predicate).join(', ');
-  return (
-    FILTER_FIELDS.map(by => ({ by, values })).find(
-      form => JSON.stringify(toPredicate(form)) === JSON.stringify(predicate),
-    ) ?? { by: 'kept', values: '', kept: predicate }
-  );
-}
-
-function toPredicate({ by, values, kept }: FilterForm): Predicate {
-  if (by === 'none' || by === 'kept') {
-    return by === 'kept' ? kept : undefined;
-  }
-  const terms = values.split(/[\s,]+/).filter(Boolean);
-  return by === 'tag'
-    ? { $any: terms.map(tag => ({ [PATHS.tag]: { $contains: tag } })) }
-    : { [PATHS[by]]: { $in: terms } };
-}
-
-function stringsIn(value: unknown): string[] {
-  return typeof value === 'string'
-    ? [value]
-    : Object.values(value ?? {}).flatMap(stringsIn);
 }

@@ -4,13 +4,20 @@ import {
   Freeze,
   FreezeRequest,
   InboxItem,
+  InvalidRequestError,
   Page,
   parseDuration,
   Policy,
   PolicyRequest,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  parseGates,
+  policyRequestFields,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { NotFoundError } from '@backstage/errors';
 import { FakeBoards } from './FakeBoards';
+
+const ANY_JSON = policyRequestFields.entities;
 
 /** In-memory freezes, policies, environments and inbox. */
 export class FakeAdministration extends FakeBoards {
@@ -32,6 +39,9 @@ export class FakeAdministration extends FakeBoards {
   }
 
   async createFreeze(request: FreezeRequest): Promise<Freeze> {
+    if (this.freezes.some(({ name }) => name === request.name)) {
+      throw fieldError('name', 'The name is taken.');
+    }
     const freeze: Freeze = {
       ...request,
       id: `freeze-${request.name}`,
@@ -71,25 +81,15 @@ export class FakeAdministration extends FakeBoards {
   }
 
   async createPolicy(request: PolicyRequest): Promise<Policy> {
-    const grace = request.rollbackGracePeriod;
-    const policy: Policy = {
-      ...request,
-      id: `policy-${request.name}`,
-      rollbackGracePeriod:
-        typeof grace === 'string' ? parseDuration(grace) : grace,
-      stages: request.stages ?? ['*'],
-      labels: request.labels ?? {},
-      gates: [],
-      source: 'database',
-      position: request.position ?? 0,
-    };
+    const policy = toPolicy(`policy-${request.name}`, request);
     this.policies = [...this.policies, policy];
     return policy;
   }
 
   async updatePolicy(id: string, request: PolicyRequest): Promise<Policy> {
-    await this.deletePolicy(id);
-    return this.createPolicy(request);
+    const policy = toPolicy(id, request);
+    this.policies = replaced(this.policies, policy, request.expectedUpdatedAt);
+    return policy;
   }
 
   async deletePolicy(id: string): Promise<void> {
@@ -101,23 +101,94 @@ export class FakeAdministration extends FakeBoards {
   }
 
   async createEnvironment(request: EnvironmentRequest): Promise<Environment> {
-    const environment: Environment = {
-      ...request,
-      id: `environment-${request.name}`,
-      owners: request.owners ?? [],
-      owns: {
-        repositories: [],
-        hosts: [],
-        secrets: [],
-        topics: [],
-        targets: [],
-        senders: [],
-        ...request.owns,
-      },
-      source: 'database',
-      position: request.position ?? 0,
-    };
+    const environment = toEnvironment(`environment-${request.name}`, request);
     this.environments = [...this.environments, environment];
     return environment;
   }
+
+  async updateEnvironment(
+    id: string,
+    request: EnvironmentRequest,
+  ): Promise<Environment> {
+    const environment = toEnvironment(id, request);
+    this.environments = replaced(
+      this.environments,
+      environment,
+      request.expectedUpdatedAt,
+    );
+    return environment;
+  }
+
+  async deleteEnvironment(id: string): Promise<void> {
+    this.environments = this.environments.filter(item => item.id !== id);
+  }
+}
+
+/** An error as the backend reports it for one field. */
+export function fieldError(path: string, message: string): Error {
+  return new InvalidRequestError([{ path, message, line: 0, column: 0 }]);
+}
+
+function replaced<T extends Policy | Environment>(
+  rules: T[],
+  rule: T,
+  expectedUpdatedAt: string | undefined,
+): T[] {
+  return rules.map(stored => {
+    if (stored.id !== rule.id) {
+      return stored;
+    }
+    if (expectedUpdatedAt && expectedUpdatedAt !== stored.updatedAt) {
+      throw fieldError('expectedUpdatedAt', 'It has changed.');
+    }
+    return rule;
+  });
+}
+
+/** Validates and normalizes the gates with the backend's parser. */
+function toPolicy(id: string, request: PolicyRequest): Policy {
+  const { expectedUpdatedAt: _, ...fields } = request;
+  const grace = request.rollbackGracePeriod;
+  const { gates, errors } = parseGates(
+    JSON.parse(JSON.stringify(request.gates ?? [])),
+    {
+      registry: {
+        conditionSources: new Map([['http', { schema: ANY_JSON }]]),
+      },
+    },
+  );
+  if (errors) {
+    throw new InvalidRequestError(errors);
+  }
+  return {
+    ...fields,
+    id,
+    rollbackGracePeriod:
+      typeof grace === 'string' ? parseDuration(grace) : grace,
+    stages: request.stages ?? ['*'],
+    labels: request.labels ?? {},
+    gates,
+    source: 'database',
+    position: request.position ?? 0,
+  };
+}
+
+function toEnvironment(id: string, request: EnvironmentRequest): Environment {
+  const { expectedUpdatedAt: _, ...fields } = request;
+  return {
+    ...fields,
+    id,
+    owners: request.owners ?? [],
+    owns: {
+      repositories: [],
+      hosts: [],
+      secrets: [],
+      topics: [],
+      targets: [],
+      senders: [],
+      ...request.owns,
+    },
+    source: 'database',
+    position: request.position ?? 0,
+  };
 }

@@ -38,7 +38,7 @@ export function DayDetails(props: { calendar: Calendar; day: CalendarDay }) {
           {rules.map(({ rule, state, times, isCut }) => (
             <li key={calendar.rules.indexOf(rule)}>
               <Mark kind={state}>
-                {t(`calendar.${state}`, { name: rule.name })}
+                {t(`calendar.${state}`, { name: rule.title ?? rule.name })}
               </Mark>
               <div>{short(times.map(time => timeText(time, clock, t)))}</div>
               {isCut && <div>{t('calendar.cut')}</div>}

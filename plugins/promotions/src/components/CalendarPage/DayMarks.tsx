@@ -28,7 +28,7 @@ export function DayMarks(props: { day: CalendarDay; rules: CalendarRule[] }) {
   // Deduplicates identical labels, such as those of an edited freeze.
   const rules = new Map(
     rulesOn(day, props.rules).map(({ state, rule }) => [
-      t(`calendar.${state}`, { name: rule.name }),
+      t(`calendar.${state}`, { name: rule.title ?? rule.name }),
       state,
     ]),
   );

@@ -31,11 +31,11 @@ it('loads metrics after the stages render and marks unknown values', async () =>
     fleet: { getDeliveryMetrics },
   });
 
-  await screen.findByText('0.7 a week');
+  await screen.findByText('0.7 per week');
   expect(
     screen.getByRole('region', { name: 'Delivery metrics' }),
   ).toHaveTextContent(
-    /Unknown3 deployments have no commit time.*33.3%.*Unknown1 failure is not restored yet/,
+    /No data3 deployments have no commit time.*33.3%.*No data1 failure is unresolved/,
   );
   expect(queries).toEqual([
     { entityRef: ['component:default/podinfo'], stages: 3 },
@@ -70,10 +70,10 @@ it('counts a failure in a non-final stage as soon as its card shows it', async (
   jest.spyOn(api, 'getBoard').mockResolvedValue(board);
   await userEvent.click(screen.getByRole('button', { name: 'Refresh' }));
   await screen.findByText('Failed or rolled back: 1 of 3 in staging.');
-  expect(screen.queryByText('No deployment failed.')).toBeNull();
+  expect(screen.queryByText('No failed deployments.')).toBeNull();
 
   await userEvent.click(
-    screen.getByRole('button', { name: /What is counted/ }),
+    screen.getByRole('button', { name: /Included stages/ }),
   );
   await userEvent.click(screen.getByRole('option', { name: 'prod' }));
   expect(screen.getByText('0 of 3 failed or were rolled back.')).toBeVisible();

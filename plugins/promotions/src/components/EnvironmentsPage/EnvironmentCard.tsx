@@ -1,34 +1,41 @@
+import { ReactNode } from 'react';
 import { Card, CardBody, Text } from '@backstage/ui';
-import {
-  Environment,
-  OwnedPlaces,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { Actor, Actors, EnvironmentMark, Hint, Warnings } from '../common';
-import { Facts, SourceFact } from '../ScopeFacts';
+import { describeResources } from '../../lib/resourceText';
+import { Actor, Actors, Hint, Warnings } from '../common';
+import { Facts, RuleSource } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
 /** Shows an environment with its owners and the resources it owns. */
-export function EnvironmentCard(props: { environment: Environment }) {
+export function EnvironmentCard(props: {
+  environment: Environment;
+  children?: ReactNode;
+}) {
   const t = useTexts();
   const { environment } = props;
   const { name, title = name, description, entityRef, owners } = environment;
-  const resources = describeOwnedResources(environment.owns);
+  const resources = describeResources(environment.owns, t);
   return (
     <Card aria-label={title}>
       <CardBody>
         <div className={styles.card}>
           <Text as="h3" variant="body-large" weight="bold">
-            <EnvironmentMark environment={environment} />
+            {title}
           </Text>
           <Warnings warnings={environment.warnings} />
           {description && <Hint>{description}</Hint>}
           {resources.length > 0 ? (
-            <ul className={styles.says}>
-              {resources.map(resource => (
-                <li key={resource}>{resource}</li>
+            <Facts>
+              {resources.map(({ label, items }) => (
+                <div key={label}>
+                  <dt>{label}</dt>
+                  {items.map((item, index) => (
+                    <dd key={index}>{item}</dd>
+                  ))}
+                </div>
               ))}
-            </ul>
+            </Facts>
           ) : (
             <Hint>{t('environments.nothing')}</Hint>
           )}
@@ -53,31 +60,11 @@ export function EnvironmentCard(props: { environment: Environment }) {
                 </dd>
               </div>
             )}
-            <SourceFact source={environment.source} />
           </Facts>
+          <RuleSource rule={environment} />
+          {props.children}
         </div>
       </CardBody>
     </Card>
   );
-}
-
-/** Formats each owned resource with its branches, paths or namespaces. */
-function describeOwnedResources(owns: OwnedPlaces): string[] {
-  const part = (of: string, ...parts: Array<string[] | undefined>) => {
-    const named = parts.flatMap(each => each ?? []);
-    return named.length > 0 ? `${of}: ${named.join(', ')}` : of;
-  };
-  return [
-    ...owns.repositories.map(({ url, branches, paths }) =>
-      part(url, branches, paths),
-    ),
-    ...owns.hosts.map(({ host, paths }) => part(host, paths)),
-    ...(owns.clusters ?? []).map(({ cluster, namespaces, names }) =>
-      part(cluster, namespaces, names),
-    ),
-    ...owns.secrets.map(name => `secrets.${name}`),
-    ...owns.topics,
-    ...owns.targets,
-    ...owns.senders,
-  ];
 }

@@ -1,36 +1,87 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { Environment } from '@promotions/backstage-plugin-promotions-common';
+import { fieldError } from '../../__testUtils__/fake/FakeAdministration';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
-describe('EnvironmentsPage', () => {
-  it('creates an environment with its resources', async () => {
-    const api = new FakePromotionsApi();
-    renderPage('/promotions/environments', api);
-    expect(
-      await screen.findByRole('heading', { name: 'No environments' }),
-    ).toBeVisible();
+const production: Environment = {
+  id: 'environment-production',
+  name: 'production',
+  color: '#c62828',
+  entityRef: 'resource:default/production',
+  owners: ['group:default/release'],
+  owns: {
+    repositories: [
+      { url: 'https://git.example.com/*', branches: ['release-*'] },
+    ],
+    hosts: [{ host: '*.example.com', paths: ['/a,b'] }],
+    clusters: [{ cluster: 'eu', namespaces: ['shop'], names: ['*-live'] }],
+    secrets: ['token'],
+    topics: ['deploys'],
+    targets: ['prod-*'],
+    senders: ['argo'],
+  },
+  position: 2,
+  source: 'database',
+};
 
-    await userEvent.click(
-      screen.getByRole('button', { name: 'New environment' }),
-    );
-    const dialog = within(await screen.findByRole('dialog'));
-    const fill = (name: RegExp, text: string) =>
-      userEvent.type(dialog.getByRole('textbox', { name }), text);
+function open(environments: Environment[], authorize?: AuthorizeResult.DENY) {
+  const api = new FakePromotionsApi();
+  api.environments = environments;
+  renderPage('/promotions/environments', api, {
+    authorize,
+  });
+  return api;
+}
+
+const press = async (name: string) =>
+  userEvent.click(await screen.findByRole('button', { name }));
+const fill = (name: RegExp, text: string) =>
+  userEvent.type(screen.getByRole('textbox', { name }), text);
+
+describe('EnvironmentsPage', () => {
+  it('describes resources in words, and shows no color', async () => {
+    open([{ ...production, source: 'configuration' }]);
+    const card = await screen.findByRole('article', { name: 'production' });
+    for (const text of [
+      'All repositories under https://git.example.com (only branches: names starting with "release-")',
+      'All subdomains of example.com (only paths: /a,b)',
+      'eu (only namespaces: shop; objects: names ending with "-live")',
+      'Read-only. Defined in the app configuration.',
+    ]) {
+      expect(within(card).getByText(text)).toBeVisible();
+    }
+    expect(within(card).queryByRole('button')).toBeNull();
+    expect(card.querySelector('[style*=background]')).toBeNull();
+  });
+
+  it('has no buttons without the permission', async () => {
+    open([production], AuthorizeResult.DENY);
+    await screen.findByRole('article', { name: 'production' });
+    expect(
+      screen.queryByRole('button', { name: /New environment|Edit|Delete/ }),
+    ).toBeNull();
+  });
+
+  it('creates an environment with its resources', async () => {
+    const api = open([]);
+    await screen.findByRole('heading', { name: 'No environments' });
+    await press('New environment');
     await fill(/^Name/, 'production');
     await fill(/^Title/, 'Production');
-    await fill(/^Owners/, 'group:default/release');
+    await fill(/^Search groups and users/, 'release');
+    await userEvent.click(await screen.findByLabelText('release (group)'));
+    await press('Add repository');
     await fill(/^Repository/, 'https://git.example.com/deploy');
     await fill(/^Files/, 'prod, eu');
-    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+    await press('Create');
 
     const card = within(
       await screen.findByRole('article', { name: 'Production' }),
     );
-    expect(
-      card.getByText('https://git.example.com/deploy: prod, eu'),
-    ).toBeVisible();
-    expect(card.getByRole('link', { name: /release/ })).toBeVisible();
+    expect(card.getByRole('link', { name: /release/i })).toBeVisible();
     expect(api.environments).toMatchObject([
       {
         name: 'production',
@@ -42,5 +93,39 @@ describe('EnvironmentsPage', () => {
         },
       },
     ]);
+  });
+
+  it('retains every setting that the user did not edit', async () => {
+    const updatedAt = '2026-12-01T00:00:00.000Z';
+    const api = open([{ ...production, formerNames: ['live'], updatedAt }]);
+    const update = jest.spyOn(api, 'updateEnvironment');
+    await press('Edit production');
+    await fill(/^Title/, 'Production{Enter}');
+    await screen.findByRole('article', { name: 'Production' });
+    expect(api.environments).toEqual([{ ...production, title: 'Production' }]);
+    expect(update.mock.lastCall?.[1].expectedUpdatedAt).toBe(updatedAt);
+  });
+
+  it("shows the backend's error about a list item at the list", async () => {
+    const api = open([production]);
+    jest
+      .spyOn(api, 'updateEnvironment')
+      .mockRejectedValue(
+        fieldError('owns.clusters[0].namespaces[0]', 'must be lowercase'),
+      );
+    await press('Edit production');
+    await press('Save');
+    await waitFor(() =>
+      expect(screen.getByLabelText('Namespaces')).toHaveAccessibleDescription(
+        'Must be lowercase.',
+      ),
+    );
+  });
+
+  it('deletes an environment after confirmation', async () => {
+    open([production]);
+    await press('Delete production');
+    await press('Delete');
+    expect(await screen.findByText('No environments')).toBeVisible();
   });
 });

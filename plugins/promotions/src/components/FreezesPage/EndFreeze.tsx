@@ -9,7 +9,7 @@ export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { freeze, onEnded } = props;
-  const { id, name } = freeze;
+  const { id, title: name = freeze.name } = freeze;
   const end = async () => {
     try {
       await api.deleteFreeze(id);

@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { Card, CardBody, Text } from '@backstage/ui';
 import { Freeze } from '@promotions/backstage-plugin-promotions-common';
 import { useTick } from '../../hooks/useTick';
@@ -15,24 +16,31 @@ import {
 } from '../common';
 import { WindowList } from '../Gates';
 import { ScopeFacts } from '../ScopeFacts';
-import { EndFreeze } from './EndFreeze';
 import rules from '../common/rules.module.css';
 import styles from './FreezesPage.module.css';
 
 /** Shows the state, reason, scope and windows of a freeze. */
-export function FreezeCard(props: { freeze: Freeze; onChanged(): void }) {
+export function FreezeCard(props: { freeze: Freeze; children?: ReactNode }) {
   const t = useTexts();
   useTick(1000);
   const { freeze } = props;
-  const { name, reason, windows, source, createdBy, createdAt } = freeze;
+  const {
+    name,
+    title = name,
+    reason,
+    windows,
+    source,
+    createdBy,
+    createdAt,
+  } = freeze;
   const state = freezeState(freeze, new Date());
   return (
-    <Card aria-label={name}>
+    <Card aria-label={title}>
       <CardBody>
         <div className={rules.card}>
           <div className={styles.head}>
             <Text as="h3" variant="body-large" weight="bold">
-              {name}
+              {title}
             </Text>
             <StatusBadge tone={freezeTone(state.kind)}>
               {t(`freezes.state.${state.kind}`)}
@@ -54,7 +62,7 @@ export function FreezeCard(props: { freeze: Freeze; onChanged(): void }) {
           </div>
           <Warnings warnings={freeze.warnings} />
           <p className={styles.reason}>{reason}</p>
-          <ScopeFacts scope={freeze} source={source}>
+          <ScopeFacts scope={freeze}>
             <div>
               <dt>{t('freezes.windows')}</dt>
               <dd>
@@ -72,11 +80,10 @@ export function FreezeCard(props: { freeze: Freeze; onChanged(): void }) {
               )}
             </Hint>
           )}
-          {source === 'database' ? (
-            <EndFreeze freeze={freeze} onEnded={props.onChanged} />
-          ) : (
+          {source === 'configuration' && (
             <Hint>{t('freezes.ofConfiguration')}</Hint>
           )}
+          {props.children}
         </div>
       </CardBody>
     </Card>

@@ -1,8 +1,9 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { InputError, NotAllowedError } from '@backstage/errors';
+import { NotAllowedError } from '@backstage/errors';
 import { FleetApi } from '@promotions/backstage-plugin-promotions-common';
 import { ago, makeFreeze } from '../../__testUtils__/build';
+import { fieldError } from '../../__testUtils__/fake/FakeAdministration';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity, renderPage } from '../../__testUtils__/render';
 import { NewFreezeDialog } from './NewFreezeDialog';
@@ -49,16 +50,19 @@ const fleet = {
 const open = (api: FakePromotionsApi) =>
   renderPage('/promotions/freezes', api, {}, fleet);
 
-async function openForm(api: FakePromotionsApi) {
+async function openForm(
+  api: FakePromotionsApi,
+  { title = 'year-end', scope = 'All stages of all components' } = {},
+) {
   open(api);
   await userEvent.click(
     await screen.findByRole('button', { name: 'New freeze' }),
   );
   const form = within(await screen.findByRole('dialog'));
-  await userEvent.type(
-    form.getByRole('textbox', { name: /^Name/ }),
-    'year-end',
-  );
+  await userEvent.type(form.getByRole('textbox', { name: /^Title/ }), title);
+  if (scope) {
+    await userEvent.click(form.getByRole('radio', { name: scope }));
+  }
   await userEvent.type(
     form.getByRole('textbox', { name: /^Reason/ }),
     'Nobody is there',
@@ -90,26 +94,26 @@ describe('FreezesPage', () => {
     const now = within(
       await screen.findByRole('article', { name: 'year-end' }),
     );
-    expect(now.getByText('Frozen now')).toBeVisible();
+    expect(now.getByText('Active')).toBeVisible();
     const left = now.getByText(/^for another (2 hr|1 hr 59 min)$/);
     expect(left).toHaveAttribute('title', expect.stringMatching(/20\d\d/));
     expect(now.getByText('Nobody is there to fix it.')).toBeVisible();
     expect(now.getByText('prod')).toBeVisible();
-    expect(now.getByText('risk=high')).toBeVisible();
-    expect(now.getByText(/^by/)).toHaveTextContent(/bob, 1 hour ago/);
+    expect(now.getByText('risk is high')).toBeVisible();
+    expect(now.getByText(/^Created by/)).toHaveTextContent(/bob, 1 hour ago/);
 
     const weekend = within(screen.getByRole('article', { name: 'weekend' }));
     expect(weekend.getByText(/Europe\/Berlin/)).toHaveTextContent(
       /Fridays 17:00 for 2d, Europe\/Berlin/,
     );
-    expect(weekend.getByText('{"spec.type":"service"}')).toBeVisible();
+    expect(weekend.getByText('Where type is service')).toBeVisible();
     expect(
-      weekend.getByText('You can only end it in the configuration.'),
+      weekend.getByText('Read-only. Defined in the app configuration.'),
     ).toBeVisible();
     expect(weekend.queryByRole('button')).not.toBeInTheDocument();
 
     expect(
-      within(screen.getByRole('article', { name: 'past' })).getByText('Over'),
+      within(screen.getByRole('article', { name: 'past' })).getByText('Ended'),
     ).toBeVisible();
   });
 
@@ -117,17 +121,17 @@ describe('FreezesPage', () => {
     const api = apiWith(makeFreeze('year-end'));
     open(api);
     await userEvent.click(
-      await screen.findByRole('button', { name: 'End the freeze year-end' }),
+      await screen.findByRole('button', { name: 'End freeze year-end' }),
     );
     const dialog = within(await screen.findByRole('dialog'));
-    await userEvent.click(dialog.getByRole('button', { name: 'Keep it' }));
+    await userEvent.click(dialog.getByRole('button', { name: 'Cancel' }));
     expect(api.freezes).toHaveLength(1);
     await userEvent.click(
-      screen.getByRole('button', { name: 'End the freeze year-end' }),
+      screen.getByRole('button', { name: 'End freeze year-end' }),
     );
     await userEvent.click(
       within(await screen.findByRole('dialog')).getByRole('button', {
-        name: 'End the freeze',
+        name: 'End freeze',
       }),
     );
     expect(
@@ -140,7 +144,7 @@ describe('FreezesPage', () => {
     const api = apiWith();
     jest.spyOn(api, 'listFreezes').mockRejectedValue(new NotAllowedError(''));
     open(api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
     expect(
       screen.queryByRole('button', { name: 'New freeze' }),
     ).not.toBeInTheDocument();
@@ -151,21 +155,20 @@ describe('NewFreezeDialog', () => {
   it('creates a one-time freeze', async () => {
     const api = apiWith();
     const create = jest.spyOn(api, 'createFreeze');
-    const form = await openForm(api);
+    const form = await openForm(api, { scope: 'Selected stages' });
     const field = (label: string, value: string) =>
       fireEvent.change(form.getByLabelText(label), { target: { value } });
-    field('From', '2099-12-24T18:00');
-    field('To', '2099-12-24T17:00');
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    field('Start', '2099-12-24T18:00');
+    field('End', '2099-12-24T17:00');
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(form.getByRole('alert')).toHaveTextContent(
-      'The end has to be after the start.',
+      'The end must be after the start.',
     );
     expect(create).not.toHaveBeenCalled();
-    field('To', '2100-01-04T06:00');
-    const stages = form.getByRole('textbox', { name: /^Stages/ });
-    await userEvent.clear(stages);
+    field('End', '2100-01-04T06:00');
+    const stages = form.getByRole('textbox', { name: /^Stage names/ });
     await userEvent.type(stages, 'prod*');
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(create).toHaveBeenCalledWith({
       name: 'year-end',
       reason: 'Nobody is there',
@@ -177,9 +180,7 @@ describe('NewFreezeDialog', () => {
         },
       ],
     });
-    expect(
-      await screen.findByText('The freeze year-end was created.'),
-    ).toBeVisible();
+    expect(await screen.findByText('Freeze created: year-end')).toBeVisible();
     expect(
       await screen.findByRole('article', { name: 'year-end' }),
     ).toBeVisible();
@@ -187,7 +188,7 @@ describe('NewFreezeDialog', () => {
 
   it('freezes the selected and previewed components, owners and environments', async () => {
     const api = apiWith();
-    const form = await openForm(api);
+    const form = await openForm(api, { scope: 'Selected stages' });
     await userEvent.type(
       form.getByLabelText('Search components'),
       'shop{Enter}',
@@ -200,7 +201,7 @@ describe('NewFreezeDialog', () => {
     );
     await userEvent.click(form.getByRole('checkbox', { name: 'live' }));
     await form.findByText('4 stages of 1 pipeline in live');
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(api.freezes[0].selection).toEqual({
       entityRefs: ['component:default/shop'],
       owners: ['group:default/team-1999'],
@@ -235,18 +236,19 @@ describe('NewFreezeDialog', () => {
     const create = jest.spyOn(api, 'createFreeze');
     const form = await openForm(api);
     await userEvent.click(form.getByRole('radio', { name: 'Recurring' }));
+    await userEvent.click(form.getByLabelText('Use a cron expression'));
     const type = (label: RegExp, text: string) =>
       userEvent.type(form.getByRole('textbox', { name: label }), text);
     await type(/^Schedule/, '0 17 * * 9');
     await type(/^Duration/, '2d');
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(create).not.toHaveBeenCalled();
     expect(form.getByRole('textbox', { name: /^Schedule/ })).toHaveAttribute(
       'aria-invalid',
       'true',
     );
     await type(/^Schedule/, '{Backspace}5');
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(create.mock.lastCall?.[0].windows).toEqual([
       {
         schedule: '0 17 * * 5',
@@ -256,17 +258,84 @@ describe('NewFreezeDialog', () => {
     ]);
   });
 
-  it('shows the error when creation fails', async () => {
+  it('builds a weekly schedule from days and a time', async () => {
+    const api = apiWith();
+    const form = await openForm(api);
+    await userEvent.click(form.getByRole('radio', { name: 'Recurring' }));
+    await userEvent.click(form.getByLabelText('Fri'));
+    fireEvent.change(form.getByLabelText('Start time'), {
+      target: { value: '17:30' },
+    });
+    await userEvent.type(form.getByLabelText(/^Duration/), '2d{Enter}');
+    expect(api.freezes[0].windows).toMatchObject([{ schedule: '30 17 * * 5' }]);
+  });
+
+  it('requires an explicit scope', async () => {
+    const api = apiWith();
+    const form = await openForm(api, { scope: '' });
+    const submit = form.getByRole('button', { name: 'Create freeze' });
+    await userEvent.click(submit);
+    expect(
+      form.getByText('Choose which stages this applies to.').closest('p'),
+    ).toHaveFocus();
+    await userEvent.click(form.getByRole('radio', { name: 'Selected stages' }));
+    await userEvent.click(submit);
+    expect(form.getByText(/^Select at least one environment/)).toBeVisible();
+    expect(api.freezes).toEqual([]);
+  });
+
+  it('drops the selection when all stages are chosen', async () => {
+    const api = apiWith();
+    const form = await openForm(api, { scope: 'Selected stages' });
+    await userEvent.click(await form.findByRole('checkbox', { name: 'live' }));
+    await userEvent.click(form.getByRole('radio', { name: /^All stages/ }));
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    expect(api.freezes).toHaveLength(1);
+    expect(api.freezes[0].selection).toBeUndefined();
+  });
+
+  it('accepts any title', async () => {
+    const form = await openForm(apiWith(), { title: '年末' });
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    expect(await screen.findByRole('article', { name: '年末' })).toBeVisible();
+    expect(screen.getByText('Freeze created: 年末')).toBeVisible();
+  });
+
+  it("shows the backend's error at its field", async () => {
     const api = apiWith();
     jest
       .spyOn(api, 'createFreeze')
-      .mockRejectedValue(new InputError('name: year-end is taken.'));
+      .mockRejectedValue(fieldError('reason', 'must not be blank'));
     const form = await openForm(api);
-    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
-    await waitFor(() =>
-      expect(form.getByRole('alert')).toHaveTextContent(
-        'name: year-end is taken.',
-      ),
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    const reason = form.getByRole('textbox', { name: /^Reason/ });
+    await waitFor(() => expect(reason).toHaveFocus());
+    expect(reason).toHaveAccessibleDescription(/Must not be blank\./);
+    expect(form.queryByRole('alert')).toBeNull();
+    await userEvent.type(reason, '!');
+    expect(reason).toBeValid();
+  });
+
+  it('shows other errors in an alert', async () => {
+    const api = apiWith();
+    jest.spyOn(api, 'createFreeze').mockRejectedValue(new Error('Timed out.'));
+    const form = await openForm(api);
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    expect(await form.findByRole('alert')).toHaveTextContent('Timed out.');
+  });
+
+  it('rejects more components than a freeze can name', async () => {
+    const api = apiWith();
+    renderOnEntity(
+      <NewFreezeDialog
+        entityRefs={Array.from({ length: 2001 }, (_, n) => `component:c${n}`)}
+        onClose={jest.fn()}
+        onCreated={jest.fn()}
+      />,
+      api,
+      { fleet },
     );
+    await userEvent.click(await screen.findByText('Create freeze'));
+    expect(screen.getByText(/^Too many components/)).toBeVisible();
   });
 });

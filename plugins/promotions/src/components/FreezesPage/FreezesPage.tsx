@@ -1,11 +1,16 @@
 import { useState } from 'react';
 import { Alert, Button } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
-import { Freeze } from '@promotions/backstage-plugin-promotions-common';
+import { usePermission } from '@backstage/plugin-permission-react';
+import {
+  Freeze,
+  freezeManagePermission,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePages } from '../../hooks/usePages';
 import { useTexts } from '../../hooks/useTexts';
 import { RuleList } from '../common';
+import { EndFreeze } from './EndFreeze';
 import { FreezeCard } from './FreezeCard';
 import { NewFreezeDialog } from './NewFreezeDialog';
 
@@ -13,6 +18,7 @@ import { NewFreezeDialog } from './NewFreezeDialog';
 export function FreezesPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const { allowed } = usePermission({ permission: freezeManagePermission });
   const [creating, setCreating] = useState(false);
   const [created, setCreated] = useState<Freeze>();
   const pages = usePages(query => api.listFreezes(query));
@@ -22,17 +28,27 @@ export function FreezesPage() {
       {created && (
         <Alert
           role="status"
-          status="success"
+          status="info"
           icon
-          title={t('freezes.created', { name: created.name })}
+          title={t('freezes.created', { name: created.title ?? created.name })}
         />
       )}
       <RuleList
         texts="freezes"
         pages={pages}
-        create={{ label: t('freezes.new'), onPress: () => setCreating(true) }}
+        create={
+          allowed
+            ? { label: t('freezes.new'), onPress: () => setCreating(true) }
+            : undefined
+        }
       >
-        {freeze => <FreezeCard freeze={freeze} onChanged={refresh} />}
+        {freeze => (
+          <FreezeCard freeze={freeze}>
+            {allowed && freeze.source === 'database' && (
+              <EndFreeze freeze={freeze} onEnded={refresh} />
+            )}
+          </FreezeCard>
+        )}
       </RuleList>
       {loadMore && (
         <Button variant="secondary" onPress={loadMore}>

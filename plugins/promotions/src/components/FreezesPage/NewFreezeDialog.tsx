@@ -1,28 +1,12 @@
-import { FormEvent, useId, useState } from 'react';
-import {
-  Button,
-  DialogBody,
-  DialogFooter,
-  DialogHeader,
-  TextField,
-} from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { Freeze } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
-import { useAction } from '../../hooks/useAction';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
-import {
-  FreezeFields,
-  FreezeFormError,
-  freezeRequest,
-  freezeScope,
-} from '../../lib/freezeRequest';
-import { localTimeZone } from '../../lib/localTime';
-import { ActionError, Dialog } from '../common';
-import { FreezePreview } from './FreezePreview';
-import { ScopeFields } from './ScopeFields';
-import { WindowFields } from './WindowFields';
-import styles from './NewFreeze.module.css';
+import { createFreeze, FreezeDraft } from '../../lib/createFreeze';
+import { fieldOf, itemsOf } from '../../lib/form/field';
+import { Columns, FormDialog, TextInput } from '../Form';
+import { ScopeFields, WindowFields } from '../RuleForm';
 
 /** Creates a freeze with one window. Multiple windows require the API. */
 export function NewFreezeDialog(props: {
@@ -34,85 +18,57 @@ export function NewFreezeDialog(props: {
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const formId = useId();
-  const { busy, error, run } = useAction();
-  const [errors, setErrors] = useState<FreezeFormError[]>([]);
-  const [fields, setFields] = useState<FreezeFields>(() => ({
-    name: '',
-    reason: '',
-    entityRefs: props.entityRefs ?? [],
-    owners: [],
-    environments: props.environments ?? [],
-    stages: '*',
-    labels: '',
-    kind: 'absolute',
-    from: '',
-    to: '',
-    schedule: '',
-    duration: '',
-    timeZone: localTimeZone(),
-  }));
-  const change = (changes: Partial<FreezeFields>) => {
-    setFields(previous => ({ ...previous, ...changes }));
-    setErrors([]);
-  };
-  const text = (key: 'name' | 'reason') => ({
-    value: fields[key],
-    onChange: (value: string) => change({ [key]: value }),
-  });
-
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
-    const read = freezeRequest(fields, new Date());
-    if ('errors' in read) {
-      setErrors(read.errors);
-      return;
-    }
-    await run(async () =>
-      props.onCreated(await api.createFreeze(read.request)),
-    );
-  };
-
+  const track = useActionAnalytics();
+  const { entityRefs = [], environments = [] } = props;
+  const selected = Object.entries({ entityRefs, environments }).filter(
+    ([, values]) => values.length > 0,
+  );
   return (
-    <Dialog
-      isOpen
-      isDismissable={!busy}
-      onOpenChange={open => !open && props.onClose()}
-      width={920}
+    <FormDialog<FreezeDraft>
+      title={t('newFreeze.title')}
+      labels={{
+        submit: t('newFreeze.create'),
+        cancel: t('newFreeze.cancel'),
+        failed: t('newFreeze.failed'),
+      }}
+      initial={{
+        title: '',
+        reason: '',
+        windows: [{}],
+        ...(selected.length > 0 && { selection: Object.fromEntries(selected) }),
+      }}
+      onSubmit={async draft => {
+        const freeze = await createFreeze(api, draft, new Date());
+        track('freeze');
+        props.onCreated(freeze);
+      }}
+      onClose={props.onClose}
     >
-      <DialogHeader>{t('newFreeze.title')}</DialogHeader>
-      <DialogBody>
-        <form id={formId} className={styles.form} onSubmit={submit}>
-          <div className={styles.column}>
-            <ScopeFields fields={fields} change={change} errors={errors} />
-          </div>
-          <div className={styles.column}>
-            <TextField
-              label={t('newFreeze.name')}
-              description={t('newFreeze.nameHelp')}
-              isRequired
-              {...text('name')}
-            />
-            <TextField
-              label={t('newFreeze.reason')}
-              description={t('newFreeze.reasonHelp')}
-              isRequired
-              {...text('reason')}
-            />
-            <WindowFields fields={fields} change={change} errors={errors} />
-            <ActionError error={error} title={t('newFreeze.failed')} />
-            <FreezePreview scope={freezeScope(fields)} />
-          </div>
-        </form>
-      </DialogBody>
-      <DialogFooter>
-        <Button variant="secondary" isDisabled={busy} onPress={props.onClose}>
-          {t('newFreeze.cancel')}
-        </Button>
-        <Button type="submit" form={formId} isPending={busy}>
-          {t('newFreeze.create')}
-        </Button>
-      </DialogFooter>
-    </Dialog>
+      {freeze => (
+        <Columns
+          left={
+            <>
+              <TextInput
+                field={fieldOf(freeze, 'title')}
+                label={t('newFreeze.name')}
+                help={t('newFreeze.nameHelp')}
+                required
+              />
+              <TextInput
+                field={fieldOf(freeze, 'reason')}
+                label={t('newFreeze.reason')}
+                help={t('newFreeze.reasonHelp')}
+                required
+              />
+              <WindowFields
+                kind="freeze"
+                field={itemsOf(fieldOf(freeze, 'windows'))[0]}
+              />
+            </>
+          }
+          right={<ScopeFields kind="freeze" field={freeze} isNew />}
+        />
+      )}
+    </FormDialog>
   );
 }

@@ -1,5 +1,7 @@
 import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { makeApprovalGate, makePolicy } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
@@ -8,6 +10,7 @@ function open(...policies: ReturnType<typeof makePolicy>[]) {
   const api = new FakePromotionsApi();
   api.policies = policies;
   renderPage('/promotions/policies', api);
+  return api;
 }
 
 describe('PoliciesPage', () => {
@@ -33,21 +36,49 @@ describe('PoliciesPage', () => {
     ).toEqual(['to-dev', 'four-eyes', 'silent']);
     const policy = (name: string) =>
       within(screen.getByRole('article', { name }));
-    expect(policy('to-dev').getByText('Promotes automatically')).toBeVisible();
+    expect(
+      policy('to-dev').getByText('Automatic promotion is on'),
+    ).toBeVisible();
     expect(policy('to-dev').getByText('dev')).toBeVisible();
-    expect(policy('to-dev').getByText('the configuration')).toBeVisible();
+    expect(
+      policy('to-dev').getByText(
+        'Read-only. Defined in the app configuration.',
+      ),
+    ).toBeVisible();
+
+    expect(policy('to-dev').queryByRole('button')).toBeNull();
 
     const eyes = policy('four-eyes');
-    expect(eyes.getByText('Does not promote automatically')).toBeVisible();
-    expect(eyes.getByText('Rolls back automatically')).toBeVisible();
-    expect(
-      eyes.getByText('Grace period before a rollback: 5 min'),
-    ).toBeVisible();
+    expect(eyes.getByText('Automatic promotion is off')).toBeVisible();
+    expect(eyes.getByText('Automatic rollback is on')).toBeVisible();
+    expect(eyes.getByText('Rollback grace period: 5 min')).toBeVisible();
     expect(eyes.getByText(/^release:/)).toHaveTextContent(
       /^release: 2 approvals from .*release/,
     );
-    expect(eyes.getByText('risk=high')).toBeVisible();
-    expect(policy('silent').getByText('Has no effect yet')).toBeVisible();
+    expect(eyes.getByText('risk is high')).toBeVisible();
+    expect(policy('silent').getByText('No effect')).toBeVisible();
+  });
+
+  it('deletes a policy after confirmation', async () => {
+    const api = open(makePolicy('ours', { source: 'database' }));
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'Delete ours' }),
+    );
+    expect(api.policies).toHaveLength(1);
+    await userEvent.click(screen.getByRole('button', { name: 'Delete' }));
+    expect(await screen.findByText('No policies')).toBeVisible();
+  });
+
+  it('has no buttons without the permission', async () => {
+    const api = new FakePromotionsApi();
+    api.policies = [makePolicy('ours', { source: 'database' })];
+    renderPage('/promotions/policies', api, {
+      authorize: AuthorizeResult.DENY,
+    });
+    await screen.findByRole('article', { name: 'ours' });
+    expect(
+      screen.queryByRole('button', { name: /New policy|Edit|Delete/ }),
+    ).toBeNull();
   });
 
   it('shows warnings', async () => {
@@ -67,6 +98,6 @@ describe('PoliciesPage', () => {
     const api = new FakePromotionsApi();
     jest.spyOn(api, 'listPolicies').mockRejectedValue(new NotAllowedError(''));
     renderPage('/promotions/policies', api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
   });
 });

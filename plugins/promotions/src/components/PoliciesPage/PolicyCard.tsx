@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { Card, CardBody, Text } from '@backstage/ui';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
 import { useLanguage } from '../../hooks/useLanguage';
@@ -5,10 +6,11 @@ import { useTexts } from '../../hooks/useTexts';
 import { durationText } from '../../lib/time';
 import { Hint, Warnings } from '../common';
 import { GateText } from '../Gates';
-import { ScopeFacts } from '../ScopeFacts';
+import { RuleSource, ScopeFacts } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
-export function PolicyCard(props: { policy: Policy }) {
+/** Describes a policy, followed by its actions. */
+export function PolicyCard(props: { policy: Policy; children?: ReactNode }) {
   const t = useTexts();
   const language = useLanguage();
   const { policy } = props;
@@ -63,7 +65,9 @@ export function PolicyCard(props: { policy: Policy }) {
             )}
             {hasNoEffect && <li>{t('policies.nothing')}</li>}
           </ul>
-          <ScopeFacts scope={policy} source={policy.source} />
+          <ScopeFacts scope={policy} />
+          <RuleSource rule={policy} />
+          {props.children}
         </div>
       </CardBody>
     </Card>

@@ -5,6 +5,8 @@ import { useFocusRecovery } from '../../hooks/useFocusRecovery';
 import { usePipelines } from '../../hooks/usePipelines';
 import { useTabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
+import { isPromotionsAvailable } from '../../lib/hasPipeline';
+import { AddPipeline } from '../AddPipeline';
 import { Empty, Loading, Problem } from '../common';
 import { PipelineView } from './PipelineView';
 import styles from './PromotionsTab.module.css';
@@ -25,8 +27,10 @@ export function PromotionsTab() {
     return error ? <Problem error={error} onRetry={refresh} /> : null;
   }
   if (data.length === 0) {
-    return (
+    return isPromotionsAvailable(entity) ? (
       <Empty title={t('tab.noPipelineTitle')} hint={t('tab.noPipeline')} />
+    ) : (
+      <AddPipeline entity={entity} />
     );
   }
   const pipeline = data.find(item => item.id === state.pipeline) ?? data[0];

@@ -1,22 +1,22 @@
 import { ReactNode } from 'react';
-import {
-  Freeze,
-  FreezeScope,
-} from '@promotions/backstage-plugin-promotions-common';
+import { FreezeScope } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
+import { clausesOf, Predicate } from '../../lib/entityFilter';
+import { patternsText, predicateText } from '../../lib/scopeText';
 import { SelectionFacts } from './SelectionFacts';
 import styles from './ScopeFacts.module.css';
 
-/** Shows the scope and source of a rule. */
+/** Shows the scope of a rule in words. */
 export function ScopeFacts(props: {
   scope: FreezeScope;
-  source: Freeze['source'];
   /** Additional facts. */
   children?: ReactNode;
 }) {
   const t = useTexts();
-  const { stages, labels, entities, environments, selection } = props.scope;
-  const everywhere = stages.length === 1 && stages[0] === '*';
+  const { stages, labels, environments, selection } = props.scope;
+  const entities = props.scope.entities as Predicate;
+  const isFiltered = clausesOf(entities).length > 0;
+  const everywhere = stages.includes('*');
   const namesEntities = selection?.entityRefs ?? selection?.owners;
   const labelEntries = Object.entries(labels);
   return (
@@ -31,29 +31,28 @@ export function ScopeFacts(props: {
       )}
       <div>
         <dt>{t('scope.stages')}</dt>
-        <dd>{everywhere ? t('scope.allStages') : stages.join(', ')}</dd>
+        <dd>{everywhere ? t('scope.allStages') : patternsText(stages, t)}</dd>
       </div>
       {labelEntries.length > 0 && (
         <div>
           <dt>{t('scope.labels')}</dt>
           <dd>
-            {labelEntries.map(([key, value]) => `${key}=${value}`).join(', ')}
+            {labelEntries
+              .map(([key, value]) => t('predicate.is', { field: key, value }))
+              .join(', ')}
           </dd>
         </div>
       )}
-      {(entities !== undefined || !namesEntities) && (
+      {(isFiltered || !namesEntities) && (
         <div>
           <dt>{t('scope.entities')}</dt>
           <dd>
-            {entities === undefined ? (
-              t('scope.allEntities')
-            ) : (
-              <code className={styles.code}>{JSON.stringify(entities)}</code>
-            )}
+            {isFiltered
+              ? t('scope.where', { condition: predicateText(entities, t) })
+              : t('scope.allEntities')}
           </dd>
         </div>
       )}
-      <SourceFact source={props.source} />
     </Facts>
   );
 }
@@ -61,14 +60,4 @@ export function ScopeFacts(props: {
 /** Horizontal description list. */
 export function Facts(props: { children: ReactNode }) {
   return <dl className={styles.facts}>{props.children}</dl>;
-}
-
-export function SourceFact(props: { source: Freeze['source'] }) {
-  const t = useTexts();
-  return (
-    <div>
-      <dt>{t('scope.source')}</dt>
-      <dd>{t(`scope.${props.source}`)}</dd>
-    </div>
-  );
 }

@@ -1,2 +1,3 @@
 export * from './ScopeFacts';
 export * from './ReachFold';
+export * from './RuleSource';

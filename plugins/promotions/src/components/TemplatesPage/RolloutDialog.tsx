@@ -19,7 +19,7 @@ const OUTCOMES = [
   ['broken', 'danger'],
   ['removed', 'warning'],
   ['changed', 'info'],
-  ['added', 'success'],
+  ['added', 'info'],
 ] as const;
 
 /**

@@ -1,11 +1,7 @@
 import { Select, TextField } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
-import {
-  FILTER_FIELDS,
-  FilterForm,
-  isForAll,
-  RolloutForm,
-} from '../../lib/rolloutForm';
+import { FILTER_FIELDS, FilterForm } from '../../lib/entityFilter';
+import { isForAll, RolloutForm } from '../../lib/rolloutForm';
 import styles from './TemplatesPage.module.css';
 
 /** Form fields that assign template versions to components. */

@@ -5,7 +5,8 @@ import {
   TemplateSummary,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { toFilterForm } from '../../lib/rolloutForm';
+import { toFilterForm } from '../../lib/entityFilter';
+import { predicateText } from '../../lib/scopeText';
 import { Actor, Fold, Hint, RelativeTime, StatusBadge } from '../common';
 import { Facts } from '../ScopeFacts';
 import { EffectList } from './EffectList';
@@ -42,7 +43,7 @@ export function TemplateCard(props: {
               {name}
             </Text>
             <span role="status">
-              <StatusBadge tone={rollingOut ? 'info' : 'success'}>
+              <StatusBadge tone={rollingOut ? 'info' : 'neutral'}>
                 {rollingOut
                   ? t('templates.rollingOut', {
                       done: String(done),
@@ -139,7 +140,8 @@ function FilterFact(props: {
       <dt>{props.label}</dt>
       <dd>
         {by === 'none' && t('rollout.nobody')}
-        {by === 'kept' && <code>{JSON.stringify(kept)}</code>}
+        {by === 'kept' &&
+          t('scope.where', { condition: predicateText(kept, t) })}
         {by !== 'none' &&
           by !== 'kept' &&
           `${t(`rollout.values.${by}`)}: ${values}`}

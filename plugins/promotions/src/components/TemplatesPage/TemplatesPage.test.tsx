@@ -61,7 +61,7 @@ describe('TemplatesPage', () => {
       await dialog.findByText('stays on service@1');
     };
     await loadPreview();
-    await userEvent.type(dialog.getByLabelText('Share in percent'), '0');
+    await userEvent.type(dialog.getByLabelText('Share (%)'), '0');
     expect(button('Roll out')).toBeDisabled();
 
     await loadPreview();
@@ -74,9 +74,9 @@ describe('TemplatesPage', () => {
   });
 
   it('reverts a rollout without a preview', async () => {
-    const { button, setTemplateRollout } = await open('Take back');
+    const { button, setTemplateRollout } = await open('Revert');
 
-    await userEvent.click(button('Take back'));
+    await userEvent.click(button('Revert'));
 
     expect(setTemplateRollout).toHaveBeenCalledWith(
       'service',

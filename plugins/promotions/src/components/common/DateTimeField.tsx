@@ -5,8 +5,8 @@ import styles from './common.module.css';
 export function DateTimeField(props: {
   label: string;
   description?: string;
-  /** Set to `date` to omit the time. */
-  type?: 'date';
+  /** Limits the input to a date or a time. */
+  type?: 'date' | 'time';
   value: string;
   onChange(value: string): void;
   /** Validation error to display. */

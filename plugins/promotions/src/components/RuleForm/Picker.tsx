@@ -1,49 +1,52 @@
 import { ComponentProps, useState } from 'react';
-import {
-  Button,
-  Checkbox,
-  Tag,
-  TagGroup,
-  Text,
-  TextField,
-} from '@backstage/ui';
-import { FreezeSelection } from '@promotions/backstage-plugin-promotions-common';
+import { Button, Checkbox, Tag, TagGroup, TextField } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
-import styles from './NewFreeze.module.css';
+import { Field, orEmpty } from '../../lib/form/field';
+import { Hint } from '../common';
+import { Group } from '../Form';
+import styles from './RuleForm.module.css';
 
 /** Maximum number of matches, and of selected values, to display. */
 const MAX_VISIBLE = 8;
 
+export interface PickerLabels {
+  label: string;
+  help: string;
+  search: string;
+  clear: string;
+}
+
 /** Multi-select that scales to thousands of options. */
 export function Picker(props: {
-  of: keyof FreezeSelection;
+  field: Field<string[] | undefined>;
+  labels: PickerLabels;
   /** Omit if all options fit in the list. */
   search?: { value: string; onChange(text: string): void };
   /** Undefined while loading. */
   matches?: string[];
-  value: string[];
-  onChange(value: string[]): void;
+  /** Defaults to the name of an entity reference. */
+  nameOf?(id: string): string;
+  problem?: string;
 }) {
   const t = useTexts();
-  const { of, search, matches, value, onChange } = props;
+  const { labels, search, matches, nameOf = shortRef } = props;
+  const { path, value, set } = orEmpty(props.field, []);
   const offered = (matches ?? []).slice(0, MAX_VISIBLE);
   const tagged = search ? value : value.filter(id => !offered.includes(id));
-  const note = (text: string) => (
-    <Text variant="body-small" color="secondary">
-      {text}
-    </Text>
-  );
   return (
-    <fieldset className={styles.picker}>
-      <legend>{t(`freezeScope.${of}`)}</legend>
-      {note(t(`freezeScope.${of}Help`))}
+    <Group
+      path={path}
+      label={labels.label}
+      help={labels.help}
+      problem={props.problem}
+    >
       {search && (
         <TextField
-          aria-label={t(`freezeScope.${of}Search`)}
-          placeholder={t(`freezeScope.${of}Search`)}
+          aria-label={labels.search}
+          placeholder={labels.search}
           autoComplete="off"
-          // Enter would submit the form and freeze everything.
+          // Enter would submit the form before the selection is complete.
           onKeyDown={event =>
             event.key === 'Enter'
               ? event.preventDefault()
@@ -58,44 +61,44 @@ export function Picker(props: {
             key={id}
             isSelected={value.includes(id)}
             onChange={on =>
-              onChange(on ? [...value, id] : value.filter(item => item !== id))
+              set(on ? [...value, id] : value.filter(item => item !== id))
             }
           >
-            {shortRef(id)}
+            {nameOf(id)}
           </Checkbox>
         ))}
       </div>
-      {matches?.length === 0 && note(t('freezeScope.noMatch'))}
-      {matches &&
-        matches.length > MAX_VISIBLE &&
-        note(t('freezeScope.moreMatches'))}
+      {matches?.length === 0 && <Hint>{t('freezeScope.noMatch')}</Hint>}
+      {matches && matches.length > MAX_VISIBLE && (
+        <Hint>{t('freezeScope.moreMatches')}</Hint>
+      )}
       {tagged.length > 0 && (
         <div className={styles.choices}>
           <TagGroup
-            aria-label={t(`freezeScope.${of}`)}
-            onRemove={ids => onChange(value.filter(id => !ids.has(id)))}
+            aria-label={labels.label}
+            onRemove={ids => set(value.filter(id => !ids.has(id)))}
           >
             {tagged.slice(-MAX_VISIBLE).map(id => (
               <Tag key={id} id={id}>
-                {shortRef(id)}
+                {nameOf(id)}
               </Tag>
             ))}
           </TagGroup>
           {tagged.length > MAX_VISIBLE && (
             <>
-              {note(
-                t('reach.more', {
+              <Hint>
+                {t('reach.more', {
                   number: String(tagged.length - MAX_VISIBLE),
-                }),
-              )}
-              <Button variant="tertiary" onPress={() => onChange([])}>
-                {t(`freezeScope.${of}Clear`)}
+                })}
+              </Hint>
+              <Button variant="tertiary" onPress={() => set([])}>
+                {labels.clear}
               </Button>
             </>
           )}
         </div>
       )}
-    </fieldset>
+    </Group>
   );
 }
 
