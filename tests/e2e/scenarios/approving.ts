@@ -26,7 +26,13 @@ export const approving: Story = {
     const request = ada.page.getByRole('dialog');
     await ada.type(request.getByRole('textbox'), `Invoices need ${version}.`);
     await ada.press(request.getByRole('button', { name: 'Request approval' }));
-    await ada.stage('prod').getByText('needs 2 more approvals').waitFor();
+    const approvals = ada
+      .stage('prod')
+      .getByRole('listitem')
+      .filter({ hasText: 'Approvals' });
+    await ada.stage('prod').getByText('Requested by').waitFor();
+    await approvals.getByText('0 of 2').waitFor();
+    expectEqual(await approvals.getByRole('button').count(), 0, 'its buttons');
 
     // Neither the requester nor other non-approvers can approve it.
     for (const user of ['ada', 'ben', 'sam', 'guest']) {
@@ -50,13 +56,12 @@ export const approving: Story = {
       .getByText(`Requested by ada: Invoices need ${version}.`)
       .waitFor();
 
-    // One release manager approves it in the stage panel.
+    // One release manager approves it on the card, with one click.
     await rita.openPromotions('billing');
-    await rita.openStage('prod', 'Approvals');
     const approve = `Approve ${version} for prod (release)`;
     await rita.press(rita.button(approve));
-    await rita.page.getByText('1 of 2 approved').waitFor();
-    await ada.stage('prod').getByText('needs 1 more approval').waitFor();
+    await rita.button(approve).waitFor({ state: 'detached' });
+    await approvals.getByText('1 of 2').waitFor();
 
     // Production is frozen. The page shows the freeze, and the promotion keeps
     // waiting.
@@ -65,16 +70,17 @@ export const approving: Story = {
     const freeze = sam.page.getByRole('dialog');
     const field = (name: string) =>
       freeze.getByRole('textbox', { name, exact: true });
-    await sam.type(field('Name'), freezeName);
+    await sam.type(field('Title'), freezeName);
     await sam.type(field('Reason'), 'The books are being closed.');
-    await sam.type(field('Stages'), 'prod');
+    await sam.press(freeze.getByRole('radio', { name: 'Selected stages' }));
+    await sam.type(field('Stage names'), 'prod');
     await sam.type(field('Search components'), 'billing');
     await sam.press(
       freeze.getByRole('checkbox', { name: 'billing', exact: true }),
     );
     await freeze.getByText(/^1 stage of 1 pipeline/).waitFor();
-    await sam.press(sam.button('Freeze'));
-    await sam.page.getByText(`The freeze ${freezeName} was created.`).waitFor();
+    await sam.press(sam.button('Create freeze'));
+    await sam.page.getByText(`Freeze created: ${freezeName}`).waitFor();
     await ada.stage('prod').getByText(`Frozen: ${freezeName}`).waitFor();
     const refused = await demo.api('rita', `/pipelines/${id}/promotions`, {
       body: { stage: 'prod', freight: freight.id, dryRun: true },
@@ -126,8 +132,8 @@ export const approving: Story = {
 
     // The freeze still applies to everything else.
     await sam.open('/promotions/freezes');
-    await sam.press(sam.button(`End the freeze ${freezeName}`));
-    await sam.press(sam.button('End the freeze'));
+    await sam.press(sam.button(`End freeze ${freezeName}`));
+    await sam.press(sam.button('End freeze'));
     await until('the freeze is over', async () => {
       const stage = await demo.stage('billing', 'prod');
       return stage.freezes.length === 0;

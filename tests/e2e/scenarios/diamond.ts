@@ -40,7 +40,34 @@ export const diamond: Scenario[] = [
       );
       const prodCard = rita.stage('prod');
       await prodCard
-        .getByText(/Verified in 1 of 2 upstream stages; staging-b has not/)
+        .getByRole('listitem')
+        .filter({ hasText: 'Verified in staging-a and staging-b' })
+        .getByText('1 of 2')
+        .waitFor();
+      await rita
+        .stage('staging-b')
+        .getByRole('button', { name: 'Unhealthy' })
+        .waitFor();
+
+      // "Why not" leads to the health check of staging-b.
+      await rita.press(prodCard.getByRole('button', { name: /^Why not/ }));
+      await rita.press(
+        rita.page
+          .getByRole('dialog', { name: 'Stage prod' })
+          .getByRole('button', { name: 'staging-b is unhealthy' }),
+      );
+      const panel = rita.page.getByRole('dialog', { name: 'Stage staging-b' });
+      await panel
+        .getByRole('tab', { name: 'Conditions', selected: true })
+        .waitFor();
+      await panel.getByText(/503/).first().waitFor();
+
+      // Back closes the panel. The card names the same cause.
+      await rita.page.goBack();
+      await panel.waitFor({ state: 'detached' });
+      await prodCard
+        .getByRole('list', { name: 'Root cause' })
+        .getByText(/503/)
         .waitFor();
       const button = rita.promoteButton('prod');
       expectEqual(await button.count(), 0, 'buttons of prod');

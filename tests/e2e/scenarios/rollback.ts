@@ -42,6 +42,7 @@ export const rollback: Story = {
       'the reason',
     );
     await rita.page.getByText(`Rollback from ${freightVersion(bad)}`).waitFor();
+    await card.getByText(`Rolled back from ${freightVersion(bad)}`).waitFor();
     await withClone(demo, 'podinfo-deploy', async clone => {
       const values = await clone.read('prod/values.yaml');
       expectTrue(
@@ -89,11 +90,12 @@ export const suspect: Scenario = {
     await rita.openPromotions('loyalty');
     await rita.button('Promote 1.1.0 to prod').waitFor();
 
-    await rita.press(rita.version('1.0.0'));
-    await rita.press(rita.button('Roll back to 1.0.0 in staging'));
+    await rita.press(rita.button('Actions for staging'));
+    await rita.press(
+      rita.page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }),
+    );
     await rita.type(dialog.getByRole('textbox'), 'It leaks memory.');
     await rita.press(rita.button('Roll back'));
-    await rita.press(rita.button('Clear selection'));
     await rita
       .version('1.1.0')
       .getByText('Rolled back', { exact: true })

@@ -22,7 +22,7 @@ export const together: Scenario = {
         .getByRole('dialog')
         .getByRole('button', { name: 'Request approval' }),
     );
-    await rolf.page.getByText('waits to be promoted to asia').waitFor();
+    await rolf.page.getByText('to asia requested').waitFor();
 
     const rita = await person('rita');
     await rita.openPromotions('packing');

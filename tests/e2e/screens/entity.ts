@@ -19,7 +19,7 @@ export const entityScreens: Screen[] = [
   {
     name: 'card',
     path: everyday(entityPage('billing')),
-    ready: 'text=Open promotions',
+    ready: 'text=View promotions',
   },
   { name: 'tab', path: billing, ready: STAGE },
   {

@@ -11,7 +11,7 @@ export const extremeScreens: Screen[] = [
   {
     name: 'long names card',
     path: longNames(card),
-    ready: 'text=Open promotions',
+    ready: 'text=View promotions',
   },
   ...['now', 'why', 'history'].map(view => ({
     name: `long names panel ${view}`,
@@ -45,7 +45,7 @@ export const extremeScreens: Screen[] = [
   {
     name: 'long row without versions',
     path: unused(tab),
-    ready: 'text=There is no version yet',
+    ready: 'text=No versions yet',
   },
   { name: '50 stages', path: manyStages(tab), ready: 'text=prod-01 … prod-46' },
   {

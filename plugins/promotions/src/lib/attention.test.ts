@@ -59,8 +59,11 @@ describe('findAttention', () => {
     ).toMatchObject({ kind: 'unhealthy', stage: 'dev' });
   });
 
-  it('ignores bad health during a deployment', () => {
-    expect(findAttention(diamondBoard())).toEqual({ kind: 'none' });
+  it('reports bad health during a deployment', () => {
+    expect(findAttention(diamondBoard())).toMatchObject({
+      kind: 'unhealthy',
+      stage: 'staging-b',
+    });
   });
 
   it('ignores a failure while a newer promotion runs', () => {

@@ -4,6 +4,7 @@ import {
   StageRun,
   StageTask,
   TargetReport,
+  TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import { isRollback } from './rollback';
 import { runPhases } from './stageRun';
@@ -111,12 +112,16 @@ function toneOf(stage: BoardStage, condition: Condition): Tone {
 }
 
 function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
-  const [, verification, promotionTasks] = runPhases(run, stage.tasks);
+  const tasks = runPhases(run, stage.tasks).flatMap(phase => phase.tasks);
+  const inPhase = (phase: TaskPhase, type: string) =>
+    tasks
+      .filter(task => task.phase === phase)
+      .map(task => taskCheck(type, task));
   return [
     ...deployChecks(stage, run),
-    ...verification.tasks.map(task => taskCheck('Verified', task)),
+    ...inPhase('verification', 'Verified'),
     ...verificationChecks(stage, run),
-    ...promotionTasks.tasks.map(task => taskCheck('PromotionTasks', task)),
+    ...inPhase('promotionTasks', 'PromotionTasks'),
   ];
 }
 

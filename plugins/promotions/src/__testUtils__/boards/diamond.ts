@@ -46,6 +46,11 @@ export function diamondBoard(): Board {
             status: 'Unmet',
             message,
             who: ['staging-b'],
+            details: {
+              required: 2,
+              verified: ['staging-a'],
+              missing: ['staging-b'],
+            },
           }),
           makeRequirement('soak', {
             status: 'NotEvaluated',

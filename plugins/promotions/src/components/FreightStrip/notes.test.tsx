@@ -20,8 +20,8 @@ describe('origin notes', () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
     const note = async (title: string) =>
       (await screen.findByText(title)).closest('[role="status"]');
-    const app = await note('app finds no version to promote');
-    const config = await note('The search for versions from config failed');
+    const app = await note('No matching versions found in app');
+    const config = await note('Version discovery failed for config');
     expect(app).toHaveTextContent(
       'Found 12 tags, and none matches the pattern api-*.',
     );

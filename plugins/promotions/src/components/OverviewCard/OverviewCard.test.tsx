@@ -6,7 +6,11 @@ import {
   guardedBoard,
   straightBoard,
 } from '../../__testUtils__/boards';
-import { makeInboxItem, makeRun } from '../../__testUtils__/build';
+import {
+  makeInboxItem,
+  makePromotion,
+  makeRun,
+} from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { OverviewCard } from './OverviewCard';
@@ -25,14 +29,14 @@ describe('OverviewCard', () => {
       '/catalog/default/component/podinfo/promotions?pipeline=pipeline-podinfo&stage=prod',
     );
     expect(
-      screen.getByRole('link', { name: 'Open promotions' }),
+      screen.getByRole('link', { name: 'View promotions' }),
     ).toHaveAttribute('href', '/catalog/default/component/podinfo/promotions');
   });
 
   it('shows the most urgent item', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(straightBoard()));
     expect(
-      await screen.findByText('6.6.0 can be promoted to staging.'),
+      await screen.findByText('Ready to promote: 6.6.0 to staging'),
     ).toBeVisible();
     expect(screen.getByRole('link', { name: 'Open staging' })).toHaveAttribute(
       'href',
@@ -45,9 +49,9 @@ describe('OverviewCard', () => {
     api.inbox = [makeInboxItem()];
     renderOnEntity(<OverviewCard />, api);
     expect(
-      await screen.findByText(/^6.6.0 needs your approval for prod\./),
+      await screen.findByText(/^Needs your approval: 6.6.0 to prod/),
     ).toBeVisible();
-    expect(screen.getByRole('link', { name: 'Decide' })).toHaveAttribute(
+    expect(screen.getByRole('link', { name: 'Review' })).toHaveAttribute(
       'href',
       '/promotions/approvals',
     );
@@ -70,15 +74,27 @@ describe('OverviewCard', () => {
       <OverviewCard />,
       new FakePromotionsApi({ ...board, stages }),
     );
-    expect(await screen.findByText('6.5.0 failed in prod.')).toBeVisible();
+    expect(await screen.findByText('6.5.0 failed in prod')).toBeVisible();
     expect(screen.getByText('Verification failed')).toBeVisible();
     expect(screen.getByRole('link', { name: 'Open prod' })).toBeVisible();
+  });
+
+  it('keeps a failed promotion apart from the running version', async () => {
+    const lastPromotion = makePromotion('prod', 'calm-fox', {
+      phase: 'Failed',
+    });
+    const api = new FakePromotionsApi(guardedBoard({ lastPromotion }));
+    renderOnEntity(<OverviewCard />, api);
+    const prod = await screen.findByRole('link', { name: 'prod' });
+    expect(prod.closest('li')).toHaveTextContent(
+      'prod6.5.1VerifiedPromotion failed: 6.6.0',
+    );
   });
 
   it('shows document errors', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(brokenBoard()));
     expect(
-      await screen.findByText('The pipeline document has 2 errors.'),
+      await screen.findByText('Invalid pipeline document: 2 errors'),
     ).toBeVisible();
   });
 
@@ -90,13 +106,14 @@ describe('OverviewCard', () => {
     expect(
       await screen.findByRole('heading', { name: 'Diamond' }),
     ).toBeVisible();
-    expect(await screen.findByText('Nothing needs attention.')).toBeVisible();
+    expect(await screen.findByText('Deploying, unhealthy')).toBeVisible();
+    expect(screen.getByRole('link', { name: 'Open staging-b' })).toBeVisible();
   });
 
   it('shows an error when access is denied', async () => {
     const api = new FakePromotionsApi(straightBoard());
     jest.spyOn(api, 'listPipelines').mockRejectedValue(new NotAllowedError(''));
     renderOnEntity(<OverviewCard />, api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
   });
 });

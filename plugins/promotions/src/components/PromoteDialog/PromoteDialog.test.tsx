@@ -176,7 +176,7 @@ describe('PromoteDialog', () => {
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(
       await screen.findByText(
-        '6.6.0 is already being promoted to staging, at the request of somebody else.',
+        'Another user is already promoting 6.6.0 to staging.',
       ),
     ).toBeVisible();
     expect(

@@ -187,7 +187,7 @@ describe('BreakGlassDialog', () => {
       request: true,
     });
     expect(
-      await screen.findByText(/^6.6.0 waits to be promoted to prod\./),
+      await screen.findByText(/^Promotion of 6.6.0 to prod requested\./),
     ).toBeInTheDocument();
   });
 
@@ -319,9 +319,7 @@ describe('BreakGlassDialog', () => {
     const before = Date.now();
     await overrideOnly(dialog);
     expect(
-      await screen.findByText(
-        'The selected rules of prod are overridden for 6.6.0.',
-      ),
+      await screen.findByText('Rules overridden for 6.6.0 in prod.'),
     ).toBeInTheDocument();
     const request = override.mock.lastCall![1];
     expect(request).toEqual({

@@ -92,11 +92,11 @@ describe('promotion requests', () => {
     });
     expect(
       await screen.findByText(
-        '6.6.0 waits to be promoted to prod. The promotion starts automatically.',
+        'Promotion of 6.6.0 to prod requested. It starts when all requirements are met.',
       ),
     ).toBeVisible();
     const prod = within(screen.getByRole('article', { name: 'prod' }));
-    expect(await prod.findByText(/needs 1 more approval/)).toHaveTextContent(
+    expect(await prod.findByText(/^Requested by/)).toHaveTextContent(
       /^6\.6\.0 waits/,
     );
     await userEvent.click(
@@ -140,7 +140,9 @@ describe('promotion requests', () => {
       new FakePromotionsApi(guardedBoard({ permissions: permissions() })),
     );
     const prod = within(await screen.findByRole('article', { name: 'prod' }));
-    expect(prod.getByText(/^6\.6\.0 cannot come yet\./)).toBeVisible();
+    expect(
+      prod.getByText(/^You do not have permission to request/),
+    ).toBeVisible();
     expect(
       prod.queryByRole('button', { name: /^(Promote|Request)/ }),
     ).not.toBeInTheDocument();

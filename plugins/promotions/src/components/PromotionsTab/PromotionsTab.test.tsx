@@ -68,8 +68,8 @@ describe('PromotionsTab', () => {
     const button = prod.getByRole('button', {
       name: 'Why not? Requirements for 6.5.1 in prod',
     });
-    expect(button).toHaveAccessibleDescription(
-      /^6\.5\.1 cannot come yet\. It has been in staging for 40 of 60 minutes\. It can be promoted in (20 min|19 min \d+ sec)\.$/,
+    expect(prod.getByText('Soak time').closest('li')).toHaveTextContent(
+      /^Waiting: Soak time(20 min|19 min \d+ sec) left$/,
     );
     expect(
       prod.queryByRole('button', { name: /^Promote/ }),
@@ -84,12 +84,8 @@ describe('PromotionsTab', () => {
 
   it('explains what a diamond pipeline waits for', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(diamondBoard()));
-    expect(
-      within(await stage('prod')).getByRole('button', {
-        name: 'Why not? Requirements for 6.6.0 in prod',
-      }),
-    ).toHaveAccessibleDescription(
-      '6.6.0 cannot come yet. All of staging-a, staging-b must have verified it; staging-b has not.',
+    expect(await stage('prod')).toHaveTextContent(
+      /Next6\.6\.0BlockedNot met: Verified in staging-a and staging-b1 of 2staging-b is unhealthy/,
     );
   });
 
@@ -105,9 +101,7 @@ describe('PromotionsTab', () => {
     );
     const staging = within(await stage('staging'));
     expect(
-      staging.getByText(
-        '6.6.0 can come, but you may not promote to this stage.',
-      ),
+      staging.getByText('You do not have permission to promote 6.6.0.'),
     ).toBeVisible();
     expect(
       staging.queryByRole('button', { name: /^Promote/ }),
@@ -132,10 +126,9 @@ describe('PromotionsTab', () => {
     ).toHaveAttribute('href', '/promotions/runs/promotion-staging-calm-fox');
 
     const prod = within(await stage('prod'));
-    // Only the most severe status is shown.
-    expect(prod.getByText(/^Promotion failed: \d/)).toBeVisible();
+    expect(prod.getByText('Promotion failed')).toBeVisible();
     expect(prod.getByText('git-push: the branch is protected.')).toBeVisible();
-    expect(prod.queryByText(/deployed/)).not.toBeInTheDocument();
+    expect(prod.getByText('Drifted 1/2')).toBeVisible();
 
     const checks = within(await stage('checks'));
     expect(checks.getByText('Pass-through')).toBeVisible();
@@ -207,9 +200,7 @@ describe('PromotionsTab', () => {
       .spyOn(api, 'listPipelines')
       .mockRejectedValue(new NotAllowedError('No.'));
     renderOnEntity(<PromotionsTab />, api);
-    expect(await screen.findByRole('alert')).toHaveTextContent(
-      'You may not see this',
-    );
+    expect(await screen.findByRole('alert')).toHaveTextContent('Access denied');
   });
 
   it('shows an error and retries on demand', async () => {

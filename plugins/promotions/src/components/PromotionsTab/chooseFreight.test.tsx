@@ -42,10 +42,10 @@ describe('freight selection', () => {
       expect(action('prod').getByText('Blocked')).toBeVisible(),
     );
     expect(
-      action('prod').getByText(/staging has not verified it\.$/),
+      action('prod').getByText('Not promoted to staging yet'),
     ).toBeVisible();
     expect(action('staging').getByText('Ready')).toBeVisible();
-    expect(action('dev').getByText('6.6.0 runs here.')).toBeVisible();
+    expect(action('dev').getByText('6.6.0 is running here')).toBeVisible();
     expect(
       screen.getAllByRole('article').filter(card => card.dataset.runsIt),
     ).toEqual([screen.getByRole('article', { name: 'dev' })]);
@@ -65,12 +65,7 @@ describe('freight selection', () => {
     await userEvent.click(
       within(await list()).getByRole('option', { name: /6.6.0/ }),
     );
-    await waitFor(() =>
-      expect(screen.getByRole('article', { name: 'staging' })).toHaveAttribute(
-        'data-verdict',
-        'Eligible',
-      ),
-    );
+    expect(await action('staging').findByText('Failed here')).toBeVisible();
     expect(action('staging').queryByText('Ready')).not.toBeInTheDocument();
   });
 

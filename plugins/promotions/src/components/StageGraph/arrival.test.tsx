@@ -60,8 +60,12 @@ function failedDeployment(
 describe('failed promotion', () => {
   it('names the version that failed and the one that still runs', async () => {
     const prod = await card(apiWith(ended()));
-    expect(prod.getByText('Promotion failed: 6.6.0')).toBeVisible();
-    expect(prod.getByText('6.5.1 is still running')).toBeVisible();
+    expect(prod.getByTestId('upcoming')).toHaveTextContent(
+      /^6.6.0Promotion failed/,
+    );
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /^6.5.1.*Healthy/,
+    );
     expect(prod.queryByText(/Desired state|Restore|Unhealthy/)).toBeNull();
   });
 

@@ -47,7 +47,7 @@ describe('StageCard', () => {
       suggestion: makeDecision('prod', 'calm-fox'),
     });
     expect(prod.getByText('Production')).toBeVisible();
-    expect(prod.getByText(/you may not promote/)).toHaveTextContent(
+    expect(prod.getByText(/You do not have permission/)).toHaveTextContent(
       /Owners of Production: .*release\./,
     );
   });

@@ -60,6 +60,7 @@ describe('GroupCard', () => {
     expect(await group.findByText('8 × Ready')).toBeVisible();
     expect(group.getByText('3 × Waiting')).toBeVisible();
     expect(group.getByText('1 promotion queued')).toBeVisible();
+    expect(group.getByText('36 passing')).toBeVisible();
   });
 
   it('expands and collapses by keyboard without losing the focus', async () => {

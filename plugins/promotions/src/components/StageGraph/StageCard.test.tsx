@@ -1,0 +1,400 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { ConflictError } from '@backstage/errors';
+import {
+  BoardStage,
+  Requirement,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  diamondBoard,
+  guardedBoard,
+  straightBoard,
+} from '../../__testUtils__/boards';
+import {
+  ago,
+  BOB,
+  JANE,
+  makeApprovalRequirement,
+  makeBoard,
+  makeCondition,
+  makeDecision,
+  makeDetails,
+  makePromotion,
+  makeRequirement,
+  makeStage,
+  makeStep,
+  makeTask,
+  permissions,
+  TOM,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+/** prod runs 6.5.1, and 6.6.0 is next. */
+const apiWith = (prod: Partial<BoardStage> = {}, all?: Requirement[]) =>
+  new FakePromotionsApi(guardedBoard(prod, all));
+
+async function card(api: FakePromotionsApi, me = JANE) {
+  renderOnEntity(<PromotionsTab />, api, { me });
+  return within(await screen.findByRole('article', { name: 'prod' }));
+}
+
+type Card = Awaited<ReturnType<typeof card>>;
+
+const rows = (of: Card, name: string | RegExp) =>
+  [...of.getByRole('list', { name }).children].map(row => row.textContent);
+
+async function menuOf(prod: Card) {
+  await userEvent.click(prod.getByRole('button', { name: 'Actions for prod' }));
+  return screen.getAllByRole('menuitem').map(item => item.textContent);
+}
+
+const choose = (name: string) =>
+  userEvent.click(screen.getByRole('menuitem', { name }));
+
+describe('running version', () => {
+  it('lists health, targets, tasks and custom conditions', async () => {
+    const prod = await card(
+      apiWith({
+        tasks: [makeTask('smoke', { title: 'Smoke test' })],
+        conditions: [
+          makeCondition('prod', 'ErrorBudget', { status: 'Low' }),
+          makeCondition('prod', 'PromotionTasks'),
+          makeCondition('prod', 'Healthy', { target: 'eu' }),
+          makeCondition('prod', 'Healthy', { target: 'us', status: 'False' }),
+        ],
+      }),
+    );
+    expect(rows(prod, 'Conditions')).toEqual([
+      'Unhealthy 1/2',
+      'Deployed 1/1',
+      'Smoke test',
+      'Verified',
+      'ErrorBudget: Low',
+    ]);
+  });
+
+  it('opens the reason and history of a condition', async () => {
+    const api = apiWith();
+    const history = jest.spyOn(api, 'listConditionTransitions');
+    const prod = await card(api);
+    await userEvent.click(prod.getByRole('button', { name: 'Healthy' }));
+    const panel = within(await screen.findByRole('dialog'));
+    expect(panel.getByText(/health endpoint answers 200/)).toBeVisible();
+    expect(history.mock.calls[0].slice(1, 3)).toEqual(['prod', 'Healthy']);
+  });
+
+  it('warns about a health check that fails while deploying', async () => {
+    await card(new FakePromotionsApi(diamondBoard()));
+    const staging = screen.getByRole('article', { name: 'staging-b' });
+    expect(staging).toHaveAttribute('data-health', 'warning');
+    expect(staging).toHaveTextContent(/Unhealthy.*ECONNREFUSED/);
+  });
+
+  it.each([
+    ['policy', 'Rolled back automatically from 6.6.0'],
+    ['person', 'Rolled back from 6.6.0'],
+  ] as const)('mentions a rollback by a %s', async (trigger, text) => {
+    const lastPromotion = makePromotion('prod', 'quiet-heron', {
+      phase: 'Succeeded',
+      trigger,
+      reason: 'Smoke test failed.',
+      rollback: { from: ['id-of-calm-fox'] },
+    });
+    const prod = await card(apiWith({ lastPromotion }));
+    expect(prod.getByText(text)).toBeVisible();
+    expect(prod.getByText('Smoke test failed.')).toBeVisible();
+  });
+
+  it('does not show the color of the environment', async () => {
+    const environment = { name: 'production', color: 'red', owners: [] };
+    const prod = await card(apiWith({ environment }));
+    expect(prod.getByText('production').children).toHaveLength(0);
+  });
+});
+
+describe('checklist', () => {
+  it('lists the requirements with their progress and approvers', async () => {
+    const prod = await card(apiWith(), TOM);
+    expect(rows(prod, 'Requirements for 6.6.0 in prod')).toEqual([
+      'Met: Upstream verification',
+      expect.stringMatching(
+        /^Waiting: Window: office-hours(30|29) min.* left$/,
+      ),
+      expect.stringMatching(/^Waiting: Approvals1 of 2Approvers: .*release$/),
+    ]);
+    expect(
+      prod.getByRole('button', { name: 'Request promotion of 6.6.0 to prod' }),
+    ).toHaveAttribute('data-variant', 'primary');
+  });
+
+  it('starts a long list with the unmet requirements', async () => {
+    const met = ['a', 'b', 'c', 'd', 'e', 'f'].map(id => makeRequirement(id));
+    const freeze = makeRequirement('freeze/end', {
+      kind: 'freeze',
+      status: 'Unmet',
+      until: ago(-60 * 24 * 7),
+      details: { freeze: { title: 'Year end' } },
+    });
+    const prod = await card(apiWith({}, [...met, freeze]));
+    const all = rows(prod, /^Requirements/);
+    expect(all[0]).toMatch(/^Not met: Frozen: Year enduntil \w+ \d+/);
+    expect(all.slice(5)).toEqual(['Met: Condition: e', 'Show 1 more']);
+  });
+
+  it('links to the root cause in another stage', async () => {
+    const prod = await card(new FakePromotionsApi(diamondBoard()));
+    expect(rows(prod, 'Root cause')).toEqual([
+      'staging-b is unhealthyconnect ECONNREFUSED 10.0.3.7:9898',
+    ]);
+    await userEvent.click(prod.getByRole('button', { name: /^Why not/ }));
+    await userEvent.click(
+      within(await screen.findByRole('dialog')).getByRole('button', {
+        name: 'staging-b is unhealthy',
+      }),
+    );
+    const panel = await screen.findByRole('dialog', { name: /staging-b/ });
+    expect(
+      within(panel).getByRole('tab', { selected: true }),
+    ).toHaveTextContent('Conditions');
+  });
+});
+
+describe('approval', () => {
+  const APPROVE = { name: 'Approve 6.6.0 for prod (release)' };
+  const requested = (requestedBy: string) => ({
+    queue: [
+      makePromotion('prod', 'calm-fox', { phase: 'Pending', requestedBy }),
+    ],
+  });
+  const waiting = makeDecision(
+    'prod',
+    'calm-fox',
+    [makeApprovalRequirement()],
+    {
+      plan: 'digest',
+    },
+  );
+
+  it('approves the displayed plan with one click', async () => {
+    const api = apiWith({ suggestion: waiting });
+    const approve = jest.spyOn(api, 'approve');
+    const prod = await card(api);
+    await userEvent.click(await prod.findByRole('button', APPROVE));
+    expect(approve).toHaveBeenCalledWith('pipeline-guarded', {
+      stage: 'prod',
+      freight: 'id-of-calm-fox',
+      gate: 'release',
+      decision: 'approve',
+      plan: 'digest',
+    });
+    expect(await prod.findByText('2 of 2')).toBeVisible();
+    expect(prod.queryByRole('button', APPROVE)).toBeNull();
+  });
+
+  it.each([
+    ['a user who is not an approver', TOM, {}],
+    ['a user who has approved', BOB, {}],
+    ['the requester', JANE, requested(JANE)],
+  ])('has no button for %s', async (_, me, changes) => {
+    // In staging, anyone can approve, which shows that the user has loaded.
+    const board = guardedBoard(changes);
+    const open = makeApprovalRequirement({ approvals: [] }, { who: [] });
+    board.stages[0] = makeStage('staging', 'quiet-heron', {
+      gates: board.stages[1].gates,
+      permissions: permissions('approve'),
+      suggestion: makeDecision('staging', 'calm-fox', [open]),
+    });
+    const prod = await card(new FakePromotionsApi(board), me);
+    await screen.findByRole('button', { name: /^Approve .* staging/ });
+    expect(prod.queryByRole('button', APPROVE)).toBeNull();
+  });
+
+  it('is for the requested version, even if another is suggested', async () => {
+    const api = apiWith({
+      ...requested(TOM),
+      suggestion: makeDecision('prod', 'loud-magpie', waiting.requirements),
+    });
+    api.decisions = [waiting];
+    const prod = await card(api);
+    expect(await prod.findByRole('button', APPROVE)).toBeVisible();
+    expect(prod.getAllByRole('button', { name: /^Approve/ })).toHaveLength(1);
+  });
+
+  it('is offered for a step that waits for it', async () => {
+    const step = makeApprovalRequirement({}, { id: 'step:review' });
+    const prod = await card(
+      apiWith({
+        promotion: makePromotion('prod', 'calm-fox', { requestedBy: TOM }),
+        asks: [makeDecision('prod', 'calm-fox', [step])],
+      }),
+    );
+    expect(await prod.findByRole('button', { name: /^Approve/ })).toBeVisible();
+  });
+
+  it('shows why it was refused', async () => {
+    const api = apiWith();
+    jest
+      .spyOn(api, 'approve')
+      .mockRejectedValue(new ConflictError('The plan has changed.'));
+    const prod = await card(api);
+    await userEvent.click(await prod.findByRole('button', APPROVE));
+    expect(await prod.findByRole('alert')).toHaveTextContent(
+      'plan has changed',
+    );
+  });
+});
+
+describe('promotion', () => {
+  it('links the pull request of the current step', async () => {
+    const promotion = makePromotion('prod', 'calm-fox');
+    const api = apiWith({ promotion });
+    const url = 'https://git.example.com/pull/7';
+    const step = makeStep(0, 'review', 'git-wait-for-pr', {
+      state: 'Running',
+      output: { number: 7, url },
+    });
+    api.promotions.set(promotion.id, makeDetails({ steps: [step] }));
+    const prod = await card(api);
+    expect(await prod.findByText('Step 1 of 1: review')).toBeVisible();
+    expect(prod.getByRole('link', { name: /7/ })).toHaveAttribute('href', url);
+  });
+
+  it('shows a failure below the healthy version, and retries it', async () => {
+    const failed = makePromotion('prod', 'calm-fox', {
+      phase: 'Failed',
+      finishedAt: ago(1),
+    });
+    const api = apiWith({
+      lastPromotion: failed,
+      // An older version must not distract from the failure.
+      suggestion: makeDecision('prod', 'loud-magpie'),
+    });
+    const steps = [
+      makeStep(0, 'lint', 'http', { state: 'Failed' }),
+      makeStep(1, 'step-2', 'git-push', {
+        state: 'Failed',
+        message: 'The branch is protected.',
+      }),
+    ];
+    api.promotions.set(
+      failed.id,
+      makeDetails({ ...failed, steps, passedOver: ['lint'] }),
+    );
+    const retryPromotion = jest.fn().mockResolvedValue({ promotion: failed });
+    const previewRetry = async () => ({
+      permitted: true,
+      decision: failed.decision,
+      start: { restartReason: 'NothingToReuse' },
+    });
+    const prod = await card(
+      Object.assign(api, { retryPromotion, previewRetry }),
+    );
+    await prod.findByText('Step 2 of 2: git-push');
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /^6\.5\.1.*HealthyDeployed 1\/1Verified$/,
+    );
+    expect(prod.getByTestId('failed-promotion')).toHaveTextContent(
+      /^6\.6\.0Promotion failed.*The branch is protected\./,
+    );
+    expect(prod.queryByText(/6\.4\.9/)).toBeNull();
+    expect(prod.getByRole('link', { name: /^View log/ })).toHaveAttribute(
+      'href',
+      `/promotions/runs/${failed.id}`,
+    );
+    await userEvent.click(await prod.findByRole('button', { name: /^Retry/ }));
+    expect(retryPromotion).toHaveBeenCalledWith(failed.id, expect.anything());
+  });
+
+  it('offers a newer version next to a failure', async () => {
+    const prod = await card(
+      apiWith({
+        current: makeStage('prod', 'brave-otter').current,
+        lastPromotion: makePromotion('prod', 'quiet-heron', {
+          phase: 'Failed',
+        }),
+        suggestion: makeDecision('prod', 'calm-fox'),
+      }),
+    );
+    expect(
+      prod.getByRole('button', { name: 'Promote 6.6.0 to prod' }),
+    ).toHaveAttribute('data-variant', 'secondary');
+  });
+});
+
+describe('menu', () => {
+  const automatic = { enabled: true, message: '' };
+  const everything = {
+    autoPromotion: automatic,
+    tasks: [makeTask('smoke')],
+    rollback: makeDecision('prod', 'brave-otter'),
+  };
+
+  it.each([
+    ['without permissions', { ...everything, permissions: permissions() }],
+    ['in a manual stage', { permissions: permissions('promote', 'hold') }],
+  ])('has only the details %s', async (_, changes) => {
+    expect(await menuOf(await card(apiWith(changes)))).toEqual(['Details']);
+  });
+
+  it('confirms the rollback of a healthy version', async () => {
+    const prod = await card(apiWith(everything));
+    expect(await menuOf(prod)).toEqual([
+      'Roll back to 6.5.0',
+      'Verify again',
+      'Details',
+    ]);
+    await choose('Roll back to 6.5.0');
+    expect(
+      await screen.findByRole('dialog', { name: /^Roll .*6\.5\.0/ }),
+    ).toBeVisible();
+  });
+
+  it('verifies again, and shows why that failed', async () => {
+    const api = apiWith(everything);
+    const rerun = jest
+      .spyOn(api, 'rerun')
+      .mockRejectedValue(new ConflictError('Tasks are still running.'));
+    const prod = await card(api);
+    await menuOf(prod);
+    await choose('Verify again');
+    expect(rerun).toHaveBeenCalledWith('run-of-prod', {
+      phase: 'verification',
+    });
+    expect(await prod.findByRole('alert')).toHaveTextContent('still running');
+  });
+
+  it('pauses and resumes automation', async () => {
+    const prod = await card(
+      apiWith({ autoPromotion: automatic, permissions: permissions('hold') }),
+    );
+    await menuOf(prod);
+    await choose('Pause automation');
+    expect(await prod.findByText('Automation paused')).toBeVisible();
+    expect(await menuOf(prod)).toEqual(['Resume automation', 'Details']);
+    await choose('Resume automation');
+    await waitFor(() => expect(prod.queryByText(/paused/)).toBeNull());
+  });
+});
+
+it('counts conditions in a large pipeline, without a request per card', async () => {
+  const stages = Array.from({ length: 13 }, (_, n) => {
+    const name = n === 0 ? 'prod' : `ring-${n}`;
+    return makeStage(name, 'quiet-heron', {
+      upstreams: n > 1 ? [`ring-${n - 1}`] : [],
+      conditions: [makeCondition(name, 'Healthy', { status: 'False' })],
+      promotion: n % 2 ? makePromotion(name, 'calm-fox') : undefined,
+      lastPromotion: makePromotion(name, 'calm-fox', { phase: 'Failed' }),
+      queue: [makePromotion(name, 'brave-otter', { phase: 'Pending' })],
+    });
+  });
+  const api = new FakePromotionsApi(makeBoard(stages, straightBoard().freight));
+  const promotions = jest.spyOn(api, 'getPromotion');
+  const decisions = jest.spyOn(api, 'getDecisions');
+  const prod = await card(api);
+  expect(prod.getByText('1 failing')).toBeVisible();
+  expect(prod.getByText('2 passing')).toBeVisible();
+  expect(promotions).not.toHaveBeenCalled();
+  expect(decisions).not.toHaveBeenCalled();
+});
