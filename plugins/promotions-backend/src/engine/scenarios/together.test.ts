@@ -258,13 +258,13 @@ describeEachDatabase('a set of freight', databases => {
         );
       await until(async () => titles().length >= 7);
       expect(titles().sort()).toEqual([
+        'An automatic rollback of dev to app 2 and chart 2 started.',
         'The promotion of app 2 and chart 2 to dev failed.',
         'The promotion of app 2 and chart 2 to dev succeeded.',
         'app 1 and chart 1 failed in dev.',
         'app 3 and chart 3 failed in dev.',
         'dev could not be rolled back from app 1 and chart 1.',
         'dev could not be rolled back from app 3 and chart 3.',
-        'dev is rolled back to app 2 and chart 2.',
       ]);
     } finally {
       await recorder.stop();

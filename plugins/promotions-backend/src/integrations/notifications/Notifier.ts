@@ -62,6 +62,7 @@ export class Notifier {
       kind,
       entry,
       pipeline,
+      document: pipeline.document,
       ...(await this.#loadSubject(pipeline, kind, entry)),
     });
     if (!message) {

@@ -7,6 +7,7 @@ export const NOTIFICATION_KINDS = [
   'stage-failed',
   'rolled-back',
   'pipeline-message',
+  'document-broken',
   'drift',
 ] as const;
 
@@ -28,6 +29,7 @@ const KINDS: Readonly<Record<string, NotificationKind>> = {
   'stage.failed': 'stage-failed',
   'rollback.refused': 'rolled-back',
   'step.notified': 'pipeline-message',
+  'document.broken': 'document-broken',
   'target.drifted': 'drift',
 };
 

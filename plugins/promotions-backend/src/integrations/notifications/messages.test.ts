@@ -1,4 +1,5 @@
 import {
+  DocumentStatus,
   Freight,
   Promotion,
   StageRun,
@@ -204,12 +205,6 @@ describe('the owners', () => {
     ],
     [
       'rolled-back',
-      entry('promotion.created', { data: { rollbackOf: 'f0' } }),
-      'podinfo: prod is rolled back to v1.4.2.',
-      'Resume automatic promotion once a working version is available.',
-    ],
-    [
-      'rolled-back',
       entry('rollback.refused'),
       'podinfo: prod could not be rolled back from v1.4.2.',
       'Action required: investigate, then promote a working version.',
@@ -231,6 +226,89 @@ describe('the owners', () => {
         topic: kind,
       },
     });
+  });
+});
+
+describe.each<Partial<Promotion>>([
+  { rollback: { from: ['f0'] } },
+  { rollbackOf: 'f0' },
+])('a rollback with %j', rollback => {
+  const later = { ...rollback, startedAt: '2026-11-21T01:00:00.000Z' };
+  const titleOf = (message: ReturnType<typeof build>) =>
+    message?.payload.title.replace('podinfo: ', '');
+
+  it('is called a rollback however it ends', () => {
+    const superseded = { ...later, abortRequestedBy: 'promotion:p2' };
+    expect(
+      [
+        ended('Succeeded', later),
+        ended('Failed', later),
+        ended('Errored', later),
+        ended('Aborted', later),
+        ended('Aborted', superseded),
+        build('stage-failed', entry('stage.failed'), {
+          promotion: promotion(later),
+        }),
+      ].map(titleOf),
+    ).toEqual([
+      'prod was rolled back to v1.4.2.',
+      'The rollback of prod to v1.4.2 failed.',
+      'The rollback of prod to v1.4.2 failed.',
+      'The rollback of prod to v1.4.2 was aborted.',
+      'The rollback of prod to v1.4.2 was superseded.',
+      'v1.4.2 failed in prod after a rollback.',
+    ]);
+  });
+
+  it('is called a rollback in an approval request', () => {
+    const requirements = [
+      { id: 'a', kind: 'approval', status: 'Waiting', message: '' } as const,
+    ];
+    const asked = { requirements, promotion: promotion(rollback), except: [] };
+    expect(
+      titleOf(build('approval-wanted', entry('approval.asked'), { asked })),
+    ).toBe('The rollback of prod to v1.4.2 needs approval.');
+  });
+
+  it('by a policy is not reported as done while it runs or waits', () => {
+    const created = entry('promotion.created', { data: { rollbackOf: 'f0' } });
+    const payloadOf = (changes: Partial<Promotion>) =>
+      build(notificationKind(created)!, created, {
+        promotion: promotion({ ...rollback, ...changes }),
+      })?.payload;
+    expect(payloadOf({ phase: 'Running' })).toMatchObject({
+      title: 'podinfo: An automatic rollback of prod to v1.4.2 started.',
+      description:
+        'It went like this. Resume automation once a working version is available.',
+      topic: 'rolled-back',
+    });
+    expect(
+      payloadOf({ phase: 'Pending', startedAt: undefined, message: 'Frozen.' }),
+    ).toMatchObject({
+      title: 'podinfo: An automatic rollback of prod to v1.4.2 was requested.',
+      description: 'It went like this. Frozen.',
+    });
+  });
+});
+
+describe('a broken document', () => {
+  const about = (document: Omit<DocumentStatus, 'ref'>) =>
+    build('document-broken', entry('document.broken'), {
+      document: { ref: 'url:promotions.yaml', ...document },
+    });
+
+  it('that was never readable is reported without a line number', () => {
+    const error = { path: '', line: 0, column: 0, message: 'HTTP 502' };
+    expect(
+      about({ state: 'Broken', errors: [error, error, error] })?.payload
+        .description,
+    ).toBe(
+      'HTTP 502. There are 2 more errors. Nothing can be promoted until this is fixed.',
+    );
+  });
+
+  it('is not reported if it is valid again', () => {
+    expect(about({ state: 'Good', errors: [] })).toBeUndefined();
   });
 });
 

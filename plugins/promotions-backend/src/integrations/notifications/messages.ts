@@ -1,5 +1,6 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
+  DocumentStatus,
   Freight,
   PipelineName,
   Promotion,
@@ -18,12 +19,14 @@ import { NotificationKind } from './kinds';
 import { decisionLink, promotionLink, stageLink } from './links';
 import {
   approvalText,
+  autoRollbackText,
   bodyOf,
+  brokenDocumentText,
+  documentErrorsText,
   driftText,
   MAX_NAME_LENGTH,
   notRolledBackText,
   promotionEndedText,
-  rolledBackText,
   stageFailedText,
   stepApprovalText,
   stepText,
@@ -35,6 +38,8 @@ export interface Subject {
   kind: NotificationKind;
   entry: TimelineEntry;
   pipeline: PipelineName;
+  /** The current state of the pipeline document. */
+  document?: DocumentStatus;
   /** Display name of the freight. */
   version?: string;
   /** The freight, followed by the rest of its set. */
@@ -75,10 +80,12 @@ const DRAFT_BUILDERS: Record<
   'stage-failed': subject => ({
     ...toOwners(subject),
     to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
-    text: textOf(stageFailedText, subject),
+    text: textOf(stageFailedText(subject.promotion), subject),
     // The entry's message starts with the title for a single member.
     why: bodyOf(
-      { title: stageFailedText(versionOf(subject), subject.entry.stage).title },
+      {
+        title: stageFailedText()(versionOf(subject), subject.entry.stage).title,
+      },
       subject.entry.message,
     ),
     severity: 'high',
@@ -88,12 +95,13 @@ const DRAFT_BUILDERS: Record<
     text: textOf(
       subject.entry.kind === 'rollback.refused'
         ? notRolledBackText
-        : rolledBackText,
+        : autoRollbackText(subject.promotion),
       subject,
     ),
     severity: 'high',
   }),
   'pipeline-message': stepMessage,
+  'document-broken': documentBroken,
   drift: subject => ({
     ...toOwners(subject),
     text: textOf(driftText, subject),
@@ -143,8 +151,8 @@ function approvalRequested(subject: Subject): Draft | undefined {
     to: people.length > 0 ? people : [pipeline.entityRef],
     except: asked.except,
     text: asked.step
-      ? textOf(stepApprovalText, subject)
-      : textOf(approvalText, subject, firstWithOthers),
+      ? textOf(stepApprovalText(asked.promotion), subject)
+      : textOf(approvalText(asked.promotion), subject, firstWithOthers),
     why: [
       asked.step?.message,
       !asked.step &&
@@ -177,6 +185,20 @@ function stepMessage(subject: Subject): Draft {
     severity: SEVERITIES.find(known => known === severity) ?? 'normal',
     scope: [pipeline.id, String(key ?? entry.id)],
   };
+}
+
+/** Skips a document that is valid again, such as after a short outage. */
+function documentBroken(subject: Subject): Draft | undefined {
+  const { document, pipeline } = subject;
+  return document?.state === 'Broken'
+    ? {
+        ...toOwners(subject),
+        text: brokenDocumentText(document.inForceSince !== undefined),
+        why: documentErrorsText(document.errors),
+        severity: 'high',
+        scope: [pipeline.id],
+      }
+    : undefined;
 }
 
 function requested({ requestedBy, reason }: Promotion): string {

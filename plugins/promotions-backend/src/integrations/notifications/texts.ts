@@ -1,5 +1,11 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  DocumentError,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  rolledBackBy,
+  supersededBy,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The text of a notification, without the cause. */
 export interface Text {
@@ -11,54 +17,64 @@ export interface Text {
 
 type TextTemplate = (version: string, stage: string | undefined) => Text;
 
-const failed: TextTemplate = (version, stage) => ({
-  title: `The promotion of ${version} to ${stage} failed.`,
-  next: 'Fix the problem and retry.',
-});
-
-const ENDED: Partial<Record<Promotion['phase'], TextTemplate>> = {
-  Succeeded: (version, stage) => ({
-    title: `${version} was promoted to ${stage}.`,
-  }),
-  Aborted: (version, stage) => ({
-    title: `The promotion of ${version} to ${stage} was aborted.`,
-  }),
-};
-
-const setSucceeded: TextTemplate = (set, stage) => ({
-  title: `The promotion of ${set} to ${stage} succeeded.`,
-});
-
-const superseded: TextTemplate = (version, stage) => ({
-  title: `The promotion of ${version} to ${stage} was superseded.`,
-});
-
-const rolledBack: TextTemplate = (version, stage) => ({
-  title: `${stage} was rolled back to ${version}.`,
-});
-
-export function promotionEndedText(promotion: Promotion): TextTemplate {
-  const { phase, freight, rollback } = promotion;
-  if (phase === 'Aborted' && supersededBy(promotion) !== undefined) {
-    return superseded;
-  }
-  if (phase === 'Succeeded' && rollback) {
-    return rolledBack;
-  }
-  return phase === 'Succeeded' && freight.length > 1
-    ? setSucceeded
-    : ENDED[phase] ?? failed;
+function isRollback(promotion: Promotion | undefined): boolean {
+  return promotion !== undefined && rolledBackBy(promotion).length > 0;
 }
 
-export const approvalText: TextTemplate = (version, stage) => ({
-  title: `${version} needs approval for ${stage}.`,
-  next: 'Approve or reject it.',
-});
+function nameOf(
+  promotion: Promotion | undefined,
+  version: string,
+  stage: string | undefined,
+): string {
+  return isRollback(promotion)
+    ? `rollback of ${stage} to ${version}`
+    : `promotion of ${version} to ${stage}`;
+}
 
-export const stepApprovalText: TextTemplate = (version, stage) => ({
-  ...approvalText(version, stage),
-  title: `A step of the promotion of ${version} to ${stage} needs approval.`,
-});
+export function promotionEndedText(promotion: Promotion): TextTemplate {
+  const { phase, freight } = promotion;
+  return (version, stage) => {
+    const subject = `The ${nameOf(promotion, version, stage)}`;
+    if (phase === 'Aborted') {
+      const isSuperseded = supersededBy(promotion) !== undefined;
+      return {
+        title: `${subject} was ${isSuperseded ? 'superseded' : 'aborted'}.`,
+      };
+    }
+    if (phase !== 'Succeeded') {
+      return {
+        title: `${subject} failed.`,
+        next: 'Fix the problem and retry.',
+      };
+    }
+    if (isRollback(promotion)) {
+      return { title: `${stage} was rolled back to ${version}.` };
+    }
+    return freight.length > 1
+      ? { title: `${subject} succeeded.` }
+      : { title: `${version} was promoted to ${stage}.` };
+  };
+}
+
+const DECIDE = 'Approve or reject it.';
+
+export function approvalText(promotion: Promotion | undefined): TextTemplate {
+  return (version, stage) => ({
+    title: isRollback(promotion)
+      ? `The ${nameOf(promotion, version, stage)} needs approval.`
+      : `${version} needs approval for ${stage}.`,
+    next: DECIDE,
+  });
+}
+
+export function stepApprovalText(
+  promotion: Promotion | undefined,
+): TextTemplate {
+  return (version, stage) => ({
+    title: `A step of the ${nameOf(promotion, version, stage)} needs approval.`,
+    next: DECIDE,
+  });
+}
 
 /** Maximum length of a set's name in a title. */
 export const MAX_NAME_LENGTH = 130;
@@ -68,15 +84,37 @@ export const stepText: TextTemplate = (version, stage) =>
     ? { title: `A release in ${stage}.`, next: `It has ${version}.` }
     : { title: `${version} in ${stage}.` };
 
-export const stageFailedText: TextTemplate = (version, stage) => ({
-  title: `${version} failed in ${stage}.`,
-  next: 'Promote a working version, or roll back.',
-});
+/** @param promotion - the one that brought the version into the stage */
+export function stageFailedText(promotion?: Promotion): TextTemplate {
+  return (version, stage) =>
+    isRollback(promotion)
+      ? {
+          title: `${version} failed in ${stage} after a rollback.`,
+          next: 'Action required: investigate, then promote a working version.',
+        }
+      : {
+          title: `${version} failed in ${stage}.`,
+          next: 'Promote a working version, or roll back.',
+        };
+}
 
-export const rolledBackText: TextTemplate = (version, stage) => ({
-  title: `${stage} is rolled back to ${version}.`,
-  next: 'Resume automatic promotion once a working version is available.',
-});
+/** Sent when a policy requests the rollback, which may still have to wait. */
+export function autoRollbackText(
+  rollback: Promotion | undefined,
+): TextTemplate {
+  return (version, stage) => {
+    const subject = `An automatic rollback of ${stage} to ${version}`;
+    return rollback?.startedAt
+      ? {
+          title: `${subject} started.`,
+          next: 'Resume automation once a working version is available.',
+        }
+      : {
+          title: `${subject} was requested.`,
+          next: rollback?.message || undefined,
+        };
+  };
+}
 
 export const notRolledBackText: TextTemplate = (version, stage) => ({
   title: `${stage} could not be rolled back from ${version}.`,
@@ -87,6 +125,34 @@ export const driftText: TextTemplate = (version, stage) => ({
   title: `${version} runs in ${stage}, but was not promoted there.`,
   next: 'Promote the version that should run there.',
 });
+
+/** @param isInUse - whether an earlier valid document still applies */
+export function brokenDocumentText(isInUse: boolean): Text {
+  return {
+    title: 'The pipeline document is invalid or unreadable.',
+    next: isInUse
+      ? 'The last valid document stays in use until this is fixed.'
+      : 'Nothing can be promoted until this is fixed.',
+  };
+}
+
+/** Describes the first error, and counts the rest. */
+export function documentErrorsText([first, ...rest]: DocumentError[]): string {
+  if (!first) {
+    return '';
+  }
+  const place = [first.line > 0 && `Line ${first.line}`, first.path]
+    .filter(Boolean)
+    .join(', ');
+  const message = first.message.replace(/[^.?!]$/, '$&.');
+  return [
+    place ? `${place}: ${message}` : message,
+    rest.length === 1 && 'There is 1 more error.',
+    rest.length > 1 && `There are ${rest.length} more errors.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 /** Joins the cause and the suggested action, without repeating the title. */
 export function bodyOf({ title, next }: Text, cause: string): string {

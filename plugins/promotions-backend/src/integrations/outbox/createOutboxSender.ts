@@ -67,7 +67,10 @@ export function createOutboxSender(options: {
       const snapshot = await readSnapshotIfDeclared(access, id);
       const { name: environment, formerNames } =
         snapshot?.memberships?.get(stage)?.environment ?? {};
-      return snapshot && { entity: snapshot.entity, environment, formerNames };
+      // A pipeline whose document was never valid has no snapshot.
+      const entity = (snapshot ?? (await store.getPipelineDocument(id)))
+        ?.entity;
+      return entity && { entity, environment, formerNames };
     },
     store,
     asked: (...args) => pendingApproval(access, ...args),

@@ -7,6 +7,7 @@ import {
   TestEngine,
   until,
 } from '@promotions/testkit/engine';
+import { brokenDocument, goodDocument } from '@promotions/testkit/fixtures';
 import { OutboxRecorder } from './__testUtils__/OutboxRecorder';
 
 const OWNERS = 'component:default/podinfo';
@@ -33,6 +34,33 @@ describeEachDatabase('outbox delivery', databases => {
     recorder = sent;
     return { fixture, told: sent };
   }
+
+  it('notifies the owners once each time the document breaks', async () => {
+    const { fixture, told: sent } = await setUp({
+      promotion: { steps: [{ uses: 'compose-output' }] },
+    });
+    const read = (document: ReturnType<typeof goodDocument>) =>
+      fixture.store.savePipelineDocument(document, new Date());
+    const delivered = () =>
+      until(async () => !(await fixture.knex('outbox').first()));
+    for (let breakages = 1; breakages <= 2; breakages++) {
+      // Several replicas poll it, and keep polling.
+      await Promise.all([read(brokenDocument()), read(brokenDocument())]);
+      await read(brokenDocument());
+      await delivered();
+      expect(sent.of('document-broken')).toHaveLength(breakages);
+      await read(goodDocument());
+    }
+    expect(sent.of('document-broken')[0]).toMatchObject({
+      recipients: { entityRef: [OWNERS] },
+      payload: {
+        title: 'podinfo: The pipeline document is invalid or unreadable.',
+        description:
+          'Line 3, spec: Add stages. The last valid document stays in use until this is fixed.',
+        link: `/catalog/default/component/podinfo/promotions?pipeline=${fixture.id}`,
+      },
+    });
+  });
 
   it('notifies approvers of a request, and the requester of its result', async () => {
     const { fixture, told: sent } = await setUp({

@@ -17,6 +17,7 @@ describe('limits', () => {
           'stage-failed',
           'rolled-back',
           'pipeline-message',
+          'document-broken',
         ],
       },
     });
