@@ -11,13 +11,14 @@ import {
   PolicyRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  operations,
   parseGates,
-  policyRequestFields,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { NotFoundError } from '@backstage/errors';
 import { FakeBoards } from './FakeBoards';
 
-const ANY_JSON = policyRequestFields.entities;
+/** Borrows a permissive schema, because this package does not depend on Zod. */
+const ANY_OBJECT = operations.listPolicies.headers.loose();
 
 /** In-memory freezes, policies, environments and inbox. */
 export class FakeAdministration extends FakeBoards {
@@ -153,7 +154,7 @@ function toPolicy(id: string, request: PolicyRequest): Policy {
     JSON.parse(JSON.stringify(request.gates ?? [])),
     {
       registry: {
-        conditionSources: new Map([['http', { schema: ANY_JSON }]]),
+        conditionSources: new Map([['http', { schema: ANY_OBJECT }]]),
       },
     },
   );
