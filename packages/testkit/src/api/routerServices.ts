@@ -30,7 +30,7 @@ export function createRouterServices(
   const logger = mockServices.logger.mock();
   const outboundFor = () => outboundTo();
   return {
-    fleet: new Fleet(store.database, environments),
+    fleet: new Fleet(store.database, environments, access.configured),
     health: () => readHealth(store, now()),
     templates: createTemplates({
       auth,

@@ -22,7 +22,9 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
   extends Pick<Stage, 'labels' | 'environment'>,
-    Omit<MatrixStage, 'current'> {
+    Omit<MatrixStage, 'current' | 'freeze' | 'promotable'> {
+  /** IDs of the freezes that cover the stage, whether or not they are active. */
+  freezes?: string[];
   /**
    * `behind` is computed later, because it depends on which stages the user can
    * see.

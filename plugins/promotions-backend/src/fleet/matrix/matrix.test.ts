@@ -1,8 +1,10 @@
 import {
   pipelineReadPermission,
+  promotionCreatePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
+import { aFreeze } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -31,6 +33,19 @@ const components = [
   service('web', { owner: A, partOf: SHOP, type: 'website' }),
 ];
 const stages = [declared('dev', []), declared('prod', [])];
+
+const DAY_MS = 86_400_000;
+
+/** A permission policy that hides all other stages. */
+const onlyStage =
+  (stage: string) =>
+  ({ name }: { name: string }) =>
+    name === stageReadPermission.name
+      ? createPromotionsStageConditionalDecision(
+          stageReadPermission,
+          promotionsStageConditions.hasStage({ names: [stage] }),
+        )
+      : ALLOW;
 
 describeEachDatabase('matrix', databases => {
   /** `cart` runs 3.0 and 1.0; `web` is being promoted to dev. */
@@ -122,6 +137,24 @@ describeEachDatabase('matrix', databases => {
       });
     });
 
+    it('marks stages as promotable if they have newer freight and the caller may promote', async () => {
+      const promotable = async () =>
+        (await api.matrix()).items.flatMap(row =>
+          stagesOf(row)
+            .filter(stage => stage.promotable)
+            .map(stage => `${row.name}/${stage.name}`),
+        );
+      expect(await promotable()).toEqual(['cart/dev', 'cart/prod']);
+      api.state.policy = ({ name }) =>
+        name === promotionCreatePermission.name
+          ? createPromotionsStageConditionalDecision(
+              promotionCreatePermission,
+              promotionsStageConditions.hasStage({ names: ['dev'] }),
+            )
+          : ALLOW;
+      expect(await promotable()).toEqual(['cart/dev']);
+    });
+
     it('omits entities that the catalog hides', async () => {
       api.state.hidden.set(ADA, 'component:default/api');
       expect(await api.names('limit=2')).toEqual(['cart', 'docs']);
@@ -150,19 +183,67 @@ describeEachDatabase('matrix', databases => {
     });
 
     it('does not reveal hidden stages through rows, filters or lag', async () => {
-      api.state.policy = ({ name }) =>
-        name === stageReadPermission.name
-          ? createPromotionsStageConditionalDecision(
-              stageReadPermission,
-              promotionsStageConditions.hasStage({ names: ['prod'] }),
-            )
-          : ALLOW;
+      api.state.policy = onlyStage('prod');
       expect(
         JSON.stringify([await api.matrix(), await api.choices()]),
       ).not.toContain('"dev"');
       expect(await api.names('state=promoting,behind')).toEqual([]);
       expect(await api.names('environment=dev')).toEqual([]);
     });
+  });
+
+  it('marks and filters frozen stages only while a freeze is active', async () => {
+    const api = await setUp();
+    const until = '2026-12-03T00:00:00.000Z';
+    const { body: created } = await api
+      .call('post', '/freezes')
+      .send({
+        name: 'sale',
+        reason: 'Sale',
+        stages: ['prod'],
+        entities: { 'spec.type': 'service' },
+        windows: [{ from: '2026-12-02T00:00:00.000Z', to: until }],
+      })
+      .expect(201);
+    expect(await api.names('state=frozen')).toEqual([]);
+
+    api.pass(DAY_MS);
+    const { items } = await api.matrix('state=frozen');
+    expect(items.map(row => row.name)).toEqual(['api', 'cart']);
+    expect(stagesOf(items[0]).map(stage => stage.freeze)).toEqual([
+      undefined,
+      { title: 'sale', until },
+    ]);
+    expect(await api.names('state=frozen&environment=dev')).toEqual([]);
+
+    api.state.policy = onlyStage('dev');
+    expect(await api.names('state=frozen')).toEqual([]);
+    expect(JSON.stringify(await api.matrix())).not.toContain('sale');
+
+    api.state.policy = () => ALLOW;
+    await api.call('delete', `/freezes/${created.id}`).expect(204);
+    expect(await api.names('state=frozen')).toEqual([]);
+  });
+
+  it('applies configured freezes, and reports the one that ends last', async () => {
+    const api = await setUp();
+    api.state.configured.freezes = [
+      aFreeze('short', { windows: [{ to: '2026-12-02T00:00:00.000Z' }] }),
+      aFreeze('endless'),
+    ];
+    const { items } = await api.matrix('state=frozen');
+    expect(items).toHaveLength(4);
+    expect(stagesOf(items[0])[0].freeze).toEqual({ title: 'endless' });
+  });
+
+  it('filters stages that are five versions behind a visible stage', async () => {
+    const api = await setUp();
+    await api.promote(api.ids.cart, 'dev', '5.0');
+    expect(await api.names('state=farBehind')).toEqual([]);
+    await api.promote(api.ids.cart, 'dev', '6.0');
+    expect(await api.names('state=farBehind')).toEqual(['cart']);
+    api.state.policy = onlyStage('prod');
+    expect(await api.names('state=farBehind')).toEqual([]);
   });
 
   it('hides a stage that moved to a hidden environment before its row is rebuilt', async () => {

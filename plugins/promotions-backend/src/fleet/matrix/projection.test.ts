@@ -214,6 +214,8 @@ describeEachDatabase('matrix rows', databases => {
     const api = await setUp(await databases.create());
     await api.promote(api.id, 'dev', '1.0');
     const before = await api.matrix();
+    // The downgrade drops the column that stores colors.
+    delete before.items[0].cells[0].stages[0].current[0].colorIndex;
     await downTo(api.knex, '20261225000001_fleet.js');
     await migrate(api.knex);
     expect(await api.matrix()).toEqual(before);
@@ -226,7 +228,10 @@ describeEachDatabase('matrix rows', databases => {
     await api.start(api.id, 'dev', '1.0');
     await api.matrix();
     const { basis } = await api.knex('fleet_rows').first();
-    await slow.save([project(old, NO_ENVIRONMENTS)], basis);
+    await slow.save(
+      [project(old, { environments: NO_ENVIRONMENTS, freezes: [] })],
+      basis,
+    );
     expect(await api.names('state=promoting')).toHaveLength(1);
     expect(await api.knex('fleet_rows').pluck('revision')).not.toEqual([
       old.revision,

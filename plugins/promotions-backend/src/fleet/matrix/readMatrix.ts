@@ -3,12 +3,18 @@ import {
   MatrixPage,
   MatrixQuery,
   MatrixRow,
+  promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  MatrixState,
+  matrixStatesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
 import { FacetFilter } from '../../database/fleet/FleetStore';
 import { fromCursor, SortKey, toPage } from '../../database/sql/paging';
 import { Fleet, ScopedPipeline } from '../scope';
-import { cellValue, normalizeText, statesOf } from '../scope/facets';
+import { cellValue, freezeValue, normalizeText } from '../scope/facets';
+import { ActiveFreezes, activeFreezes } from './activeFreezes';
 import { columnsOf } from './columns';
 import { toRow } from './rows';
 
@@ -25,13 +31,21 @@ export async function readMatrix(
   fleet: Fleet,
   caller: Caller,
   query: MatrixQuery,
+  now: Date,
 ): Promise<MatrixPage> {
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
   const isCurrent = await fleet.projector.catchUpWithin(CATCH_UP_TIMEOUT_MS);
-  const scope = await fleet.storedScope(caller, query, stateFilters(query), {
-    isCurrent,
-  });
+  const freezes = activeFreezes(await fleet.freezes(), now);
+  caller.prepare([promotionCreatePermission]);
+  const scope = await fleet.storedScope(
+    caller,
+    query,
+    stateFilters(query, freezes),
+    {
+      isCurrent,
+    },
+  );
   const name = query.name && normalizeText(query.name);
   const found: Array<{
     pipeline: ScopedPipeline;
@@ -44,7 +58,7 @@ export async function readMatrix(
     after,
     expected: limit + 1,
   })) {
-    const row = toRow(item.pipeline);
+    const row = await toRow(item.pipeline, caller, freezes);
     // The query may have matched a stage that is hidden from the caller.
     if (!state || hasState(row, state)) {
       found.push({ ...item, row });
@@ -82,24 +96,25 @@ function keyOf(cursor: string, order: string): SortKey {
   return key;
 }
 
-function stateFilters({ state, environment }: MatrixQuery): FacetFilter[] {
+function stateFilters(
+  { state, environment }: MatrixQuery,
+  freezes: ActiveFreezes,
+): FacetFilter[] {
   if (!state) {
     return [];
   }
-  const cell = environment?.flatMap(name =>
-    state.map(item => cellValue(name, item)),
+  const values = state.flatMap(item =>
+    item === 'frozen' ? [...freezes.keys()].map(freezeValue) : item,
   );
-  return [cell ? { cell } : { state }];
+  const cell = environment?.flatMap(name =>
+    values.map(item => cellValue(name, item)),
+  );
+  return [cell ? { cell } : { state: values }];
 }
 
-function hasState({ cells }: MatrixRow, states: string[]): boolean {
+function hasState({ cells }: MatrixRow, states: MatrixState[]): boolean {
   return cells
     .flatMap(cell => cell.stages)
-    .flatMap(stage =>
-      statesOf(
-        stage,
-        stage.current.some(({ behind }) => behind > 0),
-      ),
-    )
+    .flatMap(matrixStatesOf)
     .some(state => states.includes(state));
 }

@@ -2,15 +2,36 @@ import {
   MatrixCell,
   MatrixRow,
   MatrixStage,
+  promotionCreatePermission,
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Caller } from '../../permissions/Caller';
 import { FleetStage } from '../../database/fleet/types';
 import { ScopedPipeline } from '../scope';
+import { ActiveFreezes } from './activeFreezes';
 
-export function toRow(pipeline: ScopedPipeline): MatrixRow {
+export async function toRow(
+  pipeline: ScopedPipeline,
+  caller: Caller,
+  freezes: ActiveFreezes,
+): Promise<MatrixRow> {
   const { id, name, title, entityRef, entityTitle, type, broken } = pipeline;
-  const environments = new Set(pipeline.stages.map(fleetEnvironment));
+  const byEnvironment = new Map<string, MatrixStage[]>();
+  for (const stage of pipeline.stages) {
+    const environment = fleetEnvironment(stage);
+    const promotable =
+      hasNewerFreight(stage, pipeline.visibleStages) &&
+      (await caller.mayInStage(promotionCreatePermission, pipeline, stage));
+    byEnvironment.set(environment, [
+      ...(byEnvironment.get(environment) ?? []),
+      {
+        ...toStage(stage, pipeline.visibleStages),
+        freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],
+        promotable: promotable || undefined,
+      },
+    ]);
+  }
   return {
     pipelineId: id,
     name,
@@ -21,14 +42,11 @@ export function toRow(pipeline: ScopedPipeline): MatrixRow {
     system: pipeline.systems[0],
     type,
     broken,
-    cells: [...environments].map(environment => toCell(pipeline, environment)),
+    cells: [...byEnvironment].map(entry => toCell(...entry)),
   };
 }
 
-function toCell(pipeline: ScopedPipeline, environment: string): MatrixCell {
-  const stages = pipeline.stages
-    .filter(stage => fleetEnvironment(stage) === environment)
-    .map(stage => toStage(stage, pipeline.visibleStages));
+function toCell(environment: string, stages: MatrixStage[]): MatrixCell {
   const worst = Math.min(
     ...stages.map(({ state }) => STAGE_STATUSES.indexOf(state)),
   );
@@ -47,4 +65,21 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     return { ...one, behind: Math.max(0, newer - (first?.newer ?? newer)) };
   });
   return { name, state, current, incoming, waiting };
+}
+
+/**
+ * Whether a promotion could bring newer freight: any to the first stage, and
+ * that of the first stage to the others.
+ */
+function hasNewerFreight(stage: FleetStage, visible: FleetStage[]): boolean {
+  if (stage.state === 'promoting' || stage.state === 'passesOn') {
+    return false;
+  }
+  const running = visible.flatMap(other => other.current);
+  return stage.current.length === 0
+    ? running.length > 0
+    : stage.current.some(own => {
+        const first = running.find(({ origin }) => origin === own.origin);
+        return own.newer > (first && first !== own ? first.newer : 0);
+      });
 }

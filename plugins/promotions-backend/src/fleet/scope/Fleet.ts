@@ -2,16 +2,23 @@ import {
   LifecycleService,
   SchedulerService,
 } from '@backstage/backend-plugin-api';
-import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
+import {
+  FleetFilter,
+  Freeze,
+} from '@promotions/backstage-plugin-promotions-common';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
+import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
+import { Environments } from '../../outbound/environments/Environments';
 import { Caller } from '../../permissions/Caller';
 import { Database } from '../../database/database';
 import { listEnvironments } from '../../database/administration/environments';
+import { allFreezes } from '../../database/administration/freezes';
 import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
+import { RowRules } from './project';
 import { indexOldFreight, buildRows, projectChanges } from './rounds';
 import { toFacetFilters } from './facetFilters';
 
@@ -29,6 +36,7 @@ export class Fleet {
   constructor(
     readonly database: Database,
     readonly environments: EnvironmentCache,
+    private readonly configured: { freezes: readonly Freeze[] },
   ) {
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
@@ -36,7 +44,9 @@ export class Fleet {
     // of the others.
     this.projector = new CatchUp(() =>
       projectChanges(new ProjectionStore(database), async () =>
-        environments.from(await database.single(listEnvironments)),
+        this.#rowRules(
+          environments.from(await database.single(listEnvironments)),
+        ),
       ),
     );
   }
@@ -105,11 +115,24 @@ export class Fleet {
     );
   }
 
+  /** Returns the configured and stored freezes, whether or not they are active. */
+  async freezes(): Promise<Freeze[]> {
+    const stored = await this.database.single(allFreezes);
+    return [...this.configured.freezes, ...stored];
+  }
+
+  async #rowRules(environments: Environments): Promise<RowRules> {
+    const freezes = (await this.freezes()).map(freeze =>
+      ruleWithCurrentNames(environments, freeze),
+    );
+    return { environments, freezes };
+  }
+
   async #rebuild(ids: string[]) {
     const rows = await buildRows(
       new ProjectionStore(this.database),
       ids,
-      await this.environments.current(),
+      await this.#rowRules(await this.environments.current()),
     );
     return rows.flatMap(({ listed }) => listed?.pipeline ?? []);
   }

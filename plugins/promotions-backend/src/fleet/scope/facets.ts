@@ -1,11 +1,9 @@
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  Facet,
-  FacetValue,
-  FleetPipeline,
-  FleetStage,
-} from '../../database/fleet/types';
+  fleetEnvironment,
+  matrixStatesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Facet, FacetValue, FleetPipeline } from '../../database/fleet/types';
 
 /**
  * Normalizes catalog text for comparison, and for storage in any supported
@@ -22,16 +20,9 @@ export function cellValue(environment: string, state: string): string {
   return `${environment} ${state}`;
 }
 
-/** Returns the values of the state filter that match a stage. */
-export function statesOf(
-  { state, waiting }: Pick<FleetStage, 'state' | 'waiting'>,
-  isBehind: boolean,
-): string[] {
-  return [
-    state,
-    ...(waiting.length > 0 ? ['waiting'] : []),
-    ...(isBehind ? ['behind'] : []),
-  ];
+/** The stored state of a stage that a freeze covers. */
+export function freezeValue(freezeId: string): string {
+  return `freeze:${freezeId}`;
 }
 
 /** Returns all facet values of a pipeline. May contain duplicates. */
@@ -49,10 +40,18 @@ export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
       const environment = fleetEnvironment(stage);
       // Compare with every other stage, because any of them may be the first
       // that a caller can see.
-      const mayBeBehind = stage.current.some(({ origin, newer }) =>
-        running.some(other => other.origin === origin && other.newer < newer),
-      );
-      const states = statesOf(stage, mayBeBehind);
+      const current = stage.current.map(own => ({
+        ...own,
+        behind: Math.max(
+          ...running
+            .filter(other => other.origin === own.origin)
+            .map(other => own.newer - other.newer),
+        ),
+      }));
+      const states = [
+        ...matrixStatesOf({ ...stage, current }),
+        ...(stage.freezes ?? []).map(freezeValue),
+      ];
       return [
         ...each('environment', [environment]),
         ...each('state', states),

@@ -1,11 +1,13 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
+  Freeze,
   freightVersion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   healthTypes,
   isControlFlow,
+  rulesForEntity,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
@@ -20,15 +22,21 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or `stageState` change, to rebuild all rows. */
-export const PROJECTION_VERSION = 2;
+export const PROJECTION_VERSION = 3;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
 
+/** The inputs of a row that can change without a new pipeline revision. */
+export interface RowRules {
+  environments: Environments;
+  freezes: Freeze[];
+}
+
 /** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
   source: RowSource,
-  environments: Environments,
+  { environments, freezes }: RowRules,
 ): Projected {
   const { id, revision, entityRef, entity, pipeline: document } = source;
   if (source.state === 'Archived') {
@@ -39,6 +47,7 @@ export function project(
     ? environments.assign(document, source).pipeline.stages
     : [];
   const type = entity.spec?.type;
+  const rulesOf = rulesForEntity({ policies: [], freezes, entity });
   const pipeline: FleetPipeline = {
     id,
     entityRef,
@@ -53,7 +62,10 @@ export function project(
     type: typeof type === 'string' ? normalizeText(type) : undefined,
     tags: (entity.metadata?.tags ?? []).map(normalizeText),
     broken: source.state === 'Broken',
-    stages: upstreamFirst(stages).map(stage => projectStage(source, stage)),
+    stages: upstreamFirst(stages).map(stage => ({
+      ...projectStage(source, stage),
+      freezes: rulesOf(stage).freezes.map(freeze => freeze.id),
+    })),
   };
   // A System or Domain that has its own pipeline counts as part of itself.
   if (entityRef.startsWith('system:')) {
@@ -120,6 +132,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
           version: freightVersion(item),
           origin,
           since,
+          colorIndex: item.colorIndex,
           newer: item.newer,
         })),
     ),

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
-import { Environments } from '../../outbound/environments/Environments';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import { project, PROJECTION_VERSION } from './project';
+import { project, PROJECTION_VERSION, RowRules } from './project';
 
 /**
  * Rebuilds stale rows. Needs no change notifications, because every change
@@ -12,16 +11,29 @@ import { project, PROJECTION_VERSION } from './project';
  */
 export async function* projectChanges(
   store: ProjectionStore,
-  readEnvironments: () => Promise<Environments>,
+  readRules: () => Promise<RowRules>,
 ): AsyncGenerator<void> {
-  const environments = await readEnvironments();
+  const rules = await readRules();
+  // Windows are evaluated per request, so a row depends only on the scopes.
+  const scopes = rules.freezes.map(
+    ({ id, stages, labels, environments, entities, selection }) => [
+      id,
+      stages,
+      labels,
+      environments,
+      entities,
+      selection,
+    ],
+  );
   const basis = createHash('sha256')
-    .update(JSON.stringify([PROJECTION_VERSION, environments.all]))
+    .update(
+      JSON.stringify([PROJECTION_VERSION, rules.environments.all, scopes]),
+    )
     .digest('base64url')
     .slice(0, 16);
   for await (const ids of store.stale(basis)) {
     yield;
-    await store.save(await buildRows(store, ids, environments), basis);
+    await store.save(await buildRows(store, ids, rules), basis);
   }
 }
 
@@ -29,12 +41,10 @@ export async function* projectChanges(
 export async function buildRows(
   store: ProjectionStore,
   ids: string[],
-  environments: Environments,
+  rules: RowRules,
 ): Promise<Projected[]> {
   const sources = await store.read(ids);
-  return runInSlices(
-    mapInSlices(sources, source => project(source, environments)),
-  );
+  return runInSlices(mapInSlices(sources, source => project(source, rules)));
 }
 
 /**

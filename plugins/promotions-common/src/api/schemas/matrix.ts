@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
+import { FAR_BEHIND_VERSIONS } from '../../status/matrixStates';
 import { STAGE_STATUSES } from '../../status/statuses';
 import { anyOf, fleetFilterFields } from './fleetFilter';
 import { limit, pageFields } from './page';
@@ -12,11 +13,11 @@ export const matrixQueryFields = {
   ...fleetFilterFields,
   state: anyOf(
     z.enum(
-      [...STAGE_STATUSES, 'waiting', 'behind'],
+      [...STAGE_STATUSES, 'waiting', 'frozen', 'behind', 'farBehind'],
       'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    'Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. `waiting`: waiting for approval. `behind`: behind the first stage.',
+    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the first stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind.`,
   ),
   name: line(apiLimits.reference)
     .optional()
@@ -56,6 +57,10 @@ export const matrixCurrentFields = {
   ...matrixFreightFields,
   origin: text,
   since: timestamp,
+  colorIndex: z
+    .number()
+    .optional()
+    .describe('The `colorIndex` of the freight.'),
   behind: z
     .number()
     .describe(
@@ -81,6 +86,17 @@ export const matrixStageFields = {
     .array(freight)
     .describe('Freight that is being promoted to the stage.'),
   waiting: z.array(freight).describe('Freight that is waiting for approval.'),
+  freeze: z
+    .object({ title: text, until: timestamp.optional() })
+    .optional()
+    .describe(
+      'The active freeze of the stage. If there are several, the one that ends last.',
+    ),
+  promotable: flag
+    .optional()
+    .describe(
+      'Set if there is newer freight and you may promote to the stage. Gates are not evaluated.',
+    ),
 };
 
 /** @public */

@@ -7,9 +7,9 @@ import { addRoute, RouteContext } from '../route';
 
 export function addMatrixRoutes(
   router: Router,
-  context: RouteContext & { fleet: Fleet },
+  context: RouteContext & { fleet: Fleet; now?: () => Date },
 ): void {
-  const { fleet } = context;
+  const { fleet, now = () => new Date() } = context;
 
   addRoute(
     router,
@@ -17,7 +17,7 @@ export function addMatrixRoutes(
     operations.getMatrix,
     async ({ caller, query }) => ({
       status: 200,
-      body: await readMatrix(fleet, caller, query),
+      body: await readMatrix(fleet, caller, query, now()),
     }),
   );
 
