@@ -6,9 +6,20 @@ app:
   packages: all
   disableStaticFallbackCache: true
   extensions:
-    - page:catalog:
+    - app/routes:
         config:
-          path: /
+          redirects:
+            - { from: /, to: /promotions }
+    - page:home:
+        config:
+          defaultConfig:
+            - component: HomePagePromotionsCard
+              column: 0
+              row: 0
+              width: 6
+              height: 7
+    # It would call a public API.
+    - home-page-widget:home/random-joke: false
     # Overview cards appear in the order in which they are listed.
     - entity-card:promotions/overview
 
@@ -55,22 +66,23 @@ demo:
   users:
     - ref: user:default/guest
       name: Gil Guest
-      may: Looks at everything and changes nothing.
+      may: Visitor with read-only access.
     - ref: user:default/ada
       name: Ada Owner
-      may: Owns the components of Team Payments and promotes them.
+      may: Developer in Team Payments. Promotes to staging, and requests production releases.
     - ref: user:default/ben
       name: Ben Builder
-      may: Works in Team Payments too, and can approve what Ada asks for.
+      may: Developer in Team Payments, with the same access as Ada.
     - ref: user:default/rita
       name: Rita Release
-      may: Is a release manager and approves what goes to production.
+      may: Release manager. Promotes to every stage, and approves production releases.
+      suggested: true
     - ref: user:default/rolf
       name: Rolf Release
-      may: Is a release manager as well; some promotions want two.
+      may: Release manager. Gives the second approval where two are required.
     - ref: user:default/sam
       name: Sam SRE
-      may: Keeps production running; holds, freezes and breaks the glass.
+      may: Site reliability engineer. Rolls back, sets freezes, and overrides rules in an emergency.
     - ref: user:default/pia
       name: Pia Platform
-      may: Runs this Backstage, its pipeline templates and its policies.
+      may: Platform engineer. Manages templates, policies and environments.

@@ -29,11 +29,13 @@ export function expectSharedCopies(app: NewApp): void {
       throw new Error(`${name} is not installed in ${workspace}.`);
     }
     const manifest = path.join(plugin, 'package.json');
-    const { peerDependencies } = JSON.parse(fs.readFileSync(manifest, 'utf8'));
+    const { peerDependencies, peerDependenciesMeta = {} } = JSON.parse(
+      fs.readFileSync(manifest, 'utf8'),
+    );
     unshared.push(
       ...Object.keys(peerDependencies).filter(
         peer =>
-          !folderOf(peer, plugin) ||
+          (!folderOf(peer, plugin) && !peerDependenciesMeta[peer]?.optional) ||
           folderOf(peer, plugin) !== folderOf(peer, home),
       ),
     );

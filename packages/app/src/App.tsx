@@ -1,4 +1,6 @@
 import { createApp } from '@backstage/frontend-defaults';
+import promotionsHomeModule from '@promotions/backstage-plugin-promotions/home';
+import { bannerModule } from './banner';
 import { navModule } from './nav';
 import { signInModule } from './signIn';
 
@@ -6,4 +8,6 @@ import { signInModule } from './signIn';
  * All other features are discovered through `app.packages` in the
  * configuration.
  */
-export default createApp({ features: [navModule, signInModule] });
+export default createApp({
+  features: [bannerModule, navModule, promotionsHomeModule, signInModule],
+});

@@ -8,6 +8,7 @@ export {
   EntityDeliveryMetricsCard,
   EntityPromotionsCard,
   EntityPromotionsContent,
+  HomePagePromotionsCard,
   PromotionsPage,
   PromotionsSidebarItem,
 } from './legacy/extensions';

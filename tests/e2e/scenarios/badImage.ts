@@ -17,15 +17,19 @@ export const badImage: Scenario = {
     );
     await page.keyboard.press('Enter');
     await page.getByText('Found in 2 pipelines').waitFor();
-    expectEqual(await page.getByText('Runs in live').count(), 2, 'its stages');
+    expectEqual(
+      await page.getByText('Running in live').count(),
+      2,
+      'its stages',
+    );
 
-    await rita.press(rita.button('Roll all back'));
+    await rita.press(rita.button('Roll back everywhere'));
     await dialog.getByText('1.2.0 → 1.0.0').waitFor();
     await dialog
       .getByRole('row', { name: /edge-us.*Promote a fixed version/ })
       .waitFor();
     await rita.press(rita.button('Roll back 1'));
-    await dialog.getByText('Accepted: 1').waitFor();
+    await dialog.getByText('Submitted: 1').waitFor();
     await until('edge-eu runs 1.0.0', async () => {
       const { freight } = await demo.board('edge-eu');
       return freight.at(-1).status.currentlyIn.live;
@@ -36,12 +40,12 @@ export const badImage: Scenario = {
     await rita.press(rita.button('Reject everywhere'));
     await rita.type(dialog.getByLabel('Reason'), 'It drops connections.');
     await rita.press(rita.button('Reject 3'));
-    await rita.press(rita.button('Try 1 again'));
-    await dialog.getByText('Accepted: 3').waitFor();
+    await rita.press(rita.button('Retry 1'));
+    await dialog.getByText('Submitted: 3').waitFor();
     await rita.close(dialog);
     await page.getByText('Rejected: It drops connections.').nth(2).waitFor();
     expectEqual(
-      await page.getByText('Ran in live').count(),
+      await page.getByText('Previously in live').count(),
       2,
       'former stages',
     );

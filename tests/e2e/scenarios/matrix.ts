@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
-import { releaseFleet } from '@promotions/demo';
 import { until } from '../Demo';
 import { expectMatch, expectTrue, untilMatch } from '../expect';
+import { releaseFleet } from '../releaseFleet';
 import { Scenario } from '../Scenario';
 
 export const matrix: Scenario = {
@@ -11,7 +11,7 @@ export const matrix: Scenario = {
       'podinfo runs in dev',
       async () => (await demo.stage('podinfo', 'dev')).current.length > 0,
     );
-    await releaseFleet(demo.url);
+    await releaseFleet(demo);
     const pia = await person('pia');
     const { page } = pia;
     // An open menu hides the rows from role queries before they are actually
@@ -37,7 +37,7 @@ export const matrix: Scenario = {
     await link('Billing').waitFor({ state: 'detached' });
 
     await pia.press(pia.button('Views'));
-    await page.getByRole('menuitem', { name: 'Save this view' }).click();
+    await page.getByRole('menuitem', { name: 'Save view' }).click();
     await pia.type(page.getByRole('textbox', { name: 'Name' }), 'Shop');
     await pia.press(pia.button('Save'));
     await pia.button('Shop').waitFor();

@@ -1,7 +1,7 @@
 import { foundImage } from '../sharedImage';
 import { deliverLastQuarter } from '../lastQuarter';
 import { allStates, everyday, scene } from './scenes';
-import { DIALOG, press, Screen } from './Screen';
+import { DIALOG, press, Screen, tabOf } from './Screen';
 
 const STEPS = 'role=region[name="Steps"]';
 const freezes = everyday('/promotions/freezes');
@@ -73,17 +73,26 @@ export const pageScreens: Screen[] = [
     path: everyday('/promotions/calendar'),
     ready: 'text=Frozen: audit',
   },
-  { name: 'freezes', path: freezes, ready: 'text=Frozen now' },
+  {
+    name: 'freezes',
+    path: freezes,
+    ready: 'role=button[name="End freeze audit"]',
+  },
   {
     name: 'dialog new freeze',
     path: freezes,
-    act: press('New freeze'),
+    async act(page) {
+      await press('New freeze')(page);
+      await page.getByText('Recurring').click();
+      await page.getByText('Selected stages').click();
+      await page.getByLabel('Stage names').fill('prod');
+    },
     ready: `${DIALOG} >> text=pipelines in`,
   },
   {
     name: 'dialog end freeze',
     path: freezes,
-    act: press('End the freeze audit'),
+    act: press('End freeze audit'),
     ready: DIALOG,
   },
   {
@@ -103,6 +112,22 @@ export const pageScreens: Screen[] = [
     ready: 'text=clean-production',
   },
   {
+    name: 'dialog new policy',
+    user: 'pia',
+    path: '/promotions/policies',
+    async act(page) {
+      await press('New policy', 'Add gate')(page);
+      await page.getByText('Selected stages').click();
+      await press('Add filter', 'Add label', /^Create$/)(page);
+    },
+    ready: `${DIALOG} >> text=This field is required.`,
+  },
+  {
+    name: 'tab without a pipeline',
+    path: tabOf('handbook'),
+    ready: 'text=Add a pipeline',
+  },
+  {
     name: 'environments',
     user: 'pia',
     path: '/promotions/environments',
@@ -112,7 +137,7 @@ export const pageScreens: Screen[] = [
     name: 'dialog new environment',
     user: 'pia',
     path: '/promotions/environments',
-    act: press('New environment'),
+    act: press('New environment', 'Add repository', 'Add cluster'),
     ready: DIALOG,
   },
   {
@@ -125,7 +150,7 @@ export const pageScreens: Screen[] = [
     name: 'dialog publish template',
     user: 'pia',
     path: '/promotions/templates',
-    act: press('Publish a version'),
+    act: press('Publish version'),
     ready: DIALOG,
   },
   {

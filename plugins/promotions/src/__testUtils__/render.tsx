@@ -1,7 +1,5 @@
 import { ReactElement } from 'react';
 import {
-  MockAlertApi,
-  MockErrorApi,
   mockApis,
   renderInTestApp,
   renderTestApp,
@@ -24,12 +22,21 @@ import { FakePromotionsApi } from './FakePromotionsApi';
 
 const entityPage = { '/catalog/:namespace/:kind/:name': entityRouteRef };
 
+/** Returns the plugin's analytics events, without those of Backstage itself. */
+function actionsIn(analytics: ReturnType<typeof mockApis.analytics>) {
+  return analytics
+    .getEvents()
+    .filter(({ action }) => action !== 'navigate' && action !== 'click')
+    .map(({ context: _context, ...event }) => event);
+}
+
 /** Renders a component in an entity context with the given API. */
 export function renderOnEntity(
   element: ReactElement,
   api: Partial<PromotionsApi>,
   options: { search?: string; me?: string; fleet?: Partial<FleetApi> } = {},
-): { errorApi: MockErrorApi; alertApi: MockAlertApi } {
+) {
+  const analytics = mockApis.analytics();
   const errorApi = mockApis.error({ collect: true });
   const alertApi = mockApis.alert();
   renderInTestApp(<EntityProvider entity={podinfo}>{element}</EntityProvider>, {
@@ -40,11 +47,12 @@ export function renderOnEntity(
       mockApis.identity({ userEntityRef: options.me ?? JANE }),
       errorApi,
       alertApi,
+      analytics,
     ],
     mountedRoutes: { ...entityPage, '/promotions': rootRouteRef },
     initialRouteEntries: [`/${options.search ?? ''}`],
   });
-  return { errorApi, alertApi };
+  return { errorApi, alertApi, actions: () => actionsIn(analytics) };
 }
 
 /** Renders a page of the plugin with the given API. */
@@ -53,7 +61,8 @@ export function renderPage(
   api: FakePromotionsApi,
   options: Parameters<typeof mockApis.permission>[0] = {},
   fleet: Partial<FleetApi> = {},
-): void {
+) {
+  const analytics = mockApis.analytics();
   renderTestApp({
     features: [promotionsPlugin],
     apis: [
@@ -62,8 +71,10 @@ export function renderPage(
       catalogApiMock({ entities: people }),
       mockApis.identity({ userEntityRef: api.me }),
       mockApis.permission(options),
+      analytics,
     ],
     mountedRoutes: entityPage,
     initialRouteEntries: [path],
   });
+  return { actions: () => actionsIn(analytics) };
 }

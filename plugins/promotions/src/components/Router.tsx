@@ -15,9 +15,8 @@ import { ApprovalsPage } from './ApprovalsPage';
 import { MetricsPage } from './Delivery';
 import { CalendarPage } from './CalendarPage';
 import { EnvironmentsPage } from './EnvironmentsPage';
-import { FleetPage } from './FleetPage';
+import { FleetPage, Overview } from './FleetPage';
 import { FreezesPage } from './FreezesPage';
-import { MatrixPage } from './MatrixPage';
 import { PoliciesPage } from './PoliciesPage';
 import { PromotionPage } from './PromotionPage';
 import { TemplatesPage } from './TemplatesPage';
@@ -28,7 +27,7 @@ export function Router() {
   return (
     <Routes>
       <Route element={<FleetPage />}>
-        <Route index element={<MatrixPage />} />
+        <Route index element={<Overview />} />
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
         <Route path={versionsRouteRef.path} element={<VersionsPage />} />
         <Route path={calendarRouteRef.path} element={<CalendarPage />} />

@@ -31,7 +31,7 @@ export function useActionAnalytics() {
   const analytics = useAnalytics();
   return useCallback(
     (action: TrackedAction, { pipelineId, stage, count }: ActionTarget = {}) =>
-      analytics.captureEvent(action, stage ?? 'fleet', {
+      analytics.captureEvent(action, stage ?? '*', {
         value: count,
         attributes: pipelineId ? { pipelineId } : undefined,
       }),

@@ -11,6 +11,7 @@ import { isConflict, isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { withRefusal } from '../lib/overrides';
 import { fetchJointDecision, isDecisionFor } from '../lib/freightSets';
+import { useActionAnalytics } from './useActionAnalytics';
 import { usePolling } from './usePolling';
 
 const POLL_INTERVAL_MS = 3000;
@@ -56,6 +57,7 @@ export function useBreakGlass(options: {
 }): BreakGlass {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [refusal, setRefusal] = useState<Decision>();
   const [error, setError] = useState<Error>();
@@ -117,6 +119,7 @@ export function useBreakGlass(options: {
           ),
         );
       }
+      track('override', { pipelineId, stage });
     } catch (e) {
       if (isRefusal(e)) {
         setRefusal(e.decision);

@@ -10,6 +10,7 @@ import { BulkAction, executeRow, PossibleRow } from '../lib/bulk';
 import { errorMessage } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { useAction } from './useAction';
+import { useActionAnalytics } from './useActionAnalytics';
 import { useTexts } from './useTexts';
 
 /** Leaves browser connections free for the rest of the page. */
@@ -29,6 +30,7 @@ export function useBulkRun(action: BulkAction) {
   const api = useApi(promotionsApiRef);
   const alerts = useApi(alertApiRef);
   const t = useTexts();
+  const track = useActionAnalytics();
   const { busy, run } = useAction();
   const [key] = useState(newIdempotencyKey);
   const [results, setResults] = useState(new Map<BulkRow, BulkResult>());
@@ -83,6 +85,9 @@ export function useBulkRun(action: BulkAction) {
 
   const start = (rows: PossibleRow[], reason: string) =>
     run(() => {
+      track(`bulk-${action === 'rollBack' ? 'roll-back' : action}`, {
+        count: rows.length,
+      });
       queue.current = [...rows];
       const retried = new Set<BulkRow>(rows);
       setResults(

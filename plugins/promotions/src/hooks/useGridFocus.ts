@@ -26,6 +26,10 @@ const MOVES: Record<string, [down: number, right: number] | undefined> = {
 const clamp = (index: number, count: number) =>
   Math.max(0, Math.min(index, count - 1));
 
+/** Whether the element handles Space itself. */
+const isControl = (target: EventTarget) =>
+  target instanceof HTMLInputElement || target instanceof HTMLButtonElement;
+
 /** Roving tab stop for the grid. It stays with its pipeline when rows move. */
 export function useGridFocus(options: {
   grid: RefObject<HTMLElement>;
@@ -44,13 +48,16 @@ export function useGridFocus(options: {
   const moveTo = (to: number, toColumn: number) =>
     setPosition({ id: rows[to].pipelineId, row: to, column: toColumn });
 
+  const cellElement = () =>
+    grid.current?.querySelector<HTMLElement>(
+      `[data-row="${row}"] > :nth-child(${column + 1})`,
+    );
+
   const movedByKeyboard = useRef(false);
   useLayoutEffect(() => {
     if (movedByKeyboard.current) {
       movedByKeyboard.current = false;
-      const cell = grid.current?.querySelector<HTMLElement>(
-        `[data-row="${row}"] > :nth-child(${column + 1})`,
-      );
+      const cell = cellElement();
       (cell?.querySelector<HTMLElement>('a, input') ?? cell)?.focus({
         preventScroll: true,
       });
@@ -69,10 +76,9 @@ export function useGridFocus(options: {
   }
 
   function onKeyDownCapture(event: KeyboardEvent) {
-    const move =
-      MOVES[
-        event.ctrlKey || event.metaKey ? `Control+${event.key}` : event.key
-      ];
+    const key =
+      event.ctrlKey || event.metaKey ? `Control+${event.key}` : event.key;
+    const move = MOVES[key];
     if (move && !event.altKey) {
       event.preventDefault();
       const to = clamp(row + move[0], rows.length);
@@ -83,10 +89,10 @@ export function useGridFocus(options: {
       }
       movedByKeyboard.current = true;
       moveTo(to, clamp(column + move[1], widthOf(rows[to])));
-    } else if (
-      event.key === ' ' &&
-      !(event.target instanceof HTMLInputElement)
-    ) {
+    } else if (/^p$/i.test(key) && !event.altKey) {
+      event.preventDefault();
+      cellElement()?.querySelector('button')?.click();
+    } else if (key === ' ' && !isControl(event.target)) {
       event.preventDefault();
       options.onToggle(rows[row]);
     }

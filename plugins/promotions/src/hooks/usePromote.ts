@@ -8,6 +8,7 @@ import {
 import { promotionsApiRef } from '../api';
 import { isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
+import { useActionAnalytics } from './useActionAnalytics';
 
 export interface Promote {
   /** The latest decision from the backend. */
@@ -49,6 +50,7 @@ export function usePromote(options: {
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [decision, setDecision] = useState<Decision>();
   const [steps, setSteps] = useState<CreatePromotionResponse['steps']>();
@@ -115,6 +117,8 @@ export function usePromote(options: {
           { idempotencyKey },
         ),
       );
+      const action = offer === 'request' ? 'request' : 'promote';
+      track(options.rollback ? 'roll-back' : action, { pipelineId, stage });
     } catch (e) {
       if (isRefusal(e)) {
         setDecision(e.decision);

@@ -8,12 +8,14 @@ import { promotionsApiRef } from '../api';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { companionsIn } from '../lib/freightSets';
 import { useAction } from './useAction';
+import { useActionAnalytics } from './useActionAnalytics';
 
 /**
  * Rolls back without a confirmation dialog, because a bad release is urgent.
  */
 export function useRollback(pipelineId: string) {
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const { busy, error, run } = useAction();
   /** The stage that is being rolled back. */
   const [stage, setStage] = useState<string>();
@@ -32,16 +34,19 @@ export function useRollback(pipelineId: string) {
         seen: current.map(({ freight }) => freight),
       };
       setStage(name);
-      await run(async () =>
+      const succeeded = await run(async () =>
         onDone(
           await api.createPromotion(pipelineId, request, {
             idempotencyKey: newIdempotencyKey(),
           }),
         ),
       );
+      if (succeeded) {
+        track('roll-back', { pipelineId, stage: name });
+      }
       setStage(undefined);
     },
-    [api, pipelineId, run],
+    [api, pipelineId, run, track],
   );
   return { stage, busy, error, rollBack };
 }

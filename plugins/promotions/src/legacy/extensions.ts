@@ -1,5 +1,6 @@
 import {
   createComponentExtension,
+  createReactExtension,
   createRoutableExtension,
 } from '@backstage/core-plugin-api';
 import { PromotionsSidebarItem as SidebarItem } from '../components/PromotionsSidebarItem';
@@ -67,6 +68,26 @@ export const EntityDeliveryMetricsCard = promotionsPlugin.provide(
         import('../components/Delivery/Summary').then(m =>
           withLegacyCompat(m.GroupDeliveryCard),
         ),
+    },
+  }),
+);
+
+/**
+ * Home page card with the user's pending approvals and failing stages.
+ *
+ * @public
+ */
+export const HomePagePromotionsCard = promotionsPlugin.provide(
+  createReactExtension({
+    name: 'HomePagePromotionsCard',
+    // Shown in the widget list of a customizable home page.
+    data: {
+      title: 'Promotions',
+      description: 'Your pending approvals and failing stages',
+    },
+    component: {
+      lazy: () =>
+        import('./HomePageCard').then(m => withLegacyCompat(m.HomePageCard)),
     },
   }),
 );

@@ -2,7 +2,7 @@
 export const filterTexts = {
   filters: {
     label: 'Filters',
-    mine: 'Mine',
+    mine: 'Owned by me',
     entityRef: 'Component',
     owner: 'Owner',
     system: 'System',
@@ -12,7 +12,7 @@ export const filterTexts = {
     environment: 'Environment',
     search: 'Search',
     clear: 'Clear filters',
-    reload: 'Choices not loaded: reload',
+    reload: 'Reload filter options',
   },
-  csv: { export: 'Export CSV', failed: 'Nothing was exported' },
+  csv: { export: 'Export CSV', failed: 'Export failed' },
 } as const;

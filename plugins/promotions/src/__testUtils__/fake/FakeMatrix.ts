@@ -6,6 +6,7 @@ import {
   MatrixRow,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { matrixStatesOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ago } from '../build';
 
 export function makeMatrixStage(
@@ -53,16 +54,21 @@ export function makeRow(
   };
 }
 
+/** A row whose only stage is in the `prod` column. */
+export const rowWith = (name: string, stage: MatrixStage) =>
+  makeRow(name, { cells: [makeCell('prod', [stage])] });
+
 export const manyRows = (length: number) =>
   Array.from({ length }, (_, index) =>
     makeRow(`c${String(index).padStart(4, '0')}`),
   );
 
-/** Paginates rows that are sorted by name. Supports only the name filter. */
+/** Paginates rows that are sorted by name. Supports the name and state filters. */
 export class FakeMatrix {
   readonly queries: MatrixQuery[] = [];
   error?: Error;
   catchingUp?: boolean;
+  columns = ['dev', 'prod'];
 
   constructor(public rows: MatrixRow[] = []) {}
 
@@ -72,13 +78,21 @@ export class FakeMatrix {
       throw this.error;
     }
     const rest = this.rows.filter(
-      ({ name }) =>
-        name > (query.cursor ?? '') && name.includes(query.name ?? ''),
+      ({ name, cells }) =>
+        name > (query.cursor ?? '') &&
+        name.includes(query.name ?? '') &&
+        (query.state?.some(state =>
+          cells
+            .flatMap(cell => cell.stages)
+            .flatMap(matrixStatesOf)
+            .includes(state),
+        ) ??
+          true),
     );
     const items = rest.slice(0, query.limit);
     return {
       items,
-      columns: [{ name: 'dev' }, { name: 'prod' }],
+      columns: this.columns.map(name => ({ name })),
       nextCursor: rest.length > items.length ? items.at(-1)?.name : undefined,
       catchingUp: this.catchingUp,
     };

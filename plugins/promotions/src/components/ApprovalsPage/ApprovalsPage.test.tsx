@@ -16,7 +16,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
-const HEADING = '6.6.0 to prod';
+const HEADING = 'podinfo 6.6.0 to prod';
 const APPROVE = 'Approve 6.6.0 for prod (release)';
 
 function apiWith(...items: ReturnType<typeof makeInboxItem>[]) {
@@ -37,21 +37,21 @@ describe('approval request link', () => {
     renderPage(LINK, apiWith(other(), makeInboxItem()));
     expect((await item()).getByRole('button', { name: APPROVE })).toBeVisible();
     expect(screen.getAllByRole('article')).toHaveLength(1);
-    await userEvent.click(screen.getByText('Show all that needs my approval'));
+    await userEvent.click(screen.getByText('View all approvals'));
     expect(
-      await screen.findByRole('article', { name: '6.6.0 to staging' }),
+      await screen.findByRole('article', { name: 'podinfo 6.6.0 to staging' }),
     ).toBeVisible();
   });
 
   it('links to the pipeline when the approval is not pending', async () => {
     renderPage(LINK, apiWith(other()));
     expect(
-      await screen.findByRole('link', { name: /page of its pipeline/ }),
+      await screen.findByRole('link', { name: 'View pipeline' }),
     ).toHaveAttribute(
       'href',
       expect.stringContaining('stage=prod&freight=id-of-calm-fox'),
     );
-    expect(screen.getByText('This does not wait for you')).toBeVisible();
+    expect(screen.getByText('Your approval is not needed')).toBeVisible();
   });
 });
 
@@ -106,7 +106,7 @@ describe('approvals inbox', () => {
     expect(card.getByText('Waiting')).toBeVisible();
     expect(
       card.getByRole('link', {
-        name: 'Show on the page of its pipeline: 6.6.0 for prod of guarded',
+        name: 'View pipeline guarded: 6.6.0 to prod',
       }),
     ).toHaveAttribute(
       'href',
@@ -114,6 +114,14 @@ describe('approvals inbox', () => {
     );
     await userEvent.click(card.getByText('Requirements'));
     expect(await card.findByText('staging has verified it.')).toBeVisible();
+  });
+
+  it('puts Approve before the approvers and the changes', async () => {
+    renderPage('/promotions/approvals', apiWith(makeInboxItem()));
+    await item();
+    expect(screen.getByRole('article')).toHaveTextContent(
+      /ApproveReject.*0 of 2.*6\.5\.1/,
+    );
   });
 
   it('shows every member of an automatically promoted set', async () => {
@@ -126,13 +134,13 @@ describe('approvals inbox', () => {
     const files = jest.spyOn(api, 'previewPromotion');
     renderPage('/promotions/approvals', api);
     const other = await screen.findByRole('group', {
-      name: 'Ships together with chart 2.0.0',
+      name: 'Ships with chart 2.0.0',
     });
     expect(other).toHaveTextContent(/1\.0\.0.*2\.0\.0/);
     expect(screen.getByText(/also counts with other versions/)).toBeVisible();
     await userEvent.click(within(other).getByText('Commits'));
-    await userEvent.click(screen.getByText('Changes to files'));
-    await screen.findByText('No files change.');
+    await userEvent.click(screen.getByText('Files changed'));
+    await screen.findByText('No file changes.');
     expect(commits.mock.lastCall).toMatchObject([
       'pipeline-guarded',
       { freight: chart.freight.id },
@@ -168,8 +176,8 @@ describe('approvals inbox', () => {
     await userEvent.click(card.getByText('Commits'));
     expect(await card.findByText('Add a cart')).toBeVisible();
     expect(commits).toHaveBeenCalledWith('pipeline-guarded', about);
-    await userEvent.click(card.getByText('Changes to files'));
-    expect(await card.findByText('No files change.')).toBeVisible();
+    await userEvent.click(card.getByText('Files changed'));
+    expect(await card.findByText('No file changes.')).toBeVisible();
     expect(files).toHaveBeenCalledWith('pipeline-guarded', about);
   });
 
@@ -189,7 +197,7 @@ describe('approvals inbox', () => {
       ),
     );
     const card = await item();
-    expect(card.getByText(/You can already decide/)).toBeVisible();
+    expect(card.getByText(/Also waiting for/)).toBeVisible();
     expect(card.getAllByText('Frozen until Monday.')[0]).toBeVisible();
     expect(card.getByRole('button', { name: APPROVE })).toBeEnabled();
   });
@@ -200,7 +208,7 @@ describe('approvals inbox', () => {
       apiWith(makeInboxItem({ promotion: undefined })),
     );
     expect(
-      (await item()).getByText('A policy promotes it once it is approved.'),
+      (await item()).getByText('Promotes automatically after approval.'),
     ).toBeVisible();
   });
 
@@ -228,17 +236,17 @@ describe('approvals inbox', () => {
       comment: 'Fine',
     });
     expect(
-      await screen.findByText('You approved 6.6.0 for prod.'),
+      await screen.findByText('You approved podinfo 6.6.0 for prod.'),
     ).toBeVisible();
-    expect(screen.getByText('It waits for 1 more approval.')).toBeVisible();
+    expect(screen.getByText('1 more approval required.')).toBeVisible();
     expect(
       await screen.findByRole('heading', {
-        name: 'Nothing needs your approval',
+        name: 'No pending approvals',
       }),
     ).toBeVisible();
     await userEvent.click(
       screen.getByRole('button', {
-        name: 'Withdraw my decision about 6.6.0 for prod',
+        name: 'Undo your decision on podinfo 6.6.0 for prod',
       }),
     );
     expect(withdraw).toHaveBeenCalledWith('pipeline-guarded', {
@@ -248,7 +256,7 @@ describe('approvals inbox', () => {
     });
     expect(
       await screen.findByText(
-        'Your decision about 6.6.0 for prod is withdrawn.',
+        'You withdrew your decision on podinfo 6.6.0 for prod.',
       ),
     ).toBeVisible();
   });
@@ -267,7 +275,7 @@ describe('approvals inbox', () => {
     );
     expect(approve.mock.lastCall?.[1]).toMatchObject({ decision: 'reject' });
     expect(
-      await screen.findByText('You rejected 6.6.0 for prod.'),
+      await screen.findByText('You rejected podinfo 6.6.0 for prod.'),
     ).toBeVisible();
   });
 
@@ -321,13 +329,13 @@ describe('approvals inbox', () => {
     );
     renderPage('/promotions/approvals', api);
     expect(
-      await screen.findByRole('article', { name: '6.6.0 to prod-19' }),
+      await screen.findByRole('article', { name: 'podinfo 6.6.0 to prod-19' }),
     ).toBeVisible();
     const [comment] = screen.getAllByLabelText('Comment');
     await userEvent.type(comment, 'OK');
     await userEvent.click(screen.getByRole('button', { name: 'Load more' }));
     expect(
-      await screen.findByRole('article', { name: '6.6.0 to prod-20' }),
+      await screen.findByRole('article', { name: 'podinfo 6.6.0 to prod-20' }),
     ).toBeVisible();
     expect(comment).toBeVisible();
     expect(comment).toHaveValue('OK');
@@ -337,6 +345,6 @@ describe('approvals inbox', () => {
     const api = apiWith();
     jest.spyOn(api, 'listInbox').mockRejectedValue(new NotAllowedError(''));
     renderPage('/promotions/approvals', api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
   });
 });

@@ -4,6 +4,7 @@ import { Alert, Button } from '@backstage/ui';
 import { useInbox } from '../../hooks/useInbox';
 import { useCurrentUser } from '../../hooks/useCurrentUser';
 import { useTexts } from '../../hooks/useTexts';
+import { inboxKey } from '../../lib/inbox';
 import { Empty, Loading, Problem, Section } from '../common';
 import { Decided, DecidedLine } from './DecidedLine';
 import { InboxCard } from './InboxCard';
@@ -32,7 +33,7 @@ export function ApprovalsPage() {
       )}
       {decided && (
         <DecidedLine
-          key={`${decided.item.stage} ${decided.item.freight.id}`}
+          key={inboxKey(decided.item)}
           decided={decided}
           onChanged={refresh}
           onDismiss={() => setDecided(undefined)}
@@ -53,7 +54,7 @@ export function ApprovalsPage() {
         >
           <ul className={styles.list}>
             {data.items.map(item => (
-              <li key={`${item.pipeline.id} ${item.stage} ${item.freight.id}`}>
+              <li key={inboxKey(item)}>
                 <InboxCard
                   item={item}
                   me={me.data?.ref}

@@ -8,10 +8,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
+import { useInboxItem } from '../../hooks/useInboxItem';
 import { useTexts } from '../../hooks/useTexts';
 import { missingApprovals } from '../../lib/approvals';
 import { ActionError } from '../common';
-import { nameOf } from './nameOf';
 
 /** The user's latest approval or rejection, with the resulting decision. */
 export interface Decided {
@@ -32,7 +32,7 @@ export function DecidedLine(props: {
   const { busy, error, run } = useAction();
   const [withdrawn, setWithdrawn] = useState(false);
   const { item, gate, choice, decision } = props.decided;
-  const names = { freight: nameOf(item), stage: item.stage };
+  const names = { freight: useInboxItem(item).subject, stage: item.stage };
   const missing = missingApprovals(decision);
   const withdraw = async () => {
     const done = await run(() =>
@@ -50,7 +50,7 @@ export function DecidedLine(props: {
     <>
       <Alert
         role="status"
-        status={choice === 'approve' && !withdrawn ? 'success' : 'info'}
+        status="info"
         icon
         title={t(withdrawn ? 'inbox.takenBack' : titleKey, names)}
         description={

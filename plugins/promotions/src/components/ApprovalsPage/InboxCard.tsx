@@ -1,14 +1,11 @@
 import { useId } from 'react';
 import { parseEntityRef } from '@backstage/catalog-model';
-import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { Card, CardBody, Link, Text } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
-import {
-  isStepApprovalId,
-  memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
+import { useInboxItem } from '../../hooks/useInboxItem';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
 import { ownDecision } from '../../lib/approvals';
@@ -34,7 +31,6 @@ import {
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
 import rules from '../common/rules.module.css';
-import { nameOf } from './nameOf';
 import styles from './ApprovalsPage.module.css';
 
 export interface InboxCardProps {
@@ -54,6 +50,7 @@ export function InboxCard(props: InboxCardProps) {
   const version = useVersion();
   const { item } = props;
   const { pipeline, stage, freight, promotion, decision } = item;
+  const names = useInboxItem(item);
   const title = pipeline.title ?? pipeline.name;
   // Most entities have a single pipeline with the same name as the entity.
   const hasEntityName =
@@ -65,20 +62,19 @@ export function InboxCard(props: InboxCardProps) {
         <div className={rules.card}>
           <div className={styles.head}>
             <Text as="h3" id={id} variant="body-large" weight="bold">
-              {t('inbox.heading', { freight: nameOf(item), stage })}
+              {t('inbox.heading', { freight: names.subject, stage })}
             </Text>
             <StatusBadge tone={verdictTone(decision.verdict)}>
               {t(`verdict.${decision.verdict}`)}
             </StatusBadge>
           </div>
           <p className={styles.facts}>
-            <EntityRefLink entityRef={pipeline.entityRef} />
             {!hasEntityName && <span>{title}</span>}
             <Link
               href={hrefOf(pipeline, { freight: freight.id, stage })}
               variant="body-small"
               aria-label={t('inbox.showOf', {
-                freight: nameOf(item),
+                freight: names.version,
                 stage,
                 pipeline: title,
               })}
@@ -104,11 +100,11 @@ export function InboxCard(props: InboxCardProps) {
               )
             }
           />
-          <InboxChanges item={item} />
           {item.gates.map(gate => (
             <InboxGate key={gate} {...props} gate={gate} />
           ))}
           <OtherUnmetRequirements item={item} />
+          <InboxChanges item={item} />
           <DecisionTimes decision={decision} />
           <Fold title={t('inbox.decision')}>
             <RequirementList decision={decision} />
@@ -141,36 +137,33 @@ function OtherUnmetRequirements(props: { item: InboxItem }) {
   );
 }
 
-/** A gate that, according to the backend, the user can approve. */
+/**
+ * A gate that the user can approve. The buttons precede everything that can be
+ * long, so that they are visible on a phone without scrolling.
+ */
 function InboxGate(props: InboxCardProps & { gate: string }) {
   const api = useApi(promotionsApiRef);
   const { item, gate, me } = props;
   const { pipeline, stage, freight, decision } = item;
+  const { version, decide } = useInboxItem(item);
   const target = { stage, freight: freight.id, gate };
   const requirement = decision.requirements.find(({ id }) => id === gate);
   const name = requirement ? requirementName(requirement) : gate;
   const mine = me ? ownDecision(requirement?.approval, me) : undefined;
   return (
-    <div>
+    <div className={styles.gate}>
       <Text as="h4" variant="body-medium" weight="bold">
         {name}
       </Text>
-      {requirement?.approval && (
-        <ApprovalDetails progress={requirement.approval} />
-      )}
-      {requirement && <RunningPlan requirement={requirement} />}
       <ApprovalForm
         plan={decision.plan}
-        names={{ freight: nameOf(item), stage, gate: name }}
+        names={{ freight: version, stage, gate: name }}
         approve={mine?.decision !== 'approve' || mine.stale === true}
         reject={mine?.decision !== 'reject'}
         mine={mine}
         onDecide={async (choice, comment, plan) => {
-          const response = await api.approve(pipeline.id, {
-            ...target,
-            ...(isStepApprovalId(gate) && {
-              with: (item.with ?? []).map(other => other.freight.id),
-            }),
+          const response = await decide({
+            gate,
             decision: choice,
             comment,
             plan,
@@ -184,6 +177,10 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
         }}
         onFailed={props.onChanged}
       />
+      {requirement?.approval && (
+        <ApprovalDetails progress={requirement.approval} />
+      )}
+      {requirement && <RunningPlan requirement={requirement} />}
     </div>
   );
 }

@@ -60,8 +60,8 @@ describe('bulk actions', () => {
     await userEvent.click(screen.getByLabelText('Include c prod 2'));
     await press('Promote 2');
     await screen.findByText('The database is away.');
-    await press('Try 1 again');
-    await screen.findByText('Accepted: 2');
+    await press('Retry 1');
+    await screen.findByText('Submitted: 2');
     await waitFor(() =>
       expect(screen.getByText('Done').closest('button')).toHaveFocus(),
     );
@@ -109,7 +109,7 @@ describe('bulk actions', () => {
     expect(mayLeave()).toBe(false);
     await press('Stop');
     answers.forEach(answer => answer());
-    await screen.findByText('Accepted: 5');
+    await screen.findByText('Submitted: 5');
     await waitFor(() => expect(mayLeave()).toBe(true));
 
     expect(approve).toHaveBeenLastCalledWith('e', {
@@ -136,14 +136,14 @@ describe('bulk actions', () => {
     );
     await press('Approve');
     await press('Approve 6');
-    expect(screen.getByText(/^Stay on this page/)).toBeInTheDocument();
+    expect(screen.getByText(/^Keep this page open/)).toBeInTheDocument();
     cleanup();
     calls[0].resolve();
     calls[1].reject(new Error('The database is away.'));
     await waitFor(() =>
       expect(alertApi.getAlerts()).toMatchObject([
         {
-          message: expect.stringContaining('2 rows were not sent'),
+          message: expect.stringContaining('2 rows were not processed'),
           display: 'permanent',
         },
         { message: expect.stringContaining('Approve failed for b') },
@@ -167,7 +167,7 @@ describe('bulk actions', () => {
     expect(api.rejectFreight).not.toHaveBeenCalled();
     await userEvent.type(screen.getByLabelText(/Reason/), 'Bad');
     await press('Reject 3');
-    await screen.findByText('Accepted: 3');
+    await screen.findByText('Submitted: 3');
 
     expect(api.approve.mock.calls).toMatchObject([
       ['a', { gate: 'qa', decision: 'reject', comment: 'Bad' }],

@@ -8,7 +8,7 @@ import {
   policyManagePermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { useInbox } from '../../hooks/useInbox';
+import { Inbox } from '../../hooks/useInbox';
 import { useTexts } from '../../hooks/useTexts';
 import { FILTER_KEYS, queryOf } from '../../lib/fleetFilter';
 import {
@@ -25,7 +25,7 @@ import {
 import styles from './FleetPage.module.css';
 
 /** Navigation that links only to the pages the user is permitted to see. */
-export function FleetNav() {
+export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
   const t = useTexts();
   const root = useRouteRef(rootRouteRef);
   const versions = useRouteRef(versionsRouteRef);
@@ -35,7 +35,6 @@ export function FleetNav() {
   const metrics = useRouteRef(metricsRouteRef);
   const policies = useRouteRef(policiesRouteRef);
   const environments = useRouteRef(environmentsRouteRef);
-  const inbox = useInbox();
   const mayFreeze = usePermission({ permission: freezeManagePermission });
   const maySetPolicies = usePermission({ permission: policyManagePermission });
   const maySetEnvironments = usePermission({
@@ -45,7 +44,7 @@ export function FleetNav() {
   const maySetTemplates = usePermission({
     permission: templateManagePermission,
   });
-  const count = inbox.data?.items.length ?? 0;
+  const count = inbox?.items.length ?? 0;
   const links = [
     { href: root?.(), label: t('nav.pipelines'), filtered: true },
     { href: versions?.(), label: t('versions.nav') },
@@ -55,7 +54,7 @@ export function FleetNav() {
       label:
         count > 0
           ? t('nav.approvalsCount', {
-              number: `${count}${inbox.data?.more ? '+' : ''}`,
+              number: `${count}${inbox?.more ? '+' : ''}`,
             })
           : t('nav.approvals'),
     },

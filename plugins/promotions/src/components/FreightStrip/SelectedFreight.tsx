@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
 import { freightMarks } from '../../lib/freightMarks';
 import {
@@ -34,6 +35,7 @@ export interface SelectedFreightProps {
 export function SelectedFreight(props: SelectedFreightProps) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const { board, freight } = props;
   const { rejections } = freight.status;
   // The tile names only the furthest stage.
@@ -87,6 +89,7 @@ export function SelectedFreight(props: SelectedFreightProps) {
                 freight: freight.id,
                 reason: reason ?? '',
               });
+              track('reject', { pipelineId: board.pipeline.id });
               props.onChanged();
             }}
             onFailed={props.onChanged}

@@ -8,25 +8,18 @@ import {
 } from 'react';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import { Checkbox } from '@backstage/ui';
-import useMediaQuery from '@material-ui/core/useMediaQuery';
 import {
-  MatrixColumn,
   MatrixQuery,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useGridFocus } from '../../hooks/useGridFocus';
 import { useTexts } from '../../hooks/useTexts';
 import { useViewport } from '../../hooks/useViewport';
-import {
-  columnsIn,
-  edgesOf,
-  NAME_HEIGHT,
-  PHONE,
-} from '../../lib/matrix/layout';
+import { GridColumn } from '../../lib/matrix/columns';
+import { columnsIn, edgesOf, NAME_HEIGHT } from '../../lib/matrix/layout';
 import { RowRange } from '../../lib/matrix/pages';
 import { linesOf } from '../../lib/matrix/rows';
 import { visibleRange } from '../../lib/visibleRange';
-import { EnvironmentMark } from '../common';
 import { PipelineCells } from './PipelineCells';
 import styles from './MatrixPage.module.css';
 
@@ -40,25 +33,26 @@ const fontSize = () =>
 export function MatrixGrid(props: {
   matrix: {
     rows: MatrixRow[];
-    columns: MatrixColumn[];
+    columns: GridColumn[];
     order: MatrixQuery['order'];
     more: boolean;
   };
   /** Whether the rows still belong to the previous filter. */
   isBusy: boolean;
+  isPhone: boolean;
   selected: ReadonlyMap<string, unknown>;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;
+  onPromote(target: { row: MatrixRow; stage: string }): void;
   onSelectAll(isSelected: boolean): void;
   onVisibleRangeChange(range: RowRange): void;
 }) {
-  const { selected, onVisibleRangeChange, isBusy } = props;
+  const { selected, onVisibleRangeChange, isBusy, isPhone } = props;
   const { rows, columns, order, more } = props.matrix;
   const onSelect = isBusy ? () => {} : props.onSelect;
   const t = useTexts();
   const keysId = useId();
   const grid = useRef<HTMLDivElement>(null);
   const [rem] = useState(fontSize);
-  const isPhone = useMediaQuery(PHONE, { noSsr: true });
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
   const viewport = useViewport(grid, 'down');
   const edges = useMemo(
@@ -140,6 +134,7 @@ export function MatrixGrid(props: {
           tabStop={index === focus.row ? focus.column : undefined}
           isSelected={isSelected}
           onSelect={onSelect}
+          onPromote={props.onPromote}
         />
       </div>
     );
@@ -182,9 +177,10 @@ export function MatrixGrid(props: {
                 role="columnheader"
                 key={column.name}
                 className={styles.cell}
-                title={column.title ?? column.name}
+                data-folded={column.folded && true}
+                title={column.folded?.join(', ') ?? column.title ?? column.name}
               >
-                <EnvironmentMark environment={column} />
+                <span>{column.title ?? column.name}</span>
               </div>
             ))}
         </div>

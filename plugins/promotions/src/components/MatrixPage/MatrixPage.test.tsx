@@ -6,17 +6,25 @@ import {
   makeMatrixStage,
   makeRow,
   manyRows,
+  rowWith,
 } from '../../__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
+import { PAGE_ROWS } from '../../lib/matrix/pages';
 
-async function open(rows = manyRows(3), search = '') {
+async function open(rows = manyRows(3), search = '', columns?: string[]) {
   const fleet = new FakeMatrix(rows);
+  fleet.columns = columns ?? fleet.columns;
   renderPage(`/promotions${search}`, new FakePromotionsApi(), {}, fleet);
-  await screen.findByText(rows[0].name);
+  await screen.findByLabelText(`Select ${rows[0].name}`);
   return fleet;
 }
 
+/** Excludes the queries of the lists above the matrix. */
+const queriesOf = (fleet: FakeMatrix) =>
+  fleet.queries.filter(({ limit }) => limit === PAGE_ROWS);
+const headers = () =>
+  screen.getAllByRole('columnheader').map(header => header.textContent);
 const press = async (text: string) =>
   userEvent.click(await screen.findByText(text));
 const triggerPoll = () => fireEvent(document, new Event('visibilitychange'));
@@ -40,7 +48,7 @@ describe('MatrixPage', () => {
 
   it.each([
     ['promotionFailed', 'Promotion failed Still on 1.0.0'],
-    ['deployFailed', 'Deployment failed 1.0.0 did not arrive'],
+    ['deployFailed', 'Deployment failed 1.0.0 not deployed'],
   ] as const)(
     'labels the current version after a failure: %s',
     async (state, name) => {
@@ -50,12 +58,53 @@ describe('MatrixPage', () => {
     },
   );
 
+  it.each([
+    [['verified', 'verified'], /Verified 2 stages$/],
+    [['verified', 'deploying'], /Deploying 1 of 2 stages: s1$/],
+    [['verified', 'deploying', 'deploying'], /Deploying 2 of 3 stages$/],
+  ] as const)(
+    'counts the stages that have the displayed status: %p',
+    async (states, name) => {
+      const stages = states.map((state, n) =>
+        makeMatrixStage(`s${n}`, { state }),
+      );
+      await open([makeRow('shop', { cells: [makeCell('prod', stages)] })]);
+      expect(screen.getByRole('link', { name })).toBeVisible();
+    },
+  );
+
+  it('marks frozen stages and filters by them', async () => {
+    const live = makeMatrixStage('live', { freeze: { title: 'sale' } });
+    await open([rowWith('cart', live), makeRow('shop')]);
+    expect(
+      screen.getByRole('link', { name: /Verified Frozen$/ }),
+    ).toHaveAttribute('title', expect.stringContaining('Frozen: sale'));
+    await press('Status');
+    await userEvent.click(screen.getByRole('option', { name: 'Frozen' }));
+    await waitFor(() => expect(screen.queryByText('shop')).toBeNull());
+  });
+
+  it('folds rare columns without hiding their problems', async () => {
+    const rows = manyRows(10);
+    rows[0].cells.push(
+      makeCell('gate', [makeMatrixStage('gate', { state: 'passesOn' })]),
+      makeCell('pci', [makeMatrixStage('vault', { state: 'deployFailed' })]),
+    );
+    await open(rows, '', ['dev', 'gate', 'prod', 'pci']);
+    expect(headers()).toEqual(['Component', 'dev', 'prod', 'Other']);
+    expect(
+      screen.getByRole('link', { name: /^Deployment failed.*vault$/ }),
+    ).toBeVisible();
+    await press('Show all columns');
+    expect(headers()).toEqual(['Component', 'dev', 'gate', 'prod', 'pci']);
+  });
+
   it('reads all filters from the URL and clears them', async () => {
     const fleet = await open(
-      undefined,
+      [rowWith('cart', makeMatrixStage('live', {}, 1))],
       '?owner=o&system=s&domain=d&type=t&tag=go,java&environment=prod&state=behind&mine=true&name=c',
     );
-    expect(fleet.queries[0]).toEqual({
+    expect(queriesOf(fleet)[0]).toEqual({
       owner: ['o'],
       system: ['s'],
       domain: ['d'],
@@ -69,20 +118,20 @@ describe('MatrixPage', () => {
     });
     await screen.findByText('Environment: Production');
     await press('Clear filters');
-    expect(fleet.queries.at(-1)).toEqual({ limit: 100 });
+    expect(queriesOf(fleet).at(-1)).toEqual({ limit: 100 });
   });
 
   it('saves, opens and deletes a view', async () => {
     const fleet = await open(undefined, '?tag=go');
     await press('Views');
-    await press('Save this view');
+    await press('Save view');
     await userEvent.type(screen.getByLabelText('Name'), 'Go{Enter}');
     await press('Clear filters');
     await press('Views');
     await press('Go');
-    expect(fleet.queries.at(-1)?.tag).toEqual(['go']);
+    expect(queriesOf(fleet).at(-1)?.tag).toEqual(['go']);
     await press('Go');
-    await press('Delete this view');
+    await press('Delete view');
     expect(await screen.findByText('Views')).toBeVisible();
   });
 
@@ -94,7 +143,7 @@ describe('MatrixPage', () => {
       [makeRow('a', web), makeRow('b', web), makeRow('c')],
       `?group=${group}`,
     );
-    expect(fleet.queries[0].order).toBe(group);
+    expect(queriesOf(fleet)[0].order).toBe(group);
     expect(
       screen
         .getAllByRole('rowheader')
@@ -108,10 +157,10 @@ describe('MatrixPage', () => {
     fireEvent.scroll(grid, { target: { scrollTop: 95 * 68 } });
     await screen.findByText('c0105');
     expect(grid.querySelectorAll('[role=row]').length).toBeLessThan(35);
-    await userEvent.click(screen.getByLabelText('Select all that match'));
+    await userEvent.click(screen.getByLabelText('Select all matching rows'));
     await screen.findByText('5000 selected');
-    await userEvent.type(screen.getByPlaceholderText('Find a component'), 'x');
-    await screen.findByText('No pipeline matches');
+    await userEvent.type(screen.getByPlaceholderText('Search components'), 'x');
+    await screen.findByText('No matching pipelines');
     expect(screen.queryByText(/selected$/)).toBeNull();
   });
 
@@ -125,7 +174,7 @@ describe('MatrixPage', () => {
     expect(cell?.getAttribute('href')).toMatch(/c0002&stage=prod$/);
     fleet.error = new Error('No database.');
     triggerPoll();
-    await screen.findByText('These rows may be out of date');
+    await screen.findByText('Refresh failed. Rows may be out of date.');
     fleet.error = undefined;
     fleet.rows.unshift(makeRow('basket'));
     triggerPoll();

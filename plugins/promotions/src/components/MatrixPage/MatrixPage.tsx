@@ -1,8 +1,14 @@
+import { useMemo, useState } from 'react';
+import { Button } from '@backstage/ui';
+import useMediaQuery from '@material-ui/core/useMediaQuery';
+import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 import { useAction } from '../../hooks/useAction';
 import { useQueryParams } from '../../hooks/useQueryParams';
 import { useMatrix } from '../../hooks/useMatrix';
 import { useRowSelection } from '../../hooks/useRowSelection';
 import { useTexts } from '../../hooks/useTexts';
+import { foldColumns, rareColumns } from '../../lib/matrix/columns';
+import { PHONE } from '../../lib/matrix/layout';
 import { matrixQueryIn } from '../../lib/matrix/query';
 import { toCsvRows } from '../../lib/matrix/rows';
 import {
@@ -14,6 +20,7 @@ import {
   Problem,
   Section,
 } from '../common';
+import { CellPromotion } from './CellPromotion';
 import { Grouping, MatrixFilters, NameSearch } from './controls';
 import { MatrixGrid } from './MatrixGrid';
 import { SavedViews } from './SavedViews';
@@ -22,13 +29,30 @@ import { SelectionBar } from './SelectionBar';
 /** Shows the deployed versions of all readable pipelines by environment. */
 export function MatrixPage() {
   const t = useTexts();
-  const [params] = useQueryParams();
+  const [params, change] = useQueryParams();
   const query = matrixQueryIn(params);
   const { order, ...filter } = query;
   const { data, error, loading, refresh, onVisibleRangeChange, loadAll } =
     useMatrix(query);
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
+  const [promoting, setPromoting] = useState<{
+    row: MatrixRow;
+    stage: string;
+  }>();
+  const isPhone = useMediaQuery(PHONE, { noSsr: true });
+  // Phones have no columns, and selected environments are never folded.
+  const canFold = !isPhone && !query.environment;
+  const rare = useMemo(
+    () => (data && canFold ? rareColumns(data.rows, data.columns) : []),
+    [data, canFold],
+  );
+  const showsAll = params.get('columns') === 'all';
+  const other = t('matrix.otherColumn');
+  const columns = useMemo(
+    () => foldColumns(data?.columns ?? [], showsAll ? [] : rare, other),
+    [data, showsAll, rare, other],
+  );
   const count = data?.rows.length ?? 0;
   const note = data?.more
     ? t('matrix.countSoFar', { number: String(count) })
@@ -41,6 +65,14 @@ export function MatrixPage() {
         <>
           <NameSearch />
           <Grouping order={order} />
+          {rare.length > 0 && (
+            <Button
+              variant="tertiary"
+              onPress={() => change({ columns: !showsAll && 'all' })}
+            >
+              {t(showsAll ? 'matrix.foldColumns' : 'matrix.allColumns')}
+            </Button>
+          )}
           <SavedViews />
           <CsvButton
             name="what-runs-where"
@@ -81,7 +113,9 @@ export function MatrixPage() {
       {data && count > 0 && (
         <MatrixGrid
           key={data.key}
-          matrix={data}
+          matrix={{ ...data, columns }}
+          isPhone={isPhone}
+          onPromote={setPromoting}
           isBusy={loading}
           selected={selected}
           onSelect={select}
@@ -98,6 +132,13 @@ export function MatrixPage() {
           rows={[...selected.values()]}
           isBusy={selecting.busy}
           onClear={clear}
+          onDone={refresh}
+        />
+      )}
+      {promoting && (
+        <CellPromotion
+          {...promoting}
+          onClose={() => setPromoting(undefined)}
           onDone={refresh}
         />
       )}

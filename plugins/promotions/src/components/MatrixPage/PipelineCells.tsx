@@ -1,28 +1,27 @@
 import { memo } from 'react';
 import { Link } from 'react-router-dom';
 import { Checkbox, VisuallyHidden } from '@backstage/ui';
-import {
-  MatrixColumn,
-  MatrixRow,
-} from '@promotions/backstage-plugin-promotions-common';
+import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
+import { cellIn, GridColumn } from '../../lib/matrix/columns';
 import { columnsIn } from '../../lib/matrix/layout';
-import { namesOf } from '../../lib/matrix/rows';
+import { fullNameOf, namesOf } from '../../lib/matrix/rows';
 import { StatusBadge } from '../common';
-import { StageTile } from './StageTile';
+import { PromoteButton, StageTile } from './StageTile';
 import styles from './MatrixPage.module.css';
 
 /** The cells of one row, memoized so that scrolling does not re-render them. */
 export const PipelineCells = memo(function Cells(props: {
   row: MatrixRow;
-  columns: MatrixColumn[];
+  columns: GridColumn[];
   isPhone: boolean;
   /** Column of the grid's tab stop, if it is in this row. */
   tabStop?: number;
   isSelected: boolean;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;
+  onPromote(target: { row: MatrixRow; stage: string }): void;
 }) {
   const { row, tabStop, isPhone } = props;
   const t = useTexts();
@@ -61,12 +60,13 @@ export const PipelineCells = memo(function Cells(props: {
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
-        const { name } = column;
-        const cell = row.cells.find(({ environment }) => environment === name);
+        const cell = cellIn(row, column);
+        const promotable = cell?.stages.find(stage => stage.promotable);
         return (
           <div
             role="gridcell"
-            key={name}
+            key={column.name}
+            data-folded={column.folded && true}
             className={styles.cell}
             tabIndex={cell ? undefined : tabIndex(index + 2)}
           >
@@ -74,11 +74,22 @@ export const PipelineCells = memo(function Cells(props: {
               <StageTile
                 cell={cell}
                 environment={isPhone ? column : undefined}
+                isFolded={column.folded !== undefined}
                 tabIndex={tabIndex(index + 2)}
                 hrefOf={state => hrefOf(target, state)}
               />
             ) : (
               <VisuallyHidden>{t('matrix.noStage')}</VisuallyHidden>
+            )}
+            {promotable && (
+              <PromoteButton
+                label={t('matrix.promote', {
+                  component: fullNameOf(row),
+                  stage: promotable.name,
+                })}
+                tabIndex={tabIndex(index + 2)}
+                onPress={() => props.onPromote({ row, stage: promotable.name })}
+              />
             )}
           </div>
         );

@@ -1,19 +1,27 @@
 import { Link } from 'react-router-dom';
+import AcUnitIcon from '@material-ui/icons/AcUnit';
+import ArrowUpwardIcon from '@material-ui/icons/ArrowUpward';
 import {
   MatrixCell,
   MatrixColumn,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TabState } from '../../hooks/useTabState';
 import { Texts, useTexts } from '../../hooks/useTexts';
 import {
-  behindOf,
   hasProblem,
   leadingStage,
+  stagesLike,
   versionsOf,
 } from '../../lib/matrix/rows';
 import { STATUS_TONES } from '../../lib/stageStatus';
-import { EnvironmentMark, RelativeTime, StatusBadge } from '../common';
+import {
+  EnvironmentMark,
+  RelativeTime,
+  StatusBadge,
+  VersionSwatch,
+} from '../common';
 import styles from './StageTile.module.css';
 
 /**
@@ -24,6 +32,8 @@ export function StageTile(props: {
   cell: MatrixCell;
   /** Set if no column header shows the environment. */
   environment?: MatrixColumn;
+  /** Whether the column combines environments, so that the tile names its stage. */
+  isFolded: boolean;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
 }) {
@@ -39,6 +49,8 @@ export function StageTile(props: {
   const behind = behindOf(stage);
   const versionLabel = versionLabelOf(t, stage);
   const note = pendingVersionsText(t, cell.stages);
+  const isFrozen = cell.stages.some(({ freeze }) => freeze);
+  const scope = scopeOf(t, cell, stage) ?? (props.isFolded && stage.name);
   const href = props.hrefOf({
     stage: stage.name,
     ...(awaitingApproval && {
@@ -61,7 +73,15 @@ export function StageTile(props: {
       )}
       {since && !versionLabel && (
         <div className={styles.line}>
-          <span className={styles.version}>{versionsOf(stage.current)}</span>{' '}
+          <span className={styles.version}>
+            {stage.current.map(({ freight, colorIndex }) => (
+              <VersionSwatch
+                key={freight}
+                freight={{ id: freight, colorIndex }}
+              />
+            ))}
+            {versionsOf(stage.current)}
+          </span>{' '}
           <small>
             <RelativeTime at={since} narrow />
           </small>
@@ -71,6 +91,12 @@ export function StageTile(props: {
         <StatusBadge plain tone={tone}>
           {t(`stageStatus.${stage.state}`)}
         </StatusBadge>{' '}
+        {isFrozen && (
+          <small className={styles.frozen}>
+            <AcUnitIcon fontSize="inherit" />
+            {t('matrix.states.frozen')}{' '}
+          </small>
+        )}
         {behind > 0 && (
           <small className={styles.behind}>
             {t('matrix.behind', { number: String(behind) })}
@@ -78,15 +104,55 @@ export function StageTile(props: {
         )}
       </div>
       {versionLabel && <div className={styles.news}>{versionLabel}</div>}
-      {note && <div className={styles.news}>{note}</div>}
-      {!note && cell.stages.length > 1 && (
-        <small>
-          {t('matrix.stages', { number: String(cell.stages.length) })}{' '}
-          {stage.name}
-        </small>
+      {note && (
+        <div className={styles.news}>
+          {props.isFolded && `${stage.name} · `}
+          {note}
+        </div>
       )}
+      {!note && scope && <small>{scope}</small>}
     </Link>
   );
+}
+
+/** Icon button at the end of a tile. */
+export function PromoteButton(props: {
+  label: string;
+  tabIndex: number;
+  onPress(): void;
+}) {
+  return (
+    <button
+      type="button"
+      className={styles.promote}
+      aria-label={props.label}
+      aria-keyshortcuts="P"
+      title={props.label}
+      tabIndex={props.tabIndex}
+      onClick={props.onPress}
+    >
+      <ArrowUpwardIcon fontSize="inherit" />
+    </button>
+  );
+}
+
+/** Says which stages of a cell the displayed version and status apply to. */
+function scopeOf(
+  t: Texts,
+  cell: MatrixCell,
+  stage: MatrixStage,
+): string | undefined {
+  if (cell.stages.length === 1) {
+    return undefined;
+  }
+  const number = String(cell.stages.length);
+  const matching = stagesLike(cell, stage).length;
+  if (matching === cell.stages.length) {
+    return t('matrix.allStages', { number });
+  }
+  return matching === 1
+    ? `${t('matrix.stages', { number })} ${stage.name}`
+    : t('matrix.someStages', { matching: String(matching), number });
 }
 
 /**
@@ -122,6 +188,7 @@ function summaryOf(t: Texts, stage: MatrixStage): string {
     stage.name,
     versionLabelOf(t, stage) ?? versionsOf(stage.current),
     t(`stageStatus.${stage.state}`),
+    stage.freeze && t('matrix.frozenBy', { name: stage.freeze.title }),
     pendingVersionsText(t, [stage]),
   ]
     .filter(Boolean)

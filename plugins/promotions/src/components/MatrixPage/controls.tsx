@@ -3,10 +3,11 @@ import { SearchField, Select } from '@backstage/ui';
 import {
   apiLimits,
   MatrixQuery,
+  STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useQueryParams } from '../../hooks/useQueryParams';
 import { useTexts } from '../../hooks/useTexts';
-import { ORDERS, OWN_FILTERS, STATES } from '../../lib/matrix/query';
+import { DERIVED_STATES, ORDERS, OWN_FILTERS } from '../../lib/matrix/query';
 import { ChoiceMenu, FleetFilters } from '../FleetFilters';
 import styles from './MatrixPage.module.css';
 
@@ -19,13 +20,13 @@ export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
     <FleetFilters alsoClears={OWN_FILTERS}>
       <ChoiceMenu
         label={t('matrix.state')}
-        options={STATES.map(id => ({
-          id,
-          label:
-            id === 'waiting' || id === 'behind'
-              ? t(`matrix.states.${id}`)
-              : t(`stageStatus.${id}`),
-        }))}
+        options={[
+          ...DERIVED_STATES.map(id => ({
+            id,
+            label: t(`matrix.states.${id}`),
+          })),
+          ...STAGE_STATUSES.map(id => ({ id, label: t(`stageStatus.${id}`) })),
+        ]}
         value={props.state ?? []}
         onChange={state => change({ state })}
       />

@@ -31,6 +31,8 @@ import styles from './PromoteDialog.module.css';
 
 export interface PromoteDialogProps {
   pipelineId: string;
+  /** Named in the title, on pages that show several components. */
+  component?: string;
   stage: BoardStage;
   freight: Freight;
   /** The stage's current freight of the same origin. */
@@ -94,7 +96,10 @@ export function PromoteDialog(props: PromoteDialogProps) {
       onOpenChange={open => !open && onClose()}
       width={680}
     >
-      <DialogHeader>{t(`dialog.${verb}Title`, names)}</DialogHeader>
+      <DialogHeader>
+        {props.component && `${props.component}: `}
+        {t(`dialog.${verb}Title`, names)}
+      </DialogHeader>
       <DialogBody>
         <div className={styles.body}>
           {rollback && current && (

@@ -1,2 +1,1 @@
-export { BreakGlassDialog } from './BreakGlassDialog';
-export { PromoteDialog } from './PromoteDialog';
+export { DraftDialog, type PromotionDraft } from './DraftDialog';

@@ -1,5 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { promotionsApiRef } from '../../api';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
 import { ConfirmButton } from '../common';
 
@@ -11,6 +12,7 @@ export function AbortButton(props: {
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const labels = props.isRollback ? 'run.rollback' : 'run';
   return (
     <ConfirmButton
@@ -20,7 +22,12 @@ export function AbortButton(props: {
       keep={t('run.keep')}
       confirm={t(`${labels}.abortConfirm`)}
       failed={t('run.abortFailed')}
-      act={() => api.abortPromotion(props.promotionId)}
+      act={async () => {
+        const { pipelineId, stage } = await api.abortPromotion(
+          props.promotionId,
+        );
+        track('abort', { pipelineId, stage });
+      }}
       onDone={props.onAborted}
     />
   );

@@ -14,13 +14,13 @@ import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
 import { CLOSED_PANEL, TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
-import { seenFreight, StageSnapshot, snapshotOf } from '../../lib/seen';
+import { StageSnapshot, snapshotOf } from '../../lib/seen';
 import { companionsIn } from '../../lib/freightSets';
 import { ActionError, Loading, Problem, useVersion } from '../common';
 import { EntityDelivery } from '../Delivery/Summary';
 import { FreightStrip } from '../FreightStrip';
 import { NewFreightDialog } from '../NewFreightDialog';
-import { BreakGlassDialog, PromoteDialog } from '../PromoteDialog';
+import { DraftDialog, PromotionDraft } from '../PromoteDialog';
 import { StageGraph } from '../StageGraph';
 import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
@@ -39,16 +39,6 @@ export interface PipelineViewProps {
 }
 
 const EMPTY_SELECTION = { ...CLOSED_PANEL, freight: undefined };
-
-interface PromotionDraft extends StageSnapshot {
-  stage: string;
-  freight: string;
-  /** IDs of freight from other origins to promote with it. */
-  with?: string[];
-  breakGlass?: boolean;
-  /** The reason entered so far. */
-  reason?: string;
-}
 
 /** Shows the document status, freight and stages of one pipeline. */
 export function PipelineView(props: PipelineViewProps) {
@@ -109,10 +99,9 @@ export function PipelineView(props: PipelineViewProps) {
       pipelineId: pipeline.id,
       stage: draftStage,
       freight: draftFreight,
-      with: draft.with,
-      seen: seenFreight(draftStage, draft),
       freightById: live.freightById,
-      current: currentOf(draftStage, draftFreight.origin),
+      draft,
+      onChange: setDraft,
       onClose: () => setDraft(undefined),
       onDone: (response: CreatePromotionResponse | undefined) => {
         setDone({ ...draft, response });
@@ -239,18 +228,7 @@ export function PipelineView(props: PipelineViewProps) {
         pipeline.document.state === 'Good' && (
           <p className={styles.hint}>{t('tab.noStages')}</p>
         )}
-      {dialog && !draft.breakGlass && (
-        <PromoteDialog
-          {...dialog}
-          onWith={ids => setDraft({ ...draft, with: ids })}
-          onBreakGlass={reason =>
-            setDraft({ ...draft, breakGlass: true, reason })
-          }
-        />
-      )}
-      {dialog && draft.breakGlass && (
-        <BreakGlassDialog {...dialog} reason={draft.reason} />
-      )}
+      {dialog && <DraftDialog {...dialog} />}
       {creating && board && (
         <NewFreightDialog
           pipelineId={pipeline.id}

@@ -5,6 +5,7 @@ import {
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useLanguage } from '../../hooks/useLanguage';
 import { useCurrentUser } from '../../hooks/useCurrentUser';
 import { useTexts } from '../../hooks/useTexts';
@@ -100,6 +101,7 @@ function ApprovalGateItem(
 ) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const language = useLanguage();
   const owners = useOwners();
   const { pipelineId, stage, decision, gateApproval, me, name } = props;
@@ -179,6 +181,7 @@ function ApprovalGateItem(
                 plan,
               }),
             );
+            track(choice, { pipelineId, stage: stage.name });
             props.onChanged();
           }}
           onWithdraw={async () => {

@@ -5,6 +5,7 @@ import {
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
 import {
   canBreakGlass,
@@ -104,6 +105,7 @@ function availableActions(decision: Decision): AvailableActions {
 function FreightActions(props: StageActionsProps & Member) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const { pipelineId, stage, decision, name } = props;
   const actions = availableActions(decision);
   const inSet = props.members.length > 1;
@@ -142,6 +144,7 @@ function FreightActions(props: StageActionsProps & Member) {
               ...about,
               reason: reason ?? '',
             });
+            track('reject', { pipelineId, stage: about.stage });
             props.onChanged();
           }}
           onFailed={props.onChanged}

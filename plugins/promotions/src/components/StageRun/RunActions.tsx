@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
+import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
 import { ActionError, ConfirmButton } from '../common';
 import styles from './StageRun.module.css';
@@ -14,6 +15,7 @@ import styles from './StageRun.module.css';
 export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
   const { run, onChanged } = props;
   const { busy, error, run: act } = useAction();
   const rerun = async (phase: TaskPhase) => {
@@ -57,7 +59,10 @@ export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
             keep={t('stageRun.keep')}
             confirm={t('stageRun.abortConfirm')}
             failed={t('stageRun.failed')}
-            act={() => api.abortRun(run.id)}
+            act={async () => {
+              await api.abortRun(run.id);
+              track('abort', { pipelineId: run.pipelineId, stage: run.stage });
+            }}
             onDone={onChanged}
           />
         )}

@@ -12,7 +12,7 @@ import tables from '../common/table.module.css';
 import styles from './VersionsPage.module.css';
 
 const TONES = {
-  runs: 'success',
+  runs: 'neutral',
   arrives: 'info',
   reported: 'warning',
   waits: 'waiting',
@@ -95,7 +95,7 @@ function Places({ places, rejections }: VersionHit['freight'][number]) {
       ))}
       {rejections.map(({ stage, reason }) => (
         <li key={stage ?? ''}>
-          <StatusBadge plain tone="danger">
+          <StatusBadge plain tone="warning">
             {stage
               ? t('versions.rejectedFor', { stage, reason })
               : t('versions.rejected', { reason })}

@@ -36,13 +36,13 @@ describe('VersionsPage', () => {
       { search: '?search=1.4.2', fleet: { findVersions } },
     );
     const row = (await screen.findByText('shop/api')).closest('tr');
-    expect(row).toHaveTextContent('Runs in dev');
-    expect(row).toHaveTextContent('A target of eu (prod) reports it');
+    expect(row).toHaveTextContent('Running in dev');
+    expect(row).toHaveTextContent('Reported by a target in eu (prod)');
     expect(row).toHaveTextContent('2 older versions');
     expect(screen.getByText('Reject everywhere')).toBeInTheDocument();
 
     await userEvent.type(screen.getByLabelText(/Version, commit/), '0{Enter}');
-    await screen.findByText('No version found');
+    await screen.findByText('No versions found');
     expect(screen.queryByText('Reject everywhere')).not.toBeInTheDocument();
   });
 });

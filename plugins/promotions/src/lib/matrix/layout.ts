@@ -2,6 +2,7 @@ import {
   MatrixColumn,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
+import { GridColumn } from './columns';
 import { Line } from './rows';
 
 /** On phones, a row becomes a card with its environments in two columns. */
@@ -25,9 +26,9 @@ const SECOND_LINE = 1;
  */
 export function columnsIn(
   row: MatrixRow,
-  columns: MatrixColumn[],
+  columns: GridColumn[],
   isPhone: boolean,
-): MatrixColumn[] {
+): GridColumn[] {
   return isPhone
     ? columns.filter(({ name }) =>
         row.cells.some(({ environment }) => environment === name),

@@ -5,6 +5,7 @@ import {
   makeRow,
   manyRows,
 } from '../../__testUtils__/fake/FakeMatrix';
+import { rareColumns } from './columns';
 import { allRows, columnsOf, refreshPages, rowsOf } from './pages';
 import { leadingStage, toCsvRows } from './rows';
 
@@ -53,6 +54,30 @@ describe('matrix pages', () => {
     expect(columnsOf([page('dev', 'prod'), page('qa', 'prod', 'dr')])).toEqual(
       page('dev', 'qa', 'prod', 'dr').columns,
     );
+  });
+});
+
+describe('rare columns', () => {
+  const rareIn = (rows: ReturnType<typeof manyRows>) =>
+    rareColumns(
+      rows,
+      [
+        ...new Set(rows.flatMap(row => row.cells.map(it => it.environment))),
+      ].map(name => ({ name })),
+    );
+
+  it('include control-flow stages even in a small fleet', () => {
+    const gate = makeMatrixStage('gate', { state: 'passesOn' });
+    const cells = [makeCell('qa'), makeCell('gate', [gate])];
+    expect(rareIn([makeRow('a'), makeRow('b', { cells })])).toEqual(['gate']);
+  });
+
+  it('are not folded if no column would remain', () => {
+    const rows = manyRows(20).map(row => ({
+      ...row,
+      cells: [makeCell(row.name)],
+    }));
+    expect(rareIn(rows)).toEqual([]);
   });
 });
 

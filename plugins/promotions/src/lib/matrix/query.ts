@@ -3,12 +3,24 @@ import {
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 import { FILTER_KEYS, filterIn, listIn } from '../fleetFilter';
+import { STATUS_TONES } from '../stageStatus';
 
-export const STATES = ['waiting', 'behind', ...STAGE_STATUSES] as const;
+/** Filter values that apply in addition to the status of a stage. */
+export const DERIVED_STATES = [
+  'waiting',
+  'frozen',
+  'behind',
+  'farBehind',
+] as const;
+export const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
+/** States in which a promotion, a deployment or a check has failed. */
+export const FAILED_STATES = STAGE_STATUSES.filter(
+  state => STATUS_TONES[state] === 'danger' && state !== 'unhealthy',
+);
 export const ORDERS = ['name', 'owner', 'system'] as const;
 export const OWN_FILTERS = ['name', 'state'];
 /** URL parameters that a saved view stores. */
-export const VIEW_KEYS = [...FILTER_KEYS, ...OWN_FILTERS, 'group'];
+export const VIEW_KEYS = [...FILTER_KEYS, ...OWN_FILTERS, 'group', 'columns'];
 
 /** Parses the matrix query from URL parameters. */
 export function matrixQueryIn(params: URLSearchParams): MatrixQuery {

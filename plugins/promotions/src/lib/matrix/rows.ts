@@ -4,7 +4,10 @@ import {
   MatrixRow,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  behindOf,
+  CsvRows,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../fleetFilter';
 import { lastSegment } from '../pipelineTitle';
 import { STATUS_TONES } from '../stageStatus';
@@ -48,12 +51,14 @@ export function namesOf(row: MatrixRow): {
   };
 }
 
-export function hasProblem(cell: MatrixCell): boolean {
-  return ['danger', 'warning'].includes(STATUS_TONES[cell.state]);
+/** Returns the component's name, with the pipeline's name if that differs. */
+export function fullNameOf(row: MatrixRow): string {
+  const { component, pipeline } = namesOf(row);
+  return pipeline ? `${component} (${pipeline})` : component;
 }
 
-export function behindOf(stage: MatrixStage): number {
-  return Math.max(0, ...stage.current.map(({ behind }) => behind));
+export function hasProblem(cell: MatrixCell): boolean {
+  return ['danger', 'warning'].includes(STATUS_TONES[cell.state]);
 }
 
 /**
@@ -66,6 +71,18 @@ export function leadingStage(cell: MatrixCell): MatrixStage {
     .sort((a, b) => behindOf(b) - behindOf(a));
   const waiting = cell.stages.find(stage => stage.waiting.length > 0);
   return waiting && !hasProblem(cell) ? waiting : worst;
+}
+
+/** Returns the stages of a cell that have the same status and versions as `stage`. */
+export function stagesLike(
+  cell: MatrixCell,
+  stage: MatrixStage,
+): MatrixStage[] {
+  return cell.stages.filter(
+    ({ state, current }) =>
+      state === stage.state &&
+      versionsOf(current) === versionsOf(stage.current),
+  );
 }
 
 export function versionsOf(freight: Array<{ version: string }>): string {
@@ -88,6 +105,7 @@ const HEADINGS = [
   'behind',
   'incoming',
   'waiting',
+  'freeze',
 ];
 
 /**
@@ -118,6 +136,7 @@ export function toCsvRows(rows: MatrixRow[]): CsvRows {
         current?.behind,
         versionsOf(stage?.incoming ?? []),
         versionsOf(stage?.waiting ?? []),
+        stage?.freeze?.title,
       ]),
     );
   });

@@ -1,0 +1,95 @@
+import AcUnitIcon from '@material-ui/icons/AcUnit';
+import HistoryIcon from '@material-ui/icons/History';
+import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Inbox } from '../../hooks/useInbox';
+import { Polled } from '../../hooks/usePolling';
+import { StateQuery, useStagesInState } from '../../hooks/useStagesInState';
+import { useTexts } from '../../hooks/useTexts';
+import { FAILED_STATES } from '../../lib/matrix/query';
+import { versionsOf } from '../../lib/matrix/rows';
+import {
+  ActionError,
+  ExactTime,
+  Loading,
+  Section,
+  StatusBadge,
+} from '../common';
+import { ApprovalGroup } from './ApprovalGroup';
+import { StageGroup } from './StageGroup';
+import styles from './FleetAttention.module.css';
+
+const FAILED: StateQuery = { state: FAILED_STATES };
+const UNHEALTHY: StateQuery = { state: ['unhealthy'] };
+const FROZEN: StateQuery = { state: ['frozen'] };
+const FAR_BEHIND: StateQuery = { state: ['farBehind'] };
+
+/** Lists what needs a person in the whole fleet, regardless of the filters. */
+export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
+  const t = useTexts();
+  const failed = useStagesInState(FAILED);
+  const unhealthy = useStagesInState(UNHEALTHY);
+  const frozen = useStagesInState(FROZEN);
+  const farBehind = useStagesInState(FAR_BEHIND);
+  const stages = [failed, unhealthy, frozen, farBehind];
+  const all = [...stages, inbox];
+  const error = all.find(list => list.error)?.error;
+  const isEmpty = all.every(({ data }) => !data?.items.length);
+  const isIncomplete =
+    all.some(({ loading }) => loading) ||
+    stages.some(({ data }) => data?.catchingUp);
+  return (
+    <Section title={t('fleetAttention.title')}>
+      <ActionError error={error} title={t('fleetAttention.loadFailed')} />
+      {isEmpty && isIncomplete && !error && <Loading heights={[88]} />}
+      {isEmpty && !isIncomplete && !error && (
+        <StatusBadge plain tone="success">
+          {t('fleetAttention.none')}
+        </StatusBadge>
+      )}
+      <div className={styles.groups}>
+        <StageGroup
+          title={t('fleetAttention.failed')}
+          tone="danger"
+          query={FAILED}
+          stages={failed.data}
+          detailOf={({ state }) => t(`stageStatus.${state}`)}
+        />
+        <StageGroup
+          title={t('fleetAttention.unhealthy')}
+          tone="danger"
+          query={UNHEALTHY}
+          stages={unhealthy.data}
+          detailOf={({ current }) => versionsOf(current)}
+        />
+        <ApprovalGroup inbox={inbox} />
+        <StageGroup
+          title={t('fleetAttention.frozen')}
+          tone="waiting"
+          icon={<AcUnitIcon fontSize="inherit" />}
+          query={FROZEN}
+          stages={frozen.data}
+          detailOf={({ freeze }) =>
+            freeze?.until
+              ? t('fleetAttention.until', {
+                  name: freeze.title,
+                  time: <ExactTime at={freeze.until} />,
+                })
+              : freeze?.title
+          }
+        />
+        <StageGroup
+          title={t('fleetAttention.farBehind')}
+          tone="warning"
+          icon={<HistoryIcon fontSize="inherit" />}
+          query={FAR_BEHIND}
+          stages={farBehind.data}
+          detailOf={stage =>
+            t('fleetAttention.versionsBehind', {
+              number: String(behindOf(stage)),
+            })
+          }
+        />
+      </div>
+    </Section>
+  );
+}

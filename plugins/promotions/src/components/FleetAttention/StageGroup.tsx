@@ -1,0 +1,50 @@
+import { ReactNode } from 'react';
+import { useRouteRef } from '@backstage/frontend-plugin-api';
+import { MatrixStage } from '@promotions/backstage-plugin-promotions-common';
+import { usePipelineHref } from '../../hooks/usePipelineHref';
+import { StagesInState, StateQuery } from '../../hooks/useStagesInState';
+import { fullNameOf } from '../../lib/matrix/rows';
+import { Tone } from '../../lib/tones';
+import { rootRouteRef } from '../../routes';
+import { ToneIcon } from '../common';
+import { Group } from './Group';
+import { Item } from './Item';
+
+/** Lists the stages that match a query, and links to the filtered matrix. */
+export function StageGroup(props: {
+  title: string;
+  tone: Tone;
+  /** Defaults to the icon of the tone. */
+  icon?: ReactNode;
+  query: StateQuery;
+  stages: StagesInState | undefined;
+  detailOf(stage: MatrixStage): ReactNode;
+  empty?: string;
+}) {
+  const root = useRouteRef(rootRouteRef);
+  const hrefOf = usePipelineHref();
+  const { query, stages, tone } = props;
+  const search = `${query.mine ? 'mine=true&' : ''}state=${query.state}`;
+  return stages ? (
+    <Group
+      title={props.title}
+      tone={tone}
+      icon={props.icon ?? <ToneIcon tone={tone} />}
+      more={stages.more}
+      href={root && `${root()}?${search}`}
+      empty={props.empty}
+      items={stages.items.map(({ row, stage }) => (
+        <Item
+          key={`${row.pipelineId} ${stage.name}`}
+          component={fullNameOf(row)}
+          stage={stage.name}
+          detail={props.detailOf(stage)}
+          href={hrefOf(
+            { id: row.pipelineId, entityRef: row.entityRef },
+            { stage: stage.name },
+          )}
+        />
+      ))}
+    />
+  ) : null;
+}

@@ -1,0 +1,3 @@
+export { ApprovalGroup } from './ApprovalGroup';
+export { FleetAttention } from './FleetAttention';
+export { StageGroup } from './StageGroup';

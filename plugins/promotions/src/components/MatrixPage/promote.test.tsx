@@ -1,0 +1,74 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { straightBoard } from '../../__testUtils__/boards';
+import {
+  FakeMatrix,
+  makeCell,
+  makeMatrixStage,
+  makeRow,
+} from '../../__testUtils__/fake/FakeMatrix';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderPage } from '../../__testUtils__/render';
+
+/** Opens a matrix in which only the given stage is promotable. */
+async function open(stage: string) {
+  const board = straightBoard();
+  const api = new FakePromotionsApi(board);
+  const row = makeRow('shop', {
+    pipelineId: board.pipeline.id,
+    cells: [
+      makeCell('dev'),
+      makeCell('prod', [makeMatrixStage(stage, { promotable: true })]),
+    ],
+  });
+  const page = renderPage('/promotions', api, {}, new FakeMatrix([row]));
+  const button = await screen.findByRole('button', { name: /^Promote/ });
+  expect(button).toHaveAccessibleName(`Promote shop to ${stage}`);
+  return { ...page, api, button, pipelineId: board.pipeline.id };
+}
+
+const dialog = async (name: RegExp) =>
+  within(await screen.findByRole('dialog', { name }));
+
+describe('promoting a cell', () => {
+  it('previews and promotes the suggested version by keyboard', async () => {
+    const { api, actions, pipelineId } = await open('staging');
+    const create = jest.spyOn(api, 'createPromotion');
+    await userEvent.click(screen.getByLabelText('Select shop'));
+    await userEvent.keyboard('{End}p');
+    const form = await dialog(/^shop: Promote 6.6.0 to staging$/);
+    await userEvent.type(form.getByRole('textbox'), 'Private note');
+    await userEvent.click(form.getByRole('button', { name: 'Promote' }));
+    await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+    expect(create.mock.calls.map(([, request]) => request)).toMatchObject([
+      { stage: 'staging', freight: 'id-of-calm-fox', dryRun: true },
+      { freight: 'id-of-calm-fox', seen: ['id-of-quiet-heron'] },
+    ]);
+    expect(await screen.findByText(/shop 6.6.0 to staging/)).toBeVisible();
+    expect(actions()).toEqual([
+      { action: 'promote', subject: 'staging', attributes: { pipelineId } },
+    ]);
+  });
+
+  it('explains what a version waits for, and requests it', async () => {
+    const { button, actions } = await open('prod');
+    button.focus();
+    await userEvent.keyboard(' ');
+    const form = await dialog(/^shop: .*6.5.1/);
+    expect((await form.findAllByText(/40 of 60 minutes/))[0]).toBeVisible();
+    await userEvent.click(form.getByRole('button', { name: /^Request/ }));
+    await waitFor(() =>
+      expect(actions()).toMatchObject([{ action: 'request' }]),
+    );
+  });
+
+  it('links to the stage if there is nothing to promote', async () => {
+    await userEvent.click((await open('dev')).button);
+    const form = await dialog(/^Promote shop to dev$/);
+    expect(await form.findByText(/^No newer version/)).toBeVisible();
+    expect(form.getByRole('link', { name: 'View stage' })).toHaveAttribute(
+      'href',
+      expect.stringMatching(/stage=dev$/),
+    );
+  });
+});

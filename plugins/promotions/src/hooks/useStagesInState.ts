@@ -1,0 +1,48 @@
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  MatrixQuery,
+  MatrixRow,
+  MatrixStage,
+} from '@promotions/backstage-plugin-promotions-common';
+import { matrixStatesOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionsFleetApiRef } from '../api';
+import { Polled, usePolling } from './usePolling';
+
+const POLL_INTERVAL_MS = 15_000;
+/** Bounds the cost of a poll, also while thousands of pipelines match. */
+const MAX_PIPELINES = 50;
+
+export type StateQuery = Required<Pick<MatrixQuery, 'state'>> &
+  Pick<MatrixQuery, 'mine'>;
+
+export interface StagesInState {
+  items: Array<{ row: MatrixRow; stage: MatrixStage }>;
+  /** Whether more stages match. */
+  more: boolean;
+  /** Whether the backend is still indexing, so that stages may be missing. */
+  catchingUp: boolean;
+}
+
+/** Polls the stages of the whole fleet that are in one of the given states. */
+export function useStagesInState(query: StateQuery): Polled<StagesInState> {
+  const api = useApi(promotionsFleetApiRef);
+  return usePolling({
+    key: JSON.stringify(query),
+    load: async () => {
+      const page = await api.getMatrix({ ...query, limit: MAX_PIPELINES });
+      return {
+        items: page.items.flatMap(row =>
+          row.cells
+            .flatMap(cell => cell.stages)
+            .filter(stage =>
+              matrixStatesOf(stage).some(state => query.state.includes(state)),
+            )
+            .map(stage => ({ row, stage })),
+        ),
+        more: page.nextCursor !== undefined,
+        catchingUp: page.catchingUp ?? false,
+      };
+    },
+    interval: () => POLL_INTERVAL_MS,
+  });
+}

@@ -1,0 +1,22 @@
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ownDecision } from './approvals';
+
+export function inboxKey({ pipeline, stage, freight }: InboxItem): string {
+  return `${pipeline.id} ${stage} ${freight.id}`;
+}
+
+/**
+ * Whether approving needs more context than one line can show: several gates or
+ * versions, a warning, or an earlier decision of the user.
+ */
+export function needsReview(item: InboxItem, me: string): boolean {
+  const { gates, decision } = item;
+  const gate = decision.requirements.find(({ id }) => id === gates[0]);
+  return (
+    gates.length !== 1 ||
+    item.with !== undefined ||
+    memberDecisions(decision).some(({ warnings }) => warnings) ||
+    ownDecision(gate?.approval, me) !== undefined
+  );
+}
