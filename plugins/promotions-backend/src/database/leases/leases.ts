@@ -220,21 +220,6 @@ export async function saveSteps(
 }
 
 /**
- * Locks the work until the transaction ends, to prevent a takeover.
- *
- * @throws LeaseLostError
- */
-export async function assertLeased(
-  tx: Knex,
-  work: WorkRef,
-  fence: number,
-): Promise<void> {
-  if (!(await leasedWork(tx, work, fence).forUpdate().first('id'))) {
-    throw leaseLost(work.id, work.kind);
-  }
-}
-
-/**
  * Releases the lease. The work is claimable again at `wakeAt`, or immediately
  * if it was woken or an abort was requested during the lease.
  *

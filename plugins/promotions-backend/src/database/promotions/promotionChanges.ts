@@ -59,7 +59,10 @@ export async function saveStepChanges(
   fence: number,
   changes: StepChanges,
 ): Promise<void> {
-  await assertLeased(tx, { kind: 'promotion', id: promotionId }, fence);
+  await assertLeased(tx, {
+    ref: { kind: 'promotion', id: promotionId },
+    fence,
+  });
   await upsert(tx, promotionId, changes.step, changes);
 }
 
