@@ -2,6 +2,7 @@ import { withEachInput, Scenario } from '../Scenario';
 import { accessible } from './accessible';
 import { approving } from './approving';
 import { badImage } from './badImage';
+import { company } from './company';
 import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
@@ -15,6 +16,7 @@ import { people } from './people';
 import { promoting } from './promoting';
 import { refused } from './refused';
 import { registry } from './registry';
+import { retry } from './retry';
 import { tasks } from './tasks';
 import { templates } from './templates';
 import { together } from './together';
@@ -34,6 +36,7 @@ export const scenarios: Scenario[] = [
   losingHealth,
   suspect,
   badImage,
+  ...withEachInput(retry),
   ...documents,
   metrics,
   ...accessible,
@@ -44,4 +47,5 @@ export const scenarios: Scenario[] = [
   ...crashes,
   // From here on, the backend serves a different app.
   ...legacy,
+  company,
 ];

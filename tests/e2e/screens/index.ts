@@ -2,6 +2,7 @@ import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
 import { identityScreens } from './identity';
 import { pageScreens } from './pages';
+import { retryScreens } from './retries';
 import { rollbackScreens } from './rollbacks';
 import { Screen } from './Screen';
 import { setScreens } from './sets';
@@ -16,4 +17,5 @@ export const screens: Screen[] = [
   ...extremeScreens,
   ...setScreens,
   ...rollbackScreens,
+  ...retryScreens,
 ];

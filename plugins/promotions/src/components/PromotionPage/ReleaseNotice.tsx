@@ -13,6 +13,7 @@ import {
 } from '../../lib/release';
 import { FailedPart, releaseFailure } from '../../lib/releaseFailure';
 import { Sentence, useVersion } from '../common';
+import { RetryButton } from '../Retry';
 import { NextActions } from './NextActions';
 import styles from './PromotionPage.module.css';
 
@@ -60,7 +61,22 @@ export function ReleaseNotice(props: {
         icon
         status={tone === 'warning' ? 'warning' : 'info'}
         title={t(`release.ended.${state}`, { stage: promotion.stage })}
-        description={details && <Sentence text={details} />}
+        description={
+          <div className={styles.failure}>
+            {details && (
+              <p>
+                <Sentence text={details} />
+              </p>
+            )}
+            {state === 'Aborted' && (
+              <RetryButton
+                promotion={promotion}
+                knownFreight={promotion.freightDetails}
+                variant="secondary"
+              />
+            )}
+          </div>
+        }
       />
     );
   }
