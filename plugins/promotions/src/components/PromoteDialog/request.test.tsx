@@ -33,7 +33,9 @@ describe('promotion requests', () => {
       name: 'Request promotion of 6.6.0 to prod',
     });
     expect(button).toBeEnabled();
-    expect(button).toHaveAccessibleDescription(/^The window opens at 09:00\./);
+    expect(button.closest('article')).toHaveTextContent(
+      /Waiting: Window: office-hours/,
+    );
   });
 
   it('lists the waiting requirements and who is notified', async () => {
@@ -97,7 +99,7 @@ describe('promotion requests', () => {
     ).toBeVisible();
     const prod = within(screen.getByRole('article', { name: 'prod' }));
     expect(await prod.findByText(/^Requested by/)).toHaveTextContent(
-      /^6\.6\.0 waits/,
+      'Requested by jane',
     );
     await userEvent.click(
       prod.getByRole('button', { name: 'Details of prod' }),

@@ -33,7 +33,7 @@ describe('IdentityNotice', () => {
       ],
     });
     expect(
-      await screen.findByText('In common: document, written files'),
+      await screen.findByText('Matches: document, written files'),
     ).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name }));
     await userEvent.click(screen.getByRole('button', { name: 'Confirm' }));

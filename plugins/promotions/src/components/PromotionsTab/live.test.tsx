@@ -34,9 +34,7 @@ describe('PromotionsTab polling', () => {
     await screen.findByRole('article', { name: 'staging' });
     jest.spyOn(api, 'getBoard').mockRejectedValue(new Error('gone'));
     expect(
-      await screen.findByText(
-        /The last update failed, so this may be out of date/,
-      ),
+      await screen.findByText(/^Update failed. This page may be out of date/),
     ).toBeVisible();
     expect(screen.getByRole('article', { name: 'staging' })).toBeVisible();
   });

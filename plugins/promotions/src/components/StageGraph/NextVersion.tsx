@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { NextOffer } from '../../lib/cardPlan';
@@ -13,7 +14,13 @@ import { WhyNot } from './WhyNot';
 import styles from './StageCard.module.css';
 
 /** Shows the suggested or selected version, its requirements and its action. */
-export function NextVersion(props: CardPartProps & NextOffer) {
+export function NextVersion(
+  props: CardPartProps &
+    NextOffer & {
+      /** Shares the row of the action, unless that is secondary. */
+      flags: ReactNode;
+    },
+) {
   const t = useTexts();
   const { stage, decision, state, selected, isSecondary } = props;
   const ids = memberIds(decision);
@@ -68,12 +75,11 @@ export function NextVersion(props: CardPartProps & NextOffer) {
       {stage.controlFlow && isReady && (
         <p className={styles.secondary}>{t('action.mayPass', { freight })}</p>
       )}
-      {(button || !isReady) && (
-        <div className={styles.inline}>
-          {button}
-          {!isReady && <WhyNot {...props} freight={freight} />}
-        </div>
-      )}
+      <div className={styles.inline}>
+        {button}
+        {!isReady && <WhyNot {...props} freight={freight} />}
+        {props.flags}
+      </div>
     </div>
   );
 }

@@ -41,22 +41,30 @@ export function RunningPromotion(props: {
         />
       </div>
       {!props.isCompact && (
-        <Progress promotion={data ?? promotion} steps={data?.steps ?? []} />
+        <Progress
+          stage={promotion.stage}
+          message={data?.message ?? promotion.message}
+          steps={data?.steps ?? []}
+        />
       )}
     </Notice>
   );
 }
 
-function Progress(props: { promotion: Promotion; steps: StepRecord[] }) {
+function Progress(props: {
+  stage: string;
+  message?: string;
+  steps: StepRecord[];
+}) {
   const t = useTexts();
-  const { promotion, steps } = props;
+  const { stage, message, steps } = props;
   const progress = stepProgress(steps);
   const pullRequest = promotionPullRequest(steps);
   return (
     <>
       <LinearProgress
         className={styles.progress}
-        aria-label={t('graph.progress', { stage: promotion.stage })}
+        aria-label={t('graph.progress', { stage })}
         variant={progress ? 'determinate' : 'indeterminate'}
         value={progress ? (100 * progress.done) / progress.count : undefined}
       />
@@ -68,7 +76,7 @@ function Progress(props: { promotion: Promotion; steps: StepRecord[] }) {
                 number: String(progress.count),
                 name: progress.step.name,
               })
-            : promotion.message}
+            : message}
         </Hint>
         {pullRequest && <ChangeRequestLink {...pullRequest} />}
       </div>

@@ -11,7 +11,6 @@ import { mayApproveIn } from '../../lib/cardApprovals';
 import { buttonOfStage, focusStage, goToStage } from '../../lib/focusStage';
 import { GROUPING_THRESHOLD } from '../../lib/groups';
 import { edgesWithinRows } from '../../lib/layers';
-import { Section } from '../common';
 import { GraphTools } from './GraphTools';
 import { GroupCard } from './GroupCard';
 import { StageGraphProps } from './props';
@@ -58,10 +57,13 @@ export function StageGraph(props: StageGraphProps) {
   };
 
   return (
-    <Section
-      title={t('graph.heading')}
-      actions={<GraphTools view={view} zoom={zoom} />}
-    >
+    <section aria-label={t('graph.heading')} className={styles.section}>
+      <VisuallyHidden>
+        <h2>{t('graph.heading')}</h2>
+      </VisuallyHidden>
+      <div className={styles.tools}>
+        <GraphTools view={view} zoom={zoom} />
+      </div>
       {mayHideCards && (
         <AttentionList
           stages={board.stages}
@@ -149,6 +151,6 @@ export function StageGraph(props: StageGraphProps) {
           </div>
         </div>
       </div>
-    </Section>
+    </section>
   );
 }

@@ -37,7 +37,19 @@ export function Upcoming(props: CardPartProps) {
   const [queued] = stage.queue;
   const skipped = selected ? undefined : skippedVersion(stage, freightById);
   const isRecovering = rollback !== undefined || restore.length > 0;
-  const listed = [queuedDecision, !next?.isSecondary && next?.decision];
+  const isNextListed = next !== undefined && !next.isSecondary;
+  const listed = [queuedDecision, isNextListed && next.decision];
+  const flags = (
+    <StageFlags
+      stage={stage}
+      listed={listed.flatMap(each => (each ? each.requirements : []))}
+      note={
+        plan.note && !(plan.note === 'upToDate' && skipped)
+          ? t(NOTES[plan.note], { freight: selected ? nameOf(selected) : '' })
+          : undefined
+      }
+    />
+  );
   return (
     <div className={styles.upcoming} data-testid="upcoming">
       {stage.promotion && (
@@ -73,20 +85,12 @@ export function Upcoming(props: CardPartProps) {
           decision={queuedDecision}
         />
       )}
-      {next && <NextVersion {...props} {...next} />}
+      {next && <NextVersion {...props} {...next} flags={flags} />}
       {stage.controlFlow && !next && (
         <Message text={stage.autoPromotion.message} />
       )}
       {skipped && <SkippedVersion freight={skipped} />}
-      <StageFlags
-        stage={stage}
-        listed={listed.flatMap(each => (each ? each.requirements : []))}
-        note={
-          plan.note && !(plan.note === 'upToDate' && skipped)
-            ? t(NOTES[plan.note], { freight: selected ? nameOf(selected) : '' })
-            : undefined
-        }
-      />
+      {!isNextListed && flags}
     </div>
   );
 }

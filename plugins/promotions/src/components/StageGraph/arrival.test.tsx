@@ -147,7 +147,7 @@ it('names the version of a condition that is not about the current one', async (
   expect(chip).toHaveAttribute('data-tone', 'neutral');
   expect(panel.getByText('Verified')).toBeVisible();
   await userEvent.click(chip);
-  expect(await panel.findByText(/^About 6.6.0, which is not/)).toBeVisible();
+  expect(await panel.findByText(/^Reported for 6.6.0, not/)).toBeVisible();
 });
 
 describe('automatic rollback', () => {

@@ -139,7 +139,7 @@ describe('NowTab', () => {
         /^Frozen: year-end for another (2 hr|1 hr 59 min)Nobody is there to fix it\.$/,
       ),
       'Frozen: outage until liftedThe shop is down.',
-      expect.stringMatching(/^Freeze fair begins in 1 day 2[23] hrNobody/),
+      expect.stringMatching(/^Freeze fair starts in 1 day 2[23] hrNobody/),
     ]);
   });
 
@@ -183,7 +183,9 @@ describe('NowTab', () => {
         message: 'To what was verified last.',
       },
     });
-    expect(prod.getByText(/^Manual by policy prod-by-hand/)).toBeVisible();
+    expect(
+      prod.getByText(/^Manual promotion by policy prod-by-hand/),
+    ).toBeVisible();
     expect(
       prod.getByText('The policy prod-by-hand promotes nothing here.'),
     ).toBeVisible();
