@@ -144,6 +144,18 @@ describe('the git server', () => {
     );
   });
 
+  it('renders the commits between two revisions', async () => {
+    const work = await clone('one');
+    const from = await push(work, 'first.yaml', 'a: 1\n');
+    await push(work, 'second.yaml', 'a: 1\n');
+    const to = await push(work, 'third.yaml', 'a: 1\n');
+    const page = await (await get(`/view/app/compare/${from}...${to}`)).text();
+    expect(page.match(/Change \w+/g)).toEqual([
+      'Change third',
+      'Change second',
+    ]);
+  });
+
   it('names the port when it is in use', async () => {
     const port = Number(new URL(server.baseUrl).port);
     const second = new GitServer({ root: join(dir, 'second'), port });

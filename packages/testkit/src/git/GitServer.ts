@@ -14,6 +14,7 @@ import { Repositories } from './Repositories';
 import { viewCommit, viewIndex, viewRepository } from './view';
 
 const BRANCH_REF = 'refs/heads/';
+const COMMITS_PAGE = /^(commit\/|compare\/[0-9a-f]{4,40}\.{3})[0-9a-f]{4,40}$/;
 
 export interface GitServerOptions {
   /**
@@ -191,7 +192,7 @@ export class GitServer {
       notFound(res);
     } else if (kind === 'raw') {
       await this.serveRaw(req, res, repo, rest);
-    } else if (rest[0] === 'commit' && /^[0-9a-f]{4,40}$/.test(rest[1] ?? '')) {
+    } else if (COMMITS_PAGE.test(rest.join('/'))) {
       await viewCommit(res, this.repositories, repo, rest[1]);
     } else {
       await viewRepository(res, this.repositories, repo, rest[0] || 'main');

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { git as runGit } from './git';
+import { git as runGit, gitDate } from './git';
 import { untilPushed } from './untilPushed';
 
 const NAME = 'Forge';
@@ -88,24 +88,29 @@ export async function commitIn(
     files: Record<string, string | null>;
     message: string;
     author?: { name: string; email: string };
+    /** Defaults to now. */
+    date?: Date;
+    tag?: string;
   },
 ): Promise<string> {
-  const { base, branch, files, message, author } = options;
+  const { base, branch, files, message, author, tag } = options;
+  const { date = new Date() } = options;
   const { name = NAME, email = EMAIL } = author ?? {};
   const data = (text: string) => `data ${Buffer.byteLength(text)}\n${text}`;
   const commands = [
     `commit refs/heads/${branch}`,
     'mark :1',
-    `committer ${name} <${email}> now`,
+    `committer ${name} <${email}> ${gitDate(date)}`,
     data(`${message}\n`),
     ...(base ? [`from ${base}^0`] : []),
     ...Object.entries(files).map(([path, text]) =>
       text === null ? `D ${path}` : `M 100644 inline ${path}\n${data(text)}`,
     ),
     '',
+    ...(tag ? [`reset refs/tags/${tag}`, 'from :1', ''] : []),
     'get-mark :1',
   ];
-  const commit = await runGit(['fast-import', '--quiet', '--date-format=now'], {
+  const commit = await runGit(['fast-import', '--quiet'], {
     cwd: bare,
     // Unpacking the objects would start a second process.
     env: {

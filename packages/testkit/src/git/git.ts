@@ -17,9 +17,12 @@ export async function git(args: string[], call: GitCall): Promise<string> {
 
 /** Like {@link git}, for output that may not be UTF-8. */
 export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
+  // Commits follow the clock of this process, which the demo simulates.
+  const now = gitDate(new Date());
+  const dates = { GIT_AUTHOR_DATE: now, GIT_COMMITTER_DATE: now };
   const child = spawn('git', args, {
     cwd: call.cwd,
-    env: { ...isolatedEnvironment(), ...call.env },
+    env: { ...isolatedEnvironment(), ...dates, ...call.env },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
   const out: Buffer[] = [];
@@ -38,6 +41,11 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
     throw new Error(`git ${args[0]} failed: ${stderr || `code ${code}`}`);
   }
   return Buffer.concat(out);
+}
+
+/** Formats a time in git's raw date format. */
+export function gitDate(date: Date): string {
+  return `${Math.floor(date.getTime() / 1000)} +0000`;
 }
 
 /** An environment that makes git behave the same on every machine. */

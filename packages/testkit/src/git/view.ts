@@ -13,8 +13,8 @@ export async function viewIndex(
     body: html`
       <h1>Git repositories of the demo</h1>
       <p>
-        Real repositories, made on this machine when the demo was started for
-        the first time.
+        These repositories are real. They were created at the first start of the
+        demo.
       </p>
       <ul>
         ${names.map(
@@ -90,23 +90,25 @@ export async function viewRepository(
   });
 }
 
-/** Renders a commit with its diff. */
+/** Renders a commit, or the commits of a range `from...to`, with diffs. */
 export async function viewCommit(
   res: ServerResponse,
   repositories: Repositories,
   name: string,
-  hash: string,
+  revision: string,
 ): Promise<void> {
-  const text = await repositories.show(name, hash);
+  const text = await repositories.show(name, revision.replace('...', '..'));
   if (text === undefined) {
-    sendText(res, 404, `${name} has no commit ${hash}.\n`);
+    sendText(res, 404, `${name} has no commit ${revision}.\n`);
     return;
   }
+  const short = revision.replace(/(\w{12})\w+/g, '$1');
+  const title = `${revision.includes('...') ? 'Commits' : 'Commit'} ${short}`;
   sendPage(res, {
-    title: `${name}, commit ${hash.slice(0, 12)}`,
+    title: `${name}: ${title}`,
     body: html`
       <p><a href="/view/${name}">${name}</a></p>
-      <h1>Commit ${hash.slice(0, 12)}</h1>
+      <h1>${title}</h1>
       <pre>${text.split('\n').map(highlightLine)}</pre>
     `,
   });

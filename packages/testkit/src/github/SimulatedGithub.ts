@@ -12,8 +12,8 @@ import { readPulls } from './storedPulls';
 
 const API = /^\/api(?:\/v3)?(\/.*)$/;
 const PULL_PAGE = /^\/([^/]+)\/([^/]+)\/pull\/(\d+)$/;
-/** Backstage's links to a repository on GitHub and to its commits. */
-const LINK = /^\/([^/]+)\/([\w-]+(?:\/commit\/\w+)?)$/;
+/** Backstage's links to a repository on GitHub, its commits and comparisons. */
+const LINK = /^\/([^/]+)\/([\w-]+(?:\/(?:commit|compare)\/[\w.]+)?)$/;
 
 export interface SimulatedGithubOptions {
   repositories: Repositories;
