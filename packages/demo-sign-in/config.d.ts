@@ -8,6 +8,12 @@ export interface Config {
      */
     enabled?: boolean;
     /**
+     * Whether the data contains simulated history. Set by `npm start`.
+     *
+     * @visibility frontend
+     */
+    simulatedHistory?: boolean;
+    /**
      * Users that a visitor can sign in as. Each must exist in the catalog.
      *
      * @deepVisibility frontend
@@ -19,6 +25,8 @@ export interface Config {
       name: string;
       /** What this user may do, in a few words. */
       may: string;
+      /** Suggests this user to start with. */
+      suggested?: boolean;
     }>;
   };
 }

@@ -5,6 +5,7 @@ export interface DemoUser {
   ref: string;
   name: string;
   may: string;
+  suggested?: boolean;
 }
 
 export function readDemoUsers(config: ConfigApi): DemoUser[] {
@@ -15,5 +16,6 @@ export function readDemoUsers(config: ConfigApi): DemoUser[] {
     ref: user.getString('ref'),
     name: user.getString('name'),
     may: user.getString('may'),
+    suggested: user.getOptionalBoolean('suggested'),
   }));
 }

@@ -11,10 +11,10 @@ export function SignInFailed({ error }: { error?: Error }) {
     <Container my="8">
       <Flex direction="column" gap="4" align="start">
         <ErrorPanel
-          title="Signing in did not work"
-          error={error ?? new Error('No reason was given')}
+          title="Sign-in failed"
+          error={error ?? new Error('Unknown error')}
         />
-        <Button onPress={startOver}>Choose a user again</Button>
+        <Button onPress={startOver}>Choose another user</Button>
       </Flex>
     </Container>
   );

@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { UserChoice } from './UserChoice';
 
@@ -23,10 +23,19 @@ describe('UserChoice', () => {
     expect(onChoose).toHaveBeenCalledWith('user:default/rita');
   });
 
+  it('puts the suggested user first', () => {
+    const users = [ada, { ...rita, suggested: true }];
+    render(<UserChoice users={users} onChoose={() => {}} />);
+
+    const group = within(screen.getByRole('group', { name: 'Start here' }));
+    expect(group.getByRole('button')).toHaveTextContent('Rita Release');
+    expect(screen.getAllByRole('button')[0]).toBe(group.getByRole('button'));
+  });
+
   it('shows a notice when there are no users', () => {
     render(<UserChoice users={[]} onChoose={() => {}} />);
 
-    expect(screen.getByText(/Nobody can sign in/)).toBeInTheDocument();
+    expect(screen.getByText(/Sign-in is unavailable/)).toBeInTheDocument();
     expect(screen.queryByRole('button')).not.toBeInTheDocument();
   });
 });

@@ -8,6 +8,8 @@ interface Props {
 }
 
 export function UserChoice({ users, onChoose }: Props) {
+  const suggested = users.filter(user => user.suggested);
+  const others = users.filter(user => !user.suggested);
   return (
     <Container my="8">
       <Flex direction="column" gap="6">
@@ -17,30 +19,44 @@ export function UserChoice({ users, onChoose }: Props) {
           </Text>
           <Text variant="body-large" color="secondary">
             {users.length > 0
-              ? 'This is a demo. Choose who you are; you can switch at any time.'
-              : 'Nobody can sign in here: the demo is switched off, and no other way to sign in is set up.'}
+              ? 'This is a demo of a simulated company. You can switch users at any time.'
+              : 'Sign-in is unavailable: the demo is disabled, and no other provider is configured.'}
           </Text>
         </Flex>
-        <Grid.Root columns={{ initial: '1', sm: '2', md: '3' }} gap="4">
-          {users.map(user => (
+        <UserGroup title="Start here" users={suggested} onChoose={onChoose} />
+        <UserGroup title="Try a role" users={others} onChoose={onChoose} />
+      </Flex>
+    </Container>
+  );
+}
+
+function UserGroup({ title, users, onChoose }: Props & { title: string }) {
+  if (users.length === 0) {
+    return null;
+  }
+  return (
+    <Flex direction="column" gap="3" role="group" aria-label={title}>
+      <Text as="h2" variant="body-large" weight="bold">
+        {title}
+      </Text>
+      <Grid.Root columns={{ initial: '1', sm: '2', md: '3' }} gap="4">
+        {users.map(user => (
+          <div
+            key={user.ref}
+            className={styles.user}
+            data-suggested={user.suggested || undefined}
+          >
             <button
-              key={user.ref}
               type="button"
-              className={styles.user}
-              aria-label={`Sign in as ${user.name}`}
               aria-describedby={`may-${user.ref}`}
               onClick={() => onChoose(user.ref)}
             >
-              <Text variant="title-x-small" weight="bold">
-                {user.name}
-              </Text>
-              <Text color="secondary" id={`may-${user.ref}`}>
-                {user.may}
-              </Text>
+              Sign in as {user.name}
             </button>
-          ))}
-        </Grid.Root>
-      </Flex>
-    </Container>
+            <span id={`may-${user.ref}`}>{user.may}</span>
+          </div>
+        ))}
+      </Grid.Root>
+    </Flex>
   );
 }

@@ -18,7 +18,12 @@ export function Logo() {
   const classes = useStyles();
   const { isOpen } = useSidebarOpenState();
   return (
-    <Link to="/" underline="none" className={classes.link} aria-label="Home">
+    <Link
+      to="/"
+      underline="none"
+      className={classes.link}
+      aria-label="Promotions demo"
+    >
       <svg width="32" height="32" viewBox="0 0 32 32" aria-hidden>
         <rect width="32" height="32" rx="7" fill="#1f5493" />
         <path
