@@ -8,6 +8,7 @@ backend:
 
 # The simulated GitHub is the git server, addressed as 127.0.0.1. As `localhost`,
 # the integration would also claim the catalog's raw files and component links.
+# Pipelines that were created by earlier versions of the demo still use `localhost`.
 integrations:
   github:
     - host: 127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}
@@ -61,9 +62,9 @@ promotions:
           allowLoopback: true
         - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/images/*
           allowLoopback: true
-        - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
+        - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
           allowLoopback: true
-          # The module requires a token; the simulation accepts any.
+          # The GitHub module requires a token; the simulation accepts any.
           credentials: { username: x-access-token, password: not-a-real-token }
       hosts:
         - host: localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
@@ -83,6 +84,8 @@ promotions:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: [dev]
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+            paths: [dev]
     - name: staging
       title: Staging
       color: '#1565c0'
@@ -90,8 +93,8 @@ promotions:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: ['staging*']
-          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
-            paths: [staging]
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+            paths: ['staging*']
     - name: production
       title: Production
       color: '#c62828'
@@ -100,16 +103,18 @@ promotions:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: [prod, eu, us]
-          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
-            paths: [prod]
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+            paths: [prod, eu, us]
     - name: payments
       title: Payments
-      description: Whoever owns a component may ask for a promotion; two release managers approve.
+      description: Component owners request a promotion, and two release managers approve it.
       color: '#6a1b9a'
       owners: [group:release-managers, group:sre]
       owns:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/billing-deploy.git
+            paths: [prod]
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/billing-deploy.git
             paths: [prod]
   policies:
     - name: dev-follows-main
@@ -125,7 +130,7 @@ promotions:
       environments: [staging]
       autoPromotion: true
     - name: clean-production
-      description: Nothing goes to production that failed on its way there.
+      description: Blocks versions that failed in an earlier stage.
       environments: [production, payments]
       gates:
         - name: no-failure-before

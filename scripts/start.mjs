@@ -4,11 +4,14 @@
 //   PROMOTIONS_PORT   port of the app and the API. Defaults to 7007.
 //   PROMOTIONS_HOST   listen address. Defaults to 127.0.0.1.
 //   PROMOTIONS_DATA   data directory. Defaults to .demo.
+//
+// demo/README.md lists the other variables.
 import { rmSync } from 'node:fs';
 import { ensureAppBundle } from './lib/appBundle.mjs';
+import { ensureHistory } from './lib/history.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { ensurePortsAreFree } from './lib/ports.mjs';
-import { environment, processes, url } from './lib/processes.mjs';
+import { environment, history, processes, url } from './lib/processes.mjs';
 import { dataDir, fromRoot } from './lib/root.mjs';
 import { Supervisor } from './lib/supervisor.mjs';
 import { rememberTools, withTools } from './lib/tools.mjs';
@@ -17,7 +20,6 @@ await ensurePortsAreFree(processes);
 await withTools();
 await ensureInstalled();
 rememberTools();
-ensureAppBundle();
 
 if (process.argv.includes('--fresh')) {
   if (dataDir !== fromRoot('.demo')) {
@@ -28,6 +30,14 @@ if (process.argv.includes('--fresh')) {
   }
   rmSync(dataDir, { recursive: true, force: true });
 }
+
+// The history is simulated in a child process while the app is built.
+const simulated = ensureHistory(history, { ...process.env, ...environment });
+ensureAppBundle();
+await simulated.catch(error => {
+  console.error(error.message);
+  process.exit(1);
+});
 
 const supervisor = new Supervisor(processes, environment);
 supervisor.start();

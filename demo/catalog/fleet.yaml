@@ -4,7 +4,7 @@ kind: Component
 metadata:
   name: accounts
   title: Accounts
-  description: Keeps who the customers are.
+  description: Customer accounts and profiles.
   tags: [java]
   annotations:
     promotions/pipeline: service
@@ -18,7 +18,7 @@ kind: Component
 metadata:
   name: cart
   title: Cart
-  description: Remembers what people want to buy.
+  description: Shopping carts.
   tags: [go]
   annotations:
     promotions/pipeline: service
@@ -32,7 +32,7 @@ kind: Component
 metadata:
   name: coupons
   title: Coupons
-  description: Checks and redeems discounts.
+  description: Validates and redeems discount codes.
   tags: [node]
   annotations:
     promotions/pipeline: service
@@ -46,7 +46,7 @@ kind: Component
 metadata:
   name: currency
   title: Currency
-  description: Converts prices.
+  description: Exchange rates and currency conversion.
   tags: [java]
   annotations:
     promotions/pipeline: service
@@ -60,7 +60,7 @@ kind: Component
 metadata:
   name: fraud
   title: Fraud
-  description: Scores orders.
+  description: Scores orders for fraud risk.
   tags: [go]
   annotations:
     promotions/pipeline: service
@@ -74,7 +74,7 @@ kind: Component
 metadata:
   name: gateway
   title: Gateway
-  description: Routes requests to the services.
+  description: The public API gateway.
   tags: [node]
   annotations:
     promotions/pipeline: service
@@ -89,7 +89,7 @@ kind: Component
 metadata:
   name: inventory
   title: Inventory
-  description: Counts what is in stock.
+  description: Tracks stock levels.
   tags: [java]
   annotations:
     promotions/pipeline: service
@@ -118,7 +118,7 @@ kind: Component
 metadata:
   name: orders
   title: Orders
-  description: Follows an order to the door.
+  description: Tracks orders from payment to delivery.
   tags: [node]
   annotations:
     promotions/pipeline: service
@@ -132,7 +132,7 @@ kind: Component
 metadata:
   name: pricing
   title: Pricing
-  description: Works out prices.
+  description: Calculates prices and discounts.
   tags: [java]
   annotations:
     promotions/pipeline: service
@@ -146,7 +146,7 @@ kind: Component
 metadata:
   name: refunds
   title: Refunds
-  description: Pays money back.
+  description: Processes refunds.
   tags: [go]
   annotations:
     promotions/pipeline: service
@@ -160,7 +160,7 @@ kind: Component
 metadata:
   name: reviews
   title: Reviews
-  description: Collects what customers think.
+  description: Product reviews and ratings.
   tags: [node]
   annotations:
     promotions/pipeline: service
@@ -174,7 +174,7 @@ kind: Component
 metadata:
   name: shipping
   title: Shipping
-  description: Books the carriers.
+  description: Books shipments with carriers.
   tags: [java]
   annotations:
     promotions/pipeline: service
@@ -188,7 +188,7 @@ kind: Component
 metadata:
   name: storefront
   title: Storefront
-  description: Shows the shop.
+  description: The online store.
   tags: [go]
   annotations:
     promotions/pipeline: service
@@ -203,7 +203,7 @@ kind: Component
 metadata:
   name: taxes
   title: Taxes
-  description: Adds the right tax.
+  description: Calculates sales tax and VAT.
   tags: [node]
   annotations:
     promotions/pipeline: service
@@ -217,7 +217,7 @@ kind: Component
 metadata:
   name: wishlist
   title: Wishlist
-  description: Keeps things for later.
+  description: Customer wish lists.
   tags: [java]
   annotations:
     promotions/pipeline: service

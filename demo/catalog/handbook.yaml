@@ -4,7 +4,7 @@ kind: Component
 metadata:
   name: handbook
   title: Handbook
-  description: Tells new colleagues where to find things. Has no pipeline.
+  description: The engineering handbook. Has no pipeline.
 spec:
   type: website
   lifecycle: production

@@ -3,7 +3,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: visitors
-  description: They look around.
+  description: Users with read-only access.
 spec:
   type: team
   profile:
@@ -14,7 +14,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: engineering
-  description: Everyone who builds and runs software here.
+  description: All engineering teams.
 spec:
   type: department
   profile:
@@ -25,7 +25,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: team-payments
-  description: They own what moves money.
+  description: Owns the payment and billing services.
 spec:
   type: team
   profile:
@@ -37,7 +37,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: team-web
-  description: They own what customers see.
+  description: Owns the storefront and its services.
 spec:
   type: team
   profile:
@@ -49,7 +49,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: release-managers
-  description: They say when production may change.
+  description: Approves and promotes production releases.
 spec:
   type: team
   profile:
@@ -61,7 +61,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: sre
-  description: They keep production running.
+  description: Operates production and responds to incidents.
 spec:
   type: team
   profile:
@@ -73,7 +73,7 @@ apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:
   name: platform-team
-  description: They run this Backstage and its pipeline templates.
+  description: Maintains Backstage and the pipeline templates.
 spec:
   type: team
   profile:

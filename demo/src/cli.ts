@@ -7,9 +7,13 @@ import { addresses, readSettings } from './shared/settings';
 const USAGE = `Commands:
   release <component>            pushes a new version
   break-document <component>     adds errors to its pipeline document
-  mend-document <component>      removes them
+  fix-document <component>       removes them
   break <component> <target>     makes the health check of a target fail
-  mend <component> <target>      makes it pass`;
+  fix <component> <target>       makes it pass
+
+Deprecated aliases:
+  mend-document <component>      fix-document
+  mend <component> <target>      fix`;
 
 type Command = (component: string, target?: string) => Promise<string>;
 
@@ -27,7 +31,7 @@ async function setHealth(component: string, healthy: boolean, target?: string) {
   return ((await response.json()) as { message: string }).message;
 }
 
-async function editDocument(name: string, change: 'break' | 'mend') {
+async function editDocument(name: string, change: 'break' | 'fix') {
   const commit = await changeDocument(git, findComponent(name), change);
   return commit
     ? `Pushed ${commit.slice(0, 8)}, see ${git}/view/${name}.`
@@ -43,10 +47,12 @@ const commands: Record<string, Command> = {
     )}, see ${git}/view/${name}.`;
   },
   'break-document': name => editDocument(name, 'break'),
-  'mend-document': name => editDocument(name, 'mend'),
+  'fix-document': name => editDocument(name, 'fix'),
   break: (name, target) => setHealth(name, false, target),
-  mend: (name, target) => setHealth(name, true, target),
+  fix: (name, target) => setHealth(name, true, target),
 };
+commands['mend-document'] = commands['fix-document'];
+commands.mend = commands.fix;
 
 async function main([command, component, target]: string[]): Promise<void> {
   if (!Object.hasOwn(commands, command) || !component) {

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parseAllDocuments } from 'yaml';
 
 const PACKAGE = dirname(require.resolve('@promotions/demo/package.json'));
 
@@ -17,8 +19,6 @@ export interface DemoComponent {
   entityRef: string;
   /** Empty if the component is not deployed. */
   targets: DemoTarget[];
-  /** Releases are tagged as well. */
-  tagged?: boolean;
   /** Releases are pushed to the registry as well. */
   image?: boolean;
 }
@@ -44,16 +44,12 @@ export const components: DemoComponent[] = [
     { ...target('staging-b'), brokenAtFirst: true },
     target('prod'),
   ]),
-  component(
-    'search',
-    [
-      target('dev'),
-      target('staging'),
-      target('prod', 'eu'),
-      target('prod', 'us'),
-    ],
-    { tagged: true },
-  ),
+  component('search', [
+    target('dev'),
+    target('staging'),
+    target('prod', 'eu'),
+    target('prod', 'us'),
+  ]),
   component('ledger', [target('dev'), target('staging'), target('prod')]),
   component('billing', [target('dev'), target('staging'), target('prod')]),
   component('receipts', [target('staging'), target('prod')], { image: true }),
@@ -62,6 +58,25 @@ export const components: DemoComponent[] = [
 
 /** The components that have deployment targets. */
 export const deployed = components.filter(({ targets }) => targets.length > 0);
+
+/** A component whose pipeline comes from the template. */
+export interface TemplatedComponent {
+  name: string;
+  owner: string;
+}
+
+export function templatedComponents(): TemplatedComponent[] {
+  const catalog = readFileSync(join(PACKAGE, 'catalog/fleet.yaml'), 'utf8');
+  return parseAllDocuments(catalog).map(document => {
+    const { metadata, spec } = document.toJS();
+    return { name: metadata.name, owner: spec.owner };
+  });
+}
+
+/** A repository's URL on the simulated GitHub, for which Backstage links commits. */
+export function cloneUrl(gitUrl: string, repository: string): string {
+  return `${gitUrl.replace('localhost', '127.0.0.1')}/git/${repository}.git`;
+}
 
 /** Directory with the initial files of a component's repository. */
 export function filesOf(name: string, kind: 'source' | 'deploy'): string {

@@ -1,1 +1,1 @@
-export { releaseFleet } from './releases/fleet';
+export { templatedComponents } from './components';

@@ -1,15 +1,15 @@
-# The steps deploy nothing, so that the demo needs no repositories for these.
+# The steps deploy nothing, so that these components need no deployment repositories.
 apiVersion: promotions/v1alpha1
 kind: PipelineTemplate
 metadata:
   name: service
   version: 1
-  description: From dev over staging to production.
+  description: From dev through staging to production.
 spec:
   parameters:
     replicas:
       type: integer
-      description: How many run in production.
+      description: Number of replicas in production.
       default: 2
       minimum: 1
   stages:

@@ -3,12 +3,12 @@ kind: PipelineTemplate
 metadata:
   name: service
   version: 2
-  description: Production needs the owner's approval and at least two replicas.
+  description: Production requires the owner's approval and at least two replicas.
 spec:
   parameters:
     replicas:
       type: integer
-      description: How many run in production.
+      description: Number of replicas in production.
       default: 2
       minimum: 2
   stages:

@@ -1,75 +1,96 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { hasHistory } from './history.mjs';
 import { cacheDir, dataDir, fromRoot } from './root.mjs';
-
-const port = Number(process.env.PROMOTIONS_PORT ?? 7007);
-const gitPort = Number(process.env.PROMOTIONS_DEMO_GIT_PORT ?? 7008);
-const clusterPort = Number(process.env.PROMOTIONS_DEMO_CLUSTER_PORT ?? 7009);
-const host = process.env.PROMOTIONS_HOST ?? '127.0.0.1';
-
-export const url = `http://localhost:${port}`;
-const gitUrl = `http://localhost:${gitPort}`;
-const clusterUrl = `http://localhost:${clusterPort}`;
 
 const typescript = file => [
   '--enable-source-maps',
   '--require',
   '@promotions/testkit/register',
-  file,
+  fromRoot(file),
 ];
 
+/** A process that loads the backend's configuration. */
+const withConfig = file => ({
+  cwd: fromRoot('packages/backend'),
+  args: [
+    ...typescript(file),
+    ...['--config', fromRoot('app-config.yaml')],
+    ...['--config', fromRoot('demo/app-config.demo.yaml')],
+  ],
+});
+
 /**
- * The demo's processes, which start in parallel. Each has:
+ * Describes the demo for the given variables. Its `processes` start in
+ * parallel, after `history` has run. Each has:
  * - `name`: prefix for its output
  * - `args`: arguments for node
  * - `cwd`
  * - `ports`: the ports it listens on, with the variable that overrides each
- * - `env`: added to the shared environment
+ * - `env`: added to `environment`, which all processes share
  * - `ready()`: readiness probe, polled until it resolves to true
  */
-export const processes = [
-  {
-    name: 'demo',
-    args: typescript('demo/src/main.ts'),
-    ports: [
-      { variable: 'PROMOTIONS_DEMO_GIT_PORT', host, port: gitPort },
-      { variable: 'PROMOTIONS_DEMO_CLUSTER_PORT', host, port: clusterPort },
-    ],
-    ready: async () => (await responds(gitUrl)) && responds(clusterUrl),
-  },
-  {
-    name: 'backend',
-    cwd: fromRoot('packages/backend'),
-    args: [
-      ...typescript('src/index.ts'),
-      ...['--config', fromRoot('app-config.yaml')],
-      ...['--config', fromRoot('demo/app-config.demo.yaml')],
-    ],
-    ports: [{ variable: 'PROMOTIONS_PORT', host, port }],
-    ready: async () =>
-      (await responds(url)) &&
-      // Sign-in is the last thing to become ready, because it needs the
-      // catalog.
-      responds(`${url}/api/auth/demo/refresh`, {
-        headers: { 'X-Demo-User': 'user:default/guest' },
-      }),
-  },
-];
+export function describeDemo(env) {
+  const port = Number(env.PROMOTIONS_PORT ?? 7007);
+  const gitPort = Number(env.PROMOTIONS_DEMO_GIT_PORT ?? 7008);
+  const clusterPort = Number(env.PROMOTIONS_DEMO_CLUSTER_PORT ?? 7009);
+  const host = env.PROMOTIONS_HOST ?? '127.0.0.1';
+  const url = `http://localhost:${port}`;
+  const gitUrl = `http://localhost:${gitPort}`;
+  const clusterUrl = `http://localhost:${clusterPort}`;
 
-/** The environment that all processes share. */
-export const environment = {
-  NODE_ENV: 'development',
-  NODE_COMPILE_CACHE: join(cacheDir, 'compiled'),
+  const processes = [
+    {
+      name: 'demo',
+      args: typescript('demo/src/main.ts'),
+      ports: [
+        { variable: 'PROMOTIONS_DEMO_GIT_PORT', host, port: gitPort },
+        { variable: 'PROMOTIONS_DEMO_CLUSTER_PORT', host, port: clusterPort },
+      ],
+      ready: async () => (await responds(gitUrl)) && responds(clusterUrl),
+    },
+    {
+      name: 'backend',
+      ...withConfig('packages/backend/src/index.ts'),
+      // A getter, because the history is simulated after this is described.
+      get env() {
+        return {
+          APP_CONFIG_demo_simulatedHistory: String(
+            hasHistory(env.PROMOTIONS_DATA),
+          ),
+        };
+      },
+      ports: [{ variable: 'PROMOTIONS_PORT', host, port }],
+      ready: async () =>
+        (await responds(url)) &&
+        // Sign-in is the last thing to become ready, because it needs the
+        // catalog.
+        responds(`${url}/api/auth/demo/refresh`, {
+          headers: { 'X-Demo-User': 'user:default/guest' },
+        }),
+    },
+  ];
+  const environment = {
+    NODE_ENV: 'development',
+    NODE_COMPILE_CACHE: join(cacheDir, 'compiled'),
+    PROMOTIONS_DATA: env.PROMOTIONS_DATA,
+    PROMOTIONS_HOST: host,
+    PROMOTIONS_PORT: String(port),
+    PROMOTIONS_DEMO_GIT_PORT: String(gitPort),
+    PROMOTIONS_DEMO_CLUSTER_PORT: String(clusterPort),
+    // Generated per run.
+    PROMOTIONS_DEMO_SENDER_SECRET:
+      env.PROMOTIONS_DEMO_SENDER_SECRET ?? randomBytes(32).toString('hex'),
+  };
+  const history = withConfig('demo/src/history/main.ts');
+  return { url, processes, environment, history };
+}
+
+/** The demo that `npm start` runs. */
+export const { url, processes, environment, history } = describeDemo({
+  ...process.env,
   PROMOTIONS_DATA: dataDir,
-  PROMOTIONS_HOST: host,
-  PROMOTIONS_PORT: String(port),
-  PROMOTIONS_DEMO_GIT_PORT: String(gitPort),
-  PROMOTIONS_DEMO_CLUSTER_PORT: String(clusterPort),
-  // Generated per run.
-  PROMOTIONS_DEMO_SENDER_SECRET:
-    process.env.PROMOTIONS_DEMO_SENDER_SECRET ??
-    randomBytes(32).toString('hex'),
-};
+});
 
 async function responds(address, init) {
   try {

@@ -182,7 +182,7 @@ export class Browser {
     });
     const page = await context.newPage();
     page.setDefaultTimeout(30_000);
-    await page.goto(this.demo.url);
+    await page.goto(`${this.demo.url}/catalog`);
     await page
       .getByRole('button', { name: `Sign in as ${NAMES[user]}` })
       .click();

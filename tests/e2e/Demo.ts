@@ -35,23 +35,30 @@ export class Demo {
     readonly clusterUrl: string,
   ) {}
 
-  static async start(options: { logFile: string }): Promise<Demo> {
+  /** @param options.history - whether to simulate history. By default, the demo starts empty. */
+  static async start(options: {
+    logFile: string;
+    history?: boolean;
+  }): Promise<Demo> {
     const dataDir = await fs.mkdtemp(path.join(os.tmpdir(), 'promotions-e2e-'));
     await fs.mkdir(path.dirname(options.logFile), { recursive: true });
     const [port, gitPort, clusterPort] = await freePorts(3);
-    Object.assign(process.env, {
+    const variables = {
+      ...process.env,
       PROMOTIONS_PORT: String(port),
       PROMOTIONS_DEMO_GIT_PORT: String(gitPort),
       PROMOTIONS_DEMO_CLUSTER_PORT: String(clusterPort),
       PROMOTIONS_DEMO_RELEASES: 'off',
+      PROMOTIONS_DEMO_HISTORY: options.history ? 'on' : 'off',
       PROMOTIONS_DATA: dataDir,
-    });
-    const { processes, environment, url } = await importScript(
-      'scripts/lib/processes.mjs',
-    );
+    };
+    const { describeDemo } = await importScript('scripts/lib/processes.mjs');
+    const { ensureHistory } = await importScript('scripts/lib/history.mjs');
+    const { processes, environment, history, url } = describeDemo(variables);
+    await ensureHistory(history, { ...variables, ...environment });
     const demo = new Demo(
       processes,
-      { ...environment, PROMOTIONS_DATA: dataDir },
+      { ...variables, ...environment },
       createWriteStream(options.logFile),
       dataDir,
       url,

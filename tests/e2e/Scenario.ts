@@ -11,6 +11,8 @@ export interface ScenarioContext {
 /** An end-to-end user journey. */
 export interface Scenario {
   name: string;
+  /** Runs against a second demo, which has simulated history. */
+  history?: boolean;
   run(context: ScenarioContext): Promise<void>;
 }
 

@@ -22,19 +22,30 @@ async function main(): Promise<boolean> {
   await fs.mkdir(results, { recursive: true });
   const { ensureAppBundle } = await importScript('scripts/lib/appBundle.mjs');
   ensureAppBundle();
-  const demo = await Demo.start({ logFile: path.join(results, 'demo.log') });
+  let failed = 0;
+  for (const history of [false, true]) {
+    const group = chosen.filter(item => Boolean(item.history) === history);
+    failed += group.length > 0 ? await runGroup(group, history) : 0;
+  }
+  console.log(`${chosen.length - failed} passed, ${failed} failed`);
+  return failed === 0 && chosen.length > 0;
+}
+
+/** Runs scenarios against one demo, and returns the number of failures. */
+async function runGroup(group: Scenario[], history: boolean): Promise<number> {
+  const logFile = path.join(results, history ? 'history.log' : 'demo.log');
+  const demo = await Demo.start({ logFile, history });
   let failed = 0;
   try {
     const browser = await Browser.launch(demo);
-    for (const scenario of chosen) {
+    for (const scenario of group) {
       failed += (await runOne(scenario, demo, browser)) ? 0 : 1;
     }
     await browser.close();
   } finally {
     await demo.stop();
   }
-  console.log(`${chosen.length - failed} passed, ${failed} failed`);
-  return failed === 0 && chosen.length > 0;
+  return failed;
 }
 
 async function runOne(

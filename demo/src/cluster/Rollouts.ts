@@ -67,6 +67,8 @@ export class Rollouts {
             version: rollout.version,
             since: now.toISOString(),
           };
+          state.broken ||= state.breaksOnRollout ?? false;
+          state.breaksOnRollout = undefined;
           this.report(component, target, rollout, 'Succeeded');
         }
         return true;

@@ -201,11 +201,11 @@ describe('the simulated cluster', () => {
       component: 'billing',
       allowed: false,
     });
-    expect(text).toContain('stops changes of billing');
+    expect(text).toContain('is now closed for billing');
     await cluster.stop();
     cluster = await startCluster();
     expect(await calendar()).toMatchObject({ stopped: true });
-    expect(await (await fetch(cluster.baseUrl)).text()).toContain('no changes');
+    expect(await (await fetch(cluster.baseUrl)).text()).toContain('>closed<');
     await callAdmin('changes', { component: 'billing', allowed: true });
     expect(await calendar()).toMatchObject({ stopped: false });
     expect((await fetch(`${cluster.baseUrl}/changes/moon`)).status).toBe(400);

@@ -39,7 +39,7 @@ export interface SimulatedClusterOptions {
  * simulated.
  */
 export class SimulatedCluster {
-  private readonly state: ClusterState;
+  readonly state: ClusterState;
   private readonly poller: GitPoller;
   private readonly sender: EventSender;
   private readonly smokeTests: SmokeTests;
@@ -166,7 +166,7 @@ export class SimulatedCluster {
         status: 'failing',
         simulated: true,
         message: broken
-          ? "This health check is set to fail. Change it on the simulated cluster's page."
+          ? "This health check is set to fail. Fix it on the simulated cluster's page."
           : 'The simulated cluster has not deployed anything here yet.',
       });
     } else {
@@ -207,9 +207,9 @@ export class SimulatedCluster {
       const stopped = !isTrue(fields.allowed);
       this.state.setStopped(component.name, stopped);
       await this.state.save();
-      return `The simulated change calendar now ${
-        stopped ? 'stops' : 'allows'
-      } changes of ${component.name}.`;
+      return `The simulated change calendar is now ${
+        stopped ? 'closed' : 'open'
+      } for ${component.name}.`;
     }
     if (action === 'chat') {
       const open = isTrue(fields.open);

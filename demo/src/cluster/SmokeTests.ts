@@ -21,7 +21,8 @@ export class SmokeTests {
   /** Starts the test with this key if needed, and returns its progress. */
   poll({ key, fails }: { key: string; fails: boolean }): SmokeTest {
     const startedAt = this.startedAt.get(key) ?? this.start(key);
-    const progress = Math.min(1, (this.now() - startedAt) / this.durationMs);
+    const elapsed = this.now() - startedAt;
+    const progress = elapsed >= this.durationMs ? 1 : elapsed / this.durationMs;
     // A failing test stops part of the way through.
     const answered = Math.floor(REQUESTS * Math.min(progress, fails ? 0.7 : 1));
     const finished = progress === 1;

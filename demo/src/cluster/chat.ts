@@ -17,7 +17,7 @@ export async function handleAnnouncement(
     sendJson(res, 503, {
       simulated: true,
       message:
-        "The simulated chat is unavailable. Open it on the simulated cluster's page.",
+        "The simulated chat is unavailable. Fix it on the simulated cluster's page.",
     });
     return;
   }

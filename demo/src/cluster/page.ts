@@ -31,34 +31,33 @@ export function sendClusterPage(
     body: html`
       <h1>Simulated cluster</h1>
       <p>
-        Nothing runs here. It only acts as a cluster would: it looks at the
-        deployment repositories every second, takes a few seconds for what they
-        ask for, answers health checks, and reports to
-        <a href="${backendUrl}">Backstage</a> with signed events. It also
-        pretends to run smoke tests and to be a chat. The
+        This cluster deploys nothing. It polls the deployment repositories every
+        second, simulates each rollout, serves health checks, and sends signed
+        events to <a href="${backendUrl}">Backstage</a>. It also simulates smoke
+        tests, a change calendar and a chat. The
         <a href="${gitUrl}">repositories</a> are real.
       </p>
       ${notice ? html`<p role="status"><strong>${notice}</strong></p>` : html``}
       ${deployed.map(component => componentTable(component, state, gitUrl))}
-      <h2>Said in the simulated chat</h2>
+      <h2>Chat messages</h2>
       ${state.announcements.length === 0
-        ? html`<p>Nothing yet.</p>`
+        ? html`<p>No messages.</p>`
         : html`<ul>
             ${[...state.announcements]
               .reverse()
               .map(
                 ({ at, component, text }) =>
-                  html`<li>${at.slice(11, 19)} ${component}: ${text}</li>`,
+                  html`<li>${formatTime(at)} ${component}: ${text}</li>`,
               )}
           </ul>`}
-      <h2>Events that were sent</h2>
+      <h2>Sent events</h2>
       <div class="table">
         <table>
           <thead>
             <tr>
-              <th>When</th>
+              <th>Time</th>
               <th>Event</th>
-              <th>Answer of the backend</th>
+              <th>Response</th>
             </tr>
           </thead>
           <tbody>
@@ -92,7 +91,7 @@ function componentTable(
       )}
     </h2>
     <p class="quiet">
-      Follows
+      Deploys
       <a href="${gitUrl}/view/${deployRepository(component)}"
         >${deployRepository(component)}</a
       >, built from <a href="${gitUrl}/view/${name}">${name}</a>.
@@ -100,24 +99,24 @@ function componentTable(
     <p>
       Change calendar:
       ${stopped
-        ? html`<span class="bad">no changes</span>`
-        : html`<span class="good">changes are allowed</span>`}
+        ? html`<span class="bad">closed</span>`
+        : html`<span class="good">open</span>`}
       ${button(
         '/admin/changes',
         { component: name, allowed: String(stopped) },
-        stopped ? 'Allow changes' : 'Stop changes',
-        `of ${name}`,
+        stopped ? 'Open' : 'Close',
+        `the change calendar of ${name}`,
       )}
     </p>
     <p>
       Chat:
       ${chatting
-        ? html`<span class="good">answers</span>`
-        : html`<span class="bad">does not answer</span>`}
+        ? html`<span class="good">available</span>`
+        : html`<span class="bad">unavailable</span>`}
       ${button(
         '/admin/chat',
         { component: name, open: String(!chatting) },
-        chatting ? 'Shut it' : 'Open it',
+        chatting ? 'Break' : 'Fix',
         `the chat of ${name}`,
       )}
     </p>
@@ -126,7 +125,7 @@ function componentTable(
         <thead>
           <tr>
             <th>Target</th>
-            <th>Runs</th>
+            <th>Version</th>
             <th>Health check</th>
             <th>Deployments</th>
             <th>Smoke tests</th>
@@ -148,8 +147,8 @@ function targetRow(
   { running, rollout, broken, failing, smokeFailing }: TargetState,
 ): Html {
   const runs = running
-    ? html`${versionOf(running)} since ${running.since.slice(11, 19)}`
-    : html`nothing yet`;
+    ? html`${versionOf(running)} since ${formatTime(running.since)}`
+    : html`none`;
   const deploying = rollout
     ? html`<br />deploying ${rollout.version} …`
     : html``;
@@ -162,29 +161,29 @@ function targetRow(
       ${button(
         '/admin/health',
         { ...place, healthy: String(broken) },
-        broken ? 'Mend' : 'Break',
+        broken ? 'Fix' : 'Break',
         `the health check of ${component} in ${name}`,
       )}
     </td>
     <td>
       ${failing
-        ? html`<span class="bad">fail</span>`
-        : html`<span class="good">succeed</span>`}
+        ? html`<span class="bad">failing</span>`
+        : html`<span class="good">succeeding</span>`}
       ${button(
         '/admin/deployments',
         { ...place, succeed: String(failing) },
-        failing ? 'Let them succeed' : 'Let them fail',
+        failing ? 'Fix' : 'Break',
         `deployments of ${component} in ${name}`,
       )}
     </td>
     <td>
       ${smokeFailing
-        ? html`<span class="bad">fail</span>`
-        : html`<span class="good">pass</span>`}
+        ? html`<span class="bad">failing</span>`
+        : html`<span class="good">passing</span>`}
       ${button(
         '/admin/smoke',
         { ...place, passes: String(smokeFailing) },
-        smokeFailing ? 'Let them pass' : 'Let them fail',
+        smokeFailing ? 'Fix' : 'Break',
         `smoke tests of ${component} in ${name}`,
       )}
     </td>
@@ -193,11 +192,11 @@ function targetRow(
 
 function health(broken: boolean, isDeployed: boolean): Html {
   if (broken) {
-    return html`<span class="bad">fails</span>`;
+    return html`<span class="bad">failing</span>`;
   }
   return isDeployed
-    ? html`<span class="good">passes</span>`
-    : html`fails until something runs`;
+    ? html`<span class="good">passing</span>`
+    : html`failing until the first deployment`;
 }
 
 function eventRow({ component, body, state, answer }: ClusterEvent): Html {
@@ -207,13 +206,17 @@ function eventRow({ component, body, state, answer }: ClusterEvent): Html {
     refused: html`<span class="bad">refused: ${answer ?? ''}</span>`,
   }[state];
   return html`<tr>
-    <td>${body.at.slice(11, 19)}</td>
+    <td>${formatTime(body.at)}</td>
     <td>
       ${component} ${body.target}: ${body.phase}
       ${body.revision.replace(/^(.*:.{8}).*/, '$1')}
     </td>
     <td>${outcome}</td>
   </tr>`;
+}
+
+function formatTime(iso: string): string {
+  return `${iso.slice(0, 10)} ${iso.slice(11, 19)} UTC`;
 }
 
 /** Appends the commit unless it equals the version. */

@@ -34,6 +34,8 @@ const targetSchema = z.object({
   seen: z.string().optional(),
   /** The health check is set to fail. */
   broken: z.boolean().default(false),
+  /** The health check starts to fail when the next rollout completes. */
+  breaksOnRollout: z.boolean().optional(),
   /** Deployments are set to fail. */
   failing: z.boolean().default(false),
   /** Smoke tests are set to fail. */

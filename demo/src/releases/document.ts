@@ -2,9 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DemoComponent } from '../components';
-import { commitAndPush } from '../shared/commit';
-
-const author = { name: 'Ben Builder', email: 'ben@example.com' };
+import { commitAndPush, DEVELOPERS } from '../shared/commit';
 
 // Two typical errors: an unknown key and an unknown stage.
 const INVALID_STAGE = `    - name: canary
@@ -20,17 +18,21 @@ const INVALID_STAGE = `    - name: canary
 export async function changeDocument(
   gitUrl: string,
   { name }: DemoComponent,
-  change: 'break' | 'mend',
+  change: 'break' | 'fix',
 ): Promise<string | undefined> {
-  return commitAndPush(`${gitUrl}/git/${name}.git`, author, async directory => {
-    const file = documentOf(directory);
-    const good = (await readFile(file, 'utf8')).replace(INVALID_STAGE, '');
-    await writeFile(file, change === 'break' ? good + INVALID_STAGE : good);
-    return {
-      message:
-        change === 'break' ? 'Add a canary stage' : 'Remove the canary stage',
-    };
-  });
+  return commitAndPush(
+    `${gitUrl}/git/${name}.git`,
+    DEVELOPERS.ben,
+    async directory => {
+      const file = documentOf(directory);
+      const good = (await readFile(file, 'utf8')).replace(INVALID_STAGE, '');
+      await writeFile(file, change === 'break' ? good + INVALID_STAGE : good);
+      return {
+        message:
+          change === 'break' ? 'Add a canary stage' : 'Remove the canary stage',
+      };
+    },
+  );
 }
 
 function documentOf(directory: string): string {

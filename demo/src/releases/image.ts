@@ -1,5 +1,6 @@
 import { git, Repositories } from '@promotions/testkit/git';
 import { ImageRepository } from '@promotions/testkit/registry';
+import { cloneUrl } from '../components';
 
 /**
  * Builds and pushes the image of a commit, as CI would, unless it already
@@ -17,7 +18,7 @@ export async function pushImage(
   if (!(await repository.has(version))) {
     await repository.image(version, {
       labels: {
-        'org.opencontainers.image.source': `${gitUrl}/git/${component}.git`,
+        'org.opencontainers.image.source': cloneUrl(gitUrl, component),
         'org.opencontainers.image.revision': commit,
         'org.opencontainers.image.version': version,
       },

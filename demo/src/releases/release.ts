@@ -1,7 +1,8 @@
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DemoComponent } from '../components';
-import { Author, commitAndPush } from '../shared/commit';
+import { commitAndPush, DEVELOPERS } from '../shared/commit';
+import { CHANGES } from './changes';
 import { pushImage } from './image';
 
 export interface Release {
@@ -11,23 +12,6 @@ export interface Release {
   subject: string;
 }
 
-const DEVELOPERS: Author[] = [
-  { name: 'Ada Owner', email: 'ada@example.com' },
-  { name: 'Ben Builder', email: 'ben@example.com' },
-  { name: 'Wanda Web', email: 'wanda@example.com' },
-];
-
-const CHANGES = [
-  'Answer faster when many ask at once',
-  'Say what is wrong with an address',
-  'Forget sessions after a day',
-  'Write amounts as the country does',
-  'Close connections that nobody uses',
-  'Try again when the database is away',
-  'Show the newest first',
-  'Count what is asked for most',
-];
-
 /**
  * Pushes the next version of a component to its source repository, as a
  * developer would.
@@ -36,26 +20,23 @@ const CHANGES = [
  */
 export async function release(
   gitUrl: string,
-  { name, tagged, image }: DemoComponent,
+  { name, image }: DemoComponent,
 ): Promise<Release> {
   const result = { version: '', subject: '' };
   const commit = await commitAndPush(
     `${gitUrl}/git/${name}.git`,
-    DEVELOPERS[Math.floor(Math.random() * DEVELOPERS.length)],
+    pick(Object.values(DEVELOPERS)),
     async directory => {
       const file = join(directory, 'src/version.txt');
       const version = nextVersion((await readFile(file, 'utf8')).trim());
-      const change = CHANGES[Math.floor(Math.random() * CHANGES.length)];
+      const change = pick(CHANGES);
       await writeFile(file, `${version}\n`);
       await appendFile(
         join(directory, 'src/CHANGES.md'),
         `\n## ${version}\n\n- ${change}.\n`,
       );
-      Object.assign(result, { version, subject: `${version}: ${change}` });
-      return {
-        message: result.subject,
-        tag: tagged ? `v${version}` : undefined,
-      };
+      Object.assign(result, { version, subject: change });
+      return { message: change, tag: `v${version}` };
     },
   );
   if (!commit) {
@@ -66,6 +47,10 @@ export async function release(
     await pushImage(gitUrl, released);
   }
   return released;
+}
+
+function pick<T>(items: T[]): T {
+  return items[Math.floor(Math.random() * items.length)];
 }
 
 /** Every fifth release is a minor one; the others are patches. */

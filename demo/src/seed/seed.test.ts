@@ -124,7 +124,7 @@ describe('the demo repositories', () => {
     expect(await changeDocument(server.baseUrl, podinfo, 'break')).toBe(
       undefined,
     );
-    await changeDocument(server.baseUrl, podinfo, 'mend');
+    await changeDocument(server.baseUrl, podinfo, 'fix');
     expect(await documentOf('podinfo')).toBe(good);
   });
 
@@ -150,7 +150,7 @@ describe('the demo repositories', () => {
 
     await seed(new Repositories(root), { git: 2222, cluster: 1111 });
     const text = await documentOf('ledger');
-    expect(text).toContain('http://localhost:2222/git/ledger.git');
+    expect(text).toContain('http://127.0.0.1:2222/git/ledger.git');
     expect(text).toContain('http://localhost:1111/health/ledger/dev');
     expect(await raw('ledger', 'src/version.txt')).toBe('1.0.3\n');
   });

@@ -1,4 +1,4 @@
-import { commitIn, git, Repositories } from '@promotions/testkit/git';
+import { commitIn, Repositories } from '@promotions/testkit/git';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { components, deployRepository, filesOf } from '../components';
@@ -58,16 +58,14 @@ async function commitSeedFiles(
   ports: Ports,
 ): Promise<void> {
   const files = await readWithPorts(folder, PORTS, ports);
-  const commit = await commitIn(bare, {
+  const version = files['src/version.txt']?.trim();
+  await commitIn(bare, {
     branch: 'main',
     files,
-    message: 'Begin',
+    message: version ? 'Add the promotion pipeline' : 'Add deployment values',
     author,
+    tag: version && `v${version}`,
   });
-  const version = files['src/version.txt']?.trim();
-  if (version) {
-    await git(['tag', `v${version}`, commit], { cwd: bare });
-  }
 }
 
 async function updatePorts(
@@ -80,7 +78,7 @@ async function updatePorts(
     for (const [path, text] of Object.entries(files)) {
       await writeFile(join(directory, path), text);
     }
-    return { message: 'Follow the demo to its other ports' };
+    return { message: 'Update the demo ports' };
   });
 }
 

@@ -8,6 +8,15 @@ export interface Author {
   email: string;
 }
 
+/** Commit authors by user name. */
+export const DEVELOPERS = {
+  ada: { name: 'Ada Owner', email: 'ada@example.com' },
+  ben: { name: 'Ben Builder', email: 'ben@example.com' },
+  wanda: { name: 'Wanda Web', email: 'wanda@example.com' },
+};
+
+export type Developer = keyof typeof DEVELOPERS;
+
 /**
  * Clones a repository, applies `change`, commits and pushes. Starts over if
  * another push wins the race.

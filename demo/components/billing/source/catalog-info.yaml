@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: billing
   title: Billing
-  description: Sends the invoices. Two release managers approve what goes to production.
+  description: Generates and sends invoices. Production requires two approvals.
   tags: [java, pci]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/billing/main/promotions.yaml

@@ -3,15 +3,14 @@ kind: Pipeline
 metadata:
   name: billing
   title: Billing
-  description: Production asks release managers, a change calendar and a lock.
+  description: Production requires two approvals, an open change calendar and a database lock.
 spec:
   origins:
     - name: app
       subscriptions:
         - git:
-            url: http://localhost:7008/git/billing.git
-            branch: main
-            paths: [src/]
+            url: http://127.0.0.1:7008/git/billing.git
+            tags: { constraint: '>=1.0.0' }
   stages:
     - name: dev
       labels: { environment: dev }
@@ -25,7 +24,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/billing-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -37,7 +36,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'billing in dev: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy billing ${{ freight.version }} to dev'
           - uses: git-push
     - name: staging
       labels: { environment: staging }
@@ -51,7 +50,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/billing-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -63,7 +62,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'billing in staging: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy billing ${{ freight.version }} to staging'
           - uses: git-push
     - name: prod
       labels: { environment: production }
@@ -87,7 +86,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/billing-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -99,5 +98,5 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'billing in prod: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy billing ${{ freight.version }} to prod'
           - uses: git-push

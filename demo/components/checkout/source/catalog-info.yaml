@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: checkout
   title: Checkout
-  description: Takes the money. Two stagings have to agree before production.
+  description: Processes orders and payments. Has two staging stages.
   tags: [go, pci]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/checkout/main/promotions.yaml

@@ -3,15 +3,14 @@ kind: Pipeline
 metadata:
   name: checkout
   title: Checkout
-  description: A diamond. Production takes only what both stagings have verified.
+  description: Production requires verification in both staging stages.
 spec:
   origins:
     - name: app
       subscriptions:
         - git:
-            url: http://localhost:7008/git/checkout.git
-            branch: main
-            paths: [src/]
+            url: http://127.0.0.1:7008/git/checkout.git
+            tags: { constraint: '>=1.0.0' }
   stages:
     - name: dev
       labels: { environment: dev }
@@ -25,7 +24,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/checkout-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/checkout-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -37,7 +36,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'checkout in dev: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy checkout ${{ freight.version }} to dev'
           - uses: git-push
     - name: staging-a
       labels: { environment: staging }
@@ -51,7 +50,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/checkout-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/checkout-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -63,10 +62,10 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'checkout in staging-a: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy checkout ${{ freight.version }} to staging-a'
           - uses: git-push
     - name: staging-b
-      description: Its health check fails until somebody mends it on the page of the simulated cluster.
+      description: Its health check fails until you fix it in the simulated cluster.
       labels: { environment: staging }
       freight: [{ origin: app, sources: { stages: [dev] } }]
       targets: [{ name: staging-b }]
@@ -78,7 +77,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/checkout-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/checkout-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -90,7 +89,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'checkout in staging-b: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy checkout ${{ freight.version }} to staging-b'
           - uses: git-push
     - name: prod
       labels: { environment: production }
@@ -114,7 +113,7 @@ spec:
         - name: staging-a-is-healthy
           condition: { stage: staging-a, type: Healthy, equals: 'True' }
       promotion:
-        vars: { repo: http://localhost:7008/git/checkout-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/checkout-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -126,5 +125,5 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'checkout in prod: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy checkout ${{ freight.version }} to prod'
           - uses: git-push

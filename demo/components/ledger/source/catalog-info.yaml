@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: ledger
   title: Ledger
-  description: Keeps the books. A gate stands between staging and production.
+  description: Records financial transactions. Versions soak in staging before production.
   tags: [java]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/ledger/main/promotions.yaml

@@ -3,15 +3,14 @@ kind: Pipeline
 metadata:
   name: ledger
   title: Ledger
-  description: A stage that deploys nothing guards production.
+  description: A control-flow stage protects production.
 spec:
   origins:
     - name: app
       subscriptions:
         - git:
-            url: http://localhost:7008/git/ledger.git
-            branch: main
-            paths: [src/]
+            url: http://127.0.0.1:7008/git/ledger.git
+            tags: { constraint: '>=1.0.0' }
   stages:
     - name: dev
       labels: { environment: dev }
@@ -25,7 +24,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/ledger-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/ledger-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -37,7 +36,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'ledger in dev: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy ledger ${{ freight.version }} to dev'
           - uses: git-push
     - name: staging
       labels: { environment: staging }
@@ -51,7 +50,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/ledger-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/ledger-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -63,15 +62,15 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'ledger in staging: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy ledger ${{ freight.version }} to staging'
           - uses: git-push
     - name: approved-for-prod
-      description: Nothing is deployed here. It passes on what has been in staging for half a minute and is not held back by a label.
+      description: Deploys nothing. Passes versions that have soaked in staging for 30 seconds and have no hold label.
       labels: { environment: gate }
       freight:
         [{ origin: app, sources: { stages: [staging], requiredSoakTime: 30s } }]
       gates:
-        - name: not-held-back
+        - name: no-hold-label
           expression: "!('hold' in freight.labels)"
     - name: prod
       labels: { environment: production }
@@ -85,7 +84,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/ledger-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/ledger-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -97,5 +96,5 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'ledger in prod: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy ledger ${{ freight.version }} to prod'
           - uses: git-push

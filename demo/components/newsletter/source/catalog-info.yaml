@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: newsletter
   title: Newsletter
-  description: Its pipeline document has mistakes, to see how they are told.
+  description: Sends the weekly newsletter. Its pipeline document is intentionally invalid.
   tags: [node]
   annotations:
     promotions/pipeline-ref: dir:.

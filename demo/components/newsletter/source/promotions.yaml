@@ -13,7 +13,7 @@ spec:
       promotion:
         steps:
           - uses: git-clown
-            with: { url: http://localhost:7008/git/newsletter.git }
+            with: { url: http://127.0.0.1:7008/git/newsletter.git }
     - name: prod
       freight:
         - origin: app

@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: podinfo
   title: Podinfo
-  description: Says where it runs. Goes straight from dev over staging to production.
+  description: Reports runtime information about its pod. Has a linear pipeline.
   tags: [go]
   annotations:
     promotions/pipeline-ref: dir:.

@@ -3,15 +3,14 @@ kind: Pipeline
 metadata:
   name: podinfo
   title: Podinfo
-  description: A straight line, dev to staging to production.
+  description: A linear pipeline from dev through staging to production.
 spec:
   origins:
     - name: app
       subscriptions:
         - git:
-            url: http://localhost:7008/git/podinfo.git
-            branch: main
-            paths: [src/]
+            url: http://127.0.0.1:7008/git/podinfo.git
+            tags: { constraint: '>=1.0.0' }
   stages:
     - name: dev
       labels: { environment: dev }
@@ -25,7 +24,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/podinfo-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/podinfo-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -37,7 +36,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'podinfo in dev: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy podinfo ${{ freight.version }} to dev'
           - uses: git-push
     - name: staging
       labels: { environment: staging }
@@ -51,7 +50,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/podinfo-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/podinfo-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -63,7 +62,7 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'podinfo in staging: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy podinfo ${{ freight.version }} to staging'
           - uses: git-push
     - name: prod
       labels: { environment: production }
@@ -77,7 +76,7 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        vars: { repo: http://localhost:7008/git/podinfo-deploy.git }
+        vars: { repo: http://127.0.0.1:7008/git/podinfo-deploy.git }
         steps:
           - uses: git-clone
             with: { url: '${{ vars.repo }}', branch: main }
@@ -89,5 +88,5 @@ spec:
                 release.version: '${{ freight.version }}'
           - uses: git-commit
             with:
-              message: 'podinfo in prod: ${{ freight.version }} (${{ freight.alias }})'
+              message: 'Deploy podinfo ${{ freight.version }} to prod'
           - uses: git-push

@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: receipts
   title: Receipts
-  description: Prints receipts. Its versions are images in a registry.
+  description: Renders receipts as PDF. Ships as a container image.
   tags: [go]
   annotations:
     promotions/pipeline-ref: dir:.

@@ -3,7 +3,7 @@ kind: Pipeline
 metadata:
   name: receipts
   title: Receipts
-  description: Images from a registry go to staging by commit, and to production by pull request.
+  description: Deploys images to staging with a commit, and to production with a pull request.
 spec:
   origins:
     - name: app
@@ -24,7 +24,7 @@ spec:
           timeout: 2s
       promotion:
         strategy: commit
-        repository: http://localhost:7008/git/receipts-deploy.git
+        repository: http://127.0.0.1:7008/git/receipts-deploy.git
         update:
           path: staging/values.yaml
           set:
@@ -55,7 +55,6 @@ spec:
       promotion:
         # Pushes a branch, then runs git-open-pr and git-wait-for-pr.
         strategy: pull-request
-        # At this address, the git server acts as a simulated GitHub.
         repository: http://127.0.0.1:7008/git/receipts-deploy.git
         update:
           path: prod/values.yaml

@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: search
   title: Search
-  description: Finds things. Production is two places, and both have to report success.
+  description: Product search and suggestions. Runs in two regions.
   tags: [java]
   annotations:
     promotions/pipeline-ref: dir:./deploy/promotions.yaml

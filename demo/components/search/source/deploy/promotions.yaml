@@ -3,13 +3,13 @@ kind: Pipeline
 metadata:
   name: search
   title: Search
-  description: Versions by tag, several targets in a stage, and tasks after the deployment.
+  description: Deploys to two regions, runs smoke tests, and rolls back automatically.
 spec:
   origins:
     - name: app
       subscriptions:
         - git:
-            url: http://localhost:7008/git/search.git
+            url: http://127.0.0.1:7008/git/search.git
             tags: { constraint: '>=1.0.0' }
   stages:
     - name: dev
@@ -97,7 +97,7 @@ spec:
               every: 1s
       promotionTasks:
         - id: announce
-          name: Tell the chat
+          name: Announce in chat
           uses: http
           with:
             url: http://localhost:7009/announcements/search
@@ -109,12 +109,12 @@ spec:
     set-release:
       description: Writes the version into the deployment repository.
       parameters:
-        target: { description: The folder to write to. }
+        target: { description: The directory of the target. }
       steps:
         - uses: git-clone
           id: repo
           with:
-            url: http://localhost:7008/git/search-deploy.git
+            url: http://127.0.0.1:7008/git/search-deploy.git
             branch: main
         - uses: yaml-update
           id: update
@@ -126,6 +126,6 @@ spec:
         - uses: git-commit
           id: commit
           with:
-            message: 'search in ${{ parameters.target }}: ${{ freight.version }} (${{ freight.alias }})'
+            message: 'Deploy search ${{ freight.version }} to ${{ parameters.target }}'
         - uses: git-push
           id: push

@@ -1,0 +1,87 @@
+/*
+ * Fills an empty data directory with simulated history: runs the real backend
+ * and the demo services on a clock that starts weeks ago. Started by
+ * scripts/lib/history.mjs, with the arguments of the backend.
+ */
+import { freePorts } from '@promotions/testkit/net';
+import { inspect } from 'node:util';
+import { components, templatedComponents } from '../components';
+import { startServices } from '../services';
+import { addresses, readSettings } from '../shared/settings';
+import { HistoryBackend, startBackend } from './backend';
+import { workday, WORKDAYS } from './calendar';
+import { SimulatedClock } from './SimulatedClock';
+import { planFreeze, stories } from './stories';
+import { Team } from './Team';
+import { templatedStory } from './templatedStory';
+import { until } from './until';
+
+async function main(): Promise<void> {
+  const clock = new SimulatedClock(workday(WORKDAYS, 8));
+  clock.install();
+  const settings = readSettings(process.env);
+  // Not the demo's port, where clients would take this backend for the demo.
+  const [port] = await freePorts(1);
+  const services = await startServices(settings, {
+    backendUrl: `http://127.0.0.1:${port}`,
+    pollMs: 200,
+    deployMs: [0, 0],
+    smokeMs: 0,
+  });
+  await services.imageError;
+  const backend = await startBackend(port);
+  const company = { backend, services, clock, gitUrl: addresses(settings).git };
+
+  const templated = templatedComponents();
+  const ids = await readPipelines(
+    backend,
+    components.length + templated.length,
+  );
+  await clock.run([
+    ...[
+      ...Object.entries(stories),
+      ...templated.map(
+        (item, n) => [item.name, templatedStory(item, n)] as const,
+      ),
+    ].map(([name, story]) => {
+      const id = ids.get(`component:default/${name}`)!;
+      return () => story(new Team(company, name, id));
+    }),
+    () => planFreeze(company),
+  ]);
+
+  // Anything that is left in the outbox would be sent as a notification later.
+  await until('the queues to drain', async () => {
+    const { queues } = await backend.as('guest').getHealth();
+    return (
+      queues.every(({ waiting }) => waiting === 0) &&
+      services.cluster.state.events.every(({ state }) => state === 'sent')
+    );
+  });
+  await backend.stop();
+  await services.stop();
+}
+
+/** Waits for the catalog, and returns the pipeline IDs by entity ref. */
+async function readPipelines(backend: HistoryBackend, count: number) {
+  return until('the pipelines', async () => {
+    await backend.readDocuments();
+    const { items } = await backend.as('guest').listPipelines({ limit: 100 });
+    return (
+      items.length >= count &&
+      new Map(items.map(({ entityRef, id }) => [entityRef, id]))
+    );
+  });
+}
+
+let isComplete = false;
+// Backstage exits with 0 on a signal, which must not count as success.
+process.on('exit', () => {
+  process.exitCode = isComplete ? 0 : 1;
+});
+main()
+  .then(() => {
+    isComplete = true;
+  })
+  .catch(error => process.stderr.write(`${inspect(error)}\n`))
+  .finally(() => process.exit());

@@ -1,0 +1,61 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { fromRoot } from './root.mjs';
+
+const PENDING = 'history.pending';
+const DONE = 'history.done';
+
+/** Everything that the demo stores. The data directory may contain other files. */
+const DATA = ['db', 'git', 'registry', 'work', 'cluster.json', 'pushes.jsonl'];
+
+export function hasHistory(dataDir) {
+  return existsSync(join(dataDir, DONE));
+}
+
+/**
+ * Simulates the demo's history, unless it has data or PROMOTIONS_DEMO_HISTORY
+ * is off. Discards the data of an interrupted simulation first.
+ *
+ * @param spec - the process that simulates the history
+ * @param env - its environment
+ */
+export async function ensureHistory({ args, cwd }, env) {
+  const setting = env.PROMOTIONS_DEMO_HISTORY ?? 'on';
+  if (setting !== 'on' && setting !== 'off') {
+    throw new Error(
+      `PROMOTIONS_DEMO_HISTORY must be "on" or "off", not "${setting}".`,
+    );
+  }
+  const path = name => join(env.PROMOTIONS_DATA, name);
+  if (existsSync(path(PENDING))) {
+    for (const name of [...DATA, DONE, PENDING]) {
+      rmSync(path(name), { recursive: true, force: true, maxRetries: 3 });
+    }
+  }
+  if (setting === 'off' || DATA.some(name => existsSync(path(name)))) {
+    return;
+  }
+  console.log('Simulating five weeks of history ...');
+  mkdirSync(env.PROMOTIONS_DATA, { recursive: true });
+  writeFileSync(path(PENDING), '');
+  const child = spawn(
+    process.execPath,
+    ['--require', fromRoot('scripts/lib/endWithParent.cjs'), ...args],
+    { cwd, env, stdio: ['pipe', 'inherit', 'inherit'] },
+  );
+  const [code] = await once(child, 'exit');
+  if (code !== 0) {
+    throw new Error(
+      'Failed to simulate the history. Start again, or set PROMOTIONS_DEMO_HISTORY=off to start without it.',
+    );
+  }
+  renameSync(path(PENDING), path(DONE));
+}

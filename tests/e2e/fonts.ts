@@ -1,0 +1,49 @@
+import { Page } from 'playwright-core';
+
+/** Inter and Roboto, the fonts that precede Roboto in Backstage's theme, and monospace fonts. */
+const EXPECTED = /^(Inter|Roboto|Helvetica|Liberation)|Mono|Menlo|Consolas/;
+
+/**
+ * Renders the page in Inter and Roboto. `@backstage/ui` asks for `system-ui`,
+ * which is DejaVu Sans on a Linux machine without a desktop.
+ *
+ * @throws Error if any text falls back to another font
+ */
+export async function applyFonts(page: Page): Promise<void> {
+  await page.addStyleTag({
+    content:
+      ':root, [data-theme-mode] { --bui-font-regular: Inter !important }',
+  });
+  const fallbacks = (await renderedFonts(page)).filter(
+    family => !EXPECTED.test(family),
+  );
+  if (fallbacks.length > 0) {
+    throw new Error(
+      `${page.url()} falls back to ${fallbacks.join(
+        ', ',
+      )}. Install Inter and Roboto, on Debian or Ubuntu with \`apt install fonts-inter fonts-roboto\`.`,
+    );
+  }
+}
+
+async function renderedFonts(page: Page): Promise<string[]> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('DOM.enable');
+  await session.send('CSS.enable');
+  const { root } = await session.send('DOM.getDocument');
+  const { nodeIds } = await session.send('DOM.querySelectorAll', {
+    nodeId: root.nodeId,
+    selector: 'body *',
+  });
+  // A node may be removed in the meantime.
+  const results = await Promise.allSettled(
+    nodeIds.map(nodeId =>
+      session.send('CSS.getPlatformFontsForNode', { nodeId }),
+    ),
+  );
+  await session.detach();
+  const fonts = results.flatMap(result =>
+    result.status === 'fulfilled' ? result.value.fonts : [],
+  );
+  return [...new Set(fonts.map(({ familyName }) => familyName))];
+}

@@ -1,0 +1,159 @@
+import {
+  Board,
+  DeliveryMetrics,
+  FreightChanges,
+  freightVersion,
+  TimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common';
+import { templatedComponents } from '@promotions/demo';
+import { Person, waitUntilEnabled } from '../Browser';
+import { Demo, until } from '../Demo';
+import { expectEqual, expectMatch, expectTrue } from '../expect';
+import { withClone } from '../git';
+import { Scenario } from '../Scenario';
+import { callOrThrow } from '../TestPipeline';
+import { Versions } from '../Versions';
+
+const DAY = 86_400_000;
+/** The newest event of the history is 20 minutes old. */
+const LIVE_MS = 10 * 60_000;
+const DEPLOYED = [
+  ...['podinfo', 'checkout', 'search', 'ledger', 'billing', 'receipts'],
+  ...templatedComponents().map(({ name }) => name),
+];
+
+export const company: Scenario = {
+  name: 'the demo is a company with weeks of history, and its tour works',
+  history: true,
+  async run({ demo, person }) {
+    const rita = await person('rita');
+    await signInAsSuggested(rita);
+    await expectHistory(demo);
+    await expectCommits(demo);
+    await expectNothingSinceStart(demo);
+    await takeTour(demo, rita);
+  },
+};
+
+async function signInAsSuggested(rita: Person) {
+  const { page } = rita;
+  await page.evaluate(() => localStorage.clear());
+  await rita.open('/');
+  await page
+    .getByRole('group', { name: 'Start here' })
+    .getByRole('button', { name: 'Sign in as Rita Release' })
+    .click();
+  await page.waitForURL('**/promotions');
+  await page.getByRole('grid').getByText('Billing').first().waitFor();
+  await page.getByText('its history are simulated').waitFor();
+}
+
+async function expectHistory(demo: Demo) {
+  for (const component of DEPLOYED) {
+    const { stages, freight }: Board = await demo.board(component);
+    const prod = stages.find(({ name }) => name === 'prod')!;
+    expectEqual(prod.run?.state, 'Succeeded', `production of ${component}`);
+    freight.forEach(item =>
+      expectMatch(freightVersion(item), /^v?\d+\.\d+\.\d+$/),
+    );
+  }
+  const { total, periods } = await get<DeliveryMetrics>(
+    demo,
+    '/fleet/metrics?final=true',
+  );
+  const busyDays = periods.filter(({ deployments }) => deployments > 0);
+  expectTrue(busyDays.length >= 15, `${busyDays.length} days with deployments`);
+  expectEqual([total.failures, total.rollbacks], [4, 4], 'failures, rollbacks');
+  expectEqual(total.leadTime.unknown, 0, 'unknown lead times');
+
+  const { freezes } = await new Versions(demo, 'podinfo').stage('prod');
+  expectEqual(freezes.length, 1, 'upcoming freezes');
+  const inbox = await get<{ items: unknown[] }>(demo, '/inbox');
+  expectEqual(inbox.items.length, 1, "requests for Rita's approval");
+}
+
+async function expectCommits(demo: Demo) {
+  const { pipeline, freight }: Board = await demo.board('podinfo');
+  const { repositories } = await get<FreightChanges>(
+    demo,
+    `/pipelines/${pipeline.id}/changes?stage=prod&freight=${freight[0].id}`,
+  );
+  const [{ commits, compareUrl }] = repositories;
+  expectEqual(commits.length, 3, 'commits of the newest version');
+  for (const { url, subject } of commits) {
+    for (const link of [url, compareUrl]) {
+      const page = await (await fetch(link!)).text();
+      expectTrue(page.includes(subject), `${link} shows "${subject}"`);
+    }
+  }
+  for (const repository of ['podinfo', 'podinfo-deploy', 'receipts-deploy']) {
+    const log = await withClone(demo, repository, clone =>
+      clone.git('log', '--format=%ct'),
+    );
+    const ages = log.split('\n').map(time => Date.now() - Number(time) * 1000);
+    expectTrue(
+      Math.min(...ages) > LIVE_MS && Math.max(...ages) > 30 * DAY,
+      `the commits of ${repository} are dated in the last weeks`,
+    );
+  }
+}
+
+/** The running demo continues the history: nothing is discovered, deployed or sent again. */
+async function expectNothingSinceStart(demo: Demo) {
+  const since = new Date(Date.now() - LIVE_MS).toISOString();
+  for (const component of DEPLOYED) {
+    const { id } = await demo.pipeline(component);
+    await new Versions(demo, component).post('refresh');
+    await until(`fresh conditions of ${component}`, async () => {
+      const { stages }: Board = await demo.board(component);
+      return stages
+        .flatMap(({ conditions }) => conditions)
+        .filter(({ type }) => type === 'Healthy')
+        .every(({ observedAt }) => observedAt > since);
+    });
+    const { items } = await get<{ items: TimelineEntry[] }>(
+      demo,
+      `/pipelines/${id}/timeline?limit=100`,
+    );
+    expectEqual(
+      items.filter(({ at, kind }) => at > since || kind === 'target.drifted'),
+      [],
+      `new entries of ${component}`,
+    );
+  }
+  for (const user of ['rita', 'ada']) {
+    const { body } = await demo.api(user, '/', { plugin: 'notifications' });
+    expectEqual(body.totalCount, 0, `notifications of ${user}`);
+  }
+}
+
+async function takeTour(demo: Demo, rita: Person) {
+  const shipNewest = async (component: string, ...stages: string[]) => {
+    const [newest] = (await demo.board(component)).freight;
+    for (const stage of stages) {
+      await rita.promote(stage);
+      await new Versions(demo, component).verified(newest, stage);
+    }
+  };
+  await rita.page.getByRole('link', { name: 'Start the tour' }).click();
+  await shipNewest('podinfo', 'staging', 'prod');
+
+  await rita.openPromotions('checkout');
+  await rita.stage('prod').getByText(/503/).first().waitFor();
+  await rita.page.goto(demo.clusterUrl);
+  await rita.button('Fix: the health check of checkout in staging-b').click();
+  await rita.openPromotions('checkout');
+  await waitUntilEnabled(rita.promoteButton('prod'));
+
+  const [invoices] = (await demo.board('billing')).freight;
+  await rita.open('/promotions/approvals');
+  await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
+  await new Versions(demo, 'billing').verified(invoices, 'prod');
+
+  await rita.openPromotions('search');
+  await shipNewest('search', 'prod');
+}
+
+function get<T>(demo: Demo, route: string): Promise<T> {
+  return callOrThrow<T>(demo, 'rita', route);
+}
