@@ -100,6 +100,7 @@ describe('deploymentChanges', () => {
           labels: {},
           createdAt: minutesAgo(3),
           createdBy: 'sender:cluster',
+          colorIndex: 0,
         },
       ]);
       expect(entered).toEqual([

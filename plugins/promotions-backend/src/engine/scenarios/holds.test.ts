@@ -46,7 +46,7 @@ describeEachDatabase('a hold', databases => {
       actor: RITA.ref,
       stage: 'dev',
       message: expect.stringContaining(
-        'policies do not promote versions of app there',
+        'Automation was paused for app in dev',
       ),
     });
     await engine.createPromotion(id, { stage: 'dev', freight: newer }, UMA);

@@ -45,7 +45,7 @@ describe('GateText', () => {
         timeout: 1000,
         giveUpAfter: HOUR,
       },
-      'c: checks http: response.ok',
+      'c: http check: response.ok',
     ],
     [
       { kind: 'noUpstreamFailure', name: 'n' },
@@ -75,7 +75,7 @@ describe('GateText', () => {
         ],
         deny: [],
       },
-      'o: open: Mondays to Fridays 09:00 for 8h, UTC',
+      'o: allowed: Mondays to Fridays 09:00 for 8h, UTC',
     ],
     [{ kind: 'window', name: 'o', allow: [], deny: [] }, 'o: always allowed'],
   ])('describes %j', async (gate, text) => {

@@ -141,7 +141,7 @@ describe('stage event history', () => {
     const api = apiWith();
     jest.spyOn(api, 'listTimeline').mockRejectedValue(new NotAllowedError(''));
     await openHistory(api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
   });
 });
 

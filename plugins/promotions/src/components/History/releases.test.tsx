@@ -294,6 +294,6 @@ describe('release history', () => {
       .spyOn(api, 'listPromotions')
       .mockRejectedValue(new NotAllowedError(''));
     openTab(api);
-    expect(await screen.findByText('You may not see this')).toBeVisible();
+    expect(await screen.findByText('Access denied')).toBeVisible();
   });
 });

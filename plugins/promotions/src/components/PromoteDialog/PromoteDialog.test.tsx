@@ -41,7 +41,7 @@ describe('PromoteDialog', () => {
         .map(cell => cell.textContent),
     ).toEqual(['6.5.1', '6.6.0']);
     expect(dialog.getByRole('row', { name: /^source/ })).toHaveTextContent(
-      /4f2a9c81.*nothing/,
+      /4f2a9c81.*None/,
     );
   });
 

@@ -236,7 +236,9 @@ describe('BreakGlassDialog', () => {
       await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
     );
     await overrideAndPromote(dialog);
-    expect(dialog.getByRole('alert')).toHaveTextContent('Select at least one.');
+    expect(dialog.getByRole('alert')).toHaveTextContent(
+      'Select at least one rule.',
+    );
     expect(override).not.toHaveBeenCalled();
   });
 

@@ -111,7 +111,7 @@ function EnvironmentFact(props: { environment: StageEnvironment }) {
   const { entityRef, owners, reason } = environment;
   return (
     <>
-      <EnvironmentMark environment={environment} />
+      <EnvironmentMark environment={environment} showColor />
       {entityRef && (
         <div>
           <Actor actor={entityRef} />

@@ -107,7 +107,7 @@ describe('StagePanel', () => {
         'NotPromoted: us reports 6.4.2-hotfix, which was not promoted to prod.',
       ),
     ).toBeVisible();
-    expect(panel.getAllByText(/Source probe:http/)).toHaveLength(3);
+    expect(panel.getAllByText(/Source: probe:http/)).toHaveLength(3);
   });
 
   it('opens the conditions tab from a condition chip', async () => {
@@ -129,7 +129,7 @@ describe('StagePanel', () => {
       'prod',
       { view: 'Configuration' },
     );
-    expect(panel.getByText('app, from staging')).toBeVisible();
+    expect(panel.getByText('app from staging')).toBeVisible();
     expect(
       panel.getByText(
         'staging-is-healthy: Healthy in staging is True, for at least 10 min, for the same version',

@@ -84,7 +84,6 @@ export function WhyTab(props: WhyTabProps) {
                 />
                 <ClearedBy {...props} {...member} />
                 <Causes {...props} {...member} />
-                <Failures {...props} {...member} />
                 <Requirements {...props} {...member} />
               </>
             )}
@@ -138,18 +137,6 @@ function ClearedBy(props: WhyTabProps & Member) {
   );
 }
 
-/** Shows the stages where the freight is stuck. */
-function Causes(props: WhyTabProps & Member) {
-  const t = useTexts();
-  const { pipelineId, stages, freight, decision } = props;
-  const causes = freight ? rootCauses({ ...decision, stages, freight }) : [];
-  return causes.length > 0 ? (
-    <Section title={t('rootCause.heading')} level="h3">
-      <RootCauses pipelineId={pipelineId} causes={causes} />
-    </Section>
-  ) : null;
-}
-
 /** Lists blocking requirements first and collapses the others. */
 function Requirements(props: WhyTabProps & Member) {
   const t = useTexts();
@@ -183,14 +170,24 @@ function Requirements(props: WhyTabProps & Member) {
 }
 
 /**
- * Shows the freight's failures in this stage and in the stages it waits for.
+ * Shows the stages where the freight is stuck, and its other failures in this
+ * stage and in the stages it waits for.
  */
-function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
+function Causes(props: WhyTabProps & Member) {
+  const t = useTexts();
+  const { pipelineId, stage, stages, freight, decision } = props;
+  const causes = freight ? rootCauses({ ...decision, stages, freight }) : [];
   const awaited = decision.requirements
     .filter(isBlocking)
-    .flatMap(({ who = [] }) => who);
+    .flatMap(({ who = [] }) => who)
+    .filter(name => !causes.some(cause => cause.stage === name));
   return (
     <>
+      {causes.length > 0 && (
+        <Section title={t('rootCause.heading')} level="h3">
+          <RootCauses pipelineId={pipelineId} causes={causes} />
+        </Section>
+      )}
       {stages
         .filter(({ name }) => name === stage.name || awaited.includes(name))
         .map(it => (

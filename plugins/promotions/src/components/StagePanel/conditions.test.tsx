@@ -42,7 +42,7 @@ describe('ConditionsTab', () => {
       panel.getByRole('region', { name: 'Stage conditions' }),
     );
     expect(whole.getByText('Incident')).toBeVisible();
-    expect(whole.getByText(/Source service:pager/)).toBeVisible();
+    expect(whole.getByText(/Source: service:pager/)).toBeVisible();
     const target = within(panel.getByRole('region', { name: 'Target us' }));
     expect(target.getByText('Healthy')).toBeVisible();
     expect(target.queryByText('Incident')).not.toBeInTheDocument();
@@ -55,7 +55,9 @@ describe('ConditionsTab', () => {
     expect(panel.getByText(/^Valid/)).toHaveTextContent(
       /^Valid for another (10|9) min/,
     );
-    expect(panel.getByText(/^Expired/)).toHaveTextContent('Expired for 3 min');
+    expect(
+      panel.getByText('Expired', { selector: 'p:has(time)' }),
+    ).toHaveTextContent('Expired for 3 min');
   });
 
   it('loads the history on demand', async () => {
@@ -77,8 +79,10 @@ describe('ConditionsTab', () => {
     expect(
       history.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
-      expect.stringMatching(/^From False to TrueAnswered15 minutes ago/),
-      expect.stringMatching(/^First report: False1 hour ago/),
+      expect.stringMatching(
+        /^Changed from False to TrueAnswered15 minutes ago/,
+      ),
+      expect.stringMatching(/^First reported as False1 hour ago/),
     ]);
     expect(list).toHaveBeenCalledWith('pipeline-guarded', 'prod', 'Healthy', {
       target: 'us',
@@ -125,6 +129,6 @@ describe('ConditionsTab', () => {
     await userEvent.click(
       panel.getByRole('button', { name: 'History of Incident' }),
     );
-    expect(await panel.findByText('You may not see this')).toBeVisible();
+    expect(await panel.findByText('Access denied')).toBeVisible();
   });
 });

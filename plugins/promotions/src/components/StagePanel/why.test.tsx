@@ -61,7 +61,7 @@ describe('WhyTab', () => {
       'prod',
     );
     expect(row(panel, 'Window: office-hours')).toHaveTextContent(
-      /can change in (30 min|29 min \d+ sec)$/,
+      /next update in (30 min|29 min \d+ sec)$/,
     );
     const approval = within(row(panel, 'Approval: release'));
     expect(approval.getByText('Waiting on')).toBeVisible();
@@ -88,11 +88,11 @@ describe('WhyTab', () => {
       'prod',
     );
     expect(row(panel, 'Freeze: year-end')).toHaveTextContent(
-      'Waiting oneverybody who may manage freezes',
+      'Waiting onusers who can manage freezes',
     );
     // Permissions of other plugins are shown by name.
     expect(row(panel, 'Window: office')).toHaveTextContent(
-      'everybody who may acme.office.open',
+      'users who can acme.office.open',
     );
   });
 

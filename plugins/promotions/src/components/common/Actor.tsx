@@ -33,9 +33,8 @@ export function Actor(props: ActorProps) {
       );
     case 'permission': {
       const label = permissionText(actor.name);
-      return (
-        <>{t('actor.permission', { what: label ? t(label) : actor.name })}</>
-      );
+      const what: string = label ? t(label) : actor.name;
+      return <>{t('actor.permission', { what })}</>;
     }
     case 'system':
       return <>{t('actor.system')}</>;
