@@ -117,7 +117,7 @@ spec:
         branchName: add-promotions-pipeline-${{ steps.pipeline.output.pipeline }}
         update: true
         title: Add a promotion pipeline for ${{ steps.component.output.entity.metadata.name }}
-        description: Once this is merged, the component has a Promotions tab in Backstage.
+        description: Once this is merged, the component's Promotions tab in Backstage shows its stages.
 
   output:
     links:
@@ -128,4 +128,4 @@ spec:
         entityRef: ${{ parameters.component }}
     text:
       - title: Next steps
-        content: Merge the pull request. The component then has a tab _Promotions_, where you create freight and promote it.
+        content: Merge the pull request. You can then create and promote versions on the component's _Promotions_ tab.
