@@ -42,8 +42,9 @@ class Keyboard implements Input {
 
   async press(control: Locator) {
     await this.#moveFocusTo(control);
-    const isCheckbox = (await control.getAttribute('type')) === 'checkbox';
-    await this.page.keyboard.press(isCheckbox ? 'Space' : 'Enter');
+    const type = await control.getAttribute('type');
+    const isToggle = type === 'checkbox' || type === 'radio';
+    await this.page.keyboard.press(isToggle ? 'Space' : 'Enter');
   }
 
   async type(field: Locator, text: string) {

@@ -53,7 +53,7 @@ export const legacy: Scenario[] = [
       await rita.page.getByText('git-push').first().waitFor();
 
       await rita.page.goto(`${demo.url}/catalog/default/group/team-web`);
-      await link('Charts and deployments').click();
+      await link('View metrics').click();
       await rita.page.getByRole('button', { name: /Last 30 days/ }).waitFor();
     },
   },

@@ -14,8 +14,8 @@ export const metrics: Scenario = {
       await page.getByRole('option', { name }).click();
     };
     await lead.open('/catalog/default/group/team-web');
-    await page.getByRole('link', { name: 'Charts and deployments' }).click();
-    await choose(/Range/, 'Last quarter');
+    await page.getByRole('link', { name: 'View metrics' }).click();
+    await choose(/Date range/, 'Last quarter');
     const leadTime = page.getByRole('region', {
       name: 'Lead time for changes',
     });
@@ -44,10 +44,10 @@ export const metrics: Scenario = {
     await listed.first().getByText('2.1.0').waitFor();
     expectEqual(await listed.count(), 1, 'deployments behind the second bar');
 
-    await page.getByRole('button', { name: 'Show the failures' }).click();
+    await page.getByRole('button', { name: 'View failures' }).click();
     await listed.first().getByText('2.2.0').waitFor();
 
-    await page.getByRole('button', { name: 'Show the slowest' }).click();
+    await page.getByRole('button', { name: 'View slowest' }).click();
     await listed.nth(5).waitFor();
     await listed.first().click();
     await page.getByRole('heading', { name: '2.0.0 to live' }).waitFor();

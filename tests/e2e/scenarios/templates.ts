@@ -26,7 +26,7 @@ export const templates: Scenario[] = [
       const third = page.locator('li li', { hasText: 'Version 3' });
       await pia.open('/promotions/templates');
 
-      await pia.press(pia.button('Publish a version'));
+      await pia.press(pia.button('Publish version'));
       await dialog
         .getByLabel('Document')
         .fill(
@@ -48,10 +48,10 @@ export const templates: Scenario[] = [
       await dialog.getByText('1 would break').waitFor();
       await dialog.getByText(/must be at least 2/).waitFor();
 
-      await dialog.getByLabel('Share in percent').fill('10');
+      await dialog.getByLabel('Share (%)').fill('10');
       await choose(
         pia,
-        dialog.getByRole('button', { name: /Assign without/ }),
+        dialog.getByRole('button', { name: /Assign automatically/ }),
         'Components by name',
       );
       await dialog.getByLabel('Names').fill('handbook');
@@ -80,8 +80,8 @@ export const templates: Scenario[] = [
       await page.getByText('Template service@1').waitFor();
 
       await pia.open('/promotions/templates');
-      await pia.press(pia.button('Take back'));
-      await pia.press(inDialog('Take back'));
+      await pia.press(pia.button('Revert'));
+      await pia.press(inDialog('Revert'));
       await third.getByText('0 components').waitFor();
       await untilHandbookIsMarked(demo, false);
     },

@@ -23,7 +23,7 @@ const STATES: Array<Omit<Screen, 'path'>> = [
   {
     name: 'forbidden',
     mockApi: respondWithError(403, 'NotAllowedError', 'Not allowed.'),
-    ready: 'text=You may not see this',
+    ready: 'text=Access denied',
   },
 ];
 

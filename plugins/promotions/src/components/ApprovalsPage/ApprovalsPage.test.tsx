@@ -86,7 +86,7 @@ describe('approvals inbox', () => {
     const card = await item();
     expect(
       card.getAllByRole('list', { name: 'Changes since approval' })[0],
-    ).toHaveTextContent('vars.tagBefore: "1.0.0"Now: "6.6.6"');
+    ).toHaveTextContent('vars.tagBefore: "1.0.0"After: "6.6.6"');
     await userEvent.click(card.getByRole('button', { name: APPROVE }));
     expect(approve.mock.lastCall?.[1].plan).toBe('new');
   });
@@ -112,7 +112,7 @@ describe('approvals inbox', () => {
       'href',
       '/catalog/default/component/podinfo/promotions?pipeline=pipeline-guarded&freight=id-of-calm-fox&stage=prod',
     );
-    await userEvent.click(card.getByText('Requirements'));
+    await userEvent.click(card.getByText('All requirements'));
     expect(await card.findByText('staging has verified it.')).toBeVisible();
   });
 
@@ -137,7 +137,7 @@ describe('approvals inbox', () => {
       name: 'Ships with chart 2.0.0',
     });
     expect(other).toHaveTextContent(/1\.0\.0.*2\.0\.0/);
-    expect(screen.getByText(/also counts with other versions/)).toBeVisible();
+    expect(screen.getByText(/approved separately/)).toBeVisible();
     await userEvent.click(within(other).getByText('Commits'));
     await userEvent.click(screen.getByText('Files changed'));
     await screen.findByText('No file changes.');
@@ -158,7 +158,7 @@ describe('approvals inbox', () => {
     );
     const approve = jest.spyOn(api, 'approve');
     renderPage('/promotions/approvals', api);
-    expect(await screen.findByText(/about the whole set/)).toBeVisible();
+    expect(await screen.findByText(/covers all versions/)).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: /^Approve/ }));
     expect(approve.mock.lastCall?.[1].with).toEqual([freight.id]);
   });

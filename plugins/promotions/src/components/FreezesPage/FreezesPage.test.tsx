@@ -266,7 +266,8 @@ describe('NewFreezeDialog', () => {
     fireEvent.change(form.getByLabelText('Start time'), {
       target: { value: '17:30' },
     });
-    await userEvent.type(form.getByLabelText(/^Duration/), '2d{Enter}');
+    await userEvent.type(form.getByLabelText(/^Duration/), '2d');
+    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(api.freezes[0].windows).toMatchObject([{ schedule: '30 17 * * 5' }]);
   });
 

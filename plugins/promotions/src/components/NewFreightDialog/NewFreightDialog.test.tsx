@@ -48,7 +48,7 @@ describe('NewFreightDialog', () => {
     const create = jest.spyOn(api, 'createFreight');
     const dialog = await openDialog(api);
     await userEvent.click(
-      dialog.getByRole('radio', { name: 'Anything with a version' }),
+      dialog.getByRole('radio', { name: 'Other artifact' }),
     );
     await userEvent.type(
       dialog.getByRole('textbox', { name: /^Name/ }),
