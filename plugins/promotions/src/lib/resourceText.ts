@@ -11,9 +11,11 @@ export function describeResources(
     const parts = limits.filter(Boolean).join('; ');
     return parts ? t('resources.limited', { whole, parts }) : whole;
   };
-  // In a path, `*` stands for one segment, so it is not a prefix or suffix.
+  // In a path, `*` does not cross a slash, so only a prefix reads as a name.
+  const pathText = (path: string) =>
+    /^[^*?]+\*$/.test(path) ? patternsText([path], t) : path;
   const inPaths = (paths?: string[]) =>
-    paths && t('resources.paths', { paths: paths.join(', ') });
+    paths && t('resources.paths', { paths: paths.map(pathText).join(', ') });
   const named = (key: 'branches' | 'namespaces' | 'names', names?: string[]) =>
     names && t(`resources.${key}`, { names: patternsText(names, t) });
 

@@ -18,7 +18,7 @@ import { NotFoundError } from '@backstage/errors';
 import { FakeBoards } from './FakeBoards';
 
 /** Borrows a permissive schema, because this package does not depend on Zod. */
-const ANY_OBJECT = operations.listPolicies.headers.loose();
+const ANY_OBJECT = operations.getOpenApi.result!;
 
 /** In-memory freezes, policies, environments and inbox. */
 export class FakeAdministration extends FakeBoards {

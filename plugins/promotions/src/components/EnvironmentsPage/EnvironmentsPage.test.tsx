@@ -16,7 +16,7 @@ const production: Environment = {
     repositories: [
       { url: 'https://git.example.com/*', branches: ['release-*'] },
     ],
-    hosts: [{ host: '*.example.com', paths: ['/a,b'] }],
+    hosts: [{ host: '*.example.com', paths: ['/a,b', '/v*'] }],
     clusters: [{ cluster: 'eu', namespaces: ['shop'], names: ['*-live'] }],
     secrets: ['token'],
     topics: ['deploys'],
@@ -47,7 +47,7 @@ describe('EnvironmentsPage', () => {
     const card = await screen.findByRole('article', { name: 'production' });
     for (const text of [
       'All repositories under https://git.example.com (only branches: names starting with "release-")',
-      'All subdomains of example.com (only paths: /a,b)',
+      'All subdomains of example.com (only paths: /a,b, names starting with "/v")',
       'eu (only namespaces: shop; objects: names ending with "-live")',
       'Read-only. Defined in the app configuration.',
     ]) {
@@ -100,7 +100,8 @@ describe('EnvironmentsPage', () => {
     const api = open([{ ...production, formerNames: ['live'], updatedAt }]);
     const update = jest.spyOn(api, 'updateEnvironment');
     await press('Edit production');
-    await fill(/^Title/, 'Production{Enter}');
+    await fill(/^Title/, 'Production');
+    await press('Save');
     await screen.findByRole('article', { name: 'Production' });
     expect(api.environments).toEqual([{ ...production, title: 'Production' }]);
     expect(update.mock.lastCall?.[1].expectedUpdatedAt).toBe(updatedAt);

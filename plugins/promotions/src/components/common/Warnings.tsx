@@ -7,7 +7,9 @@ export function Warnings(props: { warnings?: string[] }) {
     <>
       {props.warnings?.map(warning => (
         <Notice key={warning} tone="warning">
-          <Sentence text={warning} />
+          <span>
+            <Sentence text={warning} />
+          </span>
         </Notice>
       ))}
     </>
