@@ -18,6 +18,18 @@ export function mayApproveIn({ permissions, gates, asks }: BoardStage) {
   );
 }
 
+/** Whether a requested promotion or a step waits for the user's approval. */
+export function awaitsApprovalBy(stage: BoardStage, me: CurrentUser): boolean {
+  const { suggestion, asks = [] } = stage;
+  const requested =
+    suggestion && requesterOf(stage, suggestion.freight) ? [suggestion] : [];
+  return [...asks, ...requested].some(decision =>
+    decision.requirements.some(
+      ({ id }) => approvableMembers({ stage, decision, id, me }).length > 0,
+    ),
+  );
+}
+
 /** Returns the members of a decision that wait for the user's approval. */
 export function approvableMembers(options: {
   stage: BoardStage;

@@ -61,8 +61,10 @@ export function cardPlan(options: {
     // Retry is the action for the version that failed.
     !failed?.freight.includes(decision.freight);
 
+  const isRunning =
+    decision !== undefined && current?.freight === decision.freight;
+
   if (selection) {
-    const isRunning = decision && current?.freight === decision.freight;
     const passes = stage.controlFlow && isRunning;
     return {
       // Another version's failure would compete with the selection.
@@ -86,7 +88,9 @@ export function cardPlan(options: {
       : freightToRestore(stage, freightById).filter(id => !isQueued(id));
   const isSecondary =
     Boolean(failed ?? rollback ?? stage.promotion ?? stage.queue[0]) ||
-    restore.length > 0;
+    restore.length > 0 ||
+    // Promoting the current version again repairs the stage, and is not next.
+    (isOffered && isRunning);
   // Next to a problem or a promotion, only a way forward is of interest.
   const isWayForward =
     (state.kind === 'eligible' || state.kind === 'requestable') &&

@@ -40,14 +40,16 @@ export type StageCheck = {
 );
 
 /** Most severe first. */
-export const CHECK_TONES: readonly Tone[] = [
+export const CHECK_TONES = [
   'danger',
   'warning',
   'waiting',
   'info',
   'success',
   'neutral',
-];
+] as const;
+
+const severity = (tone: Tone) => CHECK_TONES.findIndex(each => each === tone);
 
 /** Types that the card derives from the run, the targets or the promotion. */
 const DERIVED_TYPES = new Set([
@@ -82,9 +84,7 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
   return [...new Set(all.map(({ condition }) => condition.type))].map(type => {
     const results = all
       .filter(({ condition }) => condition.type === type)
-      .sort(
-        (a, b) => CHECK_TONES.indexOf(a.tone) - CHECK_TONES.indexOf(b.tone),
-      );
+      .sort((a, b) => severity(a.tone) - severity(b.tone));
     const [{ condition, tone }] = results;
     const done = results.filter(
       other =>

@@ -15,9 +15,13 @@ import {
 import { FreezeState } from './freezeState';
 import { isRollback, rollbackKind } from './rollback';
 
-/** Visual category of a status. Each has its own icon and color. */
+/**
+ * Visual category of a status. Each has its own icon. Red and green are reserved
+ * for health and results, so requirements use `met` and `warning`.
+ */
 export type Tone =
   | 'success'
+  | 'met'
   | 'danger'
   | 'warning'
   | 'info'
@@ -112,11 +116,10 @@ export function stepTone(state: StepState): Tone {
 export function requirementTone(status: RequirementStatus): Tone {
   switch (status) {
     case 'Met':
-      return 'success';
-    case 'Unmet':
-      return 'danger';
+      return 'met';
     case 'Waiting':
       return 'waiting';
+    case 'Unmet':
     case 'Overridden':
       return 'warning';
     default:
@@ -127,9 +130,9 @@ export function requirementTone(status: RequirementStatus): Tone {
 export function verdictTone(verdict: Verdict): Tone {
   switch (verdict) {
     case 'Eligible':
-      return 'success';
+      return 'met';
     case 'Blocked':
-      return 'danger';
+      return 'warning';
     default:
       return 'waiting';
   }

@@ -249,6 +249,7 @@ export const boardTexts = {
     pause: 'Pause automation',
     resume: 'Resume automation',
     actionFailed: 'Action failed',
+    needsApproval: 'Needs your approval',
     atRisk: '{{status}}, unhealthy',
     healthy: 'Healthy',
     healthUnknown: 'Health unknown',

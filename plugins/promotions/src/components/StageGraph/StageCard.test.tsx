@@ -21,6 +21,7 @@ import {
   makeDetails,
   makePromotion,
   makeRequirement,
+  makeRun,
   makeStage,
   makeStep,
   makeTask,
@@ -52,6 +53,8 @@ async function menuOf(prod: Card) {
 
 const choose = (name: string) =>
   userEvent.click(screen.getByRole('menuitem', { name }));
+
+afterEach(() => jest.restoreAllMocks());
 
 describe('running version', () => {
   it('lists health, targets, tasks and custom conditions', async () => {
@@ -145,6 +148,11 @@ describe('checklist', () => {
 
   it('links to the root cause in another stage', async () => {
     const prod = await card(new FakePromotionsApi(diamondBoard()));
+    // Red is for health.
+    expect(prod.getByText('Blocked').closest('[data-tone]')).toHaveAttribute(
+      'data-tone',
+      'warning',
+    );
     expect(rows(prod, 'Root cause')).toEqual([
       'staging-b is unhealthyconnect ECONNREFUSED 10.0.3.7:9898',
     ]);
@@ -233,6 +241,15 @@ describe('approval', () => {
     expect(await prod.findByRole('button', { name: /^Approve/ })).toBeVisible();
   });
 
+  it('is linked above the cards on a phone', async () => {
+    jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(330);
+    await card(apiWith(requested(TOM)));
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'prod: Needs your approval' }),
+    );
+    expect(screen.getByLabelText('Details of prod')).toHaveFocus();
+  });
+
   it('shows why it was refused', async () => {
     const api = apiWith();
     jest
@@ -305,6 +322,20 @@ describe('promotion', () => {
     );
     await userEvent.click(await prod.findByRole('button', { name: /^Retry/ }));
     expect(retryPromotion).toHaveBeenCalledWith(failed.id, expect.anything());
+  });
+
+  it('does not call the current version next after it has failed', async () => {
+    const prod = await card(
+      apiWith({
+        run: makeRun('prod', 'quiet-heron', {
+          state: 'Failed',
+          verification: 'Failed',
+        }),
+        suggestion: makeDecision('prod', 'quiet-heron'),
+      }),
+    );
+    expect(prod.getByRole('button', { name: /^Promote 6.5.1/ })).toBeVisible();
+    expect(prod.queryByText('Next')).toBeNull();
   });
 
   it('offers a newer version next to a failure', async () => {

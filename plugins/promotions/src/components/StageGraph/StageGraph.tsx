@@ -67,6 +67,7 @@ export function StageGraph(props: StageGraphProps) {
       {mayHideCards && (
         <AttentionList
           stages={board.stages}
+          me={me}
           onSelect={name => {
             view.reveal(name);
             focusAfter(() => goToStage(name));

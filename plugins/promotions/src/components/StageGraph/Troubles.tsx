@@ -4,7 +4,9 @@ import ArrowDownwardIcon from '@material-ui/icons/ArrowDownward';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
+import { CurrentUser } from '../../lib/approvals';
 import { stagesWithProblems } from '../../lib/attention';
+import { awaitsApprovalBy } from '../../lib/cardApprovals';
 import { stageStatus } from '../../lib/stageStatus';
 import { StatusBadge } from '../common';
 import styles from './Troubles.module.css';
@@ -14,37 +16,47 @@ const COLLAPSED_COUNT = 3;
 /** Links to the stages that need attention, whose cards may be off screen. */
 export function AttentionList(props: {
   stages: BoardStage[];
+  me: CurrentUser | undefined;
   onSelect(stage: string): void;
 }) {
   const t = useTexts();
   const label = useStatusLabel();
   const [all, setAll] = useState(false);
-  const troubled = stagesWithProblems(props.stages);
+  const { stages, me } = props;
+  const troubled = [
+    ...stagesWithProblems(stages).map(stage => {
+      const state = stageStatus(stage);
+      return { stage: stage.name, tone: state.tone, status: label(state) };
+    }),
+    ...stages
+      .filter(stage => me && awaitsApprovalBy(stage, me))
+      .map(({ name }) => ({
+        stage: name,
+        tone: 'waiting' as const,
+        status: t('stageCard.needsApproval'),
+      })),
+  ];
   if (troubled.length === 0) {
     return null;
   }
   return (
     <ul aria-label={t('graph.attention')} className={styles.troubles}>
-      {(all ? troubled : troubled.slice(0, COLLAPSED_COUNT)).map(stage => {
-        const state = stageStatus(stage);
-        return (
-          <li key={stage.name}>
+      {(all ? troubled : troubled.slice(0, COLLAPSED_COUNT)).map(
+        ({ stage, tone, status }) => (
+          <li key={`${stage} ${status}`}>
             <Button
               variant="secondary"
               className={styles.trouble}
               iconEnd={<ArrowDownwardIcon aria-hidden fontSize="inherit" />}
-              onPress={() => props.onSelect(stage.name)}
+              onPress={() => props.onSelect(stage)}
             >
-              <StatusBadge tone={state.tone} plain>
-                {t('graph.trouble', {
-                  stage: stage.name,
-                  status: label(state),
-                })}
+              <StatusBadge tone={tone} plain>
+                {t('graph.trouble', { stage, status })}
               </StatusBadge>
             </Button>
           </li>
-        );
-      })}
+        ),
+      )}
       {troubled.length > COLLAPSED_COUNT && (
         <li>
           <Button variant="tertiary" onPress={() => setAll(!all)}>

@@ -1,15 +1,16 @@
 import { Verdict as Value } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import styles from './StageCard.module.css';
+import { verdictTone } from '../../lib/tones';
+import { StatusBadge } from '../common';
 
-/** Ready, Waiting or Blocked. Never red or green, which mean health. */
+/** Ready, Waiting or Blocked, optionally with a number of stages. */
 export function Verdict(props: { verdict: Value; count?: number }) {
   const t = useTexts();
   const { verdict, count } = props;
   return (
-    <span className={styles.verdict} data-verdict={verdict}>
+    <StatusBadge tone={verdictTone(verdict)}>
       {count !== undefined && `${count} × `}
       {t(`verdict.${verdict}`)}
-    </span>
+    </StatusBadge>
   );
 }

@@ -40,9 +40,10 @@ describe('stage with a bad version', () => {
   it('rolls back to the last good version in one click', async () => {
     const api = failed();
     const create = jest.spyOn(api, 'createPromotion');
-    renderOnEntity(<PromotionsTab />, api);
+    const { actions } = renderOnEntity(<PromotionsTab />, api);
     await userEvent.click((await prod()).getByRole('button', rollBack));
     expect(create).toHaveBeenCalledTimes(1);
+    expect(actions()).toMatchObject([{ action: 'roll-back', subject: 'prod' }]);
     expect(create).toHaveBeenCalledWith(
       'pipeline-guarded',
       {

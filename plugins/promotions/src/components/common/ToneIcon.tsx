@@ -1,4 +1,5 @@
 import AutorenewIcon from '@material-ui/icons/Autorenew';
+import CheckIcon from '@material-ui/icons/Check';
 import CheckCircleOutlineIcon from '@material-ui/icons/CheckCircleOutline';
 import ErrorOutlineIcon from '@material-ui/icons/ErrorOutline';
 import RadioButtonUncheckedIcon from '@material-ui/icons/RadioButtonUnchecked';
@@ -9,6 +10,7 @@ import styles from './common.module.css';
 
 const ICONS: Record<Tone, typeof ScheduleIcon> = {
   success: CheckCircleOutlineIcon,
+  met: CheckIcon,
   danger: ErrorOutlineIcon,
   warning: ReportProblemOutlinedIcon,
   info: AutorenewIcon,

@@ -132,8 +132,7 @@ describe('http', () => {
     expect(await run(config, json({ state: 'broken' }))).toMatchObject({
       status: 'Failed',
       terminal: true,
-      message:
-        'The server reported a failure: it responded that "state" is "broken".',
+      message: 'The server responded that "state" is "broken".',
     });
     expect(await run(config, json({ state: 'going on' }))).toMatchObject({
       status: 'Running',

@@ -166,7 +166,7 @@ function resultOf(
   const context = responseVariables(response);
   if (failureExpression && evaluateBoolean(failureExpression, context)) {
     const summary = describeResponse(failureExpression, response);
-    const message = `The server reported a failure: it ${summary}.`;
+    const message = `The server ${summary}.`;
     return { status: 'Failed', terminal: true, message };
   }
   // Check the status if `expect` is set or there are no expressions.
