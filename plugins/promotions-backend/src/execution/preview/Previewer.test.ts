@@ -120,6 +120,7 @@ describeSqlite('Previewer', databases => {
     expect(preview).toEqual({
       files: [{ ...file, diff: '1.4.2 ***' }],
       stoppedBefore: 'call',
+      message: expect.stringMatching(/^Step 'call' cannot run in a preview/),
     });
   });
 

@@ -3,9 +3,6 @@ import userEvent from '@testing-library/user-event';
 import { makeDetails, makeLine, makeStep } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
-import { saveFile } from '../../lib/saveFile';
-
-jest.mock('../../lib/saveFile');
 
 const scrolled: Element[] = [];
 
@@ -45,6 +42,11 @@ beforeEach(() => {
   Element.prototype.scrollIntoView = function scrollIntoView() {
     scrolled.push(this);
   };
+});
+
+afterEach(() => {
+  Reflect.deleteProperty(Element.prototype, 'scrollIntoView');
+  jest.restoreAllMocks();
 });
 
 describe('the logs of a promotion', () => {
@@ -91,17 +93,21 @@ describe('the logs of a promotion', () => {
   });
 
   it('are downloaded whole, as text', async () => {
+    const createObjectURL = jest.fn((_: Blob) => 'blob:log');
+    Object.assign(URL, { createObjectURL, revokeObjectURL: jest.fn() });
+    const click = jest
+      .spyOn(HTMLAnchorElement.prototype, 'click')
+      .mockReturnValue();
     await open();
     await userEvent.click(
       screen.getByRole('button', { name: 'Download logs' }),
     );
-    const [name, blob] = jest.mocked(saveFile).mock.calls[0];
-    const text = await new Promise<string>(resolve => {
-      const reader = new FileReader();
-      reader.onload = () => resolve(String(reader.result));
-      reader.readAsText(blob);
-    });
-    expect(name).toBe('promotion-one.txt');
+    const [[blob]] = createObjectURL.mock.calls;
+    const text = await blob.text();
+    expect(click.mock.contexts[0]).toHaveAttribute(
+      'download',
+      'promotion-one.txt',
+    );
     expect(text.match(/\n/g)).toHaveLength(1002);
     expect(text).toMatch(/Z ERROR \[http\] Request timeout \(1\.5 s\)\n$/);
   });

@@ -108,7 +108,7 @@ describe('release outcome', () => {
     const anchor = part.getAttribute('href')!.slice(1);
     await waitFor(() =>
       expect(document.getElementById(anchor)).toHaveTextContent(
-        /smoke.*failed/,
+        /smoke.*Failed/,
       ),
     );
     expect(inside.getByRole('link', { name: 'Open staging' })).toHaveAttribute(
@@ -144,7 +144,7 @@ describe('release outcome', () => {
       {
         stage: 'staging',
         freight: 'id-of-brave-otter',
-        reason: '6.5.1 is not good in staging.',
+        reason: '6.5.1 failed in staging.',
         rollback: true,
         seen: ['id-of-quiet-heron'],
       },
@@ -171,7 +171,9 @@ describe('release outcome', () => {
       await screen.findByText('Rollback from 6.6.0 (calm-fox)'),
     ).toBeVisible();
     expect(
-      screen.getByRole('heading', { name: '6.6.0 (brave-otter) to staging' }),
+      screen.getByRole('heading', {
+        name: 'Rollback of staging to 6.6.0 (brave-otter)',
+      }),
     ).toBeVisible();
   });
 

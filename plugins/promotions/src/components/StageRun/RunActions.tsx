@@ -61,7 +61,7 @@ export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
             failed={t('stageRun.failed')}
             act={async () => {
               await api.abortRun(run.id);
-              track('abort', { pipelineId: run.pipelineId, stage: run.stage });
+              track('abort', { pipelineId: run.pipeline.id, stage: run.stage });
             }}
             onDone={onChanged}
           />

@@ -50,7 +50,7 @@ export function LogToolbar(props: { search: LogSearch; onDownload(): void }) {
         className={styles.download}
         size="small"
         variant="tertiary"
-        iconStart={<GetAppIcon />}
+        iconStart={<GetAppIcon fontSize="small" />}
         onPress={props.onDownload}
       >
         {t('run.downloadLogs')}
