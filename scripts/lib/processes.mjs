@@ -83,6 +83,8 @@ export function describeDemo(env) {
       env.PROMOTIONS_DEMO_SENDER_SECRET ?? randomBytes(32).toString('hex'),
   };
   const history = withConfig('demo/src/history/main.ts');
+  // It starts git often, and forking takes longer the more memory is in use.
+  history.args.unshift('--max-old-space-size=384');
   return { url, processes, environment, history };
 }
 

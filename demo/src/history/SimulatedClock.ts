@@ -18,8 +18,8 @@ export class SimulatedClock {
   /** Makes `Date` follow this clock in the whole process. Timers are unaffected. */
   install(): void {
     globalThis.Date = new Proxy(RealDate, {
-      construct: (target, args, newTarget) =>
-        Reflect.construct(target, args.length ? args : [this.now()], newTarget),
+      construct: (target, args) =>
+        Reflect.construct(target, args.length ? args : [this.now()]),
       get: (target, key) =>
         key === 'now' ? this.now : Reflect.get(target, key),
     });

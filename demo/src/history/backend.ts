@@ -29,7 +29,6 @@ export type HistoryBackend = Awaited<ReturnType<typeof startBackend>>;
  */
 export async function startBackend(port: number) {
   Object.assign(process.env, {
-    LOG_LEVEL: process.env.LOG_LEVEL ?? 'error',
     APP_CONFIG_backend_listen_host: '127.0.0.1',
     APP_CONFIG_backend_listen_port: String(port),
     APP_CONFIG_permission_enabled: 'false',
@@ -48,7 +47,8 @@ export async function startBackend(port: number) {
   let extensionPoint: PromotionsExtensionPoint | undefined;
   const backend = createBackend();
   for (const feature of [
-    quickRootLogger,
+    // Silent by default, because the stories fail on purpose.
+    process.env.LOG_LEVEL ? quickRootLogger : mockServices.rootLogger.factory(),
     provideService(coreServices.scheduler, scheduler),
     provideService(signalsServiceRef, {
       publish: async ({ channel }) => listeners.get(channel)?.(),

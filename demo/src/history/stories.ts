@@ -15,9 +15,9 @@ const podinfo: Story = async team => {
     await team.promote('rita', { stage: 'prod', freight });
   };
   await ship(await team.firstVersion(), WORKDAYS);
-  await team.at(14, 16);
+  await team.at(14, 14);
   await ship(await team.release('ben', 'Add the pod name to /info'), 13);
-  await team.at(4, 9);
+  await team.at(4, 11);
   await ship(await team.release('ada', 'Fix uptime after a restart'), 4);
   await team.company.clock.until(minutesAgo(45));
   const newest = await team.release(
@@ -50,10 +50,15 @@ const checkout: Story = async team => {
   };
   team.target('staging-b').broken = false;
   await ship(await team.firstVersion(), WORKDAYS);
-  await team.at(12, 11);
-  await ship(await team.release('ben', 'Add payment by gift card'), 11);
-  await team.at(3, 9);
-  await ship(await team.release('ada', 'Fix rounding in order totals'), 3);
+  await team.at(3, 11);
+  await ship(
+    await team.release(
+      'ada',
+      'Add payment by gift card',
+      'Fix rounding in order totals',
+    ),
+    3,
+  );
   await team.company.clock.until(minutesAgo(20));
   team.target('staging-b').breaksOnRollout = true;
   const newest = await team.release(
@@ -82,7 +87,7 @@ const search: Story = async team => {
   const good = await team.release('wanda', 'Add filters for size and color');
   await ship(good, 9);
 
-  await team.at(2, 16);
+  await team.at(2, 14);
   const bad = await team.release('wanda', 'Add typo tolerance to queries');
   await team.reaches(bad, 'staging');
   await team.at(1, 14);
@@ -129,7 +134,7 @@ const ledger: Story = async team => {
     reason: 'The migration times out on the production database.',
   });
 
-  await team.at(6, 9);
+  await team.at(6, 11);
   const fix = await team.release(
     'ben',
     'Run the currency migration in batches',
@@ -197,7 +202,7 @@ const receipts: Story = async team => {
     await team.reaches(freight, 'prod');
   };
   await ship(await team.firstVersion(), WORKDAYS, 1);
-  await team.at(11, 9);
+  await team.at(11, 11);
   await ship(await team.release('ben', 'Add a QR code for returns'), 11, 2);
   await team.at(1, 11);
   const newest = await team.release(

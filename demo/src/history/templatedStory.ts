@@ -12,17 +12,14 @@ const ROLLBACKS: Record<string, { release: number; reason: string }> = {
 
 /**
  * Regular releases of a component that uses the template. The index varies the
- * versions, the cadence and how far the newest version has come.
+ * versions, the dates and how far the newest version has come.
  */
 export function templatedStory(
   { name, owner }: TemplatedComponent,
   index: number,
 ): Story {
-  const cadence = 6 + (index % 3);
-  const days = [WORKDAYS];
-  for (let day = 21 - ((index * 3) % 7); day > 1; day -= cadence) {
-    days.push(day);
-  }
+  const second = 21 - ((index * 3) % 10);
+  const days = [WORKDAYS, second, second - 10];
   const payments = index % 2 ? 'ada' : 'ben';
   const developer = owner === 'team-web' ? 'wanda' : payments;
 
@@ -34,13 +31,12 @@ export function templatedStory(
     for (const [release, day] of days.entries()) {
       const isNewest = release === days.length - 1;
       const change = CHANGES[(index * 5 + release * 3) % CHANGES.length];
-      await team.at(day, index % 2 ? 9 : 11);
+      await team.at(day, 11);
       const freight = await team.release(developer, change);
       await team.reaches(freight, 'dev');
       if (isNewest && index % 7 === 3) {
         return;
       }
-      await team.at(day, 11);
       await team.promote(developer, { stage: 'staging', freight });
       if (isNewest && index % 5 === 0) {
         return;

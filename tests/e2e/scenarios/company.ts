@@ -16,7 +16,7 @@ import { Versions } from '../Versions';
 
 const DAY = 86_400_000;
 /** The newest event of the history is 20 minutes old. */
-const LIVE_MS = 10 * 60_000;
+const LIVE_MS = 15 * 60_000;
 const DEPLOYED = [
   ...['podinfo', 'checkout', 'search', 'ledger', 'billing', 'receipts'],
   ...templatedComponents().map(({ name }) => name),
@@ -62,7 +62,7 @@ async function expectHistory(demo: Demo) {
     '/fleet/metrics?final=true',
   );
   const busyDays = periods.filter(({ deployments }) => deployments > 0);
-  expectTrue(busyDays.length >= 15, `${busyDays.length} days with deployments`);
+  expectTrue(busyDays.length >= 12, `${busyDays.length} days with deployments`);
   expectEqual([total.failures, total.rollbacks], [4, 4], 'failures, rollbacks');
   expectEqual(total.leadTime.unknown, 0, 'unknown lead times');
 
