@@ -7,7 +7,7 @@ import { DIALOG, press, Screen, tabOf } from './Screen';
 const failures = scene(async demo => {
   const pipeline = await TestPipeline.create(
     demo,
-    'refunds',
+    'cashback',
     ['eu', 'us', 'asia'].map(failingStage),
   );
   const good = await pipeline.addVersion('1.0.0');
@@ -30,7 +30,7 @@ const failures = scene(async demo => {
 export const retryScreens: Screen[] = [
   {
     name: 'retry tab',
-    path: failures(tabOf('refunds')),
+    path: failures(tabOf('cashback')),
     ready: 'text=Continues at deploy',
   },
   {

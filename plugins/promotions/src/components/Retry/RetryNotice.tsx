@@ -1,4 +1,4 @@
-import { Alert, ButtonLink } from '@backstage/ui';
+import { Alert, Link } from '@backstage/ui';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -19,13 +19,15 @@ export function RetryNotice(props: { promotion: Promotion }) {
       status="info"
       icon
       title={t('retry.retryOf')}
-      description={retryStart && startText(retryStart)}
-      customActions={
-        href && (
-          <ButtonLink size="small" variant="secondary" href={href}>
-            {t('retry.viewEarlier')}
-          </ButtonLink>
-        )
+      description={
+        <>
+          {retryStart && <div>{startText(retryStart)}</div>}
+          {href && (
+            <Link href={href} variant="body-small">
+              {t('retry.viewEarlier')}
+            </Link>
+          )}
+        </>
       }
     />
   );

@@ -58,6 +58,21 @@ describeEachDatabase('the steps of a retry', databases => {
     expect((await details(failed)).steps).toEqual(failed.steps);
   });
 
+  it('continue at the step that was aborted', async () => {
+    const fixture = await setUp([
+      effect('a'),
+      { uses: 'wait', id: 'soak', with: { duration: '1h' } },
+    ]);
+    const { engine, waitForMessage, waitForEnd, ran } = fixture;
+    const first = await fixture.promote('2.0.0');
+    await waitForMessage(first, /until/);
+    await engine.abortPromotion(first.id, ADA);
+    expect((await waitForEnd(first)).phase).toBe('Aborted');
+    const retry = await waitForMessage(await fixture.retry(first), /until/);
+    expect(retry.retryStart?.continuesAt?.id).toBe('soak');
+    expect(ran).toEqual(['a']);
+  });
+
   it('keep the results of every earlier attempt', async () => {
     const { failAt, retryToEnd, ran, broken } = await setUp(
       ['a', 'b', 'c'].map(id => effect(id)),
@@ -193,29 +208,25 @@ describeEachDatabase('the steps of a retry', databases => {
     reason: RetryStart['restartReason'];
     steps?: Steps;
     stage?: Partial<TestStage>;
-    then?(fixture: RetryStage, freight: string): Promise<unknown>;
+    change?(fixture: RetryStage, freight: string): Promise<unknown>;
   }>([
     { reason: 'NothingToReuse', steps: [effect('b'), effect('a')] },
     {
       reason: 'StepsChanged',
-      then: ({ edit }) => edit({ promotion: { steps: [...A_B, effect('c')] } }),
+      change: ({ edit }) =>
+        edit({ promotion: { steps: [...A_B, effect('c')] } }),
     },
     {
       reason: 'InputsChanged',
       steps: [effect('a', LABEL), effect('b')],
-      then: ({ engine, id }, freight) =>
+      change: ({ engine, id }, freight) =>
         engine.updateFreight(id, freight, { labels: { risk: 'high' } }, ADA),
     },
-    { reason: 'StageChanged', then: ({ failAt }) => failAt('b', '1.0.0') },
+    { reason: 'StageChanged', change: ({ failAt }) => failAt('b', '1.0.0') },
     {
       reason: 'Expired',
-      then: async ({ access }) => {
-        const { now } = access;
-        const later = () => new Date(now().getTime() + 25 * 3_600_000);
-        // Only the decision: the worker keeps its clock.
-        jest.spyOn(access, 'now').mockImplementationOnce(later);
-        jest.mocked(access.now).mockImplementationOnce(later);
-      },
+      change: async ({ knex }) =>
+        knex('promotions').update({ finished_at: Date.now() - 25 * 3_600_000 }),
     },
     {
       reason: 'LockReleased',
@@ -253,10 +264,10 @@ describeEachDatabase('the steps of a retry', databases => {
       steps: [effect('a', ID), effect('b', { with: { of: '${{ vars.of }}' } })],
       stage: { promotion: { vars: { of: '${{ promotion.id }}' }, steps: [] } },
     },
-  ])('start again: $reason', async ({ reason, steps = A_B, stage, then }) => {
+  ])('start again: $reason', async ({ reason, steps = A_B, stage, change }) => {
     const fixture = await setUp(steps, stage);
     const failed = await fixture.failAt('b');
-    await then?.(fixture, failed.freight[0]);
+    await change?.(fixture, failed.freight[0]);
     const retry = await fixture.retryToEnd(failed);
     expect(retry.retryStart).toEqual({
       restartReason: reason,
