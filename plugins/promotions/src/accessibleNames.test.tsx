@@ -74,7 +74,9 @@ describe('accessible names contain the visible text', () => {
         'prod',
         { view: 'Approvals' },
       );
-      await panel.findByRole('button', { name: /^Withdraw my/ });
+      await panel.findByRole('button', {
+        name: /^Withdraw (approval|rejection)/,
+      });
       expect(misnamed()).toEqual([]);
     },
   );

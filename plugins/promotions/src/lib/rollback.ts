@@ -4,8 +4,12 @@ import {
   Condition,
   Freight,
   FreightWithStatus,
+  Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isPresentRollback } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isPresentRollback,
+  rolledBackBy,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isRollback as isOlder } from './artifactChanges';
 
 export {
@@ -33,6 +37,18 @@ export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
       message,
       at: lastTransitionAt,
     }));
+}
+
+/** Returns the rollback that brought the current version, if there is one. */
+export function lastRollback({
+  lastPromotion: last,
+  current,
+}: BoardStage): Promotion | undefined {
+  return last?.phase === 'Succeeded' &&
+    rolledBackBy(last).length > 0 &&
+    current.some(({ freight }) => last.freight.includes(freight))
+    ? last
+    : undefined;
 }
 
 /** Maps the status of an active `RolledBack` condition. */

@@ -224,7 +224,7 @@ export const boardTexts = {
     request: 'Request promotion of {{freight}}',
     requestTo: 'Request promotion of {{freight}} to {{stage}}',
     again: 'Promote {{freight}} again',
-    againIn: 'Promote {{freight}} again to {{stage}}',
+    againIn: 'Promote {{freight}} again in {{stage}}',
     checking: 'Checking requirements…',
     nothing: 'No versions available',
     current: '{{freight}} is running here',

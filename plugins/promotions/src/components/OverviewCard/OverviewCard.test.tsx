@@ -22,7 +22,11 @@ describe('OverviewCard', () => {
       await screen.findByRole('list', { name: 'Stages of podinfo' }),
     );
     expect(line.getAllByRole('listitem').map(item => item.textContent)).toEqual(
-      ['dev6.6.0Verified', 'staging6.5.1Verified', 'prod6.5.0Verified'],
+      [
+        'dev6.6.0Verified',
+        'staging6.5.1VerifiedNext6.6.0Ready',
+        'prod6.5.0VerifiedNext6.5.1Waiting',
+      ],
     );
     expect(line.getByRole('link', { name: 'prod' })).toHaveAttribute(
       'href',
@@ -89,6 +93,16 @@ describe('OverviewCard', () => {
     expect(prod.closest('li')).toHaveTextContent(
       'prod6.5.1VerifiedPromotion failed: 6.6.0',
     );
+  });
+
+  it('mentions a rollback', async () => {
+    const lastPromotion = makePromotion('prod', 'quiet-heron', {
+      phase: 'Succeeded',
+      rollback: { from: ['id-of-calm-fox'] },
+    });
+    const api = new FakePromotionsApi(guardedBoard({ lastPromotion }));
+    renderOnEntity(<OverviewCard />, api);
+    expect(await screen.findByText('Rolled back from 6.6.0')).toBeVisible();
   });
 
   it('shows document errors', async () => {

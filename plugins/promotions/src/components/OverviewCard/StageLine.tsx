@@ -2,15 +2,14 @@ import { Link } from '@backstage/ui';
 import { Board, Freight } from '@promotions/backstage-plugin-promotions-common';
 import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
+import { memberIds } from '../../lib/freightSets';
 import { groupStagesByState } from '../../lib/groups';
 import { layoutStages } from '../../lib/layers';
-import { rolledBackBy } from '../../lib/rollback';
-import {
-  failedPromotion,
-  runningStatus,
-  stageStatus,
-} from '../../lib/stageStatus';
+import { cardPlan } from '../../lib/cardPlan';
+import { lastRollback, rolledBackBy } from '../../lib/rollback';
+import { runningStatus, stageStatus } from '../../lib/stageStatus';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../common';
+import { Verdict } from '../StageGraph/Verdict';
 import styles from './OverviewCard.module.css';
 
 /** Shows the stages in a row, in promotion order. */
@@ -44,7 +43,16 @@ export function StageLine(props: {
       {tiles.map(([stage, ...others]) => {
         const state = runningStatus(stage);
         const current = stage.current[0]?.freight;
-        const failed = stage.promotion ? undefined : failedPromotion(stage);
+        const { failed, next } = cardPlan({ stage, freightById });
+        const rollback = lastRollback(stage);
+        const [queued] = stage.queue;
+        const upcoming = queued
+          ? { ids: queued.freight, verdict: 'Waiting' as const }
+          : next &&
+            !next.isSecondary && {
+              ids: memberIds(next.decision),
+              verdict: next.decision.verdict,
+            };
         return (
           <li key={stage.name} className={styles.stage}>
             <Link
@@ -66,6 +74,13 @@ export function StageLine(props: {
             <StatusBadge tone={state.tone} plain>
               {label(state)}
             </StatusBadge>
+            {rollback && (
+              <StatusBadge tone="warning" plain>
+                {t('rolledBack.done', {
+                  freight: namesOf(rolledBackBy(rollback)),
+                })}
+              </StatusBadge>
+            )}
             {stage.promotion && (
               <StatusBadge tone="info" plain>
                 {t(
@@ -82,6 +97,16 @@ export function StageLine(props: {
                   freight: namesOf(failed.freight),
                 })}
               </StatusBadge>
+            )}
+            {upcoming && (
+              <span className={styles.next}>
+                {t('stageCard.next')}
+                <span className={styles.version}>
+                  <VersionSwatch freight={freightById.get(upcoming.ids[0])} />
+                  {namesOf(upcoming.ids)}
+                </span>
+                <Verdict verdict={upcoming.verdict} />
+              </span>
             )}
           </li>
         );

@@ -3,7 +3,12 @@ import { useTexts } from '../../hooks/useTexts';
 import { rollbackOutcomes } from '../../lib/rollback';
 import { stageChecks } from '../../lib/stageChecks';
 import { runningStatus, unhealthyCondition } from '../../lib/stageStatus';
-import { FreightName, RelativeTime, StatusBadge } from '../common';
+import {
+  FreightName,
+  RelativeTime,
+  StatusBadge,
+  VersionSwatch,
+} from '../common';
 import { ArrivalLines } from './ArrivalLines';
 import { ConditionCounts } from './ConditionCounts';
 import { ConditionList } from './ConditionList';
@@ -29,10 +34,17 @@ export function CurrentVersion(props: CardPartProps) {
     <div className={styles.part} data-testid="current-version">
       {stage.current.map(({ origin, freight, since }) => (
         <div key={origin} className={styles.version}>
-          <FreightName
-            freight={live.freightById.get(freight)}
-            name={nameOf(freight)}
-          />
+          {isCompact ? (
+            <span className={styles.headingVersion}>
+              <VersionSwatch freight={live.freightById.get(freight)} />
+              {nameOf(freight)}
+            </span>
+          ) : (
+            <FreightName
+              freight={live.freightById.get(freight)}
+              name={nameOf(freight)}
+            />
+          )}
           <span className={styles.aside}>
             {stage.current.length > 1 && `${origin}, `}
             <RelativeTime at={since} narrow />

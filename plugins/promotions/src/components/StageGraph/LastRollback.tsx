@@ -1,5 +1,5 @@
 import { useTexts } from '../../hooks/useTexts';
-import { rolledBackBy } from '../../lib/rollback';
+import { lastRollback, rolledBackBy } from '../../lib/rollback';
 import { Notice, StatusBadge } from '../common';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -9,14 +9,11 @@ export function LastRollback(
   props: Pick<CardPartProps, 'stage' | 'nameOf' | 'isCompact'>,
 ) {
   const t = useTexts();
-  const { lastPromotion: last, current } = props.stage;
-  const isCurrent =
-    last?.phase === 'Succeeded' &&
-    current.some(({ freight }) => last.freight.includes(freight));
-  const from = isCurrent ? rolledBackBy(last) : [];
-  if (!last || from.length === 0) {
+  const last = lastRollback(props.stage);
+  if (!last) {
     return null;
   }
+  const from = rolledBackBy(last);
   const key =
     last.trigger === 'policy'
       ? 'stageCard.rolledBackAutomatically'

@@ -54,8 +54,6 @@ async function menuOf(prod: Card) {
 const choose = (name: string) =>
   userEvent.click(screen.getByRole('menuitem', { name }));
 
-afterEach(() => jest.restoreAllMocks());
-
 describe('running version', () => {
   it('lists health, targets, tasks and custom conditions', async () => {
     const prod = await card(
