@@ -130,7 +130,7 @@ describe('promotionsPlugin', () => {
       initialRouteEntries: ['/promotions'],
     });
     const row = within(await screen.findByRole('row', { name: /broken/ }));
-    expect(row.getByText('Document has errors')).toBeVisible();
+    expect(row.getByText('Invalid document')).toBeVisible();
     expect(row.getByRole('link', { name: 'broken' })).toHaveAttribute(
       'href',
       '/catalog/default/component/broken/promotions?pipeline=pipeline-broken',

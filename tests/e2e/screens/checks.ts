@@ -9,6 +9,9 @@ declare const axe: typeof Axe;
 
 /** The plugin's part of the page. The rest belongs to Backstage. */
 function pluginRoot(page: Page) {
+  if (page.url().endsWith('/home')) {
+    return page.locator('.react-grid-item');
+  }
   const title = page.url().includes('/group/')
     ? 'Delivery metrics'
     : 'Promotions';

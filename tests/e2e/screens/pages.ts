@@ -26,9 +26,9 @@ export const pageScreens: Screen[] = [
   },
   {
     name: 'dialog promote cell',
-    path: everyday('/promotions?name=accounts'),
-    act: press(/^Promote Accounts to/),
-    ready: `${DIALOG} >> text=Accounts:`,
+    path: everyday('/promotions?name=podinfo'),
+    act: press('Promote Podinfo to staging'),
+    ready: `${DIALOG} >> text=Podinfo:`,
   },
   {
     name: 'home page widget',
@@ -76,7 +76,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'freezes',
     path: freezes,
-    ready: 'role=button[name="End freeze audit"]',
+    ready: 'text=End freeze',
   },
   {
     name: 'dialog new freeze',

@@ -72,7 +72,8 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
  * that of the first stage to the others.
  */
 function hasNewerFreight(stage: FleetStage, visible: FleetStage[]): boolean {
-  if (stage.state === 'promoting' || stage.state === 'passesOn') {
+  const isUnderWay = stage.state === 'promoting' || stage.waiting.length > 0;
+  if (isUnderWay || stage.state === 'passesOn') {
     return false;
   }
   const running = visible.flatMap(other => other.current);

@@ -95,7 +95,7 @@ export const matrixStageFields = {
   promotable: flag
     .optional()
     .describe(
-      'Set if there is newer freight and you may promote to the stage. Gates are not evaluated.',
+      'Set if there is newer freight, none is incoming or waiting for approval, and you may promote to the stage. Gates are not evaluated.',
     ),
 };
 

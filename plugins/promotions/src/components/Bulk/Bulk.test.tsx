@@ -46,7 +46,7 @@ describe('bulk actions', () => {
       .fn()
       .mockRejectedValueOnce(new Error('The database is away.'))
       .mockResolvedValue({});
-    select(
+    const { actions } = select(
       [
         row('a'),
         row('b', { offer: 'request' }),
@@ -62,6 +62,10 @@ describe('bulk actions', () => {
     await screen.findByText('The database is away.');
     await press('Retry 1');
     await screen.findByText('Submitted: 2');
+    expect(actions()).toEqual([
+      { action: 'bulk-promote', subject: '*', value: 2 },
+      { action: 'bulk-promote', subject: '*', value: 1 },
+    ]);
     await waitFor(() =>
       expect(screen.getByText('Done').closest('button')).toHaveFocus(),
     );

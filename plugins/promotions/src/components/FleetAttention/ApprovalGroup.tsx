@@ -85,7 +85,6 @@ function ApprovalItem(props: {
         plan === decision.plan && (
           <Button
             size="small"
-            variant="secondary"
             aria-label={t('approvals.approveOf', { ...names, gate: gates[0] })}
             isPending={busy}
             onPress={() => run(approve)}

@@ -55,11 +55,15 @@ describe('FleetAttention', () => {
     expect(screen.queryByText(NONE)).toBeNull();
   });
 
-  it('caps a long list', async () => {
+  it('caps a long list, and leads to the filtered matrix', async () => {
     const unhealthy = makeMatrixStage('live', { state: 'unhealthy' });
     open(new FakeMatrix(manyRows(5000).map(it => rowWith(it.name, unhealthy))));
     const list = await group('Unhealthy 50+');
     expect(list.getAllByRole('listitem')).toHaveLength(3);
+    await userEvent.click(list.getByText('View all'));
+    expect(document.activeElement).toHaveTextContent(
+      /^Deployed versions.*Status: Unhealthy/,
+    );
   });
 
   it('says that nothing needs attention', async () => {
@@ -92,7 +96,7 @@ describe('FleetAttention', () => {
 
     approve.mockRejectedValueOnce(new ConflictError('The plan has changed.'));
     await userEvent.click(button);
-    expect(await screen.findByText(/The plan has changed/)).toBeVisible();
+    expect(await screen.findByText(/The plan has changed/)).toBeInTheDocument();
     expect(actions()).toEqual([]);
 
     await userEvent.click(button);

@@ -3,6 +3,7 @@ import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { MatrixStage } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { StagesInState, StateQuery } from '../../hooks/useStagesInState';
+import { MATRIX_HASH } from '../../lib/matrix/query';
 import { fullNameOf } from '../../lib/matrix/rows';
 import { Tone } from '../../lib/tones';
 import { rootRouteRef } from '../../routes';
@@ -31,7 +32,7 @@ export function StageGroup(props: {
       tone={tone}
       icon={props.icon ?? <ToneIcon tone={tone} />}
       more={stages.more}
-      href={root && `${root()}?${search}`}
+      href={root && `${root()}?${search}${MATRIX_HASH}`}
       empty={props.empty}
       items={stages.items.map(({ row, stage }) => (
         <Item

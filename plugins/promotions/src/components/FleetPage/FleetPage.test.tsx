@@ -22,7 +22,7 @@ describe('fleet navigation', () => {
       await links.findByRole('link', { name: 'Needs my approval (2)' }),
     );
     expect(
-      await screen.findByRole('article', { name: '6.6.0 to prod' }),
+      await screen.findByRole('article', { name: 'podinfo 6.6.0 to prod' }),
     ).toBeVisible();
     expect(
       (await nav()).getByRole('link', { name: 'Needs my approval (2)' }),

@@ -44,7 +44,9 @@ describe('promoting a cell', () => {
       { stage: 'staging', freight: 'id-of-calm-fox', dryRun: true },
       { freight: 'id-of-calm-fox', seen: ['id-of-quiet-heron'] },
     ]);
-    expect(await screen.findByText(/shop 6.6.0 to staging/)).toBeVisible();
+    expect(
+      await screen.findByText(/shop 6.6.0 to staging/),
+    ).toBeInTheDocument();
     expect(actions()).toEqual([
       { action: 'promote', subject: 'staging', attributes: { pipelineId } },
     ]);

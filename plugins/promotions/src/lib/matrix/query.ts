@@ -17,6 +17,8 @@ export const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
 export const FAILED_STATES = STAGE_STATUSES.filter(
   state => STATUS_TONES[state] === 'danger' && state !== 'unhealthy',
 );
+/** URL fragment that scrolls to the matrix. */
+export const MATRIX_HASH = '#matrix';
 export const ORDERS = ['name', 'owner', 'system'] as const;
 export const OWN_FILTERS = ['name', 'state'];
 /** URL parameters that a saved view stores. */
