@@ -1,7 +1,12 @@
 import { useTranslationRef } from '@backstage/frontend-plugin-api';
 import { promotionsTranslationRef } from '../translation';
 
-type Messages = typeof promotionsTranslationRef.T;
+type FlattenedMessages = typeof promotionsTranslationRef.T;
+/**
+ * TypeScript instantiates the alias again for every key, and exceeds its limit.
+ * It resolves an interface once.
+ */
+interface Messages extends FlattenedMessages {}
 type Plural<K extends string> = `${K}_${'zero' | 'one' | 'other'}`;
 type Singular<K> = K extends Plural<infer Stem> ? Stem : K;
 type Key = Singular<keyof Messages>;

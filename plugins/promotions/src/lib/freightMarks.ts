@@ -23,11 +23,13 @@ export interface FreightMarks {
 
 export function freightMarks(
   freight: FreightWithStatus,
-  stages: Pick<BoardStage, 'name' | 'current' | 'upstreams'>[],
+  stages: Pick<BoardStage, 'name' | 'current' | 'upstreams' | 'controlFlow'>[],
 ): FreightMarks {
   const { status } = freight;
   const names = layoutStages(stages).columns.flat().reverse();
+  // A control-flow stage runs nothing.
   const running = stages
+    .filter(({ controlFlow }) => !controlFlow)
     .filter(({ current }) => current.some(it => it.freight === freight.id))
     .map(({ name }) => name);
   const runsIn = names.filter(name => running.includes(name));

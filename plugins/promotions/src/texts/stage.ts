@@ -40,7 +40,7 @@ export const stageTexts = {
       holds: 'valid until',
       overrideEnds: 'valid until',
     },
-    who: 'Waiting on',
+    who: 'Can be resolved by',
     more: 'View details',
     moreOf: 'View details of {{name}}',
     policy: 'Required by policy {{policy}}',

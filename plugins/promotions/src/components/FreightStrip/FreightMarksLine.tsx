@@ -20,38 +20,42 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
   return (
     <span className={styles.marks} title={all}>
       <VisuallyHidden>{all}</VisuallyHidden>
-      {reached && (
-        <Chip
-          kind="past"
-          Icon={DoneIcon}
-          text={t('strip.reached', { stage: reached })}
-        />
-      )}
-      {runsIn.length > 0 && (
-        <Chip
-          kind="current"
-          Icon={PlayArrowIcon}
-          text={t('strip.in', { stages: abbreviate(runsIn) })}
-        />
-      )}
-      {rolledBackIn.length > 0 && (
-        <Chip
-          kind="problem"
-          Icon={RestoreIcon}
-          text={t('freight.rolledBack')}
-        />
-      )}
-      {(rejected || rejectedFor.length > 0) && (
-        <Chip
-          kind="problem"
-          Icon={BlockIcon}
-          text={
-            rejected
-              ? t('freight.rejected')
-              : t('freight.rejectedFor', { stages: abbreviate(rejectedFor) })
-          }
-        />
-      )}
+      <span className={styles.markRow}>
+        {reached && (
+          <Chip
+            kind="past"
+            Icon={DoneIcon}
+            text={t('strip.reached', { stage: reached })}
+          />
+        )}
+        {runsIn.length > 0 && (
+          <Chip
+            kind="current"
+            Icon={PlayArrowIcon}
+            text={t('strip.in', { stages: abbreviate(runsIn) })}
+          />
+        )}
+      </span>
+      <span className={styles.markRow}>
+        {rolledBackIn.length > 0 && (
+          <Chip
+            kind="problem"
+            Icon={RestoreIcon}
+            text={t('freight.rolledBack')}
+          />
+        )}
+        {(rejected || rejectedFor.length > 0) && (
+          <Chip
+            kind="problem"
+            Icon={BlockIcon}
+            text={
+              rejected
+                ? t('freight.rejected')
+                : t('freight.rejectedFor', { stages: abbreviate(rejectedFor) })
+            }
+          />
+        )}
+      </span>
     </span>
   );
 }

@@ -19,11 +19,13 @@ async function tileOf(runsIn: string[], status: Partial<FreightStatus> = {}) {
   const stage = (name: string, ...upstreams: string[]) =>
     makeStage(name, runsIn.includes(name) ? 'calm-fox' : undefined, {
       upstreams,
+      controlFlow: name === 'gate',
     });
   // The order of the document is not the order of the pipeline.
   const stages = [
     stage('staging', 'dev'),
-    stage('prod', 'staging'),
+    stage('prod', 'gate'),
+    stage('gate', 'staging'),
     stage('dev'),
   ];
   renderOnEntity(
@@ -55,6 +57,13 @@ describe('a version in the strip', () => {
   it('names the furthest stage that it has left', async () => {
     const tile = await tileOf([], { verifiedIn: verifiedIn('dev', 'staging') });
     expect(chipsOf(tile)).toEqual(['Reached staging']);
+  });
+
+  it('does not run in a control-flow stage', async () => {
+    const tile = await tileOf(['staging', 'gate'], {
+      verifiedIn: verifiedIn('staging', 'gate'),
+    });
+    expect(chipsOf(tile)).toEqual(['Reached gate', 'In staging']);
   });
 
   it('is marked as rolled back and rejected', async () => {

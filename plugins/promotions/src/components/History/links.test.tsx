@@ -55,7 +55,7 @@ describe('history links', () => {
     await userEvent.click(
       screen.getByRole('switch', { name: 'Show all events' }),
     );
-    expect(await linksIn(/^History of/)).toEqual(links);
+    expect(await linksIn(/^Pipeline history/)).toEqual(links);
     expect(getChanges).not.toHaveBeenCalled();
   });
 

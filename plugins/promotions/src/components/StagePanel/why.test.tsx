@@ -64,7 +64,7 @@ describe('WhyTab', () => {
       /next update in (30 min|29 min \d+ sec)$/,
     );
     const approval = within(row(panel, 'Approval: release'));
-    expect(approval.getByText('Waiting on')).toBeVisible();
+    expect(approval.getByText('Can be resolved by')).toBeVisible();
     expect(approval.getByRole('link', { name: /release/ })).toBeVisible();
     expect(approval.getByText('1 of 2 approved')).toBeVisible();
   });
@@ -88,7 +88,7 @@ describe('WhyTab', () => {
       'prod',
     );
     expect(row(panel, 'Freeze: year-end')).toHaveTextContent(
-      'Waiting onusers who can manage freezes',
+      'Can be resolved byusers who can manage freezes',
     );
     // Permissions of other plugins are shown by name.
     expect(row(panel, 'Window: office')).toHaveTextContent(
