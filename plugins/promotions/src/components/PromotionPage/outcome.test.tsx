@@ -151,7 +151,9 @@ describe('release outcome', () => {
       { idempotencyKey: expect.any(String) },
     );
     expect(
-      await screen.findByRole('heading', { name: '6.5.0 to staging' }),
+      await screen.findByRole('heading', {
+        name: 'Rollback of staging to 6.5.0',
+      }),
     ).toBeVisible();
   });
 

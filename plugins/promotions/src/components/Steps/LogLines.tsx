@@ -20,6 +20,9 @@ export interface StepLog {
   selected?: LogMatch;
 }
 
+// A log can have 10,000 lines, and is rendered again at every poll.
+const MemoizedLine = memo(Line);
+
 /** Live log that keeps scrolling while the user is at the bottom. */
 export function LogLines(props: StepLog & { label: string }) {
   const { lines, matches, selected, label } = props;
@@ -71,9 +74,6 @@ export function LogLines(props: StepLog & { label: string }) {
     </div>
   );
 }
-
-// A log can have 10,000 lines, and is rendered again at every poll.
-const MemoizedLine = memo(Line);
 
 function Line(props: {
   line: LogLine;

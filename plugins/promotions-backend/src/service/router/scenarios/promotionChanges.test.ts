@@ -97,6 +97,39 @@ describeEachDatabase('the changes of a promotion', databases => {
     });
   });
 
+  it('stay with a retry that reused them when the failed promotion is archived', async () => {
+    const { promote, complete, store, knex, state, get } = await setUp();
+    const failed = await promote('1.0.0');
+    await complete(failed.id);
+    await complete((await promote('1.1.0')).id);
+    const retry = await promote('1.0.0');
+    await complete(retry.id);
+    await knex('promotions')
+      .where({ id: failed.id })
+      .update({ phase: 'Failed' });
+    await knex('promotions')
+      .where({ id: retry.id })
+      .update({ retry_of: failed.id });
+    const ofRetry = { promotion_id: retry.id };
+    await knex('promotion_changes').where(ofRetry).delete();
+    await knex('promotion_steps')
+      .where(ofRetry)
+      .update({ reused_from: failed.id });
+
+    const { now } = state;
+    await store.archiveHistory({
+      before: now.toISOString(),
+      keep: 1,
+      limit: 100,
+      now,
+    });
+
+    expect(await store.getPromotion(failed.id)).toBeUndefined();
+    expect(await get(`/promotions/${retry.id}/changes`)).toMatchObject({
+      committed: [changes],
+    });
+  });
+
   it('are archived with it, under the same permission', async () => {
     const api = await setUp();
     const { store, knex, state, get } = api;
