@@ -41,20 +41,6 @@ export interface RootCauseOptions {
   requirements: readonly Requirement[];
 }
 
-/**
- * Follows unmet requirements upstream to the stages where the freight is stuck.
- * Returns one cause per stage, most severe first, and none for a requirement
- * that is its own cause.
- *
- * @public
- */
-export function rootCauses(options: RootCauseOptions): RootCause[] {
-  const causes = new CauseSearch(options).behind(options.requirements);
-  return uniqueByStage(causes).sort(
-    (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
-  );
-}
-
 type LocalCause = Omit<RootCause, 'stage' | 'via'>;
 
 class CauseSearch {
@@ -118,6 +104,20 @@ class CauseSearch {
       ? upstream.map(cause => ({ ...cause, via: [stage.name, ...cause.via] }))
       : located(whyNotEntered(stage, this.#freight, requirements), stage);
   }
+}
+
+/**
+ * Follows unmet requirements upstream to the stages where the freight is stuck.
+ * Returns one cause per stage, most severe first, and none for a requirement
+ * that is its own cause.
+ *
+ * @public
+ */
+export function rootCauses(options: RootCauseOptions): RootCause[] {
+  const causes = new CauseSearch(options).behind(options.requirements);
+  return uniqueByStage(causes).sort(
+    (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+  );
 }
 
 /** Describes an unfinished or unsuccessful release of the freight. */

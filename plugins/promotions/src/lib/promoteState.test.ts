@@ -46,30 +46,13 @@ describe('promoteState', () => {
     });
   });
 
-  it('reports unmet requirements before waiting ones', () => {
+  it('is refused if any requirement is unmet', () => {
     const unmet = makeRequirement('upstream', { status: 'Unmet' });
     const decision = makeDecision('prod', 'calm-fox', [
       makeRequirement('soak', { status: 'Waiting', until: ago(-5) }),
       unmet,
     ]);
-    expect(promoteState({ ...offer, stage: locked, decision })).toEqual({
-      kind: 'refused',
-      requirement: unmet,
-      at: undefined,
-    });
-  });
-
-  it('includes the time at which the freight becomes eligible', () => {
-    const at = ago(-20);
-    const waiting = makeRequirement('soak', { status: 'Waiting', until: at });
-    const decision = makeDecision('prod', 'calm-fox', [waiting], {
-      eligibleAt: at,
-    });
-    expect(promoteState({ ...offer, decision })).toEqual({
-      kind: 'requestable',
-      requirement: waiting,
-      at,
-    });
+    expect(promoteState({ ...offer, decision })).toEqual({ kind: 'refused' });
   });
 
   it('is requestable only with the promote permission', () => {
@@ -82,7 +65,7 @@ describe('promoteState', () => {
         decision,
         stage: { ...stage, permissions: permissions() },
       }),
-    ).toEqual({ kind: 'refused', requirement: waiting, at: undefined });
+    ).toEqual({ kind: 'refused' });
   });
 
   it("is current for the stage's current freight", () => {

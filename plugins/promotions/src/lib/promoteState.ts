@@ -3,7 +3,6 @@ import {
   Decision,
   Freight,
   Promotion,
-  Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { isRollback } from './artifactChanges';
 import { hasDrift } from './stageStatus';
@@ -20,8 +19,8 @@ export type PromoteState =
   | { kind: 'underWay'; promotion: Promotion }
   | { kind: 'eligible'; rollback: boolean }
   | { kind: 'forbidden' }
-  | { kind: 'requestable'; requirement?: Requirement; at?: string }
-  | { kind: 'refused'; requirement?: Requirement; at?: string };
+  | { kind: 'requestable' }
+  | { kind: 'refused' };
 
 export function promoteState(options: {
   stage: BoardStage;
@@ -50,14 +49,9 @@ export function promoteState(options: {
     return { kind: 'current' };
   }
   if (decision.verdict !== 'Eligible') {
-    const requirement = decidingRequirement(decision);
     const requestable =
       decision.verdict === 'Waiting' && stage.permissions.promote;
-    return {
-      kind: requestable ? 'requestable' : 'refused',
-      requirement,
-      at: decision.eligibleAt ?? requirement?.until,
-    };
+    return { kind: requestable ? 'requestable' : 'refused' };
   }
   if (!stage.permissions.promote) {
     return { kind: 'forbidden' };
@@ -66,15 +60,6 @@ export function promoteState(options: {
     kind: 'eligible',
     rollback: freight !== undefined && isRollback(freight, current),
   };
-}
-
-/** Returns the first unmet requirement, or else the first waiting one. */
-export function decidingRequirement(
-  decision: Decision,
-): Requirement | undefined {
-  const of = (status: Requirement['status']) =>
-    decision.requirements.find(requirement => requirement.status === status);
-  return of('Unmet') ?? of('Waiting');
 }
 
 /** Current freight can be promoted again after a failed run or drift. */

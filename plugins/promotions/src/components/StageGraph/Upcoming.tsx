@@ -17,6 +17,13 @@ import { SkippedVersion } from './SkippedVersion';
 import { StageFlags } from './StageFlags';
 import styles from './StageCard.module.css';
 
+const NOTES = {
+  upToDate: 'stageCard.upToDate',
+  nothing: 'action.nothing',
+  checking: 'action.checking',
+  current: 'action.current',
+} as const;
+
 /** The lower half of a card: what is promoted, has failed or is next. */
 export function Upcoming(props: CardPartProps) {
   const t = useTexts();
@@ -94,13 +101,6 @@ export function Upcoming(props: CardPartProps) {
     </div>
   );
 }
-
-const NOTES = {
-  upToDate: 'stageCard.upToDate',
-  nothing: 'action.nothing',
-  checking: 'action.checking',
-  current: 'action.current',
-} as const;
 
 /**
  * Returns the current decision for the first queued promotion. It takes a
