@@ -105,6 +105,7 @@ describe('git-wait-for-pr', () => {
     expect(await wait()).toMatchObject({
       status: 'Running',
       retryAfterMs: 30_000,
+      output: { number: 1, url: repo.pullUrl(1), commit: '' },
       conditions: [{ status: 'True' }],
     });
     expect(await wait({ interval: '5m' })).toMatchObject({
