@@ -46,7 +46,8 @@ export function StageTile(props: {
     .map(current => current.since)
     .sort()
     .at(-1);
-  const behind = behindOf(stage);
+  // The status of a problem needs the whole line.
+  const behind = hasProblem(cell) ? 0 : behindOf(stage);
   const versionLabel = versionLabelOf(t, stage);
   const note = pendingVersionsText(t, cell.stages);
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
