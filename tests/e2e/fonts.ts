@@ -4,16 +4,21 @@ import { Page } from 'playwright-core';
 const EXPECTED = /^(Inter|Roboto|Helvetica|Liberation)|Mono|Menlo|Consolas/;
 
 /**
- * Renders the page in Inter and Roboto. `@backstage/ui` asks for `system-ui`,
- * which is DejaVu Sans on a Linux machine without a desktop.
- *
- * @throws Error if any text falls back to another font
+ * Renders later pages in Inter. `@backstage/ui` asks for `system-ui`, which is
+ * DejaVu Sans on a Linux machine without a desktop.
  */
-export async function applyFonts(page: Page): Promise<void> {
-  await page.addStyleTag({
-    content:
+export async function preferInter(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(
       ':root, [data-theme-mode] { --bui-font-regular: Inter !important }',
+    );
+    document.adoptedStyleSheets = [sheet];
   });
+}
+
+/** @throws Error if any text falls back to another font */
+export async function expectFonts(page: Page): Promise<void> {
   const fallbacks = (await renderedFonts(page)).filter(
     family => !EXPECTED.test(family),
   );

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { Browser, Person, waitUntilEnabled } from './Browser';
 import { Demo, importScript } from './Demo';
 import { expectTrue } from './expect';
-import { applyFonts } from './fonts';
+import { expectFonts, preferInter } from './fonts';
 
 const images = path.resolve(
   process.argv[2] ?? path.join(__dirname, '../../docs/images'),
@@ -23,10 +23,12 @@ async function main() {
     browser = await Browser.launch(demo);
     for (const colorScheme of ['light', 'dark'] as const) {
       const rita = await browser.person('rita', { colorScheme, ...LAPTOP });
+      await preferInter(rita.page);
       await takeThemed(demo, rita, name => `${name}-${colorScheme}`);
       await rita.leave();
     }
     const rita = await browser.person('rita', LAPTOP);
+    await preferInter(rita.page);
     await rita.open('/promotions/approvals');
     await rita.page.getByRole('article').first().waitFor();
     await take(rita, 'approvals');
@@ -84,7 +86,7 @@ async function takeThemed(
 
 async function take(person: Person, name: string, fullPage = false) {
   await person.page.waitForTimeout(SETTLE_MS);
-  await applyFonts(person.page);
+  await expectFonts(person.page);
   await person.screenshot(path.join(images, `${name}.png`), fullPage);
 }
 

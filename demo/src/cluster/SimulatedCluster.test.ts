@@ -373,10 +373,10 @@ describe('the simulated cluster', () => {
     const pushed = await gitServer.pushes.read('search');
     expect(pushed.map(({ ref }) => ref)).toEqual([
       'refs/heads/main',
-      'refs/tags/v1.0.1',
+      'refs/tags/v3.2.1',
     ]);
     expect(await (await fetch(cluster.baseUrl)).text()).toContain(
-      'search 1.0.1 was pushed',
+      'search 3.2.1 was pushed',
     );
   });
 

@@ -67,9 +67,19 @@ export async function startBackend(port: number) {
       moduleId: 'demo-history',
       register: reg =>
         reg.registerInit({
-          deps: { promotions: promotionsExtensionPoint },
-          init: async ({ promotions }) => {
+          deps: {
+            promotions: promotionsExtensionPoint,
+            database: coreServices.database,
+            lifecycle: coreServices.lifecycle,
+          },
+          init: async ({ promotions, database, lifecycle }) => {
             extensionPoint = promotions;
+            // Syncing each commit to disk is slow, and an interrupted
+            // simulation starts over anyway.
+            lifecycle.addStartupHook(async () => {
+              const knex = await database.getClient();
+              await knex.raw('pragma synchronous = off');
+            });
           },
         }),
     }),

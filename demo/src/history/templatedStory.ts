@@ -18,8 +18,9 @@ export function templatedStory(
   { name, owner }: TemplatedComponent,
   index: number,
 ): Story {
-  const second = 21 - ((index * 3) % 10);
-  const days = [WORKDAYS, second, second - 10];
+  const older = 21 - ((index * 3) % 10);
+  // Few releases, because each one delays the first start.
+  const days = [...(name in ROLLBACKS ? [WORKDAYS] : []), older, older - 10];
   const payments = index % 2 ? 'ada' : 'ben';
   const developer = owner === 'team-web' ? 'wanda' : payments;
 

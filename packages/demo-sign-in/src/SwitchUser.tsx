@@ -19,6 +19,7 @@ export function SwitchUser() {
     <SidebarItem
       icon={PeopleIcon}
       text={name ?? 'Signed in'}
+      aria-label={`${name ?? 'Signed in'} Switch`}
       onClick={() => identity.signOut()}
     >
       <small>Switch</small>

@@ -11,22 +11,24 @@ export function UserChoice({ users, onChoose }: Props) {
   const suggested = users.filter(user => user.suggested);
   const others = users.filter(user => !user.suggested);
   return (
-    <Container my="8">
-      <Flex direction="column" gap="6">
-        <Flex direction="column" gap="2">
-          <Text as="h1" variant="title-medium" weight="bold">
-            Promotions for Backstage
-          </Text>
-          <Text variant="body-large" color="secondary">
-            {users.length > 0
-              ? 'This is a demo of a simulated company. You can switch users at any time.'
-              : 'Sign-in is unavailable: the demo is disabled, and no other provider is configured.'}
-          </Text>
+    <main>
+      <Container my="8">
+        <Flex direction="column" gap="6">
+          <Flex direction="column" gap="2">
+            <Text as="h1" variant="title-medium" weight="bold">
+              Promotions for Backstage
+            </Text>
+            <Text variant="body-large" color="secondary">
+              {users.length > 0
+                ? 'This is a demo of a simulated company. You can switch users at any time.'
+                : 'Sign-in is unavailable: the demo is disabled, and no other provider is configured.'}
+            </Text>
+          </Flex>
+          <UserGroup title="Start here" users={suggested} onChoose={onChoose} />
+          <UserGroup title="Try a role" users={others} onChoose={onChoose} />
         </Flex>
-        <UserGroup title="Start here" users={suggested} onChoose={onChoose} />
-        <UserGroup title="Try a role" users={others} onChoose={onChoose} />
-      </Flex>
-    </Container>
+      </Container>
+    </main>
   );
 }
 

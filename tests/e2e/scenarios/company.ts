@@ -62,7 +62,7 @@ async function expectHistory(demo: Demo) {
     '/fleet/metrics?final=true',
   );
   const busyDays = periods.filter(({ deployments }) => deployments > 0);
-  expectTrue(busyDays.length >= 12, `${busyDays.length} days with deployments`);
+  expectTrue(busyDays.length >= 10, `${busyDays.length} days with deployments`);
   expectEqual([total.failures, total.rollbacks], [4, 4], 'failures, rollbacks');
   expectEqual(total.leadTime.unknown, 0, 'unknown lead times');
 
