@@ -7,7 +7,9 @@ import { Comparer } from './Comparer';
 const READ_FAILED = { message: 'Failed to read the commits. Try again later.' };
 
 /** Starts one more comparison than the concurrency limit allows. */
-async function compareFive() {
+async function compareFive(
+  method: 'compare' | 'compareInBackground' = 'compare',
+) {
   const signals: AbortSignal[] = [];
   const compare: CommitHistory['compare'] = ({ signal }) =>
     new Promise(() => signals.push(signal));
@@ -24,13 +26,14 @@ async function compareFive() {
     pipeline: pipeline(),
   };
   const results: unknown[] = [];
+  const request = { snapshot, repository: 'f', from: '1', to: '2', limit: 1 };
   for (const repository of 'abcde') {
-    void comparer
-      .compare({ snapshot, repository, from: '1', to: '2', limit: 1 })
-      .then(answer => results.push(answer));
+    void comparer[method]({ ...request, repository }).then(answer =>
+      results.push(answer),
+    );
   }
   await jest.advanceTimersByTimeAsync(0);
-  return { comparer, signals, answers: results };
+  return { comparer, request, signals, answers: results };
 }
 
 describe('Comparer with a provider that ignores the abort signal', () => {
@@ -42,6 +45,16 @@ describe('Comparer with a provider that ignores the abort signal', () => {
     await jest.advanceTimersByTimeAsync(2_000);
     expect(results).toEqual(Array(5).fill(READ_FAILED));
     expect(signals.filter(signal => signal.aborted)).toHaveLength(5);
+  });
+
+  it('serves a user while background comparisons are queued', async () => {
+    const { comparer, request, signals } = await compareFive(
+      'compareInBackground',
+    );
+    const running = signals.length;
+    void comparer.compare(request);
+    await jest.advanceTimersByTimeAsync(0);
+    expect(signals).toHaveLength(running + 1);
   });
 
   it('stops waiting and starts no queued comparison after stop()', async () => {

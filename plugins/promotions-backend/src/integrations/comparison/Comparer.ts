@@ -11,6 +11,8 @@ import { messageOf } from '../../lib/messageOf';
 
 /** Maximum number of repositories that are read concurrently. */
 const MAX_CONCURRENCY = 4;
+/** How many of them background reads may take, as after a bulk promotion. */
+const MAX_BACKGROUND_CONCURRENCY = 2;
 /**
  * Time to wait for a result. The read continues in the background afterwards.
  */
@@ -54,6 +56,7 @@ export type Comparison =
  */
 export class Comparer {
   readonly #limit = pLimit(MAX_CONCURRENCY);
+  readonly #backgroundLimit = pLimit(MAX_BACKGROUND_CONCURRENCY);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: ComparerOptions) {}
@@ -65,8 +68,9 @@ export class Comparer {
   /** Never throws. */
   async compare(request: CompareRequest): Promise<Comparison> {
     const { maxWaitMs = MAX_WAIT_MS } = this.options;
+    const found = this.#limit(() => this.#query(request));
     return (
-      (await resultWithin(maxWaitMs, this.compareFully(request))) ?? {
+      (await resultWithin(maxWaitMs, found)) ?? {
         message: 'The commits are still loading. Try again in a minute.',
         unfinished: true,
       }
@@ -74,8 +78,8 @@ export class Comparer {
   }
 
   /** Like {@link compare}, but waits until the repository is read. */
-  compareFully(request: CompareRequest): Promise<Comparison> {
-    return this.#limit(() => this.#query(request));
+  compareInBackground(request: CompareRequest): Promise<Comparison> {
+    return this.#backgroundLimit(() => this.#limit(() => this.#query(request)));
   }
 
   async #query({ snapshot, ...query }: CompareRequest): Promise<Comparison> {

@@ -11,7 +11,7 @@ import { promotionChanges } from './promotionChanges';
  */
 export async function recordSourceChanges(
   parts: Omit<ChangesAccess, 'comparer'> & {
-    comparer: Pick<Comparer, 'compareFully'>;
+    comparer: Pick<Comparer, 'compareInBackground'>;
     logger: LoggerService;
   },
   { snapshot, started }: Planned,
@@ -28,7 +28,7 @@ export async function recordSourceChanges(
       {
         access,
         forgeOf,
-        comparer: { compare: request => comparer.compareFully(request) },
+        comparer: { compare: request => comparer.compareInBackground(request) },
       },
       id,
     ).catch(error =>
