@@ -25,6 +25,16 @@ export function declaredSteps({ promotion }: Stage): StepDefinition[] {
   return promotion.steps.filter(({ target }) => target === firstTarget);
 }
 
+/** Returns the steps of the verification and promotion tasks. */
+export function taskSteps({
+  verification,
+  promotionTasks = [],
+}: Stage): StepDefinition[] {
+  return [...(verification?.tasks ?? []), ...promotionTasks].flatMap(
+    ({ steps }) => steps,
+  );
+}
+
 function tasksOf(tasks: readonly TaskDefinition[] = []) {
   return Object.fromEntries(
     tasks.map(({ id, blocking, steps }) => [

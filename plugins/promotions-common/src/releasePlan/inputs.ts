@@ -4,7 +4,7 @@ import { Stage, StepDefinition } from '../model';
 import { enclosingBundles, isCondition } from '../steps/scope';
 import { memoize } from '../support/memoize';
 import { own } from '../support/own';
-import { declaredSteps } from './definition';
+import { declaredSteps, taskSteps } from './definition';
 
 /** Variables whose values can change after an approval. */
 const MUTABLE_VARIABLES = ['freight', 'entity', 'pipeline', 'stage'];
@@ -25,11 +25,7 @@ const pathsIn = memoize(MAX_CACHED_EXPRESSIONS, expression =>
  * ends at an object that is used whole or indexed by a computed key.
  */
 export function inputPathsOf(stage: Stage): InputPath[] {
-  const tasks = [
-    ...(stage.verification?.tasks ?? []),
-    ...(stage.promotionTasks ?? []),
-  ];
-  const steps = [...declaredSteps(stage), ...tasks.flatMap(item => item.steps)];
+  const steps = [...declaredSteps(stage), ...taskSteps(stage)];
   const expressions = new Set([
     ...expressionsIn(stage.promotion.vars),
     ...steps.flatMap(stepExpressions),

@@ -123,11 +123,19 @@ export function planRetry(options: {
     },
     reuse: {
       steps: records,
-      from: [...(plan.reusedFrom ?? []), promotion].filter(earlier =>
-        records.some(({ reusedFrom }) => reusedFrom === earlier.id),
-      ),
+      from: sourcesOf(records, [...(plan.reusedFrom ?? []), promotion]),
     },
   };
+}
+
+/** Selects the promotions that ran the reused steps. */
+function sourcesOf(
+  steps: StepRecord[],
+  promotions: Promotion[] = [],
+): Promotion[] {
+  return promotions.filter(({ id }) =>
+    steps.some(({ reusedFrom }) => reusedFrom === id),
+  );
 }
 
 function restart(restartReason: RestartReason = 'NothingToReuse'): RetryPlan {
@@ -139,14 +147,11 @@ function restart(restartReason: RestartReason = 'NothingToReuse'): RetryPlan {
 function changeSince(
   snapshot: PipelineSnapshot,
   retry: Pick<Promotion, 'planDigest'>,
-  { promotion, plan: { stage }, facts, isFollowed }: FailedAttempt,
+  { promotion, plan, steps, facts, isFollowed }: FailedAttempt,
   now: Date,
 ): RestartReason | undefined {
-  const {
-    createdAt,
-    startedAt = createdAt,
-    finishedAt = startedAt,
-  } = promotion;
+  const { stage } = plan;
+  const startedAt = promotion.startedAt ?? promotion.createdAt;
   if (retry.planDigest !== planDefinition(stage).digest) {
     return 'StepsChanged';
   }
@@ -166,7 +171,9 @@ function changeSince(
   if (!facts || releasePlan(stage, facts).digest !== current.digest) {
     return 'InputsChanged';
   }
-  if (now.getTime() - Date.parse(finishedAt) > MAX_AGE_MS) {
+  // A retry that fails again does not renew the results that it reused.
+  const [oldest = promotion] = sourcesOf(steps, plan.reusedFrom);
+  if (now.getTime() - Date.parse(oldest.finishedAt ?? startedAt) > MAX_AGE_MS) {
     return 'Expired';
   }
   // Another pipeline may have held the lock in between.

@@ -1,4 +1,5 @@
-import { RetryStart, Stage, StepRecord } from '../model';
+import { RetryStart, Stage, StepDefinition, StepRecord } from '../model';
+import { taskSteps } from '../releasePlan/definition';
 import { earlierSteps } from '../steps/earlier';
 import { isPassiveStep, proposingStep } from '../steps/effects';
 import { sealedOutputOf } from '../steps/outputs';
@@ -43,45 +44,79 @@ export function reusableSteps(
 ): { steps: StepRecord[]; reason?: RestartReason } {
   const all = ended.steps.filter(step => step.target === target);
   const failed = all.find(
-    step => hasFailed(ended, step) || followsFailure(ended, step),
+    step =>
+      !isRepeatedApproval(step, all) &&
+      (hasFailed(ended, step) || followsFailure(ended, step)),
   );
   if (failed?.uses === 'wait-for-deployment' && failed.state === 'Failed') {
     // Waiting again would not trigger another deployment.
     return { steps: [], reason: 'DeploymentFailed' };
   }
-  let steps = failed ? all.slice(0, all.indexOf(failed)) : all;
-  let reason: RestartReason | undefined;
-  // Backwards, because a step can depend on which later ones run again.
-  for (let position = steps.length - 1; position >= 0; position--) {
-    const problem = whyNotReusable(ended, steps[position], steps, all);
-    if (problem) {
-      steps = steps.slice(0, position);
-      reason = problem;
-    }
-  }
-  if (steps.length === all.length) {
-    return { steps };
+  if (failed?.uses === 'fail' && failed.state === 'Failed') {
+    // Its condition reads earlier results, so it would be true again.
+    return { steps: [] };
   }
   // A rebuilt directory has the same files, so it would fail the same way.
-  const needsFreshFiles =
-    reason !== undefined ||
-    (failed !== undefined &&
-      (isLocal(ended, failed) ||
-        (failed.state === 'Errored' && failed.attempts === 0)));
-  const runsAgain = (step: StepRecord) =>
-    step.state !== 'Succeeded' ||
-    // It guards the next step, and may no longer hold.
-    step.uses === 'wait-for-condition' ||
-    step.uses === 'wait-for-approval' ||
-    (needsFreshFiles && isLocal(ended, step));
-  while (steps.length > 0 && runsAgain(steps[steps.length - 1])) {
-    steps = steps.slice(0, -1);
-  }
+  const mayBeCausedByFiles =
+    failed !== undefined &&
+    (isLocal(ended, failed) ||
+      (failed.state === 'Errored' && failed.attempts === 0));
+  let steps = failed ? all.slice(0, all.indexOf(failed)) : all;
+  let reason: RestartReason | undefined;
+  let previousLength: number;
+  // Repeat, because a step can depend on which later ones run again.
+  do {
+    previousLength = steps.length;
+    for (let position = steps.length - 1; position >= 0; position--) {
+      const problem = whyNotReusable(ended, steps[position], steps, all);
+      if (problem) {
+        steps = steps.slice(0, position);
+        reason = problem;
+      }
+    }
+    if (steps.length === all.length) {
+      return { steps };
+    }
+    const needsFreshFiles = mayBeCausedByFiles || reason !== undefined;
+    steps = withoutPreparation(ended, steps, needsFreshFiles);
+  } while (steps.length < previousLength);
   return {
     // An approval was given to one promotion and one requester.
     steps: steps.filter(({ uses }) => uses !== 'wait-for-approval'),
     reason,
   };
+}
+
+/** Removes the trailing steps that have to run again with the next one. */
+function withoutPreparation(
+  ended: EndedSteps,
+  steps: StepRecord[],
+  needsFreshFiles: boolean,
+): StepRecord[] {
+  let end = steps.length;
+  for (let position = end - 1; position >= 0; position--) {
+    const step = steps[position];
+    const isLast = position === end - 1;
+    if (step.state !== 'Succeeded' || step.uses === 'wait-for-approval') {
+      end = isLast ? position : end;
+    } else if (step.uses === 'wait-for-condition') {
+      // It guards an effect that is still to come, and may no longer hold.
+      end = position;
+    } else if (!isLocal(ended, step)) {
+      break;
+    } else if (needsFreshFiles) {
+      end = position;
+    }
+  }
+  return steps.slice(0, end);
+}
+
+/** Rejecting an approval that a retry requested again undoes no reused step. */
+function isRepeatedApproval(step: StepRecord, all: StepRecord[]): boolean {
+  return (
+    step.uses === 'wait-for-approval' &&
+    all.some(({ index, reusedFrom }) => reusedFrom && index > step.index)
+  );
 }
 
 /** Whether a step that ran after the failure may have undone earlier ones. */
@@ -117,10 +152,16 @@ function whyNotReusable(
   if (sealedOutputOf(step)) {
     return 'SecretOutputs';
   }
-  const usesId = ({ uses, index }: StepRecord) =>
-    !QUOTING_STEPS.includes(uses) &&
-    readsPromotionId(stage, stage.promotion.steps[index]);
-  return usesId(step) && all.slice(reused.length).some(usesId)
+  const usesId = (definition: StepDefinition) =>
+    !QUOTING_STEPS.includes(definition.uses) &&
+    readsPromotionId(stage, definition);
+  const { steps: definitions } = stage.promotion;
+  // Tasks run with the ID of the retry, too.
+  const remaining = [
+    ...all.slice(reused.length).map(({ index }) => definitions[index]),
+    ...taskSteps(stage),
+  ];
+  return usesId(definitions[step.index]) && remaining.some(usesId)
     ? 'UsesPromotionId'
     : undefined;
 }
@@ -142,10 +183,12 @@ function hasFailed({ stage }: EndedSteps, step: StepRecord): boolean {
 
 function followsFailure(
   { stage, steps }: EndedSteps,
-  { index, target }: StepRecord,
+  { index, target, reusedFrom }: StepRecord,
 ): boolean {
-  return hasFailure(
-    earlierSteps(stage.promotion.steps, steps, { index, target }),
+  // A reused step ran before any failure of this promotion.
+  return (
+    !reusedFrom &&
+    hasFailure(earlierSteps(stage.promotion.steps, steps, { index, target }))
   );
 }
 

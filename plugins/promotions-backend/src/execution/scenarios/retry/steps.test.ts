@@ -19,6 +19,7 @@ const PULL_REQUEST = [
   step('git-open-pr', 'open'),
   step('git-wait-for-pr', 'merged'),
 ];
+const HOUR_MS = 3_600_000;
 const ID = { with: { name: '${{ promotion.id }}' } };
 
 describeEachDatabase('the steps of a retry', databases => {
@@ -143,6 +144,23 @@ describeEachDatabase('the steps of a retry', databases => {
       'b',
       ['b'],
     ],
+    [
+      'check a condition again if only file steps followed it',
+      [
+        effect('a'),
+        step('wait-for-condition', 'quiet'),
+        step('build', 'clone'),
+        effect('push'),
+      ],
+      'push',
+      ['quiet', 'clone', 'push'],
+    ],
+    [
+      'keep a condition that has guarded an effect',
+      [step('wait-for-condition', 'quiet'), effect('a'), effect('b')],
+      'b',
+      ['b'],
+    ],
   ])('%s', async (_, steps, failing, expected) => {
     const { failAt, retryToEnd, ran } = await setUp(steps);
     const retry = await retryToEnd(await failAt(failing));
@@ -181,23 +199,28 @@ describeEachDatabase('the steps of a retry', databases => {
       effect('b'),
     ]);
     const { engine, id, broken, ran, waitForMessage, waitForEnd } = fixture;
-    const approve = async (promotion: { id: string }) => {
+    const decide = async (
+      promotion: { id: string },
+      decision: 'approve' | 'reject',
+    ) => {
       const { asks, freight } = await waitForMessage(promotion, /approval/);
       const gate = asks![0].requirements[0].id;
       await engine.approve(
         id,
-        { stage: 'dev', freight: freight[0], gate, decision: 'approve' },
+        { stage: 'dev', freight: freight[0], gate, decision, comment: 'Seen.' },
         RITA,
       );
       return waitForEnd(promotion);
     };
     broken.add('b');
-    const failed = await approve(await fixture.promote('2.0.0'));
+    const failed = await decide(await fixture.promote('2.0.0'), 'approve');
     broken.clear();
-    const retry = await fixture.retry(failed);
+    const rejected = await decide(await fixture.retry(failed), 'reject');
+    expect(rejected.phase).toBe('Failed');
+    const retry = await fixture.retry(rejected);
     await waitForMessage(retry, /approval/);
     expect(ran).toEqual(['a', 'b']);
-    expect((await approve(retry)).phase).toBe('Succeeded');
+    expect((await decide(retry, 'approve')).phase).toBe('Succeeded');
     expect(ran).toEqual(['a', 'b', 'b']);
   });
 
@@ -211,6 +234,16 @@ describeEachDatabase('the steps of a retry', databases => {
     change?(fixture: RetryStage, freight: string): Promise<unknown>;
   }>([
     { reason: 'NothingToReuse', steps: [effect('b'), effect('a')] },
+    {
+      // With the earlier results, `fail` would always run again.
+      reason: 'NothingToReuse',
+      steps: [
+        effect('a'),
+        effect('b', { continueOnError: true }),
+        effect('undo', { if: "status('b') == 'Failed'" }),
+        { uses: 'fail', if: "status('b') == 'Failed'" },
+      ],
+    },
     {
       reason: 'StepsChanged',
       change: ({ edit }) =>
@@ -226,7 +259,7 @@ describeEachDatabase('the steps of a retry', databases => {
     {
       reason: 'Expired',
       change: async ({ knex }) =>
-        knex('promotions').update({ finished_at: Date.now() - 25 * 3_600_000 }),
+        knex('promotions').update({ finished_at: Date.now() - 25 * HOUR_MS }),
     },
     {
       reason: 'LockReleased',
@@ -264,6 +297,20 @@ describeEachDatabase('the steps of a retry', databases => {
       steps: [effect('a', ID), effect('b', { with: { of: '${{ vars.of }}' } })],
       stage: { promotion: { vars: { of: '${{ promotion.id }}' }, steps: [] } },
     },
+    {
+      // The file step runs again only because the next one failed.
+      reason: 'UsesPromotionId',
+      steps: [
+        effect('a', ID),
+        { ...step('build', 'write'), ...ID },
+        step('build', 'b'),
+      ],
+    },
+    {
+      reason: 'UsesPromotionId',
+      steps: [effect('a', ID), effect('b')],
+      stage: { verification: { tasks: [effect('test', ID)] } },
+    },
   ])('start again: $reason', async ({ reason, steps = A_B, stage, change }) => {
     const fixture = await setUp(steps, stage);
     const failed = await fixture.failAt('b');
@@ -276,6 +323,22 @@ describeEachDatabase('the steps of a retry', databases => {
     expect(retry.phase).toBe('Succeeded');
     expect(retry.steps.filter(each => each.reusedFrom)).toEqual([]);
     expect(fixture.ran).toEqual(expect.arrayContaining(['a', 'b']));
+  });
+
+  it('start again a day after the first failure, however often it was retried', async () => {
+    const { failAt, retryToEnd, broken, knex, engine, access } = await setUp(
+      A_B,
+    );
+    const first = await failAt('b');
+    await knex('promotions').update({ finished_at: Date.now() - 23 * HOUR_MS });
+    broken.add('b');
+    const second = await retryToEnd(first);
+    expect(second.retryStart?.continuesAt).toBeDefined();
+    jest
+      .spyOn(access, 'now')
+      .mockReturnValue(new Date(Date.now() + 2 * HOUR_MS));
+    const { start } = await engine.previewRetry(second.id, ADA);
+    expect(start?.restartReason).toBe('Expired');
   });
 
   it('start again after the working directory could not be rebuilt', async () => {

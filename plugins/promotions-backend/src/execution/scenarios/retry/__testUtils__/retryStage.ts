@@ -34,6 +34,7 @@ const TRAITS: Record<string, Partial<StepRunner>> = {
   'git-push': {},
   'git-open-pr': { withdraw: async () => {} },
   'git-wait-for-pr': {},
+  'wait-for-condition': {},
   'wait-for-deployment': {},
 };
 
