@@ -13,11 +13,15 @@ export function behindOf({ current }: Pick<MatrixStage, 'current'>): number {
 
 /** Returns the values of the state filter that match a stage. */
 export function matrixStatesOf(
-  stage: Pick<MatrixStage, 'state' | 'current' | 'waiting' | 'freeze'>,
+  stage: Pick<
+    MatrixStage,
+    'state' | 'unhealthy' | 'current' | 'waiting' | 'freeze'
+  >,
 ): MatrixState[] {
   const behind = behindOf(stage);
   const states: Array<MatrixState | false> = [
     stage.state,
+    stage.unhealthy === true && 'unhealthy',
     stage.waiting.length > 0 && 'waiting',
     stage.freeze !== undefined && 'frozen',
     behind > 0 && 'behind',

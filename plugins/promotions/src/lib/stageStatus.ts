@@ -1,6 +1,7 @@
 import {
   BoardStage,
   Condition,
+  MatrixStage,
   StageStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -44,10 +45,19 @@ export interface StageState {
 /** Returns the status of a stage with its tone. */
 export function stageStatus(stage: BoardStage): StageState {
   const [status, message] = stageState(stage);
+  const isUnhealthy = unhealthyCondition(stage) !== undefined;
+  return { ...withTone(status, isUnhealthy), message };
+}
+
+/** Like `stageStatus`, for a stage of the matrix. */
+export function matrixStatus({ state, unhealthy }: MatrixStage): StageState {
+  return withTone(state, unhealthy);
+}
+
+/** Progress must not hide a failing health check. */
+function withTone(status: StageStatus, isUnhealthy = false): StageState {
   const tone = STATUS_TONES[status];
-  // Progress must not hide a failing health check.
-  const isAtRisk = tone === 'info' && unhealthyCondition(stage) !== undefined;
-  return { status, tone: isAtRisk ? 'warning' : tone, message };
+  return { status, tone: tone === 'info' && isUnhealthy ? 'warning' : tone };
 }
 
 /** Like `stageStatus`, but ignores the promotions of other versions. */

@@ -156,6 +156,20 @@ describeEachDatabase('matrix rows', databases => {
     expect(await api.names('state=unhealthy')).toEqual([]);
   });
 
+  it('report a failing health check during a deployment', async () => {
+    const api = await setUp(await databases.create());
+    await api.promote(api.id, 'prod', '1.0');
+    expect(await api.names('state=unhealthy')).toEqual([]);
+    await api.promote(api.id, 'dev', '1.0');
+    await report(api, 'False');
+    const { items } = await api.matrix('state=unhealthy');
+    const [dev, prod] = items.flatMap(stagesOf);
+    expect(dev).toMatchObject({ state: 'deploying', unhealthy: true });
+    expect(prod).not.toHaveProperty('unhealthy');
+    await report(api, 'True');
+    expect(await api.names('state=unhealthy')).toEqual([]);
+  });
+
   it('update when a target drifts', async () => {
     const api = await setUp(await databases.create());
     await api.promote(api.id, 'prod', '1.0');

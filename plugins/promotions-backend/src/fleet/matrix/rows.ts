@@ -58,13 +58,13 @@ function toCell(environment: string, stages: MatrixStage[]): MatrixCell {
  * hidden ones.
  */
 function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
-  const { name, state, incoming, waiting } = stage;
+  const { name, state, unhealthy, incoming, waiting } = stage;
   const running = visible.flatMap(other => other.current);
   const current = stage.current.map(({ newer, ...one }) => {
     const first = running.find(({ origin }) => origin === one.origin);
     return { ...one, behind: Math.max(0, newer - (first?.newer ?? newer)) };
   });
-  return { name, state, current, incoming, waiting };
+  return { name, state, unhealthy, current, incoming, waiting };
 }
 
 /**

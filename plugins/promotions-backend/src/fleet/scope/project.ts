@@ -9,6 +9,7 @@ import {
   isControlFlow,
   rulesForEntity,
   stageState,
+  unhealthyCondition,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
@@ -22,7 +23,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or `stageState` change, to rebuild all rows. */
-export const PROJECTION_VERSION = 3;
+export const PROJECTION_VERSION = 4;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -103,7 +104,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const current = inStage(source.current);
   const [promotion] = inStage(source.running);
-  const [state] = stageState({
+  const facts = {
     controlFlow: isControlFlow(stage),
     healthy: healthTypes(
       stage,
@@ -118,12 +119,18 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
       ...target,
       state: inStage(source.targets).find(item => item.target === target.name),
     })),
-  });
+  };
+  const [state] = stageState(facts);
+  const hidesFailingHealth =
+    state !== 'unhealthy' &&
+    !facts.controlFlow &&
+    unhealthyCondition(facts) !== undefined;
   return {
     name,
     labels,
     environment,
     state,
+    unhealthy: hidesFailingHealth || undefined,
     current: current.flatMap(({ freight, origin, since }) =>
       source.freight
         .filter(({ id }) => id === freight)

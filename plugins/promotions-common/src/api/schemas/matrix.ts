@@ -17,7 +17,7 @@ export const matrixQueryFields = {
       'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the first stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind.`,
+    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the first stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind.`,
   ),
   name: line(apiLimits.reference)
     .optional()
@@ -81,6 +81,11 @@ const current: Schema<MatrixCurrent> = z.object(matrixCurrentFields);
 export const matrixStageFields = {
   name: text,
   state: status,
+  unhealthy: flag
+    .optional()
+    .describe(
+      'Set if a health condition is failing while the state is not `unhealthy`, for example during a deployment.',
+    ),
   current: z.array(current).describe('Current freight, one per origin.'),
   incoming: z
     .array(freight)

@@ -1,8 +1,10 @@
 import { Flex } from '@backstage/ui';
 import { useInbox } from '../../hooks/useInbox';
 import { StateQuery, useStagesInState } from '../../hooks/useStagesInState';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { FAILED_STATES } from '../../lib/matrix/query';
+import { matrixStatus } from '../../lib/stageStatus';
 import { ActionError, Loading } from '../common';
 import { ApprovalGroup, StageGroup } from '../FleetAttention';
 
@@ -14,6 +16,7 @@ const MY_FAILURES: StateQuery = {
 /** The user's pending approvals, and failing stages of components they own. */
 export function HomeWidget() {
   const t = useTexts();
+  const label = useStatusLabel();
   const inbox = useInbox();
   const failures = useStagesInState(MY_FAILURES);
   const { data } = failures;
@@ -30,7 +33,7 @@ export function HomeWidget() {
         tone="danger"
         query={MY_FAILURES}
         stages={isIndexing ? undefined : data}
-        detailOf={({ state }) => t(`stageStatus.${state}`)}
+        detailOf={stage => label(matrixStatus(stage))}
         empty={t('fleetAttention.noFailures')}
       />
       {(inbox.loading || failures.loading || isIndexing) && (

@@ -178,7 +178,9 @@ export function MatrixGrid(props: {
                 key={column.name}
                 className={styles.cell}
                 data-folded={column.folded && true}
-                title={column.folded?.join(', ') ?? column.title ?? column.name}
+                title={(column.folded ?? [column])
+                  .map(({ name, title = name }) => title)
+                  .join(', ')}
               >
                 <span>{column.title ?? column.name}</span>
               </div>

@@ -73,6 +73,23 @@ describe('MatrixPage', () => {
     },
   );
 
+  it('warns about a stage in progress whose health check fails', async () => {
+    const stages = [
+      makeMatrixStage('b', { state: 'verifying', unhealthy: true }),
+      makeMatrixStage('c', { state: 'verifying' }),
+      makeMatrixStage('a', { state: 'deploying' }),
+    ];
+    await open([makeRow('shop', { cells: [makeCell('prod', stages)] })]);
+    expect(
+      screen.getByRole('link', {
+        name: /Verifying, unhealthy 1 of 3 stages: b$/,
+      }),
+    ).toHaveAttribute('data-tone', 'warning');
+    expect(
+      await screen.findByRole('group', { name: 'Unhealthy 1' }),
+    ).toHaveTextContent(/shop\s*b/);
+  });
+
   it('marks frozen stages and filters by them', async () => {
     const live = makeMatrixStage('live', { freeze: { title: 'sale' } });
     await open([rowWith('cart', live), makeRow('shop')]);
@@ -93,7 +110,7 @@ describe('MatrixPage', () => {
     await open(rows, '', ['dev', 'gate', 'prod', 'pci']);
     expect(headers()).toEqual(['Component', 'dev', 'prod', 'Other']);
     expect(
-      screen.getByRole('link', { name: /^Deployment failed.*vault$/ }),
+      screen.getByRole('link', { name: /^Deployment failed.*vault \(pci\)$/ }),
     ).toBeVisible();
     await press('Show all columns');
     expect(headers()).toEqual(['Component', 'dev', 'gate', 'prod', 'pci']);

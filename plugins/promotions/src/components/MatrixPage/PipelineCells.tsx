@@ -5,7 +5,7 @@ import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
-import { cellIn, GridColumn } from '../../lib/matrix/columns';
+import { cellIn, foldedStageName, GridColumn } from '../../lib/matrix/columns';
 import { columnsIn } from '../../lib/matrix/layout';
 import { fullNameOf, namesOf } from '../../lib/matrix/rows';
 import { StatusBadge } from '../common';
@@ -60,13 +60,14 @@ export const PipelineCells = memo(function Cells(props: {
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
+        const { folded } = column;
         const cell = cellIn(row, column);
         const promotable = cell?.stages.find(stage => stage.promotable);
         return (
           <div
             role="gridcell"
             key={column.name}
-            data-folded={column.folded && true}
+            data-folded={folded && true}
             className={styles.cell}
             tabIndex={cell ? undefined : tabIndex(index + 2)}
           >
@@ -74,7 +75,9 @@ export const PipelineCells = memo(function Cells(props: {
               <StageTile
                 cell={cell}
                 environment={isPhone ? column : undefined}
-                isFolded={column.folded !== undefined}
+                foldedName={
+                  folded && (stage => foldedStageName(row, folded, stage))
+                }
                 tabIndex={tabIndex(index + 2)}
                 hrefOf={state => hrefOf(target, state)}
               />

@@ -7,6 +7,7 @@ import {
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { TabState } from '../../hooks/useTabState';
 import { Texts, useTexts } from '../../hooks/useTexts';
 import {
@@ -15,7 +16,7 @@ import {
   stagesLike,
   versionsOf,
 } from '../../lib/matrix/rows';
-import { STATUS_TONES } from '../../lib/stageStatus';
+import { matrixStatus } from '../../lib/stageStatus';
 import {
   EnvironmentMark,
   RelativeTime,
@@ -32,26 +33,38 @@ export function StageTile(props: {
   cell: MatrixCell;
   /** Set if no column header shows the environment. */
   environment?: MatrixColumn;
-  /** Whether the column combines environments, so that the tile names its stage. */
-  isFolded: boolean;
+  /** Names a stage with its environment. Set if the column combines several. */
+  foldedName?(stage: MatrixStage): string;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
 }) {
   const t = useTexts();
-  const { cell } = props;
+  const label = useStatusLabel();
+  const { cell, foldedName } = props;
   const stage = leadingStage(cell);
-  const tone = STATUS_TONES[stage.state];
-  const awaitingApproval = hasProblem(cell) ? undefined : stage.waiting.at(0);
+  const status = matrixStatus(stage);
+  const { tone } = status;
+  const awaitingApproval = hasProblem(stage) ? undefined : stage.waiting.at(0);
   const since = stage.current
     .map(current => current.since)
     .sort()
     .at(-1);
   // The status of a problem needs the whole line.
-  const behind = hasProblem(cell) ? 0 : behindOf(stage);
+  const behind = hasProblem(stage) ? 0 : behindOf(stage);
   const versionLabel = versionLabelOf(t, stage);
   const note = pendingVersionsText(t, cell.stages);
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
-  const scope = scopeOf(t, cell, stage) ?? (props.isFolded && stage.name);
+  const scope = scopeOf(t, cell, stage, foldedName);
+  const summaryOf = (each: MatrixStage) =>
+    [
+      foldedName?.(each) ?? each.name,
+      versionLabelOf(t, each) ?? versionsOf(each.current),
+      label(matrixStatus(each)),
+      each.freeze && t('matrix.frozenBy', { name: each.freeze.title }),
+      pendingVersionsText(t, [each]),
+    ]
+      .filter(Boolean)
+      .join(' · ');
   const href = props.hrefOf({
     stage: stage.name,
     ...(awaitingApproval && {
@@ -65,7 +78,7 @@ export function StageTile(props: {
       className={styles.tile}
       data-tone={awaitingApproval ? 'waiting' : tone}
       tabIndex={props.tabIndex}
-      title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
+      title={cell.stages.map(summaryOf).join('\n')}
     >
       {props.environment && (
         <div className={styles.environment}>
@@ -90,7 +103,7 @@ export function StageTile(props: {
       )}
       <div className={styles.line}>
         <StatusBadge plain tone={tone}>
-          {t(`stageStatus.${stage.state}`)}
+          {label(status)}
         </StatusBadge>{' '}
         {isFrozen && (
           <small className={styles.frozen}>
@@ -107,7 +120,7 @@ export function StageTile(props: {
       {versionLabel && <div className={styles.news}>{versionLabel}</div>}
       {note && (
         <div className={styles.news}>
-          {props.isFolded && `${stage.name} · `}
+          {foldedName && `${foldedName(stage)} · `}
           {note}
         </div>
       )}
@@ -142,18 +155,23 @@ function scopeOf(
   t: Texts,
   cell: MatrixCell,
   stage: MatrixStage,
+  foldedName: ((stage: MatrixStage) => string) | undefined,
 ): string | undefined {
+  const matching = stagesLike(cell, stage);
+  // A count would hide which of the folded environments is meant.
+  if (foldedName) {
+    return matching.map(foldedName).join(', ');
+  }
   if (cell.stages.length === 1) {
     return undefined;
   }
   const number = String(cell.stages.length);
-  const matching = stagesLike(cell, stage).length;
-  if (matching === cell.stages.length) {
+  if (matching.length === cell.stages.length) {
     return t('matrix.allStages', { number });
   }
-  return matching === 1
+  return matching.length === 1
     ? `${t('matrix.stages', { number })} ${stage.name}`
-    : t('matrix.someStages', { matching: String(matching), number });
+    : t('matrix.someStages', { matching: String(matching.length), number });
 }
 
 /**
@@ -182,16 +200,4 @@ function pendingVersionsText(
     }
   }
   return undefined;
-}
-
-function summaryOf(t: Texts, stage: MatrixStage): string {
-  return [
-    stage.name,
-    versionLabelOf(t, stage) ?? versionsOf(stage.current),
-    t(`stageStatus.${stage.state}`),
-    stage.freeze && t('matrix.frozenBy', { name: stage.freeze.title }),
-    pendingVersionsText(t, [stage]),
-  ]
-    .filter(Boolean)
-    .join(' · ');
 }

@@ -2,6 +2,7 @@ import {
   MatrixCell,
   MatrixColumn,
   MatrixRow,
+  MatrixStage,
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 
@@ -10,8 +11,7 @@ const MAX_RARE_SHARE = 0.1;
 
 /** A column of the grid: one environment, or several that are folded. */
 export interface GridColumn extends MatrixColumn {
-  /** Names of the folded environments. */
-  folded?: string[];
+  folded?: MatrixColumn[];
 }
 
 /**
@@ -45,16 +45,36 @@ export function foldColumns(
     : [
         ...columns.filter(({ name }) => !folded.includes(name)),
         // No environment has an empty name.
-        { name: '', title, folded },
+        {
+          name: '',
+          title,
+          folded: columns.filter(({ name }) => folded.includes(name)),
+        },
       ];
+}
+
+/** Names a stage of a folded column, whose header omits the environment. */
+export function foldedStageName(
+  row: MatrixRow,
+  folded: MatrixColumn[],
+  stage: MatrixStage,
+): string {
+  const cell = row.cells.find(({ stages }) => stages.includes(stage));
+  const { name, title = name } =
+    folded.find(column => column.name === cell?.environment) ?? {};
+  return title && title !== stage.name
+    ? `${stage.name} (${title})`
+    : stage.name;
 }
 
 /** Returns the cell of a row. In a folded column it combines several. */
 export function cellIn(
   row: MatrixRow,
-  { name, folded = [name] }: GridColumn,
+  { name, folded = [{ name }] }: GridColumn,
 ): MatrixCell | undefined {
-  const cells = row.cells.filter(cell => folded.includes(cell.environment));
+  const cells = row.cells.filter(cell =>
+    folded.some(column => column.name === cell.environment),
+  );
   const state = STAGE_STATUSES.find(it => cells.some(one => one.state === it));
   return (
     state && {

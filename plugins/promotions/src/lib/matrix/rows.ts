@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../fleetFilter';
 import { lastSegment } from '../pipelineTitle';
-import { STATUS_TONES } from '../stageStatus';
+import { matrixStatus } from '../stageStatus';
 
 /**
  * A line of the grid: a pipeline, or the heading of the group that starts with
@@ -57,8 +57,8 @@ export function fullNameOf(row: MatrixRow): string {
   return pipeline ? `${component} (${pipeline})` : component;
 }
 
-export function hasProblem(cell: MatrixCell): boolean {
-  return ['danger', 'warning'].includes(STATUS_TONES[cell.state]);
+export function hasProblem(stage: MatrixStage): boolean {
+  return ['danger', 'warning'].includes(matrixStatus(stage).tone);
 }
 
 /**
@@ -69,8 +69,11 @@ export function leadingStage(cell: MatrixCell): MatrixStage {
   const [worst] = cell.stages
     .filter(({ state }) => state === cell.state)
     .sort((a, b) => behindOf(b) - behindOf(a));
-  const waiting = cell.stages.find(stage => stage.waiting.length > 0);
-  return waiting && !hasProblem(cell) ? waiting : worst;
+  return (
+    [worst, ...cell.stages].find(hasProblem) ??
+    cell.stages.find(stage => stage.waiting.length > 0) ??
+    worst
+  );
 }
 
 /** Returns the stages of a cell that have the same status and versions as `stage`. */
@@ -79,9 +82,10 @@ export function stagesLike(
   stage: MatrixStage,
 ): MatrixStage[] {
   return cell.stages.filter(
-    ({ state, current }) =>
-      state === stage.state &&
-      versionsOf(current) === versionsOf(stage.current),
+    other =>
+      other.state === stage.state &&
+      hasProblem(other) === hasProblem(stage) &&
+      versionsOf(other.current) === versionsOf(stage.current),
   );
 }
 
