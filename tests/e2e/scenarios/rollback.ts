@@ -98,7 +98,7 @@ export const suspect: Scenario = {
     await rita.press(rita.button('Roll back'));
     await rita
       .version('1.1.0')
-      .getByText('Rolled back', { exact: true })
+      .getByText('Rolled back in staging', { exact: true })
       .waitFor();
     await rita
       .stage('prod')

@@ -9,7 +9,7 @@ import { rolledBackIn } from './rollback';
 export interface FreightMarks {
   runsIn: string[];
   verifiedIn: string[];
-  /** The furthest stage that it has been in, unless it still runs there. */
+  /** The furthest stage that it has been in, unless it still runs there or was rolled back. */
   reached?: string;
   /** Rejected for the whole pipeline. */
   rejected: boolean;
@@ -36,14 +36,18 @@ export function freightMarks(
   const keysOf = (byStage: object) =>
     names.filter(name => Object.hasOwn(byStage, name));
   const verifiedIn = keysOf(status.verifiedIn);
-  const rolledBack = rolledBackIn(freight);
+  const rolledBack = rolledBackIn(freight).sort(
+    (a, b) => names.indexOf(a) - names.indexOf(b),
+  );
   const furthest = names.find(name =>
     [runsIn, verifiedIn, rolledBack].some(list => list.includes(name)),
   );
   return {
     runsIn,
     verifiedIn,
-    reached: furthest === runsIn[0] ? undefined : furthest,
+    reached: [...runsIn, ...rolledBack].some(name => name === furthest)
+      ? undefined
+      : furthest,
     rejected: status.rejections.some(rejection => !rejection.stage),
     rejectedFor: names.filter(name =>
       status.rejections.some(({ stage }) => stage === name),

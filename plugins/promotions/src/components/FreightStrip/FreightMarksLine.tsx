@@ -41,7 +41,7 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
           <Chip
             kind="problem"
             Icon={RestoreIcon}
-            text={t('freight.rolledBack')}
+            text={`${t('freight.rolledBackIn')} ${abbreviate(rolledBackIn)}`}
           />
         )}
         {(rejected || rejectedFor.length > 0) && (

@@ -66,15 +66,23 @@ describe('a version in the strip', () => {
     expect(chipsOf(tile)).toEqual(['Reached gate', 'In staging']);
   });
 
+  it('has not reached a stage that rolled it back', async () => {
+    const back = { at: ago(1), by: BOB, promotionId: 'back' };
+    const tile = await tileOf([], {
+      verifiedIn: verifiedIn('dev', 'staging', 'prod'),
+      rolledBackFrom: { staging: back, prod: back },
+    });
+    expect(chipsOf(tile)).toEqual(['Rolled back in prod +1']);
+  });
+
   it('is marked as rolled back and rejected', async () => {
     const tile = await tileOf(['dev'], {
       rolledBackFrom: { prod: { at: ago(1), by: BOB, promotionId: 'back' } },
       rejections: [{ reason: 'Loses orders.', by: BOB, at: ago(1) }],
     });
     expect(chipsOf(tile)).toEqual([
-      'Reached prod',
       'In dev',
-      'Rolled back',
+      'Rolled back in prod',
       'Rejected',
     ]);
   });
