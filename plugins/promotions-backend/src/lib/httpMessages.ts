@@ -51,9 +51,31 @@ export function describeResponse(
   expression: string,
   response: OutboundResponse,
 ): string {
+  const facts = responseFacts(expression, response);
+  return `responded ${
+    facts.length > 0
+      ? `that ${formatList(facts)}`
+      : `with ${statusText(response.status)}`
+  }`;
+}
+
+/** Example: `Failure condition matched: "state" is "broken"`. */
+export function describeFailureMatch(
+  expression: string,
+  response: OutboundResponse,
+): string {
+  const facts = responseFacts(expression, response);
+  const details = facts.length > 0 ? `: ${formatList(facts)}` : '';
+  return `Failure condition matched${details}`;
+}
+
+function responseFacts(
+  expression: string,
+  response: OutboundResponse,
+): string[] {
   const parsed = responseVariables(response).response;
   const showsVersions = pathsOf(expression, 'freight').length > 0;
-  const facts = firstDistinct(
+  return firstDistinct(
     pathsOf(expression, 'response').flatMap(
       path =>
         describeField(
@@ -64,11 +86,6 @@ export function describeResponse(
         ) ?? [],
     ),
   );
-  return `responded ${
-    facts.length > 0
-      ? `that ${formatList(facts)}`
-      : `with ${statusText(response.status)}`
-  }`;
 }
 
 /**

@@ -19,6 +19,7 @@ import {
 } from '../../../lib/httpResponse';
 import {
   describeUnexpectedStatus,
+  describeFailureMatch,
   describeResponse,
   describeExpectation,
 } from '../../../lib/httpMessages';
@@ -165,8 +166,7 @@ function resultOf(
   const { successExpression, failureExpression, expect } = options;
   const context = responseVariables(response);
   if (failureExpression && evaluateBoolean(failureExpression, context)) {
-    const summary = describeResponse(failureExpression, response);
-    const message = `The server ${summary}.`;
+    const message = `${describeFailureMatch(failureExpression, response)}.`;
     return { status: 'Failed', terminal: true, message };
   }
   // Check the status if `expect` is set or there are no expressions.
