@@ -3,7 +3,7 @@ import { Card, CardBody, Text } from '@backstage/ui';
 import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { describeResources } from '../../lib/resourceText';
-import { Actor, Actors, Hint, Warnings } from '../common';
+import { Actor, Actors, EnvironmentMark, Hint, Warnings } from '../common';
 import { Facts, RuleSource } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
@@ -42,7 +42,12 @@ export function EnvironmentCard(props: {
           <Facts>
             <div>
               <dt>{t('environments.name')}</dt>
-              <dd>{name}</dd>
+              <dd>
+                <EnvironmentMark
+                  environment={{ name, color: environment.color }}
+                  showColor
+                />
+              </dd>
             </div>
             {owners.length > 0 && (
               <div>

@@ -42,7 +42,7 @@ const fill = (name: RegExp, text: string) =>
   userEvent.type(screen.getByRole('textbox', { name }), text);
 
 describe('EnvironmentsPage', () => {
-  it('describes resources in words, and shows no color', async () => {
+  it('describes resources in words, and shows the color', async () => {
     open([{ ...production, source: 'configuration' }]);
     const card = await screen.findByRole('article', { name: 'production' });
     for (const text of [
@@ -54,7 +54,9 @@ describe('EnvironmentsPage', () => {
       expect(within(card).getByText(text)).toBeVisible();
     }
     expect(within(card).queryByRole('button')).toBeNull();
-    expect(card.querySelector('[style*=background]')).toBeNull();
+    expect(card.querySelector('[style*=background]')).toHaveStyle({
+      background: '#c62828',
+    });
   });
 
   it('has no buttons without the permission', async () => {
