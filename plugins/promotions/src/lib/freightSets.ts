@@ -27,6 +27,13 @@ export function memberIds(decision: Decision): string[] {
   return memberDecisions(decision).map(({ freight }) => freight);
 }
 
+/** Returns the IDs of the members whose decision has warnings. */
+export function membersWithWarnings(decision: Decision): string[] {
+  return memberDecisions(decision)
+    .filter(({ warnings }) => warnings?.length)
+    .map(({ freight }) => freight);
+}
+
 const WORST_FIRST: Requirement['status'][] = [
   'Unmet',
   'Waiting',

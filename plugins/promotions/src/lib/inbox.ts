@@ -1,6 +1,6 @@
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ownDecision } from './approvals';
+import { membersWithWarnings } from './freightSets';
 
 export function inboxKey({ pipeline, stage, freight }: InboxItem): string {
   return `${pipeline.id} ${stage} ${freight.id}`;
@@ -8,7 +8,8 @@ export function inboxKey({ pipeline, stage, freight }: InboxItem): string {
 
 /**
  * Whether approving needs more context than one line can show: several gates or
- * versions, a warning, or an earlier decision of the user.
+ * versions, a warning, an outdated plan, a step's instructions, or an earlier
+ * decision of the user.
  */
 export function needsReview(item: InboxItem, me: string): boolean {
   const { gates, decision } = item;
@@ -16,7 +17,9 @@ export function needsReview(item: InboxItem, me: string): boolean {
   return (
     gates.length !== 1 ||
     item.with !== undefined ||
-    memberDecisions(decision).some(({ warnings }) => warnings) ||
+    membersWithWarnings(decision).length > 0 ||
+    gate?.runningPlanChanges !== undefined ||
+    gate?.details?.message !== undefined ||
     ownDecision(gate?.approval, me) !== undefined
   );
 }

@@ -56,7 +56,7 @@ export const boardTexts = {
     passedOver: 'Rules overridden for {{freight}} in {{stage}}.',
     promotedBefore: '{{freight}} was already promoted to {{stage}}.',
     promotedExisting:
-      'Another user is already promoting {{freight}} to {{stage}}.',
+      'A promotion of {{freight}} to {{stage}} is already in progress.',
     followRun: 'View promotion',
     dismiss: 'Dismiss',
   },
@@ -249,6 +249,8 @@ export const boardTexts = {
     pause: 'Pause automation',
     resume: 'Resume automation',
     actionFailed: 'Action failed',
+    review: 'Review',
+    reviewOf: 'Review {{freight}} for {{stage}}: the plan has changed',
     needsApproval: 'Needs your approval',
     atRisk: '{{status}}, unhealthy',
     healthy: 'Healthy',
@@ -285,6 +287,8 @@ export const boardTexts = {
     remaining: '{{duration}} left',
     until: 'until {{date}}',
     notYet: 'Not yet',
+    afterApproval: 'Checked after approval',
+    last: 'Checked last',
     more: 'Show {{number}} more',
   },
   rootCause: {

@@ -14,7 +14,7 @@ export const dialogTexts = {
     same: 'Unchanged',
     happens: 'Preview',
     steps: 'Steps',
-    noSteps: 'This stage has no steps. The version is promoted immediately.',
+    noSteps: 'This stage has no steps.',
     decision: 'Requirements',
     requestTitle: 'Request promotion of {{freight}} to {{stage}}',
     requestNotice: 'Starts automatically once all requirements are met.',

@@ -2,7 +2,11 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { ConflictError } from '@backstage/errors';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { makeDecision, makeInboxItem } from '../../__testUtils__/build';
+import {
+  makeApprovalRequirement,
+  makeDecision,
+  makeInboxItem,
+} from '../../__testUtils__/build';
 import {
   FakeMatrix,
   makeMatrixStage,
@@ -114,6 +118,23 @@ describe('FleetAttention', () => {
         attributes: { pipelineId: 'pipeline-guarded' },
       },
     ]);
+  });
+
+  it.each([
+    ['instructions', { details: { message: 'Check the dashboard.' } }],
+    ['an outdated plan', { runningPlanChanges: [] }],
+  ])('has no button for a step with %s', async (_, changes) => {
+    const id = 'step:review';
+    const decision = makeDecision('staging', 'calm-fox', [
+      makeApprovalRequirement({ approvals: [] }, { id, ...changes }),
+    ]);
+    open(
+      new FakeMatrix(),
+      makeInboxItem({ stage: 'staging', gates: [id], decision }),
+      makeInboxItem(),
+    );
+    const list = await group('Needs my approval 2');
+    expect(await list.findByRole('button')).toHaveAccessibleName(/for prod/);
   });
 
   it('has no button for a version with a warning', async () => {

@@ -176,7 +176,7 @@ describe('PromoteDialog', () => {
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(
       await screen.findByText(
-        'Another user is already promoting 6.6.0 to staging.',
+        'A promotion of 6.6.0 to staging is already in progress.',
       ),
     ).toBeVisible();
     expect(

@@ -1,13 +1,19 @@
+import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button } from '@backstage/ui';
 import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isStepApprovalId,
+  memberDecisions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useActionAnalytics } from '../../hooks/useActionAnalytics';
 import { useTexts } from '../../hooks/useTexts';
+import { ownDecision } from '../../lib/approvals';
 import { approvableMembers } from '../../lib/cardApprovals';
 import { requirementName } from '../../lib/requirementName';
 import { CardPartProps } from './props';
@@ -55,14 +61,37 @@ export function ApproveButton(
 ) {
   const t = useTexts();
   const { members, busy, approve } = props.approval;
-  return (
+  const { decision, requirement, me } = props;
+  // The card does not show the plan, so a change would go unnoticed.
+  const plans = memberDecisions(decision)
+    .map(({ plan }) => plan)
+    .join();
+  const [viewedPlans] = useState(plans);
+  const isStale = me && ownDecision(requirement.approval, me.ref)?.stale;
+  // A running step keeps its plan.
+  const needsReview =
+    (plans !== viewedPlans || isStale) && !isStepApprovalId(requirement.id);
+  const names = {
+    freight: members.map(({ freight }) => props.nameOf(freight)).join(', '),
+    stage: props.stage.name,
+  };
+  return needsReview ? (
+    <Button
+      size="small"
+      variant="secondary"
+      className={styles.approve}
+      aria-label={t('stageCard.reviewOf', names)}
+      onPress={() => props.onOpen(names.stage, 'approvals')}
+    >
+      {t('stageCard.review')}
+    </Button>
+  ) : (
     <Button
       size="small"
       className={styles.approve}
       aria-label={t('approvals.approveOf', {
-        freight: members.map(({ freight }) => props.nameOf(freight)).join(', '),
-        stage: props.stage.name,
-        gate: requirementName(props.requirement),
+        ...names,
+        gate: requirementName(requirement),
       })}
       isPending={busy}
       onPress={approve}

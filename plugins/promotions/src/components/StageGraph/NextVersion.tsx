@@ -2,12 +2,13 @@ import { ReactNode } from 'react';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { NextOffer } from '../../lib/cardPlan';
-import { memberIds } from '../../lib/freightSets';
+import { memberIds, membersWithWarnings } from '../../lib/freightSets';
 import { failedInStage } from '../../lib/rollbackDecision';
 import { Actors, StatusBadge } from '../common';
 import { ActionButton, ActionButtonProps } from './ActionButton';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
+import { RollbackWarning } from './RollbackWarning';
 import { Verdict } from './Verdict';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
@@ -26,7 +27,7 @@ export function NextVersion(
   const ids = memberIds(decision);
   const freight = ids.map(props.nameOf).join(', ');
   const hasFailed = failedInStage(stage, decision.freight);
-  const hasWarnings = decision.warnings !== undefined;
+  const hasWarnings = membersWithWarnings(decision).length > 0;
   const isReady = decision.verdict === 'Eligible';
   const kind = actionOf(state, hasFailed);
   const button = kind && (
@@ -58,11 +59,7 @@ export function NextVersion(
           !(isReady && hasWarnings) && <Verdict verdict={decision.verdict} />
         )}
       </VersionHeading>
-      {hasWarnings && (
-        <StatusBadge tone="warning" plain>
-          {t('rolledBack.warning', { freight })}
-        </StatusBadge>
-      )}
+      <RollbackWarning decision={decision} nameOf={props.nameOf} />
       <RequirementChecklist {...props} />
       {isForbidden && (
         <p className={styles.secondary}>

@@ -10,6 +10,7 @@ import { Actor } from '../common';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
+import { RollbackWarning } from './RollbackWarning';
 import { Verdict } from './Verdict';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
@@ -42,6 +43,9 @@ export function QueuedPromotion(
       >
         <Verdict verdict={blocking ? blocking.verdict : 'Waiting'} />
       </VersionHeading>
+      {decision && (
+        <RollbackWarning decision={decision} nameOf={props.nameOf} />
+      )}
       {blocking ? (
         <RequirementChecklist {...props} decision={blocking} />
       ) : (

@@ -42,6 +42,8 @@ export function RequirementItem(props: RequirementItemProps) {
   const { requirement } = props;
   const Icon = ICONS[requirement.status];
   const approval = useApproval(props);
+  // An approval step can have instructions for its approvers.
+  const stepMessage = requirement.approval && requirement.details?.message;
   return (
     <li className={styles.item} data-status={requirement.status}>
       <Icon aria-hidden fontSize="inherit" className={styles.icon} />
@@ -53,7 +55,7 @@ export function RequirementItem(props: RequirementItemProps) {
           <RequirementTitle {...props} />
         </span>
         <span className={styles.progress}>
-          <RequirementProgress requirement={requirement} />
+          <RequirementProgress {...props} />
         </span>
         {approval.members.length > 0 && (
           <ApproveButton {...props} approval={approval} />
@@ -61,6 +63,7 @@ export function RequirementItem(props: RequirementItemProps) {
       </div>
       {isBlocking(requirement) && (
         <div className={styles.reason}>
+          {typeof stepMessage === 'string' && <Message text={stepMessage} />}
           <Reason {...props} />
           <ActionError error={approval.error} title={t('approvals.failed')} />
         </div>

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
+import { needsApproval } from '../../lib/approvals';
 import { upstreamProgress } from '../../lib/checklist';
 import { isBlocking } from '../../lib/overrides';
 import { requirementName } from '../../lib/requirementName';
@@ -54,13 +55,28 @@ export function RequirementTitle(props: {
 }
 
 /** How far a requirement is from being met, in a few words. */
-export function RequirementProgress(props: { requirement: Requirement }) {
+export function RequirementProgress(props: {
+  decision: Decision;
+  requirement: Requirement;
+}) {
   const t = useTexts();
-  const { requirement } = props;
+  const { decision, requirement } = props;
   const { kind, status, approval, until } = requirement;
   const share = (done: number, total: number) => (
     <>{t('checklist.share', { done: String(done), total: String(total) })}</>
   );
+  if (status === 'NotEvaluated' && (kind === 'check' || kind === 'lock')) {
+    // These are evaluated last, once all other requirements are met.
+    return (
+      <>
+        {t(
+          needsApproval(decision)
+            ? 'checklist.afterApproval'
+            : 'checklist.last',
+        )}
+      </>
+    );
+  }
   if (status === 'Overridden' || status === 'NotEvaluated') {
     // The title already has the status for screen readers.
     return <span aria-hidden>{t(`requirement.${status}`)}</span>;

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { ConflictError } from '@backstage/errors';
 import {
@@ -91,6 +91,12 @@ describe('running version', () => {
     const staging = screen.getByRole('article', { name: 'staging-b' });
     expect(staging).toHaveAttribute('data-health', 'warning');
     expect(staging).toHaveTextContent(/Unhealthy.*ECONNREFUSED/);
+    await userEvent.click(
+      within(staging).getByRole('button', { name: 'Unhealthy' }),
+    );
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
+      /ing, unhealthy/,
+    );
   });
 
   it.each([
@@ -142,6 +148,17 @@ describe('checklist', () => {
     const all = rows(prod, /^Requirements/);
     expect(all[0]).toMatch(/^Not met: Frozen: Year enduntil \w+ \d+/);
     expect(all.slice(5)).toEqual(['Met: Condition: e', 'Show 1 more']);
+  });
+
+  it.each([
+    [makeApprovalRequirement(), 'Checked after approval'],
+    [makeRequirement('healthy', { status: 'Waiting' }), 'Checked last'],
+  ])('says when checks and locks are evaluated: %#', async (first, text) => {
+    const later = (['check', 'lock'] as const).map(kind =>
+      makeRequirement(kind, { kind, status: 'NotEvaluated' }),
+    );
+    const prod = await card(apiWith({}, [first, ...later]));
+    expect(prod.getAllByText(text)).toHaveLength(2);
   });
 
   it('links to the root cause in another stage', async () => {
@@ -217,6 +234,42 @@ describe('approval', () => {
     expect(prod.queryByRole('button', APPROVE)).toBeNull();
   });
 
+  it('needs a review if the plan changes while the card is open', async () => {
+    const api = apiWith({ suggestion: waiting });
+    const prod = await card(api);
+    await prod.findByRole('button', APPROVE);
+    jest
+      .spyOn(api, 'getBoard')
+      .mockResolvedValue(
+        guardedBoard({ suggestion: { ...waiting, plan: 'changed' } }),
+      );
+    fireEvent(document, new Event('visibilitychange'));
+    const review = await prod.findByRole('button', { name: /^Review 6.6.0/ });
+    expect(prod.queryByRole('button', APPROVE)).toBeNull();
+    await userEvent.click(review);
+    expect(
+      await screen.findByRole('tab', { selected: true }),
+    ).toHaveTextContent('Approvals');
+  });
+
+  it('needs a review if the earlier approval of the user is stale', async () => {
+    const [given] = makeApprovalRequirement().approval!.approvals;
+    const ignored = [{ ...given, by: JANE, stale: true, why: 'Stale.' }];
+    const prod = await card(
+      apiWith({}, [makeApprovalRequirement({ ignored })]),
+    );
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
+    expect(prod.queryByRole('button', APPROVE)).toBeNull();
+  });
+
+  it('warns that the requested version was rolled back', async () => {
+    const suggestion = makeDecision('prod', 'calm-fox', waiting.requirements, {
+      warnings: [{ kind: 'rolledBack', message: 'Rolled back in dev.' }],
+    });
+    const prod = await card(apiWith({ ...requested(TOM), suggestion }));
+    expect(prod.getByText('6.6.0 was rolled back')).toBeVisible();
+  });
+
   it('is for the requested version, even if another is suggested', async () => {
     const api = apiWith({
       ...requested(TOM),
@@ -229,7 +282,10 @@ describe('approval', () => {
   });
 
   it('is offered for a step that waits for it', async () => {
-    const step = makeApprovalRequirement({}, { id: 'step:review' });
+    const step = makeApprovalRequirement(
+      {},
+      { id: 'step:review', details: { message: 'Check the dashboard.' } },
+    );
     const prod = await card(
       apiWith({
         promotion: makePromotion('prod', 'calm-fox', { requestedBy: TOM }),
@@ -237,6 +293,7 @@ describe('approval', () => {
       }),
     );
     expect(await prod.findByRole('button', { name: /^Approve/ })).toBeVisible();
+    expect(prod.getByText('Check the dashboard.')).toBeVisible();
   });
 
   it('is linked above the cards on a phone', async () => {

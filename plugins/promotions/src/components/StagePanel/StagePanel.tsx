@@ -21,6 +21,7 @@ import {
   memberName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../../hooks/useBoard';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { stageStatus } from '../../lib/stageStatus';
 import { StatusBadge, useVersion } from '../common';
@@ -97,6 +98,7 @@ function PanelBody(
   props: StagePanelProps & { stage: BoardStage; titleId: string },
 ) {
   const t = useTexts();
+  const label = useStatusLabel();
   const version = useVersion();
   const { board, live, stage, onChanged } = props;
   const [returned, setReturned] = useState<Record<string, Decision>>({});
@@ -118,7 +120,7 @@ function PanelBody(
     // Keeps the order stable as decisions change.
     .sort((a, b) => a.name.localeCompare(b.name));
   const tabProps = { pipelineId: board.pipeline.id, stage, members, onChanged };
-  const { status, tone } = stageStatus(stage);
+  const state = stageStatus(stage);
   const view =
     VIEWS.find(
       name => name === (VIEW_ALIASES[props.view ?? ''] ?? props.view),
@@ -135,7 +137,7 @@ function PanelBody(
           >
             {t('panel.title', { stage: stage.name })}
           </Text>
-          <StatusBadge tone={tone}>{t(`stageStatus.${status}`)}</StatusBadge>
+          <StatusBadge tone={state.tone}>{label(state)}</StatusBadge>
         </div>
         <ButtonIcon
           aria-label={t('panel.close')}
