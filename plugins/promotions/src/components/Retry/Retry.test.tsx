@@ -1,4 +1,10 @@
-import { act, screen, waitFor, within } from '@testing-library/react';
+import {
+  act,
+  fireEvent,
+  screen,
+  waitFor,
+  within,
+} from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   Decision,
@@ -111,6 +117,14 @@ describe('RetryButton', () => {
     expect(retryPromotion).not.toHaveBeenCalled();
     await click('Retry anyway');
     expect(retryPromotion).toHaveBeenCalledTimes(1);
+  });
+
+  it('offers a plain retry once the requirements in the dialog are met', async () => {
+    const { previewRetry } = render({ decision: frozen('Blocked') });
+    await click('Retry blocked in prod');
+    previewRetry.mockResolvedValue({ permitted: true, decision: decision() });
+    fireEvent(document, new Event('visibilitychange'));
+    expect(await screen.findByRole('button', { name: 'Retry' })).toBeVisible();
   });
 
   it('shows a conflict instead of the button', async () => {

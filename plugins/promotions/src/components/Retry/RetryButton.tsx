@@ -6,13 +6,11 @@ import {
   Freight,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  memberDecisions,
-  rolledBackBy,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { errorMessage } from '../../lib/errorKind';
+import { membersWithWarnings } from '../../lib/freightSets';
 import { ActionError, Hint } from '../common';
 import { RetryDialog } from './RetryDialog';
 import { useRetry } from './useRetry';
@@ -118,7 +116,6 @@ export function RetryButton(props: RetryButtonProps) {
 
 function needsReview(decision: Decision): boolean {
   return (
-    decision.verdict !== 'Eligible' ||
-    memberDecisions(decision).some(({ warnings }) => warnings?.length)
+    decision.verdict !== 'Eligible' || membersWithWarnings(decision).length > 0
   );
 }

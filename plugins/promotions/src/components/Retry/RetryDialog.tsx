@@ -13,6 +13,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
+import { membersWithWarnings } from '../../lib/freightSets';
 import { ActionError, Dialog, Hint, useVersion } from '../common';
 import { DecisionWarnings, MemberRequirements } from '../Decision';
 import { useStartText } from './useStartText';
@@ -75,7 +76,9 @@ export function RetryDialog(props: {
         </Button>
         {!isBlocked && (
           <Button isPending={busy} onPress={props.onSubmit}>
-            {isReady ? t('retry.anyway') : props.action}
+            {isReady && membersWithWarnings(decision).length > 0
+              ? t('retry.anyway')
+              : props.action}
           </Button>
         )}
       </DialogFooter>
