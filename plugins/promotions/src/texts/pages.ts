@@ -33,6 +33,7 @@ export const pageTexts = {
       broken_one: 'Invalid pipeline document: {{count}} error',
       broken_other: 'Invalid pipeline document: {{count}} errors',
       promotionFailed: 'Promotion failed: {{freight}} to {{stage}}',
+      rollbackFailed: 'Rollback failed: {{stage}} to {{freight}}',
       runFailed: '{{stage}} failed: {{message}}',
       failed: '{{freight}} failed in {{stage}}',
       rolledBack: {

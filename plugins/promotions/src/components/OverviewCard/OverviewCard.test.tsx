@@ -7,9 +7,12 @@ import {
   straightBoard,
 } from '../../__testUtils__/boards';
 import {
+  makeBoard,
+  makeCondition,
   makeInboxItem,
   makePromotion,
   makeRun,
+  makeStage,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -103,6 +106,37 @@ describe('OverviewCard', () => {
     const api = new FakePromotionsApi(guardedBoard({ lastPromotion }));
     renderOnEntity(<OverviewCard />, api);
     expect(await screen.findByText('Rolled back from 6.6.0')).toBeVisible();
+  });
+
+  it('calls a failed rollback a rollback', async () => {
+    const lastPromotion = makePromotion('prod', 'brave-otter', {
+      phase: 'Failed',
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    const api = new FakePromotionsApi(guardedBoard({ lastPromotion }));
+    renderOnEntity(<OverviewCard />, api);
+    expect(await screen.findByText('Rollback failed')).toBeVisible();
+    expect(screen.getByText('Rollback failed: prod to 6.5.0')).toBeVisible();
+    expect(screen.queryByText(/Promotion failed/)).toBeNull();
+  });
+
+  it('does not group an unhealthy stage with healthy ones', async () => {
+    const stages = Array.from({ length: 13 }, (_, n) =>
+      makeStage(`s${n}`, 'quiet-heron', {
+        run: makeRun(`s${n}`, 'quiet-heron', {
+          state: 'Progressing',
+          deploy: 'Progressing',
+        }),
+        conditions: [
+          makeCondition(`s${n}`, 'Healthy', {
+            status: n === 5 ? 'False' : 'True',
+          }),
+        ],
+      }),
+    );
+    const board = makeBoard(stages, straightBoard().freight);
+    renderOnEntity(<OverviewCard />, new FakePromotionsApi(board));
+    expect(await screen.findByText('Deploying, unhealthy')).toBeVisible();
   });
 
   it('shows document errors', async () => {

@@ -28,7 +28,7 @@ export function StageLine(props: {
     .flatMap(name => byName.get(name) ?? []);
   const tiles = groupStagesByState(
     ordered,
-    stage => `${stageStatus(stage).status} ${stage.current[0]?.freight}`,
+    stage => `${label(stageStatus(stage))} ${stage.current[0]?.freight}`,
   );
   const all = board.stages.flatMap(({ current }) =>
     current.slice(0, 1).map(({ freight }) => freightById.get(freight)),
@@ -93,9 +93,11 @@ export function StageLine(props: {
             )}
             {failed && (
               <StatusBadge tone="danger" plain>
-                {t('arrival.promotionFailed', {
-                  freight: namesOf(failed.freight),
-                })}
+                {rolledBackBy(failed).length > 0
+                  ? t('stageCard.rollbackFailed')
+                  : t('arrival.promotionFailed', {
+                      freight: namesOf(failed.freight),
+                    })}
               </StatusBadge>
             )}
             {upcoming && (

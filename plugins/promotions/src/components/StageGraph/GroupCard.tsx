@@ -5,11 +5,12 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { StageDecisions } from '../../hooks/useDecisions';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { countBy } from '../../lib/countBy';
 import { promoteState } from '../../lib/promoteState';
 import { stageChecks } from '../../lib/stageChecks';
-import { STATUS_TONES, stageStatus } from '../../lib/stageStatus';
+import { stageStatus } from '../../lib/stageStatus';
 import {
   EnvironmentMark,
   StatusBadge,
@@ -33,6 +34,7 @@ export function GroupCard(props: {
 }) {
   const t = useTexts();
   const version = useVersion();
+  const label = useStatusLabel();
   const id = useId();
   const { stages, freightById } = props;
   const [first] = stages;
@@ -44,7 +46,8 @@ export function GroupCard(props: {
     ({ freight }) => freight,
   );
   const waiting = stages.flatMap(({ queue }) => queue).length;
-  const states = countBy(stages, stage => stageStatus(stage).status);
+  const states = stages.map(stageStatus);
+  const tones = new Map(states.map(state => [label(state), state.tone]));
   return (
     <Box
       as="article"
@@ -88,9 +91,9 @@ export function GroupCard(props: {
         ))}
       </div>
       <div className={styles.inline}>
-        {states.map(([status, count]) => (
-          <StatusBadge key={status} tone={STATUS_TONES[status]} plain>
-            {count} {t(`stageStatus.${status}`)}
+        {countBy(states, label).map(([text, count]) => (
+          <StatusBadge key={text} tone={tones.get(text)!} plain>
+            {count} {text}
           </StatusBadge>
         ))}
         {waiting > 0 && (

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { straightBoard } from '../../__testUtils__/boards';
 import {
   makeBoard,
+  makeCondition,
   makeDecision,
   makePromotion,
   makeRequirement,
@@ -61,6 +62,25 @@ describe('GroupCard', () => {
     expect(group.getByText('3 × Waiting')).toBeVisible();
     expect(group.getByText('1 promotion queued')).toBeVisible();
     expect(group.getByText('36 passing')).toBeVisible();
+  });
+
+  it('counts a stage in progress separately if it is unhealthy', async () => {
+    const board = manyStages();
+    const [, first, second] = board.stages;
+    for (const stage of [first, second]) {
+      stage.run = {
+        ...stage.run!,
+        state: 'Progressing',
+        deploy: 'Progressing',
+      };
+    }
+    first.conditions = [
+      makeCondition(first.name, 'Healthy', { status: 'False' }),
+    ];
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    const group = within(await screen.findByRole('article', { name: GROUP }));
+    expect(group.getByText('1 Deploying')).toBeVisible();
+    expect(group.getByText('1 Deploying, unhealthy')).toBeVisible();
   });
 
   it('expands and collapses by keyboard without losing the focus', async () => {
