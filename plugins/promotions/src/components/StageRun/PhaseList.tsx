@@ -10,7 +10,7 @@ export function PhaseList(props: { phases: RunPhase[] }) {
   return (
     <ol className={styles.phases}>
       {props.phases.map(({ name, state, tasks }) => (
-        <li key={name} className={styles.phase} data-testid={`phase-${name}`}>
+        <li key={name} data-testid={`phase-${name}`}>
           <div className={styles.phaseHead}>
             <span className={styles.phaseName}>
               {t(`stageRun.phases.${name}`)}

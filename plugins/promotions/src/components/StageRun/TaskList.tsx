@@ -30,11 +30,7 @@ function TaskRow(props: { task: StageTask }) {
   const name = task.title ?? task.name;
   const message = taskMessage(task);
   return (
-    <li
-      id={taskAnchor(task.id)}
-      className={styles.task}
-      data-testid={`task-${task.name}`}
-    >
+    <li id={taskAnchor(task.id)} data-testid={`task-${task.name}`}>
       <div className={styles.taskHead}>
         <span className={styles.taskName}>
           {name}
