@@ -61,6 +61,7 @@ async function takeThemed(
   }
 
   await rita.promoteButton('staging').click();
+  await rita.page.getByText('Files changed').click();
   await rita.page
     .getByRole('dialog')
     .getByText('values.yaml')
