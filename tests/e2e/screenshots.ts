@@ -30,7 +30,7 @@ async function main() {
     const rita = await browser.person('rita', LAPTOP);
     await preferInter(rita.page);
     await rita.open('/promotions/approvals');
-    await rita.page.getByRole('article').first().waitFor();
+    await rita.page.getByRole('button', { name: /^Approve/ }).waitFor();
     await take(rita, 'approvals');
 
     await rita.page.setViewportSize({ width: 380, height: 900 });
