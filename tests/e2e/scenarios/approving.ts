@@ -151,7 +151,7 @@ export const approving: Story = {
     await ada.page
       .getByRole('listitem')
       .filter({ hasText: `Frozen: ${freezeName}` })
-      .getByText('Ended or changed')
+      .getByText('Ended or edited')
       .waitFor();
     await ada.page
       .getByRole('link', { name: `billing ${version} to prod` })

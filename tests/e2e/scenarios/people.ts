@@ -18,7 +18,9 @@ async function readyToPromote(user: Person) {
   await waitUntilEnabled(confirm);
   const notice = page
     .getByRole('status')
-    .getByText(/(being|already) promoted to staging/);
+    .getByText(
+      /Promoting .+ to staging|to staging is already|already promoted/,
+    );
   return async () => {
     // The notice disappears when the release ends, so start waiting before the
     // click.
