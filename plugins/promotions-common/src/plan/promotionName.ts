@@ -3,8 +3,8 @@ import { PipelineSnapshot, Promotion } from '../model';
 import { rolledBackBy } from '../state/rollbacks';
 
 /**
- * Names a promotion in a sentence: `promotion of 1.2.0 to prod`, or `rollback
- * of prod to 1.1.0`.
+ * Names a promotion in a sentence: "promotion of 1.2.0 to prod", or "rollback
+ * of prod to 1.1.0".
  *
  * @public
  */

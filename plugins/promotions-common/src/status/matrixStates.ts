@@ -1,17 +1,33 @@
 import type { MatrixQuery, MatrixStage } from '../api';
 
-/** A stage is far behind if it lags the first stage by this many versions. */
+/**
+ * A stage is far behind if it lags the first stage by this many versions.
+ *
+ * @public
+ */
 export const FAR_BEHIND_VERSIONS = 5;
 
-/** A value of the matrix's state filter. */
+/**
+ * A value of the matrix's state filter.
+ *
+ * @public
+ */
 export type MatrixState = NonNullable<MatrixQuery['state']>[number];
 
-/** Returns the number of versions by which a stage lags the first stage. */
+/**
+ * Returns the number of versions by which a stage lags the first stage.
+ *
+ * @public
+ */
 export function behindOf({ current }: Pick<MatrixStage, 'current'>): number {
   return Math.max(0, ...current.map(({ behind }) => behind));
 }
 
-/** Returns the values of the state filter that match a stage. */
+/**
+ * Returns the values of the state filter that match a stage.
+ *
+ * @public
+ */
 export function matrixStatesOf(
   stage: Pick<
     MatrixStage,

@@ -5,7 +5,7 @@ import { Condition, Decision, FreightWithStatus, Requirement } from '../model';
 import { unhealthyCondition } from './stageState';
 
 /** Kinds of root causes, most severe first. */
-const KINDS = [
+const KINDS: readonly RootCause['kind'][] = [
   'unhealthy',
   'failed',
   'rolledBack',
@@ -13,7 +13,7 @@ const KINDS = [
   'paused',
   'notPromoted',
   'inProgress',
-] as const;
+];
 
 /**
  * The reason in another stage why a requirement is not met.
@@ -21,7 +21,14 @@ const KINDS = [
  * @public
  */
 export interface RootCause {
-  kind: (typeof KINDS)[number];
+  kind:
+    | 'unhealthy'
+    | 'failed'
+    | 'rolledBack'
+    | 'blocked'
+    | 'paused'
+    | 'notPromoted'
+    | 'inProgress';
   stage: string;
   /** The stages in between, nearest to the waiting stage first. */
   via: string[];

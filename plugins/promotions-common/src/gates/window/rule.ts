@@ -30,10 +30,13 @@ export const windowRule: GateRule<WindowGate> = {
 /**
  * The status and its next change. Unmet if the windows never open or are
  * invalid.
+ *
+ * @public
  */
-export function windowStatus(
-  options: Parameters<typeof evaluateWindows>[0],
-): Pick<GateResult, 'status' | 'until'> {
+export function windowStatus(options: Parameters<typeof evaluateWindows>[0]): {
+  status: 'Met' | 'Waiting' | 'Unmet';
+  until?: string;
+} {
   try {
     return statusOf(evaluateWindows(options));
   } catch {
@@ -45,7 +48,7 @@ export function windowStatus(
 export function statusOf({
   open,
   nextChangeAt,
-}: WindowsState): Pick<GateResult, 'status' | 'until'> {
+}: WindowsState): ReturnType<typeof windowStatus> {
   const closed = nextChangeAt === null ? 'Unmet' : 'Waiting';
   return {
     status: open ? 'Met' : closed,
