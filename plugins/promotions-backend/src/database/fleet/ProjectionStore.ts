@@ -10,18 +10,26 @@ const BATCH_SIZE = 100;
 
 const FACET_COLUMNS = ['pipeline_id', 'facet', 'value'];
 
+/** Fixed-length hashes of the rules that a row was built with. */
+export interface Basis {
+  /** Covers the projection version and the environments. */
+  core: string;
+  freezes: string;
+}
+
 /** Finds and rewrites stale rows of the fleet projection. */
 export class ProjectionStore {
   constructor(private readonly database: Database) {}
 
-  /**
-   * Yields the IDs of pipelines that changed, or whose rows were built from a
-   * different basis.
-   */
-  async *stale(basis: string): AsyncGenerator<string[]> {
-    yield* this.#batches('id', tx =>
+  /** Yields the IDs of pipelines that changed since their rows were built. */
+  changed(): AsyncGenerator<string[]> {
+    return this.#batches('id', tx =>
       tx('pipelines').whereRaw('projected < revision'),
     );
+  }
+
+  /** Returns the most significant part of the basis that any row differs in. */
+  async outdatedPart(basis: Basis): Promise<keyof Basis | undefined> {
     const [ends] = await this.database.single<
       Array<Record<string, string | null>>
     >(async tx =>
@@ -30,11 +38,28 @@ export class ProjectionStore {
         tx('fleet_rows').max('basis').as('most'),
       ),
     );
-    if (Object.values(ends).some(end => end !== null && end !== basis)) {
-      yield* this.#batches('pipeline_id', tx =>
-        tx('fleet_rows').whereNot({ basis }),
-      );
+    const stored = Object.values(ends).flatMap(end => end ?? []);
+    if (stored.some(end => !end.startsWith(basis.core))) {
+      return 'core';
     }
+    return stored.some(end => end !== toColumn(basis)) ? 'freezes' : undefined;
+  }
+
+  /**
+   * Yields the IDs of rows with a different `core`, or of rows that differ only
+   * in `freezes`.
+   */
+  outdated(basis: Basis, part: keyof Basis): AsyncGenerator<string[]> {
+    return this.#batches('pipeline_id', tx =>
+      tx('fleet_rows')
+        .whereNot({ basis: toColumn(basis) })
+        .whereRaw(
+          `substr(basis, 1, ${basis.core.length}) ${
+            part === 'core' ? '<>' : '='
+          } ?`,
+          [basis.core],
+        ),
+    );
   }
 
   read(ids: string[]): Promise<RowSource[]> {
@@ -46,12 +71,12 @@ export class ProjectionStore {
    *
    * @param all - sorted by ID, which is the lock order
    */
-  async save(all: Projected[], basis: string): Promise<void> {
+  async save(all: Projected[], basis: Basis): Promise<void> {
     if (all.length === 0) {
       return;
     }
     await this.database.write(async tx => {
-      const written = await saveRows(tx, all, basis);
+      const written = await saveRows(tx, all, toColumn(basis));
       await saveFacets(
         tx,
         all.filter(({ id }) => written.has(id)),
@@ -77,6 +102,10 @@ export class ProjectionStore {
       ids = ids.length < BATCH_SIZE ? [] : await next(ids[BATCH_SIZE - 1]);
     }
   }
+}
+
+function toColumn({ core, freezes }: Basis): string {
+  return core + freezes;
 }
 
 async function saveRows(tx: Knex, all: Projected[], basis: string) {

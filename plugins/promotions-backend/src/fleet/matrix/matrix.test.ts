@@ -4,7 +4,8 @@ import {
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { aFreeze } from '@promotions/testkit/engine';
+import { aFreeze, until as waitUntil } from '@promotions/testkit/engine';
+import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { pipeline } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -223,6 +224,31 @@ describeEachDatabase('matrix', databases => {
     api.state.policy = () => ALLOW;
     await api.call('delete', `/freezes/${created.id}`).expect(204);
     expect(await api.names('state=frozen')).toEqual([]);
+  });
+
+  it('serves requests while the rows are rebuilt for a new freeze', async () => {
+    const api = await setUp();
+    const names = await api.names('');
+    let resume = () => {};
+    const paused = new Promise<void>(resolve => (resume = resolve));
+    const { save } = ProjectionStore.prototype;
+    const spy = jest
+      .spyOn(ProjectionStore.prototype, 'save')
+      .mockImplementation(async function slow(this: ProjectionStore, ...args) {
+        await paused;
+        return save.apply(this, args);
+      });
+    try {
+      api.state.configured.freezes = [aFreeze('incident')];
+      expect(await api.matrix()).toMatchObject({ catchingUp: true });
+      // Every other fleet route waits for this.
+      await api.fleet.projector.catchUp();
+    } finally {
+      resume();
+      spy.mockRestore();
+    }
+    await waitUntil(async () => !(await api.matrix()).catchingUp);
+    expect(await api.names('state=frozen')).toEqual(names);
   });
 
   it('applies configured freezes, and reports the one that ends last', async () => {

@@ -244,7 +244,7 @@ describeEachDatabase('matrix rows', databases => {
     const { basis } = await api.knex('fleet_rows').first();
     await slow.save(
       [project(old, { environments: NO_ENVIRONMENTS, freezes: [] })],
-      basis,
+      { core: basis.slice(0, 16), freezes: basis.slice(16) },
     );
     expect(await api.names('state=promoting')).toHaveLength(1);
     expect(await api.knex('fleet_rows').pluck('revision')).not.toEqual([

@@ -23,6 +23,9 @@ const DEFAULT_ROWS = 50;
 /** How long a request waits for stale rows to be rebuilt. */
 const CATCH_UP_TIMEOUT_MS = 2_000;
 
+/** How long it then waits for the rows to list a new or changed freeze. */
+const FREEZES_TIMEOUT_MS = 1_000;
+
 /**
  * Reads a page of the matrix. The sort order does not depend on deployed
  * versions, so rows keep their position.
@@ -36,6 +39,8 @@ export async function readMatrix(
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
   const isCurrent = await fleet.projector.catchUpWithin(CATCH_UP_TIMEOUT_MS);
+  const isComplete =
+    isCurrent && (await fleet.freezesCatchUpWithin(FREEZES_TIMEOUT_MS));
   const freezes = activeFreezes(await fleet.freezes(), now);
   caller.prepare([promotionCreatePermission]);
   const scope = await fleet.storedScope(
@@ -78,7 +83,7 @@ export async function readMatrix(
       found.slice(0, limit).map(({ pipeline }) => pipeline),
       await fleet.environments.current(),
     ),
-    ...(!isCurrent && { catchingUp: true }),
+    ...(!isComplete && { catchingUp: true }),
   };
 }
 

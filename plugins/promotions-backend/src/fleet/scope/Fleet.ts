@@ -19,7 +19,12 @@ import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
 import { RowRules } from './project';
-import { indexOldFreight, buildRows, projectChanges } from './rounds';
+import {
+  indexOldFreight,
+  buildRows,
+  projectChanges,
+  projectFreezes,
+} from './rounds';
 import { toFacetFilters } from './facetFilters';
 
 const CATCH_UP_INTERVAL = { seconds: 10 };
@@ -30,6 +35,10 @@ const CATCH_UP_INTERVAL = { seconds: 10 };
 export class Fleet {
   readonly store: FleetStore;
   readonly projector: CatchUp;
+  /** Separate from the projector, so that a new freeze delays no request. */
+  readonly #freezeProjector: CatchUp;
+  /** As of the projector's last round. */
+  #hasOutdatedFreezes = false;
   readonly #versions: VersionStore;
   readonly #indexer = new CatchUp(() => indexOldFreight(this.#versions));
 
@@ -42,13 +51,13 @@ export class Fleet {
     this.#versions = new VersionStore(database);
     // Bypass the cache: a replica with stale environments would undo the work
     // of the others.
-    this.projector = new CatchUp(() =>
-      projectChanges(new ProjectionStore(database), async () =>
-        this.#rowRules(
-          environments.from(await database.single(listEnvironments)),
-        ),
-      ),
-    );
+    const readRules = async () =>
+      this.#rowRules(
+        environments.from(await database.single(listEnvironments)),
+      );
+    const rows = new ProjectionStore(database);
+    this.projector = new CatchUp(() => this.#project(rows, readRules));
+    this.#freezeProjector = new CatchUp(() => projectFreezes(rows, readRules));
   }
 
   /** Catches up in the background, so that requests rarely have to wait. */
@@ -65,11 +74,18 @@ export class Fleet {
         fn: async () => {
           await this.projector.catchUp();
           await this.#indexer.catchUp();
+          if (this.#hasOutdatedFreezes) {
+            await this.#freezeProjector.catchUp();
+          }
         },
       }),
     );
     services.lifecycle.addShutdownHook(async () => {
-      await Promise.all([this.projector.stop(), this.#indexer.stop()]);
+      await Promise.all([
+        this.projector.stop(),
+        this.#freezeProjector.stop(),
+        this.#indexer.stop(),
+      ]);
     });
     return this;
   }
@@ -83,7 +99,16 @@ export class Fleet {
   }
 
   /**
-   * Returns a scope that includes all writes made before the call.
+   * Returns whether the rows list the current freezes within the timeout. Call
+   * it after the projector has caught up.
+   */
+  async freezesCatchUpWithin(ms: number): Promise<boolean> {
+    return !this.#hasOutdatedFreezes || this.#freezeProjector.catchUpWithin(ms);
+  }
+
+  /**
+   * Returns a scope that includes all writes made before the call, except that
+   * the freezes of its stages may be outdated.
    *
    * @throws InputError
    */
@@ -119,6 +144,10 @@ export class Fleet {
   async freezes(): Promise<Freeze[]> {
     const stored = await this.database.single(allFreezes);
     return [...this.configured.freezes, ...stored];
+  }
+
+  async *#project(rows: ProjectionStore, readRules: () => Promise<RowRules>) {
+    this.#hasOutdatedFreezes = yield* projectChanges(rows, readRules);
   }
 
   async #rowRules(environments: Environments): Promise<RowRules> {

@@ -1,19 +1,53 @@
 import { createHash } from 'node:crypto';
-import { ProjectionStore } from '../../database/fleet/ProjectionStore';
+import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { project, PROJECTION_VERSION, RowRules } from './project';
 
 /**
- * Rebuilds stale rows. Needs no change notifications, because every change
- * increments the pipeline's revision.
+ * Rebuilds stale rows, except those in which only the freezes are outdated.
+ * Needs no change notifications, because every change increments the pipeline's
+ * revision.
+ *
+ * @returns whether {@link projectFreezes} may have rows to rebuild
  */
 export async function* projectChanges(
   store: ProjectionStore,
   readRules: () => Promise<RowRules>,
+): AsyncGenerator<void, boolean> {
+  const rules = await readRules();
+  const basis = basisOf(rules);
+  yield* rebuild(store, store.changed(), rules);
+  const outdated = await store.outdatedPart(basis);
+  if (outdated === 'core') {
+    yield* rebuild(store, store.outdated(basis, 'core'), rules);
+  }
+  return outdated !== undefined;
+}
+
+/** Rebuilds the rows that were built with other freezes. */
+export async function* projectFreezes(
+  store: ProjectionStore,
+  readRules: () => Promise<RowRules>,
 ): AsyncGenerator<void> {
   const rules = await readRules();
+  yield* rebuild(store, store.outdated(basisOf(rules), 'freezes'), rules);
+}
+
+async function* rebuild(
+  store: ProjectionStore,
+  batches: AsyncIterable<string[]>,
+  rules: RowRules,
+): AsyncGenerator<void> {
+  const basis = basisOf(rules);
+  for await (const ids of batches) {
+    yield;
+    await store.save(await buildRows(store, ids, rules), basis);
+  }
+}
+
+function basisOf(rules: RowRules): Basis {
   // Windows are evaluated per request, so a row depends only on the scopes.
   const scopes = rules.freezes.map(
     ({ id, stages, labels, environments, entities, selection }) => [
@@ -25,16 +59,17 @@ export async function* projectChanges(
       selection,
     ],
   );
-  const basis = createHash('sha256')
-    .update(
-      JSON.stringify([PROJECTION_VERSION, rules.environments.all, scopes]),
-    )
+  return {
+    core: digest([PROJECTION_VERSION, rules.environments.all]),
+    freezes: digest(scopes),
+  };
+}
+
+function digest(value: unknown): string {
+  return createHash('sha256')
+    .update(JSON.stringify(value))
     .digest('base64url')
     .slice(0, 16);
-  for await (const ids of store.stale(basis)) {
-    yield;
-    await store.save(await buildRows(store, ids, rules), basis);
-  }
 }
 
 /** Builds rows from the current state of the pipelines without storing them. */
