@@ -42,6 +42,7 @@ export async function readDocument(
       `${name} timed out after ${
         timeoutMs / 1000
       } s. Check that the backend can reach it.`,
+      { transient: true },
     );
   } catch (error) {
     if (
@@ -50,10 +51,15 @@ export async function readDocument(
     ) {
       return { kind: 'unchanged' };
     }
+    if (isNamed(error, 'NotFoundError')) {
+      return failed(
+        `Document not found at ${name}. Check the entity's annotation.`,
+      );
+    }
     return failed(
-      isNamed(error, 'NotFoundError')
-        ? `Document not found at ${name}. Check the entity's annotation.`
-        : `Failed to read ${name}: ${messageOf(error)}`,
+      `Failed to read ${name}: ${messageOf(error)}`,
+      // Backstage's configuration does not allow reading from the host.
+      isNamed(error, 'NotAllowedError') ? {} : { transient: true },
     );
   }
 }
@@ -91,8 +97,14 @@ function decoded(bytes: Buffer, isWhole: boolean, etag?: string): ReadResult {
   return error ? { kind: 'failed', error } : { kind: 'read', text, etag };
 }
 
-function failed(message: string): ReadResult {
-  return { kind: 'failed', error: { path: '', line: 0, column: 0, message } };
+function failed(
+  message: string,
+  more?: Pick<DocumentError, 'transient'>,
+): ReadResult {
+  return {
+    kind: 'failed',
+    error: { path: '', line: 0, column: 0, message, ...more },
+  };
 }
 
 function isNamed(error: unknown, name: string): boolean {

@@ -3,6 +3,7 @@ import {
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import { isTransientFailure } from '../../lib/isTransientFailure';
 import { isDeepStrictEqual } from 'node:util';
 import { fileOf, isTemplateRef } from '../identity/matching/locations';
 import { isPostgres, keyIn } from '../sql/dialect';
@@ -310,7 +311,12 @@ export function entriesOf(
   if (before && hasMoved(before, after)) {
     add('document.moved', 'The document has moved.', { ref: after.ref });
   }
-  if (wasGood && !isGood) {
+  // An outage notifies no one, so an error that it was hiding is a new entry.
+  const isRevealed =
+    before !== undefined &&
+    isTransientFailure(fromJson(before.document_errors)) &&
+    !isTransientFailure(update.status.errors);
+  if (!isGood && (wasGood || isRevealed)) {
     add('document.broken', brokenMessage(after), {
       ref: after.ref,
       errors: update.status.errors,

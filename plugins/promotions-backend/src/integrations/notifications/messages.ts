@@ -13,6 +13,7 @@ import {
   setName,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isTransientFailure } from '../../lib/isTransientFailure';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { withoutTags } from './escape';
 import { NotificationKind } from './kinds';
@@ -190,7 +191,7 @@ function stepMessage(subject: Subject): Draft {
 /** Skips a document that is valid again, such as after a short outage. */
 function documentBroken(subject: Subject): Draft | undefined {
   const { document, pipeline } = subject;
-  return document?.state === 'Broken'
+  return document?.state === 'Broken' && !isTransientFailure(document.errors)
     ? {
         ...toOwners(subject),
         text: brokenDocumentText(document.inForceSince !== undefined),

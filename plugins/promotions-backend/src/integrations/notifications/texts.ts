@@ -129,7 +129,7 @@ export const driftText: TextTemplate = (version, stage) => ({
 /** @param isInUse - whether an earlier valid document still applies */
 export function brokenDocumentText(isInUse: boolean): Text {
   return {
-    title: 'The pipeline document is invalid or unreadable.',
+    title: 'The pipeline document is invalid or missing.',
     next: isInUse
       ? 'The last valid document stays in use until this is fixed.'
       : 'Nothing can be promoted until this is fixed.',

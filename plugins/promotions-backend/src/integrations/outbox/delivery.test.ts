@@ -54,12 +54,30 @@ describeEachDatabase('outbox delivery', databases => {
     expect(sent.of('document-broken')[0]).toMatchObject({
       recipients: { entityRef: [OWNERS] },
       payload: {
-        title: 'podinfo: The pipeline document is invalid or unreadable.',
+        title: 'podinfo: The pipeline document is invalid or missing.',
         description:
           'Line 3, spec: Add stages. The last valid document stays in use until this is fixed.',
         link: `/catalog/default/component/podinfo/promotions?pipeline=${fixture.id}`,
       },
     });
+  });
+
+  it('does not notify about an outage, but about an error found after it', async () => {
+    const { fixture, told: sent } = await setUp({
+      promotion: { steps: [{ uses: 'compose-output' }] },
+    });
+    const read = async (document: ReturnType<typeof goodDocument>) => {
+      await fixture.store.savePipelineDocument(document, new Date());
+      await until(async () => !(await fixture.knex('outbox').first()));
+    };
+    const outage = brokenDocument();
+    outage.status.errors = [
+      { path: '', line: 0, column: 0, message: 'HTTP 502', transient: true },
+    ];
+    await read(outage);
+    expect(sent.of('document-broken')).toEqual([]);
+    await read(brokenDocument());
+    expect(sent.of('document-broken')).toHaveLength(1);
   });
 
   it('notifies approvers of a request, and the requester of its result', async () => {

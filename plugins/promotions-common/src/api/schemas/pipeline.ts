@@ -13,6 +13,12 @@ export const documentErrorFields = {
     ),
   column: z.number(),
   message: text.describe('Describes the problem and how to fix it.'),
+  transient: z
+    .boolean()
+    .optional()
+    .describe(
+      'True if the document could not be read for a reason that may resolve itself, such as an outage of its host.',
+    ),
 };
 
 /**
