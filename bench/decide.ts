@@ -85,6 +85,7 @@ function copyAll(
 
 function board(snapshot: PipelineSnapshot) {
   const work = buildBoard({
+    asks: [],
     snapshot: { ...snapshot, summary: SUMMARY, wakeAt: null, waits: [] },
     originNotes: [],
     freight: {

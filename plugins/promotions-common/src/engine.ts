@@ -60,7 +60,12 @@ export * from './plan';
 export { plannedWork, replacedFreight } from './plan/promotions';
 export { stepRecords } from './plan/stepRecords';
 export { leadingRun } from './plan/runsTogether';
-export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';
+export {
+  hasStageMoved,
+  isObsolete,
+  waitingFor,
+  waitsUntil,
+} from './plan/starts';
 export {
   authorizeTasks,
   bindTaskAuthorizations,

@@ -121,7 +121,7 @@ describe('clearing', () => {
       upstream: 'Overridden',
       soak: 'Overridden',
     });
-    expect(message('soak')).toBe('ada cleared it for prod: fix.');
+    expect(message('soak')).toBe('ada skipped upstream stages for prod: fix.');
   });
 
   it('for another stage is ignored', () => {

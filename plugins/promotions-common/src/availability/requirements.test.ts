@@ -114,7 +114,7 @@ describe('availability requirements', () => {
         id: 'upstream',
         kind: 'upstream',
         status: 'Overridden',
-        message: 'rita cleared it for prod.',
+        message: 'rita skipped upstream stages for prod.',
         since: minutesAgo(20),
         details: { clearing },
       },

@@ -163,7 +163,9 @@ function cleared(
     kind: id,
     status: 'Overridden',
     message: sentence(
-      `${personName(clearing.by)} cleared it for ${stage.name}${reason}`,
+      `${personName(clearing.by)} skipped upstream stages for ${
+        stage.name
+      }${reason}`,
     ),
     // It may have become available before it was cleared.
     since: toInstant(Math.min(availableFrom, toMillis(clearing.at))),

@@ -110,6 +110,27 @@ export function waitsUntil({ verdict, eligibleAt }: Decision): string | null {
   return verdict === 'Waiting' ? eligibleAt : null;
 }
 
+/**
+ * Returns whether a pending promotion can no longer start and has to be
+ * requested again.
+ *
+ * @public
+ */
+export function isObsolete(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  now: Date,
+): boolean {
+  const stage = snapshot.pipeline.stages.find(s => s.name === promotion.stage);
+  // The decision is expensive, and only matters if the plan has changed.
+  const decision =
+    stage && promotion.planDigest !== planDefinition(stage).digest
+      ? decisionOf({ snapshot, now }, stage.name, promotion)
+      : undefined;
+  const plan = stage && decision && planToRun(stage, promotion, decision);
+  return whyObsolete(snapshot, promotion, plan) !== undefined;
+}
+
 /** Explains why a promotion has to be requested again, if it has to. */
 function whyObsolete(
   snapshot: PipelineSnapshot,
@@ -189,7 +210,7 @@ export function hasStageMoved(
 
 /** Undefined if the stage was removed or is now a control-flow stage. */
 function decisionOf(
-  { snapshot, now }: PassContext,
+  { snapshot, now }: Pick<PassContext, 'snapshot' | 'now'>,
   stageName: string,
   promotion: Promotion,
 ): Decision | undefined {

@@ -62,17 +62,16 @@ export function approvableMembers(options: {
 
 function gateOf(
   { gates }: BoardStage,
-  { id, approval }: Requirement,
+  { id, approval, details }: Requirement,
 ): ApprovalGate | undefined {
   if (approval && isStepApprovalId(id)) {
     const { count, from } = approval;
-    // The board omits a step's settings, so assume the strict one.
     return {
       kind: 'approval',
       name: id,
       count,
       from,
-      preventSelfApproval: true,
+      preventSelfApproval: details?.preventSelfApproval !== false,
     };
   }
   const gate = gates.find(each => each.id === id)?.gate;

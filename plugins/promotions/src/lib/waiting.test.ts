@@ -38,9 +38,9 @@ describe('waitingOf', () => {
   it('defers to the message of a promotion that must be requested again', () => {
     const pending = makePromotion('prod', 'f1', { phase: 'Pending' });
     const suggestion = makeDecision('prod', 'f1', [makeApprovalRequirement()]);
-    const message =
-      'The plan of prod has changed since the promotion was requested. Abort it, and promote again.';
     expect(waitingOf({ suggestion }, pending)).toBeDefined();
-    expect(waitingOf({ suggestion }, { ...pending, message })).toBeUndefined();
+    expect(
+      waitingOf({ suggestion, obsolete: [pending.id] }, pending),
+    ).toBeUndefined();
   });
 });

@@ -3,11 +3,10 @@ import {
   Decision,
   Promotion,
   Requirement,
+  Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
 import { missingApprovals } from './approvals';
-
-/** Ends the backend's message if approvals can no longer start a promotion. */
-const OBSOLETE = 'Abort it, and promote again.';
+import { isDecisionFor } from './freightSets';
 
 /** What a pending promotion is waiting for. */
 export interface Waiting {
@@ -22,16 +21,29 @@ export interface Waiting {
  * creation. The promotion's message is always current.
  */
 export function waitingOf(
-  stage: Pick<BoardStage, 'suggestion'>,
+  stage: Pick<BoardStage, 'suggestion' | 'obsolete'>,
   promotion: Promotion,
 ): Waiting | undefined {
-  if (promotion.message?.endsWith(OBSOLETE)) {
+  if (stage.obsolete?.includes(promotion.id)) {
     return undefined;
   }
   const decision = stage.suggestion;
   return decision && promotion.freight.includes(decision.freight)
     ? fromDecision(decision)
     : undefined;
+}
+
+/** Returns the verdict to show for a pending promotion. */
+export function queuedVerdict(
+  stage: Pick<BoardStage, 'suggestion' | 'obsolete'>,
+  promotion: Promotion,
+): Verdict {
+  const { suggestion, obsolete } = stage;
+  const isBlocked =
+    obsolete?.includes(promotion.id) ||
+    (suggestion?.verdict === 'Blocked' &&
+      isDecisionFor(suggestion, promotion.freight));
+  return isBlocked ? 'Blocked' : 'Waiting';
 }
 
 function fromDecision(decision: Decision): Waiting {

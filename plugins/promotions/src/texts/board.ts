@@ -85,7 +85,7 @@ export const boardTexts = {
     rejectedBy: 'Rejected: {{reason}}',
     rolledBack: 'Rolled back',
     rolledBackIn: 'Rolled back in',
-    clearedFor: 'Cleared for',
+    clearedFor: 'Skips upstream stages for',
     approvedFor: 'Approved for',
     approvedBy: '{{stage}} (by {{people}})',
     reject: 'Reject',

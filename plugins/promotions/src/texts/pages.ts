@@ -108,7 +108,7 @@ export const pageTexts = {
       createFreight: 'create versions',
       promote: 'promote',
       abort: 'abort promotions',
-      clear: 'clear versions',
+      clear: 'skip upstream stages',
       reject: 'reject versions',
       readStages: 'view stages',
       approve: 'approve',

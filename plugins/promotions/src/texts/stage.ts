@@ -155,7 +155,7 @@ export const stageTexts = {
     clear: 'Skip upstream stages',
     clearOf: 'Skip upstream stages for {{freight}} in {{stage}}',
     clearHelp:
-      'Clears this version for the stage without upstream verification or soak time. All other requirements still apply. Your name is recorded.',
+      'Makes this version available to the stage without upstream verification or soak time. All other requirements still apply. Your name is recorded.',
     clearConfirm: 'Skip',
     cancel: 'Cancel',
     reason: 'Reason',

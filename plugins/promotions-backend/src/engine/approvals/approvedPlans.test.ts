@@ -300,6 +300,21 @@ describeSqlite('a changed plan', databases => {
     expect((await dev.decision()).verdict).toBe('Eligible');
   });
 
+  it('names an overridden freeze by its title in the timeline', async () => {
+    const dev = await setUp(databases, writing('good', []), {
+      freezes: [aFreeze('winter', { title: 'Winter break' })],
+    });
+    const [{ id }] = await dev.override('freeze/winter');
+    await dev.engine.revokeOverride(dev.id, id, RITA);
+    const { items } = await dev.store.listTimeline(dev.id, { limit: 10 });
+    expect(items.map(({ message }) => message)).toEqual(
+      expect.arrayContaining([
+        expect.stringContaining('Overrode the freeze "Winter break" for'),
+        expect.stringContaining('override of the freeze "Winter break" for'),
+      ]),
+    );
+  });
+
   it('refuses an override of the plan that was viewed before', async () => {
     const dev = await setUp(databases, writing('good', []), {
       freezes: [aFreeze('winter')],
@@ -327,7 +342,9 @@ describeSqlite('a changed plan', databases => {
   it("does not start a request that only the document's gates cover", async () => {
     const dev = await setUp(databases);
     const promotion = await dev.request();
+    expect((await boardStages(dev))[0].obsolete).toBeUndefined();
     await dev.edit(writing('6.6.6'));
+    expect((await boardStages(dev))[0].obsolete).toEqual([promotion.id]);
     await dev.approve(RITA);
     await dev.approve(UMA);
     expect(await dev.details(promotion)).toMatchObject({
@@ -408,6 +425,12 @@ describeEachDatabase('a promotion waiting at an approval step', databases => {
       expect(decision.requirements[0].runningPlanChanges).toEqual([
         { path: 'freight.alias', before: '"second"', after: '"first"' },
         { path: 'freight.metadata.other', before: '"editor"' },
+      ]);
+      expect((await boardStages(dev))[0].asks?.[0].requirements).toMatchObject([
+        {
+          runningPlanChanges: decision.requirements[0].runningPlanChanges,
+          details: { preventSelfApproval: true },
+        },
       ]);
       const gate = 'step:ask';
       await expect(dev.approve(RITA, { gate, plan: 'other' })).rejects.toThrow(

@@ -1,6 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   Board,
+  Decision,
   FreightWithStatus,
   OriginNote,
   PipelineSummary,
@@ -9,6 +10,7 @@ import { isStale } from '@promotions/backstage-plugin-promotions-common/engine';
 import { firstPageOf } from '../../database/freight/freight';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Store } from '../../database/Store';
+import { readAsks } from './boardAsks';
 import { buildStage } from './boardStage';
 import {
   EngineSnapshot,
@@ -47,6 +49,7 @@ export async function readBoard(
         cursor: query.freightCursor,
       }),
       originNotes: await readOriginNotes(store, snapshot),
+      asks: await readAsks(store, snapshot, now()),
       permissions,
       now: now(),
       viewer,
@@ -115,6 +118,7 @@ export function* buildBoard(options: {
   snapshot: EngineSnapshot;
   freight: BoardFreight;
   originNotes: OriginNote[];
+  asks: Decision[];
   permissions: BoardPermissions;
   now: Date;
   viewer: Pick<Viewer, 'ref' | 'hidden'>;

@@ -3,6 +3,7 @@ import {
   AutoRollbackView,
   BoardGate,
   BoardStage,
+  Decision,
   formatDuration,
   freightVersion,
   Promotion,
@@ -11,17 +12,16 @@ import {
 import {
   comparePending,
   createDecider,
-  decideStepApproval,
   hasPromotionEnded,
   healthTypes,
   instantName,
   isControlFlow,
+  isObsolete,
   overridesInForce,
   releaseOutcome,
   selectCandidates,
   stageFailures,
   stageGates,
-  stepApprovals,
   suggestFreight,
   suggestRollback,
   localRequirementMessage,
@@ -38,6 +38,8 @@ export function buildStage(options: {
   permissions: BoardPermissions;
   now: Date;
   viewer: Pick<Viewer, 'ref' | 'hidden'>;
+  /** The approvals that running steps request, in all stages. */
+  asks: Decision[];
 }): BoardStage {
   const { snapshot, stage, permissions, now, viewer } = options;
   const { hidden } = viewer;
@@ -61,6 +63,11 @@ export function buildStage(options: {
   });
   const [running] = promotions.filter(p => p.phase === 'Running');
   const [last] = promotions.filter(hasPromotionEnded).sort(byEnd);
+  const asks = inStage(options.asks);
+  const queue = promotions
+    .filter(p => p.phase === 'Pending')
+    .sort(comparePending);
+  const obsolete = queue.filter(p => isObsolete(snapshot, p, now));
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
@@ -90,12 +97,10 @@ export function buildStage(options: {
       ),
     ),
     promotion: running && withOutcome(running),
-    queue: promotions
-      .filter(p => p.phase === 'Pending')
-      .sort(comparePending)
-      .map(withOutcome),
+    queue: queue.map(withOutcome),
+    ...(obsolete.length > 0 && { obsolete: obsolete.map(({ id }) => id) }),
     lastPromotion: last && withOutcome(last),
-    ...stepApprovalsOf(snapshot, stage, now),
+    ...(asks.length > 0 && { asks }),
     autoPromotion: controlFlow
       ? passingView({ snapshot, stage, now, hidden })
       : autoPromotionView({ snapshot, stage, now, hidden }),
@@ -139,17 +144,6 @@ function gatesOf(snapshot: EngineSnapshot, stage: Stage): BoardGate[] {
   return stageGates(snapshot, stage).flatMap(({ id, gate, policy }) =>
     gate ? [{ id, gate, policy }] : [],
   );
-}
-
-function stepApprovalsOf(
-  snapshot: EngineSnapshot,
-  stage: Stage,
-  now: Date,
-): Pick<BoardStage, 'asks'> {
-  const asks = stepApprovals(snapshot)
-    .filter(stepApproval => stepApproval.stage === stage.name)
-    .map(stepApproval => decideStepApproval(snapshot, stepApproval, now));
-  return asks.length > 0 ? { asks } : {};
 }
 
 interface AutomaticOptions {

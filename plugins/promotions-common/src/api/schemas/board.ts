@@ -187,6 +187,12 @@ export const boardStageFields = {
   queue: z
     .array(promotionSchema)
     .describe('Pending promotions, in queue order.'),
+  obsolete: z
+    .array(text)
+    .optional()
+    .describe(
+      'IDs of the pending promotions that can no longer start and have to be requested again.',
+    ),
   lastPromotion: promotionSchema
     .optional()
     .describe('The most recent finished promotion.'),
@@ -194,7 +200,7 @@ export const boardStageFields = {
     .array(decisionSchema)
     .optional()
     .describe(
-      'Approvals requested by running steps, each as a decision with one requirement.',
+      'Approvals requested by running steps, each as a decision with one requirement. Its `details.preventSelfApproval` is the setting of the step.',
     ),
   autoPromotion,
   autoRollback,

@@ -101,7 +101,7 @@ describe('freight marks', () => {
     renderOnEntity(<PromotionsTab />, api);
     const list = within(await screen.findByRole('listbox'));
     expect(list.getByRole('option', { name: /6.6.0/ })).toHaveAccessibleName(
-      /Approved for prod \(by bob\).*Cleared for prod/,
+      /Approved for prod \(by bob\).*Skips upstream stages for prod/,
     );
   });
 });

@@ -7,10 +7,13 @@ import {
   straightBoard,
 } from '../../__testUtils__/boards';
 import {
+  ago,
   makeBoard,
   makeCondition,
+  makeDecision,
   makeInboxItem,
   makePromotion,
+  makeRequirement,
   makeRun,
   makeStage,
 } from '../../__testUtils__/build';
@@ -96,6 +99,45 @@ describe('OverviewCard', () => {
     expect(prod.closest('li')).toHaveTextContent(
       'prod6.5.1VerifiedPromotion failed: 6.6.0',
     );
+  });
+
+  const queued = makePromotion('prod', 'calm-fox', { phase: 'Pending' });
+  const unmet = makeRequirement('upstream', { status: 'Unmet' });
+  it.each([
+    ['Waiting', 'a queued promotion', { queue: [queued] }],
+    [
+      'Blocked',
+      'an obsolete request',
+      { queue: [queued], obsolete: [queued.id] },
+    ],
+    [
+      'Blocked',
+      'a request with an unmet requirement',
+      {
+        queue: [queued],
+        suggestion: makeDecision('prod', 'calm-fox', [unmet]),
+      },
+    ],
+    [
+      'Failed here',
+      'a version that failed in the stage',
+      {
+        suggestion: makeDecision('prod', 'calm-fox'),
+        failures: [
+          {
+            freight: 'id-of-calm-fox',
+            at: ago(3),
+            what: 'verification' as const,
+            message: 'HTTP 500',
+          },
+        ],
+      },
+    ],
+  ])('shows %s for %s', async (label, _, changes) => {
+    const api = new FakePromotionsApi(guardedBoard(changes));
+    renderOnEntity(<OverviewCard />, api);
+    const prod = await screen.findByRole('link', { name: 'prod' });
+    expect(prod.closest('li')).toHaveTextContent(`Next6.6.0${label}`);
   });
 
   it('mentions a rollback', async () => {

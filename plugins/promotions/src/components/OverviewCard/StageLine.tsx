@@ -8,7 +8,9 @@ import { layoutStages } from '../../lib/layers';
 import { cardPlan } from '../../lib/cardPlan';
 import { lastRollback, rolledBackBy } from '../../lib/rollback';
 import { runningStatus, stageStatus } from '../../lib/stageStatus';
+import { queuedVerdict } from '../../lib/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../common';
+import { NextVerdict } from '../StageGraph/NextVerdict';
 import { Verdict } from '../StageGraph/Verdict';
 import styles from './OverviewCard.module.css';
 
@@ -47,11 +49,14 @@ export function StageLine(props: {
         const rollback = lastRollback(stage);
         const [queued] = stage.queue;
         const upcoming = queued
-          ? { ids: queued.freight, verdict: 'Waiting' as const }
+          ? {
+              ids: queued.freight,
+              verdict: <Verdict verdict={queuedVerdict(stage, queued)} />,
+            }
           : next &&
             !next.isSecondary && {
               ids: memberIds(next.decision),
-              verdict: next.decision.verdict,
+              verdict: <NextVerdict stage={stage} decision={next.decision} />,
             };
         return (
           <li key={stage.name} className={styles.stage}>
@@ -107,7 +112,7 @@ export function StageLine(props: {
                   <VersionSwatch freight={freightById.get(upcoming.ids[0])} />
                   {namesOf(upcoming.ids)}
                 </span>
-                <Verdict verdict={upcoming.verdict} />
+                {upcoming.verdict}
               </span>
             )}
           </li>

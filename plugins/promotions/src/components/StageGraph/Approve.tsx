@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import { Button } from '@backstage/ui';
+import { Button, ButtonLink } from '@backstage/ui';
 import {
   Decision,
   Requirement,
@@ -12,6 +12,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useActionAnalytics } from '../../hooks/useActionAnalytics';
+import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { ownDecision } from '../../lib/approvals';
 import { approvableMembers } from '../../lib/cardApprovals';
@@ -75,6 +76,24 @@ export function ApproveButton(
     freight: members.map(({ freight }) => props.nameOf(freight)).join(', '),
     stage: props.stage.name,
   };
+  const { promotion } = props.stage;
+  const runHref = useRunHref();
+  // Only the promotion page shows how the running plan differs.
+  const reviewHref =
+    requirement.runningPlanChanges && promotion && runHref(promotion.id);
+  if (reviewHref) {
+    return (
+      <ButtonLink
+        size="small"
+        variant="secondary"
+        className={styles.approve}
+        aria-label={t('stageCard.reviewOf', names)}
+        href={reviewHref}
+      >
+        {t('stageCard.review')}
+      </ButtonLink>
+    );
+  }
   return needsReview ? (
     <Button
       size="small"

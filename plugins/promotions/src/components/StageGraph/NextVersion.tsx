@@ -4,12 +4,12 @@ import { useTexts } from '../../hooks/useTexts';
 import { NextOffer } from '../../lib/cardPlan';
 import { memberIds, membersWithWarnings } from '../../lib/freightSets';
 import { failedInStage } from '../../lib/rollbackDecision';
-import { Actors, StatusBadge } from '../common';
+import { Actors } from '../common';
 import { ActionButton, ActionButtonProps } from './ActionButton';
+import { NextVerdict } from './NextVerdict';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
 import { RollbackWarning } from './RollbackWarning';
-import { Verdict } from './Verdict';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
 import styles from './StageCard.module.css';
@@ -53,11 +53,7 @@ export function NextVersion(
         label={t(selected ? 'stageCard.selected' : 'stageCard.next')}
         ids={ids}
       >
-        {isReady && hasFailed ? (
-          <StatusBadge tone="warning">{t('stageCard.failedHere')}</StatusBadge>
-        ) : (
-          !(isReady && hasWarnings) && <Verdict verdict={decision.verdict} />
-        )}
+        <NextVerdict stage={stage} decision={decision} />
       </VersionHeading>
       <RollbackWarning decision={decision} nameOf={props.nameOf} />
       <RequirementChecklist {...props} />

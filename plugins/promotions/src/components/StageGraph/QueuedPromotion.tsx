@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
-import { waitingOf } from '../../lib/waiting';
+import { queuedVerdict, waitingOf } from '../../lib/waiting';
 import { Actor } from '../common';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -29,10 +29,11 @@ export function QueuedPromotion(
   const href = useRunHref()(promotion.id);
   const freight = promotion.freight.map(props.nameOf).join(', ');
   const more = stage.queue.length - 1;
+  const current = { suggestion: decision, obsolete: stage.obsolete };
   // Otherwise it waits for its turn, or approvals can no longer start it.
   const blocking =
     decision?.verdict !== 'Eligible' &&
-    waitingOf({ suggestion: decision }, promotion) &&
+    waitingOf(current, promotion) &&
     decision;
   return (
     <div className={styles.part}>
@@ -41,7 +42,7 @@ export function QueuedPromotion(
         label={t('stageCard.next')}
         ids={promotion.freight}
       >
-        <Verdict verdict={blocking ? blocking.verdict : 'Waiting'} />
+        <Verdict verdict={queuedVerdict(current, promotion)} />
       </VersionHeading>
       {decision && (
         <RollbackWarning decision={decision} nameOf={props.nameOf} />

@@ -11,7 +11,7 @@ import {
 import { useTexts } from '../../hooks/useTexts';
 import { isBlocking } from '../../lib/overrides';
 import { causesOf } from '../../lib/rootCauses';
-import { ActionError, Actors } from '../common';
+import { ActionError, Actors, StatusBadge } from '../common';
 import { RootCauses } from '../RootCauses';
 import { ApproveButton, useApproval } from './Approve';
 import { Message } from './Message';
@@ -64,6 +64,11 @@ export function RequirementItem(props: RequirementItemProps) {
       {isBlocking(requirement) && (
         <div className={styles.reason}>
           {typeof stepMessage === 'string' && <Message text={stepMessage} />}
+          {requirement.runningPlanChanges && (
+            <StatusBadge tone="warning" plain>
+              {t('approvals.runningChanges')}
+            </StatusBadge>
+          )}
           <Reason {...props} />
           <ActionError error={approval.error} title={t('approvals.failed')} />
         </div>

@@ -296,6 +296,32 @@ describe('approval', () => {
     expect(prod.getByText('Check the dashboard.')).toBeVisible();
   });
 
+  const asking = (requestedBy: string, changes: Partial<Requirement>) =>
+    apiWith({
+      promotion: makePromotion('prod', 'calm-fox', { requestedBy }),
+      asks: [
+        makeDecision('prod', 'calm-fox', [
+          makeApprovalRequirement({}, { id: 'step:review', ...changes }),
+        ]),
+      ],
+    });
+
+  it('is offered to the requester if the step allows that', async () => {
+    const details = { preventSelfApproval: false };
+    const prod = await card(asking(JANE, { details }));
+    expect(await prod.findByRole('button', { name: /^Approve/ })).toBeVisible();
+  });
+
+  it('is replaced by a review if the step runs an outdated plan', async () => {
+    const runningPlanChanges = [{ path: 'freight.alias', before: '"a"' }];
+    const prod = await card(asking(TOM, { runningPlanChanges }));
+    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(
+      prod.getByText('This promotion runs an outdated plan'),
+    ).toBeVisible();
+    expect(prod.queryByRole('button', { name: /^Approve/ })).toBeNull();
+  });
+
   it('is linked above the cards on a phone', async () => {
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(330);
     await card(apiWith(requested(TOM)));

@@ -40,9 +40,9 @@ export async function clearFreight(
           kind: 'freight.cleared',
           actor: actor.ref,
           ...where,
-          message: `${freightVersion(freight)} was cleared for ${stage}.${
-            reason ? ` ${reason}` : ''
-          }`,
+          message: `${freightVersion(
+            freight,
+          )} skips upstream stages for ${stage}.${reason ? ` ${reason}` : ''}`,
         }),
         result: undefined,
       };

@@ -28,7 +28,9 @@ export async function withdrawClearing(
       const freight = findFreight(snapshot, request.freight);
       if (!Object.hasOwn(freight.status.clearedFor, stage)) {
         throw new NotFoundError(
-          `${freightVersion(freight)} is not cleared for ${stage}.`,
+          `${freightVersion(
+            freight,
+          )} does not skip upstream stages for ${stage}.`,
         );
       }
       const where = { stage, freight: freight.id };
@@ -40,7 +42,7 @@ export async function withdrawClearing(
           ...where,
           message: `${freightVersion(
             freight,
-          )} is no longer cleared for ${stage}.`,
+          )} no longer skips upstream stages for ${stage}.`,
         }),
         result: undefined,
       };

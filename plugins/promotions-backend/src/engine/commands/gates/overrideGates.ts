@@ -36,6 +36,7 @@ import {
   assertPlanUnchanged,
   AVAILABILITY,
 } from '../../approvals/reviewedPlans';
+import { gateName } from './gateName';
 
 /**
  * Overrides gates and freezes for freight, or a set, in one stage. Each
@@ -145,6 +146,7 @@ function overrideMember(
     return { result };
   }
   const gates = fresh.map(({ gate }) => gate);
+  const names = gates.map(id => gateName(snapshot, stage.name, id));
   return {
     next: appendTimeline(withOverrides(withPlan(snapshot, plan), fresh), {
       at,
@@ -153,7 +155,7 @@ function overrideMember(
       stage: stage.name,
       freight: freight.id,
       promotionId,
-      message: `Overrode ${gates.join(', ')} for ${freightVersion(
+      message: `Overrode ${names.join(', ')} for ${freightVersion(
         freight,
       )} in ${stage.name}, ${
         promotionId ? 'for this promotion' : `until ${instantName(expiresAt)}`

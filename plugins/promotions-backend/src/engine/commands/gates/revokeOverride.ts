@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
+import { gateName } from './gateName';
 
 /**
  * @throws NotFoundError if the override does not exist or is no longer active
@@ -33,10 +34,11 @@ export async function revokeOverride(
           actor: actor.ref,
           stage,
           freight,
-          message: `Revoked the override of ${gate} for ${versionIn(
+          message: `Revoked the override of ${gateName(
             snapshot,
-            freight,
-          )} in ${stage}.`,
+            stage,
+            gate,
+          )} for ${versionIn(snapshot, freight)} in ${stage}.`,
           data: { gates: [gate], overrides: [overrideId] },
         }),
         result: undefined,
