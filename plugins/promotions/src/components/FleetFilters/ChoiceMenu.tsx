@@ -6,6 +6,7 @@ import {
   MenuTrigger,
 } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
+import { menuClassName } from '../common';
 import styles from './FleetFilters.module.css';
 
 /** Lists with more options are virtualized. */
@@ -52,7 +53,7 @@ export function ChoiceMenu(props: {
         aria-label={label}
         placeholder={t('filters.search')}
         maxHeight="min(70vh, 560px)"
-        className={styles.menu}
+        className={menuClassName}
         virtualized={options.length > VIRTUALIZE_THRESHOLD}
         selectionMode="multiple"
         escapeKeyBehavior="none"

@@ -17,7 +17,7 @@ import { useSavedViews } from '../../hooks/useSavedViews';
 import { useTexts } from '../../hooks/useTexts';
 import { queryOf } from '../../lib/fleetFilter';
 import { VIEW_KEYS } from '../../lib/matrix/query';
-import { ActionError, Dialog } from '../common';
+import { ActionError, Dialog, menuClassName } from '../common';
 
 const MAX_NAME_LENGTH = 32;
 
@@ -39,7 +39,7 @@ export function SavedViews() {
         <Button variant="tertiary" iconStart={<BookmarkBorderIcon />}>
           {activeView?.name ?? t('savedViews.title')}
         </Button>
-        <Menu>
+        <Menu className={menuClassName}>
           {views.map(view => (
             <MenuItem key={view.name} onAction={() => setParams(view.query)}>
               {view.name}

@@ -6,6 +6,7 @@ import { Action } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { companionsIn, memberIds } from '../../lib/freightSets';
 import { stageMenuActions } from '../../lib/stageMenu';
+import { menuClassName } from '../common';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
@@ -34,7 +35,7 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
         aria-label={t('stageCard.menuOf', { stage: stage.name })}
         icon={<MoreHorizIcon aria-hidden fontSize="inherit" />}
       />
-      <Menu placement="bottom end">
+      <Menu placement="bottom end" className={menuClassName}>
         {rollback && (
           <MenuItem
             onAction={() =>

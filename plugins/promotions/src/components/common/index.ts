@@ -14,6 +14,7 @@ export * from './Fold';
 export * from './FreightName';
 export * from './Hint';
 export * from './Loading';
+export * from './menuClassName';
 export * from './Notice';
 export * from './Problem';
 export * from './ReasonForm';
