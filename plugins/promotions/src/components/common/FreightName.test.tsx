@@ -35,8 +35,11 @@ describe('freight with the same version', () => {
 
   it('is disambiguated on the overview card', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(rebuiltBoard()));
-    expect(await screen.findByText('6.6.0 (calm-fox)')).toBeVisible();
-    expect(screen.getByText('6.6.0 (quiet-heron)')).toBeVisible();
-    expect(screen.getByText('6.5.0')).toBeVisible();
+    const [dev, staging, prod] = await screen.findAllByRole('listitem');
+    expect(dev).toHaveTextContent('6.6.0 (calm-fox)');
+    expect(staging).toHaveTextContent(
+      /6\.6\.0 \(quiet-heron\).*Next6\.6\.0 \(calm-fox\)/,
+    );
+    expect(within(prod).getByText('6.5.0')).toBeVisible();
   });
 });
