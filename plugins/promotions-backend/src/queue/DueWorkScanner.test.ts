@@ -10,7 +10,7 @@ describe('the due work scanner', () => {
     const seen = new Promise<void>(resolve => {
       found = resolve;
     });
-    const agenda = new DueWorkScanner({
+    const scanner = new DueWorkScanner({
       found,
       logger: mockServices.logger.mock(),
       now: () => {
@@ -19,14 +19,42 @@ describe('the due work scanner', () => {
       },
       intervalMs: 60_000,
     });
-    agenda.start({
+    scanner.start({
       due: async now =>
         dueAt <= now.getTime() ? [{ kind: 'pipeline', id: 'a' }] : [],
       nextDueAt: async now =>
         dueAt > now.getTime() ? new Date(dueAt).toISOString() : undefined,
     });
     await seen;
-    await agenda.stop();
+    await scanner.stop();
     expect(clock).toBeLessThan(60_000);
+  });
+
+  it('keeps scanning when the clock jumps ahead during a scan', async () => {
+    const HOUR_MS = 3_600_000;
+    let clock = 0;
+    let found: (work: unknown) => void = () => {};
+    const seen = new Promise(resolve => {
+      found = resolve;
+    });
+    const scanner = new DueWorkScanner({
+      found,
+      logger: mockServices.logger.mock(),
+      now: () => new Date(clock),
+      intervalMs: 10,
+    });
+    scanner.start({
+      due: async () => {
+        if (clock > 0) {
+          return [{ kind: 'pipeline', id: 'a' }];
+        }
+        scanner.schedule(new Date(HOUR_MS).toISOString());
+        clock = 2 * HOUR_MS;
+        return [];
+      },
+      nextDueAt: async () => undefined,
+    });
+    expect(await seen).toEqual([{ kind: 'pipeline', id: 'a' }]);
+    await scanner.stop();
   });
 });

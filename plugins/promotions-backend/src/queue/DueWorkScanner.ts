@@ -138,10 +138,13 @@ export class DueWorkScanner {
     if (this.#stopped) {
       return;
     }
+    const { now, intervalMs } = this.options;
     this.#timerAt = at;
     this.#timer = setTimeout(
       () => this.scanNow(),
-      Math.max(0, at - this.options.now().getTime()),
+      // Timers ignore changes of the system clock, so a long delay could
+      // outlast its due time and hide all later ones.
+      Math.min(intervalMs, Math.max(0, at - now().getTime())),
     );
   }
 }
