@@ -23,6 +23,7 @@ nav:
       - guides/promote-together.md
       - guides/templates.md
       - guides/approvals-and-freezes.md
+      - guides/retry.md
       - guides/rollbacks.md
       - guides/fleet.md
       - guides/bulk-actions.md
@@ -41,6 +42,8 @@ nav:
       - integrations/notifications.md
       - integrations/scaffolder.md
       - integrations/search.md
+      - integrations/home-page.md
+      - integrations/analytics.md
       - integrations/rbac.md
   - Operations:
       - operations/install.md

@@ -59,7 +59,7 @@ describe('rolled-back version', () => {
       search: `?freight=${SUSPECT}`,
     });
     const tile = await screen.findByRole('option', { name: /^6.6.0/ });
-    expect(within(tile).getByText('Rolled back')).toBeVisible();
+    expect(within(tile).getByText('Rolled back in staging')).toBeVisible();
     expect(
       screen.getByText(/^Rolled back in staging by.*It leaks memory/),
     ).toBeVisible();

@@ -153,7 +153,7 @@ describeEachDatabase('wait-for-approval', databases => {
     expect(await inbox(testEngine, ADA)).toEqual([]);
     expect(await inbox(testEngine, UMA)).toEqual([]);
     await expect(submit(testEngine, promotion.freight[0], ADA)).rejects.toThrow(
-      /the step ask does not allow self-approval/,
+      /the approval step does not allow self-approval/,
     );
     await expect(submit(testEngine, promotion.freight[0], UMA)).rejects.toThrow(
       'You are not an approver for the step ask of dev. Approvers: group:default/team.',
