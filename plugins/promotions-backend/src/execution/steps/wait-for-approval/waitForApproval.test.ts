@@ -156,7 +156,7 @@ describeEachDatabase('wait-for-approval', databases => {
       /the approval step does not allow self-approval/,
     );
     await expect(submit(testEngine, promotion.freight[0], UMA)).rejects.toThrow(
-      'You are not an approver for the step ask of dev. Approvers: group:default/team.',
+      'You are not an approver for the approval step of dev. Approvers: group:default/team.',
     );
     await expect(
       submit(testEngine, promotion.freight[0], { ...RITA, kind: 'service' }),
