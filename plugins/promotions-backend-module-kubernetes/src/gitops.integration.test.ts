@@ -481,7 +481,7 @@ describe('a full backend', () => {
       'prod',
       'Healthy',
       'Unknown',
-      'sender argocd:test/argocd/podinfo-test may not report',
+      'Sender argocd:test/argocd/podinfo-test may not report',
     );
     expect((await stage('prod')).targets[0].state).toBeUndefined();
   });
