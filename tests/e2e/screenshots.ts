@@ -87,8 +87,9 @@ async function takeThemed(
 
 async function take(person: Person, name: string, fullPage = false) {
   await person.page.waitForTimeout(SETTLE_MS);
-  await expectFonts(person.page);
   await person.screenshot(path.join(images, `${name}.png`), fullPage);
+  // Take the remaining pictures too, so that one run shows every problem.
+  await expectFonts(person.page).catch(fail);
 }
 
 /** Opens the promotion of search that failed its smoke test, with a log expanded. */
@@ -108,7 +109,9 @@ async function openFailedPromotion(demo: Demo, person: Person) {
     .click();
 }
 
-main().catch(error => {
+function fail(error: unknown) {
   console.error(error);
   process.exitCode = 1;
-});
+}
+
+main().catch(fail);
