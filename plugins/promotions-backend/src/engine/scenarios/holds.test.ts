@@ -45,9 +45,7 @@ describeEachDatabase('a hold', databases => {
     expect(items.find(({ kind }) => kind === 'hold.set')).toMatchObject({
       actor: RITA.ref,
       stage: 'dev',
-      message: expect.stringContaining(
-        'Automation was paused for app in dev',
-      ),
+      message: expect.stringContaining('Automation was paused for app in dev'),
     });
     await engine.createPromotion(id, { stage: 'dev', freight: newer }, UMA);
     expect(await setup.timelineKinds()).toContain('hold.lifted');
