@@ -5,14 +5,17 @@ import { stageAfter, TestPipeline } from './TestPipeline';
  * A stage whose second step fails for `TestPipeline.promote`, and is skipped
  * when another user retries.
  */
-export function failingStage(name: string) {
+export function failingStage(demo: Demo, name: string) {
   const steps = [
     { uses: 'wait', id: 'prepare', with: { duration: '1s' } },
     {
-      uses: 'fail',
+      uses: 'http',
       id: 'deploy',
       if: "promotion.requestedBy == 'user:default/rolf'",
-      with: { message: 'The cluster is unreachable.' },
+      with: {
+        url: `${demo.clusterUrl}/changes/billing`,
+        failureExpression: 'response.status >= 200',
+      },
     },
     { uses: 'compose-output', id: 'announce' },
   ];

@@ -38,7 +38,8 @@ async function renderedFonts(page: Page): Promise<string[]> {
   const { root } = await session.send('DOM.getDocument');
   const { nodeIds } = await session.send('DOM.querySelectorAll', {
     nodeId: root.nodeId,
-    selector: 'body *',
+    // The marker of a summary is a symbol that text fonts do not have.
+    selector: 'body *:not(summary)',
   });
   // A node may be removed in the meantime.
   const results = await Promise.allSettled(

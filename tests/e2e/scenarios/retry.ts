@@ -8,7 +8,7 @@ export const retry: Story = {
   async run({ demo, person, input }) {
     const name = `vouchers-${input}`;
     const pipeline = await TestPipeline.create(demo, name, [
-      failingStage('prod'),
+      failingStage(demo, 'prod'),
     ]);
     const freight = await pipeline.addVersion('1.0.0');
     const failed = await promoteAndFail(demo, pipeline, freight, 'prod');
