@@ -8,7 +8,7 @@ const failures = scene(async demo => {
   const pipeline = await TestPipeline.create(
     demo,
     'cashback',
-    ['eu', 'us', 'asia'].map(failingStage),
+    ['eu', 'us', 'asia'].map(name => failingStage(demo, name)),
   );
   const good = await pipeline.addVersion('1.0.0');
   const bad = await pipeline.addVersion('0.9.0');
