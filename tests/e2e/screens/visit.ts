@@ -88,11 +88,6 @@ async function navigate(page: Page, path: string) {
 
 export async function resize(page: Page, width: number) {
   await page.setViewportSize({ width, height: 900 });
-  // Backstage's home page grid shrinks its widgets when the window is resized.
-  if (page.url().endsWith('/home')) {
-    await page.reload();
-    await page.getByText('My failing stages').waitFor();
-  }
   await settle(page);
 }
 
