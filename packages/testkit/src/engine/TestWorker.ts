@@ -127,7 +127,7 @@ export class TestWorker {
 }
 
 function createStepRegistry(
-  { access, registry: { conditionSources } }: EngineParts,
+  { access, registry: { conditionSources, commitHistories } }: EngineParts,
   { runners = [], topics = [] }: TestWorkerOptions,
 ): Registry {
   const builtIn = [
@@ -140,6 +140,7 @@ function createStepRegistry(
   ];
   const registry = createRegistry();
   registry.addConditionSource(...conditionSources.values());
+  commitHistories.forEach(history => registry.addCommitHistory!(history));
   registry.addStepRunner(
     ...builtIn.filter(({ uses }) => !runners.some(own => own.uses === uses)),
     ...runners,

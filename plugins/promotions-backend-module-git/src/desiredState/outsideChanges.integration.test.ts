@@ -1,6 +1,7 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
+import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
@@ -38,8 +39,9 @@ describeEachDatabase('changes outside Promotions', databases => {
       },
     );
     cleanUps.push(() => remote.stop());
+    const { database, knex } = await databases.create();
     const { backend, poll, pipeline } = await startOnBranch(remote, {
-      database: (await databases.create()).database,
+      database,
       pipelines: {
         shop: Object.entries(stages).map(([name, extra]) =>
           valuesStage(remote.url, name, extra),
@@ -50,7 +52,7 @@ describeEachDatabase('changes outside Promotions', databases => {
     cleanUps.push(() => backend.stop());
     const setByHand = (stage: string, tag: string) =>
       remote.commit('By hand', { [`shop/${stage}.yaml`]: values(tag) });
-    return { remote, poll, setByHand, shop: pipeline('shop') };
+    return { remote, backend, knex, poll, setByHand, shop: pipeline('shop') };
   }
 
   it('shows what git has before the first promotion, and does not go below it', async () => {
@@ -336,6 +338,28 @@ describeEachDatabase('changes outside Promotions', databases => {
     ).toBeUndefined();
     expect((await shop.status(two)).rolledBackFrom).toBeUndefined();
     expect(await shop.outsideChanges()).toEqual([]);
+  });
+
+  it('are still read for a promotion that finishes during a shutdown', async () => {
+    const { remote, backend, knex, shop, setByHand } = await setUp({
+      prod: {},
+    });
+    await shop.promote('prod', await shop.release('2.0.0'));
+    await setByHand('prod', '2.0.1');
+    const pushing = join(remote.dir, 'pushing');
+    await writeFile(
+      join(remote.dir, 'served/.hooks/pre-receive'),
+      `#!/bin/sh\ntouch '${pushing}'\nsleep 1\n`,
+      { mode: 0o755 },
+    );
+    const freight = await shop.release('3.0.0');
+    await shop.client.createPromotion(shop.id, { stage: 'prod', freight });
+    await until(() => existsSync(pushing));
+    await backend.stop();
+    expect(await knex('promotions').pluck('phase')).toEqual([
+      'Succeeded',
+      'Succeeded',
+    ]);
   });
 
   it('restarts a retry from the clone after the tag was set back', async () => {

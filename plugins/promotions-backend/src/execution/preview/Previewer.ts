@@ -78,16 +78,19 @@ export class Previewer {
     actor: Actor,
   ): Promise<Preview> {
     const { access } = this.options;
-    const work = await querySnapshot(
-      access,
-      await readSnapshot(access, pipelineId, {
-        partial: true,
-        freight: namedIn(request),
-        forDisplay: true,
-      }),
-      snapshot => this.#plan(snapshot, request, actor),
-    );
-    return this.#limit(() => this.#run(work));
+    // Plan after waiting: only a recent ID keeps the directory from being swept.
+    return this.#limit(async () => {
+      const work = await querySnapshot(
+        access,
+        await readSnapshot(access, pipelineId, {
+          partial: true,
+          freight: namedIn(request),
+          forDisplay: true,
+        }),
+        snapshot => this.#plan(snapshot, request, actor),
+      );
+      return this.#run(work);
+    });
   }
 
   #plan(snapshot: EngineSnapshot, request: PreviewRequest, actor: Actor): Work {

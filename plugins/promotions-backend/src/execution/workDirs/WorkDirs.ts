@@ -158,6 +158,7 @@ const ENTRY_PATTERN = /^([0-9A-Z]{26})(\.\d+)?(\.json)?$/;
  * before a crash.
  *
  * @param isOpen - whether the promotion or task may still need its directory
+ * @throws the first error of a removal, after trying all directories
  */
 export async function sweepWorkDirs(
   base: string,
@@ -171,11 +172,17 @@ export async function sweepWorkDirs(
       names.set(id, (names.get(id) ?? new Set()).add(`${id}${part}`));
     }
   }
+  const errors: unknown[] = [];
   for (const [id, directories] of names) {
     if (!(await isOpen(id))) {
       for (const name of directories) {
-        await new WorkDir(base, name).remove();
+        await new WorkDir(base, name)
+          .remove()
+          .catch(error => errors.push(error));
       }
     }
+  }
+  if (errors.length > 0) {
+    throw errors[0];
   }
 }

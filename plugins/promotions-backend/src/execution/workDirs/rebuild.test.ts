@@ -250,4 +250,16 @@ describe('sweepWorkDirs', () => {
     await sweepWorkDirs(directory.resolve('nowhere'), async () => false);
     expect(existsSync(directory.resolve('nowhere'))).toBe(false);
   });
+
+  it('continues after a directory that cannot be removed', async () => {
+    const stuck = '01JH8QZ000000000000000000A';
+    directory.setContent({
+      // The marker file cannot be removed, because it is a directory.
+      [`base/${stuck}.json/file`]: '',
+      'base/01JH8QZ000000000000000000B/file': '',
+    });
+    const base = directory.resolve('base');
+    await expect(sweepWorkDirs(base, async () => false)).rejects.toThrow(stuck);
+    expect(readdirSync(base)).toEqual([`${stuck}.json`]);
+  });
 });

@@ -7,6 +7,10 @@ import {
   StepContext,
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  PlannedPush,
+  PushContext,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
@@ -21,6 +25,7 @@ import {
   TestWorkerOptions,
   until,
 } from '@promotions/testkit/engine';
+import { PushGuard, UnreadableChangeError } from '../desiredState/PushGuard';
 import { runnerOf, stageWith } from './__testUtils__/work';
 import { StepWorkerOptions } from './StepWorker';
 
@@ -29,6 +34,9 @@ jest.setTimeout(120_000);
 const STAGES = ['one', 'two', 'three', 'four', 'five'];
 /** Short enough to wait for, but long enough to renew on a busy machine. */
 const SHORT_LEASE_MS = 7_000;
+
+/** An observer for pipelines that push nothing. */
+const NO_GIT = { observe: jest.fn(), readCommit: jest.fn() };
 
 const directory = createMockDirectory();
 
@@ -46,6 +54,7 @@ async function setUp(databases: TestDatabases, runners: StepRunner[]) {
   return {
     store,
     engine,
+    registry: setup.registry,
     worker: (options?: TestWorkerOptions) =>
       startWorker({ runners, ...options }),
     promote: async (name = 'one'): Promise<Promotion> => {
@@ -298,6 +307,33 @@ describeEachDatabase('a worker', databases => {
     expect(saveSteps).toHaveBeenCalledTimes(1);
   });
 
+  it('removes leftover directories at startup', async () => {
+    setup = await setUp(databases, [succeed]);
+    directory.setContent({ [`work/${ulid(1)}/file`]: '' });
+    setup.worker({ workDirBase: directory.resolve('work') });
+    const left = () => readdirSync(directory.resolve('work'));
+    await until(() => left().length === 0);
+    expect(left()).toEqual([]);
+  });
+
+  it('ends a promotion that would overwrite an unreadable change', async () => {
+    setup = await setUp(databases, [
+      runnerOf('push', async context => {
+        await (context as PushContext).beforePush!({} as PlannedPush);
+        return { status: 'Succeeded' };
+      }),
+    ]);
+    const guard = new PushGuard(setup.store, NO_GIT);
+    jest
+      .spyOn(guard, 'beforePush')
+      .mockRejectedValue(new UnreadableChangeError('Promote manually.'));
+    setup.worker({ guard });
+    const { steps } = await ended(setup, await setup.promote());
+    expect(steps).toMatchObject([
+      { state: 'Errored', attempts: 1, message: 'Promote manually.' },
+    ]);
+  });
+
   it('keeps removing directories of work that ended elsewhere, except those of previews', async () => {
     setup = await setUp(databases, [succeed]);
     const preview = ulid();
@@ -345,6 +381,31 @@ describeEachDatabase('a worker', databases => {
         const { promotion, steps } = await ended(setup, await setup.promote());
         expect(promotion.phase).toBe('Succeeded');
         expect(steps).toMatchObject([{ attempts: 2, consecutiveErrors: 0 }]);
+      },
+    );
+
+    it.concurrent(
+      'restarts a step whose revision check loses the database connection',
+      async () => {
+        const query = { repository: 'https://git.example/deploy', commit: 'b' };
+        const setup = await start([
+          runnerOf('push', () => ({
+            status: 'Succeeded',
+            left: [{ repository: query.repository, revision: 'a' }],
+          })),
+          runnerOf('wait', async context => {
+            await context.commitsIn!({ ...query, among: ['a'] });
+            return { status: 'Succeeded' };
+          }),
+        ]);
+        const guard = new PushGuard(setup.store, NO_GIT);
+        jest
+          .spyOn(guard, 'holdsVersions')
+          .mockRejectedValueOnce(new Error('Connection terminated'));
+        setup.registry.addCommitHistory!({ held: async () => ['a'] });
+        setup.worker({ guard, leaseMs: SHORT_LEASE_MS });
+        const { steps } = await ended(setup, await setup.promote());
+        expect(steps[1]).toMatchObject({ state: 'Succeeded', attempts: 2 });
       },
     );
 

@@ -235,6 +235,7 @@ export class StepWorker {
     // IDs sort by time. A recent one may belong to a preview, which is not stored.
     const recent = ulid(now().getTime() - SWEEP_INTERVAL_MS);
     try {
+      await store.deleteExpiredResourceLeases(now());
       await sweepWorkDirs(workDirBase, async id => {
         if (id > recent || this.#activeRuns.has(id)) {
           return true;
@@ -247,7 +248,6 @@ export class StepWorker {
           task?.task.state === 'Progressing'
         );
       });
-      await store.deleteExpiredResourceLeases(now());
     } catch (error) {
       logger.warn(
         `Failed to remove leftover leases or working directories in ${workDirBase}`,

@@ -82,8 +82,8 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
   if (end.phase !== 'Running') {
     await host.finish(end);
   }
-  // The result is already stored. Directories left by a crash are removed at
-  // the next startup.
+  // The result is already stored. The step worker removes directories that a
+  // crash leaves behind.
   await recycleFiles(pass);
   try {
     await workDirs.remove();

@@ -103,7 +103,8 @@ export function workHost(
   let attemptedOwnedWrite = false;
   const allowedSecrets = work.plan.keepsSecrets ? secretNames(work) : [];
   // A step must not fail because of the engine, such as when the database
-  // restarts. The pass ends instead, and the step restarts as after a crash.
+  // restarts. The pass ends instead. The step restarts as after a crash, once
+  // the lease has expired.
   const endPass = (error: Error): never => {
     if (!renewer.signal.aborted && !(error instanceof UnreadableChangeError)) {
       logger.warn(`Interrupted ${work.ref.kind} ${work.ref.id}`, error);
@@ -211,7 +212,7 @@ export function workHost(
     },
     guard: guard && {
       beforePush: (...args) => guard.beforePush(...args).catch(endPass),
-      holdsVersions: (...args) => guard.holdsVersions(...args),
+      holdsVersions: (...args) => guard.holdsVersions(...args).catch(endPass),
     },
     checkAbort: async () => {
       await renewer.check();

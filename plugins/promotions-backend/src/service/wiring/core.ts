@@ -166,12 +166,14 @@ export async function createCore(
     written: listener.written,
     readings: pipelineId => histories.resultsFor(pipelineId),
   };
-  const observer: DesiredStateObserver = new DesiredStateObserver({
-    access,
-    histories: () => registry.commitHistories,
-    outboundFor: outbounds.outboundFor,
-    timeoutMs: config.discovery.timeoutMs,
-  });
+  const createObserver = () =>
+    new DesiredStateObserver({
+      access,
+      histories: () => registry.commitHistories,
+      outboundFor: outbounds.outboundFor,
+      timeoutMs: config.discovery.timeoutMs,
+    });
+  const observer: DesiredStateObserver = createObserver();
   await bindStoredApprovals(access, logger);
   await bindStoredTasks(access, logger);
   const engine = createEngine(access, listener, {
@@ -199,6 +201,8 @@ export async function createCore(
     reporter,
     histories,
     observer,
+    /** Separate, because it keeps running while steps finish at shutdown. */
+    stepObserver: createObserver(),
     comparer,
     forgeOf: (repository: string) => integrations.byUrl(repository)?.type,
     access,

@@ -19,7 +19,7 @@ export function runInBackground(
   const { environments, store, fleet, histories, comparer, engine } = parts;
   const { worker, previewer, outbox, archiver, receiver, watcher } = parts;
   const { forges, watched, templates, pipelines, pushes, authorizer } = parts;
-  const { senders, desiredStates } = parts;
+  const { senders, desiredStates, stepObserver } = parts;
   const { auth, lifecycle, scheduler } = services;
   const senderPoller = new SenderPoller({
     store,
@@ -113,13 +113,15 @@ export function runInBackground(
     const outboxStopped = outbox.stop();
     histories.stop();
     desiredStates.stop();
-    comparer.stop();
     previewer.stop();
     await forges.stop();
     await engine.drainEvents();
     // Stop concurrently: the queue waits for jobs that the worker has to end
     // and release.
     await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);
+    // Steps use these until they have finished.
+    stepObserver.stop();
+    comparer.stop();
     await outboxStopped;
   });
 }

@@ -25,7 +25,7 @@ export function createWorkers(parts: Core) {
   const worker = new StepWorker({
     ...stepOptions,
     engine,
-    guard: new PushGuard(store, parts.observer),
+    guard: new PushGuard(store, parts.stepObserver),
     reachFor: outbounds.reachFor,
     shippedChanges: async id => (await promotionChanges(parts, id)).source,
     traced: (work, step, run) => telemetry.attempt(work, step, run),
