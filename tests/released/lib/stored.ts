@@ -9,6 +9,8 @@ import { migrationsDirectory } from '@promotions/backstage-plugin-promotions-bac
 
 const FOLDER = path.resolve(__dirname, '..');
 const CODE_FOLDERS = ['lib', 'record'];
+/** Tables that a migration fills. The recorded rows replace those rows. */
+const SEEDED_TABLES = ['change_log_configuration'];
 
 /** The data of a release, and its API's responses for that data. */
 export interface Stored {
@@ -48,6 +50,9 @@ export async function restore(
     await knex.migrate.up({ directory: migrationsDirectory(), name });
   }
   for (const [table, rows] of Object.entries(stored.rows)) {
+    if (SEEDED_TABLES.includes(table)) {
+      await knex(table).delete();
+    }
     await knex.batchInsert(table, rows, 100);
   }
 }

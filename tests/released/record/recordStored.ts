@@ -2,9 +2,11 @@ import { Registry } from '@promotions/backstage-plugin-promotions-backend/intern
 import { createTestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
 import knexFactory, { Knex } from 'knex';
+import { ROOT } from '../../docs/lib/pages';
 import { openStored, restore, Stored } from '../lib/stored';
 import { readAnswers } from './answers';
 import {
+  addRejections,
   addRules,
   addUnfinishedWork,
   ENTITIES,
@@ -30,7 +32,7 @@ export async function recordStored(
   if (migrations.some(name => !demo.migrations.includes(name))) {
     throw new Error('The demo has an older schema. Run npm start first.');
   }
-  await restore(database.knex, { migrations: [], rows: demo.rows });
+  await restore(database.knex, { migrations: [], rows: portable(demo.rows) });
 
   const api = await createTestApi(database, {
     pipeline: null,
@@ -40,6 +42,7 @@ export async function recordStored(
   // Publishing a template checks its steps.
   (api.access.registry as Registry).addStepRunner(...registry.steps.values());
   await addRules(api);
+  await addRejections(api, promotion);
   await addUnfinishedWork(api, promotion);
   // Brings the rows of the fleet up to date.
   await api.call('get', '/fleet/matrix').expect(200);
@@ -66,6 +69,11 @@ async function readTables(
   }
   const migrations = await knex('knex_migrations').orderBy('id').pluck('name');
   return { migrations, rows };
+}
+
+/** The demo's catalog locations contain the path of the checkout. */
+function portable(rows: Stored['rows']): Stored['rows'] {
+  return JSON.parse(JSON.stringify(rows).split(`${ROOT}/`).join('/checkout/'));
 }
 
 function open(filename: string): TestDatabase {

@@ -36,7 +36,7 @@ const DAY_MS = 86_400_000;
 
 /**
  * Stores the rules of the demo's configuration, which the test API does not
- * read, and adds a roll-out and a freeze.
+ * read, and adds a rollout, a planned freeze and an ended one.
  */
 export async function addRules(api: TestApi) {
   const config = readDemoFile('app-config.demo.yaml');
@@ -61,6 +61,12 @@ export async function addRules(api: TestApi) {
     environments: ['production'],
     windows: [{ from: inDays(api, 30), to: inDays(api, 31) }],
   });
+  const { id } = await send(api, 'post', '/freezes', {
+    name: 'outage',
+    reason: 'The registry is down.',
+    windows: [{ from: inDays(api, -1), to: inDays(api, 1) }],
+  });
+  await send(api, 'delete', `/freezes/${id}`);
 }
 
 /** Adds the pipeline of `reports.yaml`, and runs a promotion until it waits. */
@@ -84,6 +90,23 @@ export async function startPromotion(
   await engine.waitForMessage(promotion, /./);
   await engine.stop();
   return promotion;
+}
+
+/** Adds a version with one rejection, and one that was lifted. */
+export async function addRejections(api: TestApi, { pipelineId }: Promotion) {
+  const pipeline = `/pipelines/${pipelineId}`;
+  const { id: freight } = await send(api, 'post', `${pipeline}/freight`, {
+    artifacts: [{ kind: 'image', repository: 'acme/reports', tag: '1.4.1' }],
+  });
+  for (const stage of ['staging', 'prod']) {
+    await send(api, 'post', `${pipeline}/rejections`, {
+      freight,
+      stage,
+      reason: 'The totals are wrong.',
+    });
+  }
+  const lifted = new URLSearchParams({ freight, stage: 'staging' });
+  await send(api, 'delete', `${pipeline}/rejections?${lifted}`);
 }
 
 /** Leaves unfinished work in the other stages of the promotion's pipeline. */
@@ -120,9 +143,9 @@ export async function addUnfinishedWork(
 
 async function send(
   api: TestApi,
-  method: 'post' | 'put',
+  method: 'post' | 'put' | 'delete',
   resource: string,
-  body: object,
+  body?: object,
 ) {
   const response = await api.call(method, resource).send(body);
   if (!response.ok) {
