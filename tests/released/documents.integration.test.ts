@@ -46,10 +46,11 @@ describe.each(releases())('documents written for %s', release => {
 
   it('are valid configuration', async () => {
     const schema = await loadDocumentedConfigSchema();
+    const registry = await documentedRegistry();
 
     expect(configurations.length).toBeGreaterThan(0);
     for (const { text } of configurations) {
-      expect(() => checkConfig(text, schema)).not.toThrow();
+      expect(() => checkConfig(text, schema, registry)).not.toThrow();
     }
   });
 });

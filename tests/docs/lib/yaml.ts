@@ -215,7 +215,7 @@ export function readConfigBlock(text: string): JsonObject {
 export function checkConfig(
   text: string,
   schema: ConfigSchema,
-  registry?: Registry,
+  registry: Registry,
 ) {
   const data = readConfigBlock(text);
   schema.process([
