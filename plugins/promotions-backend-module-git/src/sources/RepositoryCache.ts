@@ -26,6 +26,12 @@ const BARE = `[core]
 \tbare = true
 `;
 
+/**
+ * Each fetch adds a pack file, and git slows down with their number. A
+ * repository with more is fetched again, which creates a single pack.
+ */
+const MAX_PACKS = 200;
+
 // An older lock file was left by a killed process.
 const STALE_LOCK_MS = 10 * 60 * 1000;
 
@@ -130,6 +136,9 @@ export class RepositoryCache {
     url: string,
     detail: Detail | 'files',
   ): Promise<boolean> {
+    if ((await countPacks(directory)) > MAX_PACKS) {
+      await discard(directory);
+    }
     const isNew = !(await exists(join(directory, 'HEAD')));
     if (isNew) {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -204,6 +213,11 @@ async function exists(path: string): Promise<boolean> {
     () => true,
     () => false,
   );
+}
+
+async function countPacks(directory: string): Promise<number> {
+  const files = await readdir(join(directory, 'objects/pack')).catch(() => []);
+  return files.filter(name => name.endsWith('.pack')).length;
 }
 
 async function removeStaleLocks(directory: string): Promise<void> {
