@@ -75,5 +75,5 @@ export function whyAbandoned(
   const { unanswered = 0 } = step;
   return unanswered < MAX_LOST_ATTEMPTS
     ? undefined
-    : `The step was started ${unanswered} times, and was interrupted each time: its process exited, or the backend could not query the database or git. See the backend log for the cause.`;
+    : `The step was started ${unanswered} times, and was interrupted each time: its process exited, or the backend could not query the database or git. The step may be the cause. See the backend log.`;
 }
