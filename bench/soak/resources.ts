@@ -8,12 +8,16 @@ const KB_PER_MB = 1024;
 export type Sample = Awaited<ReturnType<typeof sampleResources>>;
 
 /** Measures one replica's process, and the working directories of all. */
-export async function sampleResources({ pid }: Replica, all: Replica[]) {
+export async function sampleResources(
+  { pid, liveHeapBytes }: Replica,
+  all: Replica[],
+) {
   const read = (file: string) => fs.readFile(`/proc/${pid}/${file}`, 'utf8');
   const [, residentKb] = /VmRSS:\s+(\d+)/.exec(await read('status'))!;
   const children = await read(`task/${pid}/children`);
   return {
     'memory in MB': Number(residentKb) / KB_PER_MB,
+    'live heap in MB': liveHeapBytes / 1024 / KB_PER_MB,
     'open files': (await fs.readdir(`/proc/${pid}/fd`)).length,
     processes: 1 + children.split(' ').filter(Boolean).length,
     'working directories in MB': await diskUsageMb(

@@ -30,6 +30,8 @@ export class Replica {
   release?: string;
   /** Overrides the generated configuration. Takes effect at the next start. */
   extraConfig?: object;
+  /** Size of the heap after the latest full garbage collection. */
+  liveHeapBytes = 0;
 
   constructor(readonly options: ReplicaOptions) {}
 
@@ -88,6 +90,8 @@ export class Replica {
     child.on('message', (message: FromReplica) => {
       if (message.kind === 'ready') {
         this.#isReady = true;
+      } else if (message.kind === 'heap') {
+        this.liveHeapBytes = message.bytes;
       } else {
         this.#isArmed = true;
       }

@@ -11,6 +11,7 @@ import { quickRootLogger } from '@promotions/testkit/logger';
 import { hookDatabase } from './databaseHook';
 import { GitHook, hookRequests } from './effectHooks';
 import { FaultPlan, FaultPoints } from './FaultPoints';
+import { observeLiveHeap } from './liveHeap';
 
 const {
   FAULTS_REPLICA: replica = '',
@@ -33,7 +34,10 @@ export type ToReplica =
   | { kind: 'pushArrived' };
 
 /** IPC messages to the suite. */
-export type FromReplica = { kind: 'ready' } | { kind: 'armed' };
+export type FromReplica =
+  | { kind: 'ready' }
+  | { kind: 'armed' }
+  | { kind: 'heap'; bytes: number };
 
 function send(message: FromReplica) {
   process.send?.(message);
@@ -47,6 +51,7 @@ process.on('message', (message: ToReplica) => {
     git.pushArrived();
   }
 });
+observeLiveHeap(bytes => send({ kind: 'heap', bytes }));
 // Exit when the suite's process is gone.
 process.on('disconnect', () => process.exit(1));
 
