@@ -5,6 +5,6 @@ import type { Report } from './Report';
 export interface Case {
   /** Printed in the report, and matched by `--only`. */
   name: string;
-  /** Returns the violated invariants. */
-  run(cluster: TestCluster, report: Report): Promise<string[]>;
+  /** Returns the violated invariants, or undefined if no fault was injected. */
+  run(cluster: TestCluster, report: Report): Promise<string[] | undefined>;
 }

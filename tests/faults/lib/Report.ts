@@ -31,27 +31,33 @@ export class Report {
     this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + count);
   }
 
-  /**
-   * Records a fault point that was discovered earlier but not reached again.
-   */
-  notReached(name: string) {
-    this.#notReached.push(name);
-  }
-
   checked(invariant: Invariant, count = 1) {
     this.#checks.set(invariant, (this.#checks.get(invariant) ?? 0) + count);
   }
 
-  /** Runs one case and records its result. */
-  async case(name: string, run: () => Promise<string[]>): Promise<boolean> {
+  /**
+   * Runs one case and records its result.
+   *
+   * @param run - returns undefined if the fault point was not reached
+   * @returns false if the case failed
+   */
+  async case(
+    name: string,
+    run: () => Promise<string[] | undefined>,
+  ): Promise<boolean> {
     const start = performance.now();
-    let problems: string[];
+    let problems: string[] | undefined;
     try {
       problems = await run();
     } catch (error) {
       problems = [messageOf(error)];
     }
     const seconds = ((performance.now() - start) / 1000).toFixed(1);
+    if (!problems) {
+      this.#notReached.push(name);
+      console.log(`- ${name} (not reached, ${seconds} s)`);
+      return true;
+    }
     if (problems.length === 0) {
       this.#passed += 1;
       console.log(`✓ ${name} (${seconds} s)`);

@@ -52,18 +52,13 @@ function keyOf({ label, occurrence, moment }: Point): string {
 
 /** A case that injects the fault once at the point. */
 export function caseAt(fault: PointFault, point: Point): Case {
-  const name = `${fault} ${keyOf(point)}`;
   return {
-    name,
+    name: `${fault} ${keyOf(point)}`,
     async run(cluster, report) {
       for (let attempt = 1; ; attempt++) {
         const problems = await tryOnce(cluster, report, fault, point);
-        if (problems) {
+        if (problems || attempt === MAX_ATTEMPTS) {
           return problems;
-        }
-        if (attempt === MAX_ATTEMPTS) {
-          report.notReached(name);
-          return [];
         }
       }
     },
