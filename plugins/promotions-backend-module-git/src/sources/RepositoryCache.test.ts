@@ -1,4 +1,4 @@
-import { readdir, utimes, writeFile } from 'node:fs/promises';
+import { readdir, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { BareRemote } from '@promotions/testkit/git';
 import { openOutbound } from '../__testUtils__/Flow';
@@ -40,24 +40,6 @@ describe('RepositoryCache', () => {
     const then = new Date(Date.now() - days * DAY);
     await utimes(join(directory, 'config'), then, then);
   }
-
-  it('fetches a repository again once it has more than 200 packs', async () => {
-    const cache = cacheWith();
-    const folder = join(await fetch(cache, 'commits'), 'objects/pack');
-    const packs = async () =>
-      (await readdir(folder)).filter(name => name.endsWith('.pack'));
-    // Empty files simulate the packs of earlier fetches.
-    for (let n = 1; n < 200; n++) {
-      await writeFile(join(folder, `pack-${n}.pack`), '');
-    }
-    await remote.commit('Add a pack', { 'a/file': 'y' });
-
-    await fetch(cache, 'commits');
-    expect(await packs()).toHaveLength(201);
-
-    await fetch(cache, 'commits');
-    expect(await packs()).toHaveLength(1);
-  });
 
   it('evicts expired entries', async () => {
     const cache = cacheWith({ maxAgeMs: 7 * DAY });

@@ -26,11 +26,8 @@ const BARE = `[core]
 \tbare = true
 `;
 
-/**
- * Each fetch adds a pack file, and git slows down with their number. A
- * repository with more is fetched again, which creates a single pack.
- */
-const MAX_PACKS = 200;
+/** Each fetch adds a pack file, and git slows down with their number. */
+const MAX_PACKS = 50;
 
 // An older lock file was left by a killed process.
 const STALE_LOCK_MS = 10 * 60 * 1000;
@@ -82,13 +79,14 @@ export class RepositoryCache {
    */
   async open<T>(
     access: Access,
-    request: { detail: Detail | 'files'; signal: AbortSignal },
+    request: OpenRequest,
     use: (call: { cwd: string; signal: AbortSignal }) => Promise<T>,
   ): Promise<T> {
     const directory = this.folder.directory(`${request.detail} ${access.url}`);
     const result = await this.folder.withLock(
       directory,
       async () => {
+        await mergePacks(directory, request);
         const isNew = await this.prepare(directory, access.url, request.detail);
         const attempt = () =>
           withSizeLimit(
@@ -136,9 +134,6 @@ export class RepositoryCache {
     url: string,
     detail: Detail | 'files',
   ): Promise<boolean> {
-    if ((await countPacks(directory)) > MAX_PACKS) {
-      await discard(directory);
-    }
     const isNew = !(await exists(join(directory, 'HEAD')));
     if (isNew) {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -152,6 +147,11 @@ export class RepositoryCache {
     await removeStaleLocks(directory);
     return isNew;
   }
+}
+
+interface OpenRequest {
+  detail: Detail | 'files';
+  signal: AbortSignal;
 }
 
 interface FetchRequest {
@@ -215,9 +215,20 @@ async function exists(path: string): Promise<boolean> {
   );
 }
 
-async function countPacks(directory: string): Promise<number> {
-  const files = await readdir(join(directory, 'objects/pack')).catch(() => []);
-  return files.filter(name => name.endsWith('.pack')).length;
+/**
+ * Merges the packs if there are too many. Fetching again instead would shorten
+ * the history in which outside changes are found.
+ */
+async function mergePacks(cwd: string, { detail, signal }: OpenRequest) {
+  const files = await readdir(join(cwd, 'objects/pack')).catch(() => []);
+  if (files.filter(name => name.endsWith('.pack')).length <= MAX_PACKS) {
+    return;
+  }
+  // No ref leads to a commit that was fetched by hash. A partial clone keeps it anyway.
+  const keep = detail === 'files' ? ['--keep-unreachable'] : [];
+  const args = ['repack', '-adq', '--no-write-bitmap-index', ...keep];
+  // Also after a timeout, which would otherwise recur at every use.
+  await git(args, { cwd, signal }).catch(() => discard(cwd));
 }
 
 async function removeStaleLocks(directory: string): Promise<void> {
