@@ -18,6 +18,9 @@ export const MAX_VALUE_LENGTH = 300;
 /** A word of a text file, which may be a version or an image. */
 export const WORD = /[^\s"',;()=]+/g;
 
+/** Memory of a cache entry without its content, counted in characters. */
+const ENTRY_OVERHEAD = 500;
+
 /**
  * Parsed files by hash, limited by their number of characters. Includes invalid
  * files, which would otherwise occupy the YAML worker at every poll.
@@ -79,7 +82,7 @@ export function documentsOf(
     let documents = parsed.get(hash);
     if (!documents) {
       documents = readYamlDocuments(text, { asWritten: true });
-      parsed.set(hash, documents, { size: text.length + 1 });
+      parsed.set(hash, documents, { size: text.length + ENTRY_OVERHEAD });
       documents.catch(error => {
         if (!(error instanceof TerminalError)) {
           parsed.delete(hash);
