@@ -1,6 +1,6 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
-import { Remote } from '@promotions/testkit/git';
+import { GitServerOptions, Remote } from '@promotions/testkit/git';
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -30,14 +30,12 @@ describeEachDatabase('changes outside Promotions', databases => {
   async function setUp(
     stages: Record<string, object>,
     options: Partial<SharedBranchOptions> = {},
+    server: Partial<GitServerOptions> = {},
   ) {
-    const remote = await Remote.start(
-      {},
-      {
-        'shop/staging.yaml': values('1.0.0'),
-        'shop/prod.yaml': values('1.0.0'),
-      },
-    );
+    const remote = await Remote.start(server, {
+      'shop/staging.yaml': values('1.0.0'),
+      'shop/prod.yaml': values('1.0.0'),
+    });
     cleanUps.push(() => remote.stop());
     const { database, knex } = await databases.create();
     const { backend, poll, pipeline } = await startOnBranch(remote, {
@@ -359,6 +357,35 @@ describeEachDatabase('changes outside Promotions', databases => {
     expect(await knex('promotions').pluck('phase')).toEqual([
       'Succeeded',
       'Succeeded',
+    ]);
+  });
+
+  it('are left to another replica if git does not respond during a shutdown', async () => {
+    let pushes = 0;
+    let isStalled = false;
+    const stallAfterTwoPushes: Partial<GitServerOptions> = {
+      onPush: async moment => {
+        pushes += moment === 'after' ? 1 : 0;
+      },
+      forge: async () => {
+        isStalled = pushes === 2;
+        return isStalled;
+      },
+    };
+    const { backend, knex, shop, setByHand } = await setUp(
+      { prod: {} },
+      {},
+      stallAfterTwoPushes,
+    );
+    await shop.promote('prod', await shop.release('2.0.0'));
+    await setByHand('prod', '2.0.1');
+    const freight = await shop.release('3.0.0');
+    await shop.client.createPromotion(shop.id, { stage: 'prod', freight });
+    await until(() => isStalled);
+    await backend.stop();
+    expect(await knex('promotions').orderBy('id').pluck('phase')).toEqual([
+      'Succeeded',
+      'Running',
     ]);
   });
 

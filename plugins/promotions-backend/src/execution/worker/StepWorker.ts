@@ -87,8 +87,10 @@ export class StepWorker {
   /**
    * Shuts down. Running steps get `drainMs` to finish, then they are halted and
    * their leases are released.
+   *
+   * @param onDeadline - cancels queries that a halt does not interrupt
    */
-  async stop() {
+  async stop(onDeadline?: () => void) {
     const { drainMs = 5_000 } = this.options;
     this.#stopped = true;
     clearInterval(this.#sweeper);
@@ -98,6 +100,7 @@ export class StepWorker {
     const idle = new Promise<void>(resolve => this.#idle.push(resolve));
     const drained = setTimeout(() => {
       this.#activeRuns.forEach(({ renewer }) => renewer?.halt('stop'));
+      onDeadline?.();
     }, drainMs);
     await idle;
     clearTimeout(drained);

@@ -116,12 +116,19 @@ export function runInBackground(
     previewer.stop();
     await forges.stop();
     await engine.drainEvents();
+    // Steps use these until they have finished or are halted.
+    const stopGitReads = () => {
+      stepObserver.stop();
+      comparer.stop();
+    };
     // Stop concurrently: the queue waits for jobs that the worker has to end
     // and release.
-    await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);
-    // Steps use these until they have finished.
-    stepObserver.stop();
-    comparer.stop();
+    await Promise.all([
+      watcher.stop(),
+      queue.stop(),
+      worker.stop(stopGitReads),
+    ]);
+    stopGitReads();
     await outboxStopped;
   });
 }
