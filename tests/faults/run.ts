@@ -8,7 +8,7 @@
  * - `--short`: only the milestones, in a few minutes
  * - `--only <words>`: cases whose name contains the words (repeatable)
  * - `--from <n>`: start at the n-th case
- * - `--resume`: omit the cases that the previous run completed without failure
+ * - `--resume`: omit the cases that passed in the previous run
  * - `--list`: print the names of all cases
  * - `--lanes <n>`: number of replica pairs that run in parallel
  */
@@ -28,7 +28,7 @@ import { jobCases } from './scenarios/jobs';
 import { shutdownCases } from './scenarios/shutdown';
 
 const results = path.resolve(__dirname, '../../.test-results/faults');
-const completedFile = path.join(results, 'completed.txt');
+const passedFile = path.join(results, 'passed.txt');
 
 /**
  * Short for fast takeovers, but longer than a heartbeat's delay on a busy
@@ -59,12 +59,12 @@ const { values: options } = parseArgs({
 const clusters: TestCluster[] = [];
 
 async function main(): Promise<boolean> {
-  if (!options.resume) {
+  if (!options.resume && !options.list && !options.only) {
     await fs.rm(results, { recursive: true, force: true });
   }
   await fs.mkdir(results, { recursive: true });
-  const completed = (
-    await fs.readFile(completedFile, { encoding: 'utf8', flag: 'a+' })
+  const passedEarlier = (
+    await fs.readFile(passedFile, { encoding: 'utf8', flag: 'a+' })
   ).split('\n');
   const report = new Report();
   try {
@@ -79,7 +79,7 @@ async function main(): Promise<boolean> {
     console.log(`${points.length} fault points in a promotion`);
     const cases = casesOf(points)
       .slice(Number(options.from) - 1)
-      .filter(({ name }) => !completed.includes(name))
+      .filter(({ name }) => !(options.resume && passedEarlier.includes(name)))
       .filter(
         ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
       );
@@ -124,9 +124,10 @@ async function work(n: number, cases: Case[], report: Report): Promise<void> {
   for (let next = cases.shift(); next; next = cases.shift()) {
     const { name, run } = next;
     const cluster = clusters[n];
-    if (await report.case(name, () => run(cluster, report))) {
-      await fs.appendFile(completedFile, `${name}\n`);
-    } else {
+    const result = await report.case(name, () => run(cluster, report));
+    if (result === 'passed') {
+      await fs.appendFile(passedFile, `${name}\n`);
+    } else if (result === 'failed') {
       console.log(`    Trace: ${await cluster.saveTrace(name)}`);
       // Replace the cluster, because a failed case's leftovers would fail later
       // cases.

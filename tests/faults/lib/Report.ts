@@ -39,12 +39,11 @@ export class Report {
    * Runs one case and records its result.
    *
    * @param run - returns undefined if the fault point was not reached
-   * @returns false if the case failed
    */
   async case(
     name: string,
     run: () => Promise<string[] | undefined>,
-  ): Promise<boolean> {
+  ): Promise<'passed' | 'failed' | 'notReached'> {
     const start = performance.now();
     let problems: string[] | undefined;
     try {
@@ -56,18 +55,18 @@ export class Report {
     if (!problems) {
       this.#notReached.push(name);
       console.log(`- ${name} (not reached, ${seconds} s)`);
-      return true;
+      return 'notReached';
     }
     if (problems.length === 0) {
       this.#passed += 1;
       console.log(`✓ ${name} (${seconds} s)`);
-      return true;
+      return 'passed';
     }
     this.#failures.push(name);
     console.log(`✗ ${name} (${seconds} s)`);
     problems.forEach(problem => console.log(`    ${problem}`));
     console.log(`    Rerun: yarn test:faults --only ${JSON.stringify(name)}`);
-    return false;
+    return 'failed';
   }
 
   /** Prints the summary, with `N passed, M failed` as the last line. */
