@@ -28,6 +28,7 @@ const BARE = `[core]
 
 /** Each fetch adds a pack file, and git slows down with their number. */
 const MAX_PACKS = 50;
+const REPACK_TIMEOUT_MS = 60_000;
 
 // An older lock file was left by a killed process.
 const STALE_LOCK_MS = 10 * 60 * 1000;
@@ -79,14 +80,14 @@ export class RepositoryCache {
    */
   async open<T>(
     access: Access,
-    request: OpenRequest,
+    request: { detail: Detail | 'files'; signal: AbortSignal },
     use: (call: { cwd: string; signal: AbortSignal }) => Promise<T>,
   ): Promise<T> {
     const directory = this.folder.directory(`${request.detail} ${access.url}`);
     const result = await this.folder.withLock(
       directory,
       async () => {
-        await mergePacks(directory, request);
+        await mergePacks(directory, request.detail);
         const isNew = await this.prepare(directory, access.url, request.detail);
         const attempt = () =>
           withSizeLimit(
@@ -147,11 +148,6 @@ export class RepositoryCache {
     await removeStaleLocks(directory);
     return isNew;
   }
-}
-
-interface OpenRequest {
-  detail: Detail | 'files';
-  signal: AbortSignal;
 }
 
 interface FetchRequest {
@@ -219,7 +215,7 @@ async function exists(path: string): Promise<boolean> {
  * Merges the packs if there are too many. Fetching again instead would shorten
  * the history in which outside changes are found.
  */
-async function mergePacks(cwd: string, { detail, signal }: OpenRequest) {
+async function mergePacks(cwd: string, detail: Detail | 'files') {
   const files = await readdir(join(cwd, 'objects/pack')).catch(() => []);
   if (files.filter(name => name.endsWith('.pack')).length <= MAX_PACKS) {
     return;
@@ -227,7 +223,8 @@ async function mergePacks(cwd: string, { detail, signal }: OpenRequest) {
   // No ref leads to a commit that was fetched by hash. A partial clone keeps it anyway.
   const keep = detail === 'files' ? ['--keep-unreachable'] : [];
   const args = ['repack', '-adq', '--no-write-bitmap-index', ...keep];
-  // Also after a timeout, which would otherwise recur at every use.
+  // The caller's signal would discard a healthy repository on any abort.
+  const signal = AbortSignal.timeout(REPACK_TIMEOUT_MS);
   await git(args, { cwd, signal }).catch(() => discard(cwd));
 }
 
