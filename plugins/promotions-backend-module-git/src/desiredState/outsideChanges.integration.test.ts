@@ -383,9 +383,9 @@ describeEachDatabase('changes outside Promotions', databases => {
     await shop.client.createPromotion(shop.id, { stage: 'prod', freight });
     await until(() => isStalled);
     await backend.stop();
-    expect(await knex('promotions').orderBy('id').pluck('phase')).toEqual([
-      'Succeeded',
-      'Running',
+    expect(await knex('promotions').orderBy('id')).toMatchObject([
+      { phase: 'Succeeded' },
+      { phase: 'Running', lease_worker: null },
     ]);
   });
 

@@ -88,7 +88,8 @@ export class StepWorker {
    * Shuts down. Running steps get `drainMs` to finish, then they are halted and
    * their leases are released.
    *
-   * @param onDeadline - cancels queries that a halt does not interrupt
+   * @param onDeadline - called after `drainMs`, to cancel git reads that ignore
+   * the halt signal
    */
   async stop(onDeadline?: () => void) {
     const { drainMs = 5_000 } = this.options;

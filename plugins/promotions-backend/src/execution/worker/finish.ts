@@ -80,7 +80,14 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
           ),
   });
   if (end.phase !== 'Running') {
-    await host.finish(end);
+    try {
+      await host.finish(end);
+    } catch (error) {
+      if (haltOf(host.halt)?.kind === 'stop') {
+        return retryNow;
+      }
+      throw error;
+    }
   }
   // The result is already stored. The step worker removes directories that a
   // crash leaves behind.
