@@ -69,8 +69,9 @@ export async function fill(
     }
   };
   await Promise.all(Array.from({ length: concurrency }, work));
-  // Drop the creation events, so that publishing them is not measured.
+  // Publishing and indexing what was seeded is not part of any measurement.
   await knex('outbox').delete();
+  await knex('freight').update({ commits_due_at: null });
   return ids;
 }
 

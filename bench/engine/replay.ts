@@ -21,12 +21,17 @@ export function unitsOf(
   const units: Recorded[][] = [];
   for (const unit of transactionsOf(recorded)) {
     const ids = unit.flatMap(({ bindings }) => idsIn(bindings));
-    if (ids.some(id => known.has(id))) {
+    if (ids.some(id => known.has(id)) && !isProjection(unit)) {
       ids.forEach(id => known.add(id));
       units.push(unit);
     }
   }
   return units;
+}
+
+/** A periodic task writes the fleet's rows, as differences that fit no other pipeline. */
+function isProjection(unit: Recorded[]): boolean {
+  return unit.some(({ sql }) => sql.includes('fleet_rows'));
 }
 
 function transactionsOf(recorded: Recorded[]): Recorded[][] {
