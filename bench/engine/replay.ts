@@ -29,7 +29,7 @@ export function unitsOf(
   return units;
 }
 
-/** A periodic task writes the fleet's rows, as differences that fit no other pipeline. */
+/** Matches fleet projection writes, which cannot be replayed for another pipeline. */
 function isProjection(unit: Recorded[]): boolean {
   return unit.some(({ sql }) => sql.includes('fleet_rows'));
 }

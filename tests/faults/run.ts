@@ -28,7 +28,8 @@ import { jobCases } from './scenarios/jobs';
 import { shutdownCases } from './scenarios/shutdown';
 
 const results = path.resolve(__dirname, '../../.test-results/faults');
-const passedFile = path.join(results, 'passed.txt');
+/** One line per case and run, with the name and the result. The last line of a case counts. */
+const historyFile = path.join(results, 'history.tsv');
 
 /**
  * Short for fast takeovers, but longer than a heartbeat's delay on a busy
@@ -63,9 +64,7 @@ async function main(): Promise<boolean> {
     await fs.rm(results, { recursive: true, force: true });
   }
   await fs.mkdir(results, { recursive: true });
-  const passedEarlier = (
-    await fs.readFile(passedFile, { encoding: 'utf8', flag: 'a+' })
-  ).split('\n');
+  const previous = await readHistory();
   const report = new Report();
   try {
     clusters.push(
@@ -79,7 +78,7 @@ async function main(): Promise<boolean> {
     console.log(`${points.length} fault points in a promotion`);
     const cases = casesOf(points)
       .slice(Number(options.from) - 1)
-      .filter(({ name }) => !(options.resume && passedEarlier.includes(name)))
+      .filter(({ name }) => !(options.resume && previous[name] === 'passed'))
       .filter(
         ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
       );
@@ -93,6 +92,11 @@ async function main(): Promise<boolean> {
     await Promise.all(clusters.map(cluster => cluster.stop()));
   }
   return report.print();
+}
+
+async function readHistory(): Promise<Record<string, string>> {
+  const text = await fs.readFile(historyFile, { encoding: 'utf8', flag: 'a+' });
+  return Object.fromEntries(text.split('\n').map(line => line.split('\t')));
 }
 
 function startCluster(n: number): Promise<TestCluster> {
@@ -125,9 +129,8 @@ async function work(n: number, cases: Case[], report: Report): Promise<void> {
     const { name, run } = next;
     const cluster = clusters[n];
     const result = await report.case(name, () => run(cluster, report));
-    if (result === 'passed') {
-      await fs.appendFile(passedFile, `${name}\n`);
-    } else if (result === 'failed') {
+    await fs.appendFile(historyFile, `${name}\t${result}\n`);
+    if (result === 'failed') {
       console.log(`    Trace: ${await cluster.saveTrace(name)}`);
       // Replace the cluster, because a failed case's leftovers would fail later
       // cases.
