@@ -1,3 +1,5 @@
+import { HYDRATE, isRefreshing, REFRESH } from '../argocd/application';
+import { reminder, REMINDER_INTERVAL_MS } from '../argocd/reminder';
 import { Kind, KubeObject } from '../cluster';
 import { ArgoCdPrograms } from './ArgoCdPrograms';
 import { ControlPlane } from './ControlPlane';
@@ -163,14 +165,30 @@ export class ArgoCd {
     await this.#cluster.patch(argoKind('Application'), name, patch);
   }
 
-  /** Makes Argo CD check the repository, as a webhook does. */
+  /** Makes Argo CD check the repository, as a webhook does, and waits until it has. */
   async refresh(name: string): Promise<void> {
-    const { spec } = await this.application(name);
+    // Argo CD drops a request that arrives during a refresh (argoproj/argo-cd#28306).
+    const { spec } = await this.#waitForRefresh(name);
     const annotations = {
-      'argocd.argoproj.io/refresh': 'normal',
-      ...(spec.sourceHydrator && { 'argocd.argoproj.io/hydrate': 'normal' }),
+      [REFRESH]: 'normal',
+      ...(spec.sourceHydrator && { [HYDRATE]: 'normal' }),
     };
     await this.patchApplication(name, { metadata: { annotations } });
+    await this.#waitForRefresh(name);
+  }
+
+  /** Waits until no refresh is pending. Argo CD can overlook one until the Application changes again. */
+  #waitForRefresh(name: string): Promise<ArgoApplication> {
+    let remindAt = Date.now() + REMINDER_INTERVAL_MS;
+    return until(async () => {
+      if (Date.now() > remindAt) {
+        remindAt += REMINDER_INTERVAL_MS;
+        const annotations = reminder();
+        await this.patchApplication(name, { metadata: { annotations } });
+      }
+      const application = await this.application(name);
+      return !isRefreshing(application) && application;
+    });
   }
 
   /** @throws Error if the Application does not exist or a program has exited */

@@ -29,6 +29,7 @@ export interface ScenarioCase {
 /** One Argo CD and one backend, with a component and a git repository for each case. */
 export class ScenarioSuite {
   readonly #remotes = new Map<string, Remote>();
+  readonly #webhookErrors = new Map<string, string>();
   readonly #started: Promise<void>[] = [];
   #argoCd!: ArgoCd;
   #backend!: RunningBackend;
@@ -90,7 +91,10 @@ export class ScenarioSuite {
     try {
       await scenario.run(shop);
     } catch (error) {
-      throw new Error(await shop.describe().catch(String), { cause: error });
+      // Summaries show only the first lines.
+      const state = await shop.describe().catch(String);
+      const lines = [error, this.#webhookErrors.get(name), state];
+      throw new Error(lines.filter(Boolean).join('\n'), { cause: error });
     }
   }
 
@@ -98,7 +102,10 @@ export class ScenarioSuite {
   #startRemote({ name, scenario, integration }: ScenarioCase) {
     const onPush = async (moment: string) => {
       if (moment === 'after' && integration === 'auto-sync') {
-        await this.#argoCd.refresh(name);
+        // A push does not wait for its webhook.
+        this.#argoCd.refresh(name).catch(error => {
+          this.#webhookErrors.set(name, `Webhook failed: ${error}`);
+        });
       }
     };
     return Remote.start({ onPush }, { ...CHART, ...scenario.files });

@@ -93,7 +93,7 @@ async function expectNotShipped(shop: Shop, good: string, bad: string) {
   await shop.reconcile();
   await shop.waitFor(async () => {
     const [{ state }] = (await shop.stage()).targets;
-    return state?.phase === 'Succeeded';
+    return state?.phase === 'Succeeded' && state.freight === good;
   });
   await shop.expectFor(2_000, async () => {
     expect((await statusOf(shop, bad)).verifiedIn).toEqual({});
@@ -115,8 +115,11 @@ export const interventionScenarios: Scenario[] = [
     async run(shop) {
       const { good, bad } = await deployUnreadyVersion(shop);
 
-      await setTagByHand(shop, '2.0.0');
+      const commit = await setTagByHand(shop, '2.0.0');
       await shop.argoCd.refresh(shop.name);
+      await shop.waitFor(
+        async () => (await shop.stage()).targets[0].state?.revision === commit,
+      );
 
       await expectNotShipped(shop, good, bad);
       expect((await statusOf(shop, bad)).rolledBackFrom).toMatchObject({
