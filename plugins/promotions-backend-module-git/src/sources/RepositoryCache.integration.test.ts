@@ -44,8 +44,8 @@ describe('a cached repository with more than 50 packs', () => {
       folder,
       packs: async () =>
         (await readdir(folder)).filter(name => name.endsWith('.pack')),
-      hasFirstCommit: () =>
-        cache.open(access, { detail, signal }, call =>
+      hasFirstCommit: (caller = signal) =>
+        cache.open(access, { detail, signal: caller }, call =>
           hasCommit(commits[0], call),
         ),
     };
@@ -61,6 +61,15 @@ describe('a cached repository with more than 50 packs', () => {
       expect(await packs()).toHaveLength(1);
     },
   );
+
+  it('keeps its history if the caller aborts during the merge', async () => {
+    const { hasFirstCommit } = await fetchOneByOne('files');
+    const caller = new AbortController();
+    setImmediate(() => caller.abort());
+    await expect(hasFirstCommit(caller.signal)).rejects.toThrow(/abort/i);
+
+    expect(await hasFirstCommit()).toBe(true);
+  });
 
   it('is recreated if they cannot be merged', async () => {
     const { folder, packs, hasFirstCommit } = await fetchOneByOne('files');
