@@ -187,7 +187,7 @@ export class ArgoCd {
         await this.patchApplication(name, { metadata: { annotations } });
       }
       const application = await this.application(name);
-      return !isRefreshing(application) && application;
+      return !isRefreshing({ metadata: application.metadata }) && application;
     });
   }
 
