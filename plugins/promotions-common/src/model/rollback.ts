@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { conditionSchema } from './condition';
-import { Fields, Schema, text, timestamp } from './fields';
+import { Fields, flag, Schema, text, timestamp } from './fields';
 
 const cause = z.enum([
   'promotion',
@@ -49,15 +49,20 @@ export const rollbackSchema: Schema<Rollback> = z.object(rollbackFields);
 export const rollbackMarkFields = {
   at: timestamp,
   by: text.describe(
-    'Entity ref of the requester, `policy:<name>`, or the author of a commit.',
+    'Entity ref of the requester, `policy:<name>`, the author of a commit, or `target:<name>` for a rollback in the cluster.',
   ),
   promotionId: text.describe(
-    'The promotion that rolled the stage back. Empty if a commit outside Promotions did.',
+    'The promotion that rolled the stage back. Empty if it happened outside Promotions.',
   ),
   reason: text.optional(),
   cause: cause
     .optional()
     .describe("The cause, from the promotion's rollback evidence."),
+  ineffective: flag
+    .optional()
+    .describe(
+      'Whether the rollback was only attempted: the tag was edited, but the digest still selects this freight.',
+    ),
 };
 
 /** Records that a stage was rolled back from a freight. @public */

@@ -27,6 +27,17 @@ export const targetReportFields = {
     .describe(
       'While the phase is not `Succeeded`, the freight that the target last deployed successfully, if known.',
     ),
+  expected: text
+    .optional()
+    .describe(
+      'The promoted freight that the target had received, if it now runs this revision instead.',
+    ),
+  imageMatch: z
+    .enum(['confirmed', 'mixed', 'unconfirmed'])
+    .optional()
+    .describe(
+      'How the images that the target lists compare with the freight. `mixed`: finished or terminating pods have another version. Absent if it lists none.',
+    ),
   drift: flag.describe(
     'Whether the revision is unknown or was not promoted to this stage. With several origins, whether this is true for any of them.',
   ),

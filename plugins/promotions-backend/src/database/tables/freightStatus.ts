@@ -62,6 +62,7 @@ export const rollbackMarks = new Table<FreightInStage & RollbackMark>({
     promotionId: text('promotion_id'),
     reason: text('reason'),
     cause: text('cause'),
+    ineffective: flag('ineffective'),
   },
 });
 

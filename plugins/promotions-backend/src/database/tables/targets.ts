@@ -13,6 +13,8 @@ export const targets = new Table<TargetState>({
     freight: text('freight_id'),
     value: text('value'),
     running: text('running_freight_id'),
+    expected: text('expected_freight_id'),
+    imageMatch: text('image_match'),
     drift: flag('drift'),
     at: instant('at'),
     receivedAt: instant('received_at'),

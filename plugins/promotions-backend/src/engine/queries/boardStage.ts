@@ -10,6 +10,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
   AUTOMATION_PAUSED,
   changeLimit,
   comparePending,
@@ -29,6 +30,7 @@ import {
   releaseOutcome,
   releaseRun,
   requestFor,
+  requireAllFreight,
   returnsTo,
   selectCandidates,
   stageFailures,
@@ -37,7 +39,6 @@ import {
   suggestRollback,
   targetFacts,
   whyOverChangeLimit,
-  requireAllFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -104,6 +105,7 @@ export function buildStage(options: {
     requiredTargets: stage.requiredTargets,
     gates: gatesOf(snapshot, stage),
     freezes: of(snapshot.freezes, stage) ?? [],
+    actual: actualVersionIn(snapshot, stage),
     current: inStage(snapshot.current),
     ...(overwritten.length > 0 && { overwritten }),
     ...unverifiedOf(snapshot, stage),

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import {
+  ActualVersion,
+  actualVersionFields,
   candidateReasonSchema,
   conditionSchema,
   currentFreightSchema,
@@ -122,6 +124,7 @@ export const boardGateFields = {
  */
 export type BoardGate = Fields<typeof boardGateFields>;
 
+const actualVersion: Schema<ActualVersion> = z.object(actualVersionFields);
 const targetFacts: Schema<TargetFacts> = z.object(targetFactsFields);
 const autoPromotion: Schema<AutoPromotionView> = z.object(
   autoPromotionViewFields,
@@ -190,7 +193,12 @@ export const boardStageFields = {
   freezes: z
     .array(freezeSchema)
     .describe('Active and upcoming freezes that apply to the stage.'),
-  current: z.array(currentFreightSchema),
+  actual: actualVersion
+    .optional()
+    .describe('What the stage runs. Absent if that is unknown.'),
+  current: z
+    .array(currentFreightSchema)
+    .describe('What Promotions last released here. See `actual`.'),
   overwritten: z
     .array(text)
     .optional()

@@ -1,3 +1,4 @@
+export * from './actualVersion';
 export * from './declaredWrites';
 export * from './outsideChanges';
 export * from './targetFacts';

@@ -9,11 +9,15 @@ import {
   TargetState,
 } from '../../model';
 import { desiredStatesOf } from './outsideChanges';
-import { versionsInGit } from './versionsHeld';
+import { KnownVersions, versionsInGit } from './versionsHeld';
+
+/** The part of a snapshot from which the three facts follow. */
+export type VersionRecords = KnownVersions &
+  Pick<PipelineSnapshot, 'targets' | 'desiredStates'>;
 
 /** The desired states of a stage, as the API returns them. */
 export function desiredStateViews(
-  snapshot: PipelineSnapshot,
+  snapshot: VersionRecords,
   stage: Stage,
 ): DesiredState[] {
   return desiredStatesOf(snapshot, stage.name).map(stored => {
@@ -28,17 +32,11 @@ export function desiredStateViews(
  * @param desired - the result of `desiredStateViews`
  */
 export function targetFacts(
-  snapshot: PipelineSnapshot,
+  snapshot: VersionRecords,
   { stage, target }: { stage: Stage; target: string },
   desired: DesiredState[],
 ): TargetFacts {
-  const known = desired.filter(
-    state =>
-      (state.target ?? target) === target &&
-      state.error === undefined &&
-      (state.freight.length > 0 || state.value !== undefined),
-  );
-  const inGit = known.find(({ change }) => change) ?? known[0];
+  const inGit = desiredFact(desired, target);
   const state = snapshot.targets.find(
     each => each.stage === stage.name && each.target === target,
   );
@@ -49,9 +47,25 @@ export function targetFacts(
         .filter(entry => entry.stage === stage.name)
         .map(({ freight }) => freight),
     },
-    ...(inGit && { desired: { freight: inGit.freight, value: inGit.value } }),
+    ...(inGit && { desired: inGit }),
     ...(running && { running }),
+    ...(state?.imageMatch === 'unconfirmed' && { unconfirmed: true }),
   };
+}
+
+/** What git has for a target, or for a stage without targets. */
+export function desiredFact(
+  desired: DesiredState[],
+  target?: string,
+): HeldVersions | undefined {
+  const known = desired.filter(
+    state =>
+      (state.target ?? target) === target &&
+      state.error === undefined &&
+      (state.freight.length > 0 || state.value !== undefined),
+  );
+  const state = known.find(({ change }) => change) ?? known[0];
+  return state && { freight: state.freight, value: state.value };
 }
 
 function runningVersions(

@@ -18,6 +18,11 @@ import {
   VersionField,
 } from '../../model';
 
+/** The versions of a pipeline, and where they were promoted. */
+export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
+  freight: readonly Freight[];
+};
+
 /** Separates a version from the rest of a value, such as a URL or a command. */
 const SEPARATORS = /[\s"'=?&,;()/]+/;
 /** Tags such as `sha-1a2b3c4` and `main-1a2b3c4`. */
@@ -50,7 +55,7 @@ export function isFileHash({ key, linePrefix }: VersionField): boolean {
  * that wrote these values, or else those that the values name.
  */
 export function versionsHeld(
-  snapshot: Pick<PipelineSnapshot, 'freight' | 'current'>,
+  snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   { fields, written }: FieldReading,
 ): HeldVersions {
@@ -130,7 +135,7 @@ function describeValues(fields: VersionField[]): string {
  * that was created after it was read.
  */
 export function versionsInGit(
-  snapshot: Pick<PipelineSnapshot, 'freight' | 'current'>,
+  snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   { freight, value, fields }: DesiredState,
 ): HeldVersions {
@@ -145,7 +150,7 @@ export function versionsInGit(
  * that the pipeline does not know.
  */
 export function holdsNewerThan(
-  snapshot: Pick<PipelineSnapshot, 'freight' | 'current'>,
+  snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   state: DesiredState,
   freight: Freight,

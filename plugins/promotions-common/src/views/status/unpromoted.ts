@@ -6,6 +6,7 @@ import {
   OutsideChange,
   PipelineSnapshot,
 } from '../../model';
+import { mergeHeld } from '../../rules/desired';
 
 /**
  * Returns the desired state that an outside change has made differ from the
@@ -47,15 +48,6 @@ export function unpromotedInGit(
 ): HeldVersions | undefined {
   const { current, desired = [] } = stage;
   return outsideChangeIn(stage) ?? mergeHeld(current.length > 0 ? [] : desired);
-}
-
-/** Combines the versions of several targets. Undefined if there are none. */
-export function mergeHeld(all: HeldVersions[]): HeldVersions | undefined {
-  const freight = [...new Set(all.flatMap(held => held.freight))];
-  const value = [...new Set(all.flatMap(held => held.value ?? []))].join(', ');
-  return freight.length > 0 || value
-    ? { freight, ...(value && { value }) }
-    : undefined;
 }
 
 /**
