@@ -5,7 +5,7 @@ import {
   freightFields,
   rejectionFields,
 } from '../../model';
-import { Fields, Schema, text, timestamp } from '../../model/fields';
+import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
 import { anyOf } from './fleetFilter';
 import { pageFields } from './page';
 import { pipelineNameSchema } from './pipeline';
@@ -28,11 +28,12 @@ export const versionPlaceFields = {
   state: z
     .enum(['runs', 'arrives', 'reported', 'waits', 'ran'])
     .describe(
-      '`arrives`: its promotion is running. `reported`: a target last reported it, although it is not current. `waits`: its promotion is pending, or it is waiting at a gate.',
+      '`arrives`: its promotion is running. `reported`: a target last reported it, but is not known to run it. `waits`: its promotion is pending, or it is waiting at a gate.',
     ),
   since: timestamp
     .optional()
     .describe('For `ran`, the time it left the stage.'),
+  rolledBackByHand: flag.optional().describe('Only for `ran`.'),
 };
 
 /**
@@ -116,6 +117,7 @@ export const bulkRowFields = {
     .object(freightSummaryFields)
     .optional()
     .describe("The stage's current freight from the same origin."),
+  actual: text.optional().describe('What the stage runs, if not `replaces`.'),
   seen: z
     .array(text)
     .optional()

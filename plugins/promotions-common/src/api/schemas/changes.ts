@@ -81,7 +81,8 @@ const artifactChanges: Schema<ArtifactChanges> = z.object(
 export const freightChangesFields = {
   from: text
     .optional()
-    .describe("Id of the stage's current freight from the same origin."),
+    .describe('Id of the freight from the same origin that the stage runs.'),
+  fromValue: text.optional().describe('What the stage runs, if not a version.'),
   to: text.describe('Id of the freight.'),
   repositories: z.array(artifactChanges).describe('One for each artifact.'),
   unfinished: z

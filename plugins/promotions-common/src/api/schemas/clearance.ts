@@ -76,7 +76,8 @@ export const inboxItemFields = {
   freight: freightSchema,
   replaces: freightSchema
     .optional()
-    .describe("The stage's current freight from the same origin."),
+    .describe('The freight from the same origin that the stage runs.'),
+  replacesValue: text.optional().describe('What it runs, if not a version.'),
   with: z
     .array(
       z.object({ freight: freightSchema, replaces: freightSchema.optional() }),

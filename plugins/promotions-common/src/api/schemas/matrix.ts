@@ -105,6 +105,10 @@ export const matrixStageFields = {
     .optional()
     .describe('Set if the last promotion rolled the stage back.'),
   current: z.array(current).describe('Current freight, one per origin.'),
+  actual: z
+    .object({ version: text, behind: matrixCurrentFields.behind })
+    .optional()
+    .describe('What the stage runs, if that is known and is not `current`.'),
   inGit: text
     .optional()
     .describe(

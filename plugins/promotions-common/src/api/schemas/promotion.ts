@@ -121,8 +121,9 @@ export const promotionDetailsFields = {
   replaces: z
     .array(freightSchema)
     .describe(
-      "The stage's freight from the same origins when the promotion was created.",
+      'The freight from the same origins that the stage ran when the promotion started, or runs while it is pending.',
     ),
+  replacesValue: text.optional().describe('What it ran, if not a version.'),
   returnedFrom: z
     .array(text)
     .optional()

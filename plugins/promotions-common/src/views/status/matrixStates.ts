@@ -5,8 +5,11 @@ import { FAR_BEHIND_VERSIONS } from '../../api/schemas/matrix';
 export type MatrixState = NonNullable<MatrixQuery['state']>[number];
 
 /** Returns the number of versions by which a stage lags the first stage. */
-export function behindOf({ current }: Pick<MatrixStage, 'current'>): number {
-  return Math.max(0, ...current.map(({ behind }) => behind));
+export function behindOf({
+  current,
+  actual,
+}: Pick<MatrixStage, 'current' | 'actual'>): number {
+  return actual?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
 }
 
 /** Returns the values of the state filter that match a stage. */
@@ -18,6 +21,7 @@ export function matrixStatesOf(
     | 'unhealthy'
     | 'rolledBack'
     | 'current'
+    | 'actual'
     | 'waiting'
     | 'freeze'
   >,
