@@ -90,6 +90,19 @@ export interface SeenDeployment {
    * version of a revision, it is reported instead.
    */
   images?: string[];
+  /** Set if `images` can include those of finished and terminating pods. */
+  workloads?: {
+    /** The images in the manifests that were last applied. */
+    applied: string[];
+    appliedAt?: string;
+    healthySince?: string;
+    /** Whether they differ from the manifests in git. */
+    isOutOfSync: boolean;
+    /** Whether git has a commit that has not been applied. */
+    isBehind: boolean;
+    /** The pods that best explain an older image beside the applied one. */
+    olderPods: 'finished' | 'terminating' | 'running';
+  };
 }
 
 /** The revision of one source of a deployed application. @public */

@@ -22,6 +22,9 @@ export const versionFieldFields = {
     .describe(
       'Absent if it is not set. Without `key` and `linePrefix`, the hash of the file.',
     ),
+  image: text
+    .optional()
+    .describe('The image repository that the file names beside the value.'),
   origin: text
     .optional()
     .describe('The origin whose version a promotion wrote here.'),
@@ -57,6 +60,12 @@ export const outsideChangeFields = {
   replaced: z
     .array(text)
     .describe('Ids of the freight that Promotions wrote, and that is gone.'),
+  ineffective: z
+    .object({ tag: text, freight: text })
+    .optional()
+    .describe(
+      'Present if the commit set this tag, but left the digest that selects this freight.',
+    ),
   accepted: flag
     .optional()
     .describe('Whether automation was resumed, and may overwrite the change.'),

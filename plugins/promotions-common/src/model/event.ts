@@ -1,4 +1,4 @@
-import { TargetPhase } from './stage';
+import { TargetPhase, TargetReport } from './stage';
 
 /**
  * An accepted deployment event that the next pass will process.
@@ -17,6 +17,9 @@ export interface PendingEvent {
   target: string;
   revision: string;
   phase: TargetPhase;
+  /** The freight of the reported commit, if `revision` is an image that contradicts it. */
+  expected?: string;
+  imageMatch?: TargetReport['imageMatch'];
   url?: string;
   message?: string;
 }

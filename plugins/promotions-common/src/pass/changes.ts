@@ -29,6 +29,7 @@ import {
   withTaskUpdates,
   Verified,
 } from './state';
+import { withClusterRollbacks } from './state/clusterRollbacks';
 
 /**
  * The changes that a pass writes, atomically.
@@ -113,5 +114,6 @@ export function applyToSnapshot<S extends PipelineSnapshot>(
     withNewPromotions(next, changes.promotionsCreated),
     changes.promotionsUpdated,
   );
-  return appendTimeline(next, ...changes.timeline);
+  next = appendTimeline(next, ...changes.timeline);
+  return withClusterRollbacks(next, changes.targets);
 }

@@ -10,6 +10,7 @@ import {
   TaskState,
 } from '../model';
 import { RunProgress } from './advanceRun';
+import { versionIn } from '../versions';
 
 /** The phases of a run and their condition types. */
 const PHASES = [
@@ -81,7 +82,9 @@ export function stageConditions(options: {
       message: drift
         ? (freight === undefined &&
             whyUnresolved(snapshot, { stage, target }, state)) ||
-          `${target} reports ${revision}, which was not promoted to ${stage.name}.`
+          `${target} reports ${
+            freight ? versionIn(snapshot, freight) : revision
+          }, which was not promoted to ${stage.name}.`
         : `${target} reports ${revision}.`,
     });
   }

@@ -13,6 +13,7 @@ import {
   Hold,
   PipelineSnapshot,
   Promotion,
+  RollbackMark,
   Stage,
   WritePlace,
 } from '../model';
@@ -21,12 +22,14 @@ import {
   hasReturned,
   isRollbackPromotion,
   OUTSIDE_ROLLBACK,
+  TARGET_ACTOR,
 } from '../rules/rollbackMarks';
 import { own } from '../lib/own';
 import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { stopPromotion } from './stopPromotion';
+import { missedReport } from '../execution/lifecycle/targetReports';
 
 /**
  * Reacts to changes that were made outside Promotions: pauses automation, stops
@@ -37,9 +40,6 @@ export function planOutsideChanges(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot, now } = context;
   for (const stage of snapshot.pipeline.stages) {
-    if (desiredStatesOf(snapshot, stage.name).length === 0) {
-      continue;
-    }
     pause(context, stage, changes);
     for (const promotion of snapshotIndex(snapshot).promotions(stage.name)) {
       const message = whyStopped(snapshot, stage, promotion);
@@ -104,6 +104,10 @@ function whyStopped(
     return undefined;
   }
   const states = desiredStatesOf(snapshot, stage.name);
+  // Without version fields, nothing shows whether its steps have had an effect.
+  if (states.length === 0) {
+    return undefined;
+  }
   const unwritten = states.filter(it => !hasWritten(snapshot, promotion, it));
   if (unwritten.length < states.length) {
     // It is half done, and stops only for a change that it would overwrite.
@@ -151,7 +155,34 @@ function isBack({ snapshot, now }: PassContext, entry: CurrentFreight) {
     compareInstants(now.toISOString(), mark.at) > 0 &&
     !hasReturned(status, stage) &&
     !isReplacedOutside(snapshot, entry) &&
-    desiredStatesOf(snapshot, stage).some(it => it.freight.includes(id)) &&
+    isRestored(snapshot, entry, mark) &&
     !index.promotions(stage).some(({ phase }) => phase === 'Running')
+  );
+}
+
+/** A rollback is undone where it was made: in git, or on the targets. */
+function isRestored(
+  snapshot: PipelineSnapshot,
+  { stage, freight: id }: CurrentFreight,
+  mark: RollbackMark,
+): boolean {
+  const states = desiredStatesOf(snapshot, stage);
+  if (states.some(({ change }) => change?.ineffective?.freight === id)) {
+    return false;
+  }
+  if (!mark.by.startsWith(TARGET_ACTOR)) {
+    return states.some(state => state.freight.includes(id));
+  }
+  const isPromotedAgain = snapshotIndex(snapshot)
+    .promotions(stage)
+    .some(
+      ({ phase, freight, finishedAt = mark.at }) =>
+        phase === 'Succeeded' &&
+        freight.includes(id) &&
+        compareInstants(finishedAt, mark.at) > 0,
+    );
+  return (
+    isPromotedAgain ||
+    !snapshot.targets.some(it => it.stage === stage && missedReport(it, id))
   );
 }

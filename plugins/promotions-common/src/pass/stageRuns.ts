@@ -17,6 +17,7 @@ import {
   CurrentFreight,
   ENGINE_ACTOR,
   isControlFlow,
+  PipelineSnapshot,
   Stage,
   StageRun,
   StageTask,
@@ -32,6 +33,7 @@ import { hasReachedEnvironment } from './reachedEnvironment';
 import { RunProgress, advanceRun } from './advanceRun';
 import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
+import { isPromotedTo } from './deployments';
 
 /**
  * Updates the runs of all stages: starts runs for new freight, supersedes older
@@ -72,7 +74,7 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   const current = snapshot.current.filter(c => c.stage === stage.name);
   const runs = snapshot.runs.filter(run => run.stage === stage.name);
   const targets = targetStatesOf(stage, snapshot.targets).map(target =>
-    settleDrift(target, current, changes),
+    settleDrift(snapshot, stage, target, changes),
   );
   const sets = currentSets(current, stage);
   // Tasks and health checks would now test another version.
@@ -329,12 +331,18 @@ function timelineEntries(
 
 /** Clears drift once its freight has been promoted to the stage. */
 function settleDrift(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
   target: TargetState,
-  current: CurrentFreight[],
   changes: PassChanges,
 ): TargetState {
-  const settled = withoutDrift(target, freight =>
-    current.some(c => c.freight === freight),
+  const settled = withoutDrift(
+    target,
+    freight =>
+      snapshot.current.some(
+        c => c.stage === stage.name && c.freight === freight,
+      ),
+    freight => isPromotedTo(snapshot, stage, freight),
   );
   if (settled !== target) {
     changes.targets.push(settled);

@@ -7,8 +7,11 @@ import {
 import { own } from '../lib/own';
 import { compareInstants } from '../lib/time/instant';
 
-/** The `promotionId` of a rollback mark that an outside commit caused. */
+/** The `promotionId` of a rollback mark that no promotion caused. */
 export const OUTSIDE_ROLLBACK = '';
+
+/** The prefix of a mark's `by` if it was a target that reported the rollback. */
+export const TARGET_ACTOR = 'target:';
 
 /**
  * Returns the ids of the freight that a promotion rolls back; none if it is not

@@ -11,6 +11,7 @@ export * from './origin';
 export * from './partial';
 export * from './placement';
 export * from './ranks';
+export * from './reference';
 export * from './registryUrl';
 export * from './replaced';
 export * from './revision';

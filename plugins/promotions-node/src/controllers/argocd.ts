@@ -30,10 +30,10 @@ export function argoCdDeployment(
   }
   const { phase, sources, isUnmapped, isIncomplete } = deployment;
   const revisions = sources.map(({ revision }) => revision);
-  const { runningImages: images } = deployment;
+  const { images, workloads } = deployment;
   const seen = {
     phase,
-    ...(phase === 'Succeeded' && images?.length && { images }),
+    ...(phase === 'Succeeded' && workloads && { images, workloads }),
   };
   if (revisionFrom === 'revision' && (sources.length > 1 || isUnmapped)) {
     const likeliest = revisions.find(commitOf) ?? revisions[0];

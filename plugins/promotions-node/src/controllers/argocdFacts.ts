@@ -21,6 +21,7 @@ export interface ArgoCdFacts {
   /** Whether it was limited to some resources, as self-healing is. */
   partial?: boolean | null;
   results?: Array<{
+    name?: string | null;
     status?: string | null;
     images?: string[] | null;
     hookType?: string | null;
@@ -40,7 +41,7 @@ export interface ArgoCdFacts {
   resources?: Array<{
     kind?: string | null;
     name?: string | null;
-    /** Its sync status. Notifications omit it. */
+    /** Its sync status. Older notification templates omit it. */
     status?: string | null;
     health?: { status?: string | null; message?: string | null } | null;
   }> | null;
@@ -109,6 +110,7 @@ const applicationSchema = z.object({
         ...revisionFields,
         ...sourceFields,
         resources: list({
+          name: text,
           status: text,
           images: texts,
           hookType: text,
@@ -147,7 +149,8 @@ export function argoCdFacts(application: unknown): ArgoCdFacts {
     healthSince: status?.health?.lastTransitionTime,
     healthMessage: status?.health?.message,
     resources: status?.resources,
-    images: status?.summary?.images,
+    // Argo CD omits an empty list.
+    images: status?.summary && (status.summary.images ?? []),
     repositories: (spec?.sources ?? state?.syncResult?.sources)?.map(
       ({ repoURL }) => repoURL ?? '',
     ),

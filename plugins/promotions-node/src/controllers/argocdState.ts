@@ -1,9 +1,9 @@
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 import { describeResources } from './argocdResources';
 import { isOutage } from './outage';
+import { workloadsOf } from './argocdWorkloads';
 
 /**
  * The health of an Application's workloads and, separately, the outcome of its
@@ -27,8 +27,8 @@ export interface ArgoCdState {
     images: string[];
     /** Images in the manifests of the operation. */
     syncedImages: string[];
-    /** The images that the workloads have, or are about to have. */
-    runningImages?: string[];
+    /** Absent if the facts list no images. */
+    workloads?: SeenDeployment['workloads'];
   };
 }
 
@@ -36,8 +36,6 @@ type Health = Omit<ArgoCdState, 'deployment'>;
 
 /** Workloads keep the Degraded status of the previous revision for a moment. */
 const SETTLE_MS = 30_000;
-
-const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|Rollout)$/;
 
 const COMPARISON_ERRORS = [
   'ComparisonError',
@@ -88,14 +86,7 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
   const compared = isSynced ? comparedRevisions(facts) : [];
   const isSyncOnly = compared.length === 0 && !facts.dryRun && !facts.partial;
   const revisions = isSyncOnly ? syncedRevisions(facts) : compared;
-  const deployment = deploymentOf(facts, phase, revisions);
-  // If a newer commit explains OutOfSync, a second image may be that of a
-  // finished Job as well as that of a change in the cluster.
-  const isUnclear =
-    phase === 'Succeeded' &&
-    !isDeepStrictEqual(comparedRevisions(facts), syncedRevisions(facts)) &&
-    facts.images?.some(image => !deployment?.runningImages?.includes(image));
-  return isUnclear ? health : { ...health, deployment };
+  return { ...health, deployment: deploymentOf(facts, phase, revisions) };
 }
 
 /** Whether a sync failed because a service was unavailable. */
@@ -270,7 +261,12 @@ function deploymentOf(
     isUnmapped: Boolean(drySHA) && !dry.includes(sources[0]?.revision),
     isIncomplete,
     images: facts.images ?? [],
-    runningImages: runningImages(facts, syncedImages),
+    workloads: facts.images
+      ? workloadsOf(facts, {
+          applied: [...new Set(syncedImages)],
+          isBehind: !isDeepStrictEqual(comparedRevisions(facts), revisions),
+        })
+      : undefined,
     // The live image may have been changed since the sync.
     syncedImages: [...new Set(syncedImages)].filter(
       image =>
@@ -279,28 +275,6 @@ function deploymentOf(
         facts.images?.includes(image),
     ),
   };
-}
-
-/**
- * Argo CD lists the images of all pods, including terminating ones. If the
- * workloads are out of sync, the synced image is the one that is leaving.
- */
-function runningImages(facts: ArgoCdFacts, synced: string[]) {
-  const listed = facts.images ?? [];
-  const workloads = facts.resources?.filter(it => WORKLOAD.test(it.kind ?? ''));
-  if (
-    facts.sync === 'Synced' ||
-    (workloads?.length && workloads.every(it => it.status === 'Synced'))
-  ) {
-    return [...new Set([...listed, ...synced])];
-  }
-  const nameOf = (image: string) => splitImage(image).repository;
-  const others = listed.filter(image => !synced.includes(image));
-  return listed.filter(
-    image =>
-      others.includes(image) ||
-      !others.some(other => nameOf(other) === nameOf(image)),
-  );
 }
 
 function syncedRevisions({ revision, revisions }: ArgoCdFacts): string[] {

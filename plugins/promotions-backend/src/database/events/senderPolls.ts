@@ -18,6 +18,7 @@ interface ReportedRow {
   received_at: Millis;
   reports: string | null;
   sender: string | null;
+  image_match: TargetReport['imageMatch'] | null;
 }
 
 /**
@@ -91,6 +92,7 @@ export async function readTargetReports(
       't.received_at',
       't.reports',
       't.sender',
+      't.image_match',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
   return targets.map((_, index) => {
@@ -103,6 +105,7 @@ export async function readTargetReports(
         receivedAt: toIso(row.received_at),
         reports: fromOptionalJson(row.reports),
         sender: row.sender ?? undefined,
+        imageMatch: row.image_match ?? undefined,
       }
     );
   });

@@ -108,13 +108,14 @@ function rowsOf(
 }
 
 /**
- * Data fields that are always copied: step payloads and set members. Both are
+ * Data fields that are always copied: step payloads and lists of freight. They are
  * bounded in size, and unavailable elsewhere once the entry is archived.
  */
 const FORWARDED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'step.notified': ['to', 'set'],
   'step.published': ['payload'],
   'stage.failed': ['members'],
+  'stage.changedOutside': ['replaced'],
   'rollback.refused': ['members'],
 };
 

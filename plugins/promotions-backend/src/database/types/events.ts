@@ -21,7 +21,7 @@ export interface DeclaredPipeline {
  */
 export type LatestReport = Pick<
   TargetState,
-  'revision' | 'phase' | 'at' | 'receivedAt' | 'reports'
+  'revision' | 'phase' | 'at' | 'receivedAt' | 'reports' | 'imageMatch'
 > & { sender?: string };
 
 /** The result of polling a sender's controller. */

@@ -263,6 +263,8 @@ function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
     target,
     revision,
     phase,
+    expected: event.expected,
+    imageMatch: event.imageMatch,
     url,
     message,
   };

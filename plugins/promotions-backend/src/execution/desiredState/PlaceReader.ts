@@ -1,5 +1,7 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  fieldChanges,
+  fieldId,
   FieldReading,
   HeldVersions,
   PipelineSnapshot,
@@ -73,7 +75,7 @@ export class PlaceReader {
    * @throws TerminalError if one cannot be parsed
    */
   async readAt(commit: string): Promise<Reading | undefined> {
-    const { stage, declared } = this.known;
+    const { snapshot, stage, declared } = this.known;
     const all = distinctFields([
       ...this.fields,
       ...this.pending.flatMap(({ values }) => values.fields),
@@ -82,12 +84,21 @@ export class PlaceReader {
     const [files] = await this.git.read([commit], pathsOf(all));
     const read = await withValues(all, files);
     const own = read.slice(0, this.fields.length);
+    const byId = new Map(read.map(field => [fieldId(field), field]));
+    const ids = new Set(own.map(fieldId));
+    const holdsSame = (written: VersionField[]) => {
+      const shared = written.filter(field => ids.has(fieldId(field)));
+      return (
+        shared.length === ids.size &&
+        fieldChanges(shared, own, snapshot.freight).length === 0
+      );
+    };
     const write = await this.#latestIn(
       commit,
       this.writes.filter(each =>
         this.pending.includes(each)
           ? each.values.fields.every(field => hasValue(read, field))
-          : own.every(field => hasValue(each.values.fields, field)),
+          : holdsSame(each.values.fields),
       ),
     );
     if (!write && !own.some(({ path }) => files.has(path))) {
@@ -100,7 +111,10 @@ export class PlaceReader {
     const reading = {
       fields: distinctFields([...(write?.values.fields ?? own), ...unwritten])
         .filter(({ path, origin }) => files.has(path) || origin !== undefined)
-        .map(publicField),
+        .map(field => {
+          const { value, image } = byId.get(fieldId(field)) ?? field;
+          return publicField({ ...field, value, image });
+        }),
       written: Object.values(write?.values.versions ?? {}),
     };
     const { freight, value } = await this.known.versionsHeld(reading);
@@ -122,6 +136,6 @@ export class PlaceReader {
 }
 
 export function publicField(field: VersionField): VersionField {
-  const { path, document, key, linePrefix, value, origin } = field;
-  return { path, document, key, linePrefix, value, origin };
+  const { path, document, key, linePrefix, value, image, origin } = field;
+  return { path, document, key, linePrefix, value, image, origin };
 }

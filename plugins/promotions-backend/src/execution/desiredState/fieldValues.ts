@@ -1,4 +1,5 @@
 import {
+  fieldId,
   isFileHash,
   isRecord,
   VersionField,
@@ -18,6 +19,9 @@ export const MAX_VALUE_LENGTH = 300;
 /** A word of a text file, which may be a version or an image. */
 export const WORD = /[^\s"',;()=]+/g;
 
+/** Excludes URLs, which can contain credentials. */
+const IMAGE_NAME = /^[\w.:-]+(\/[\w.-]+)*$/;
+
 /** Memory of a cache entry without its content, counted in characters. */
 const ENTRY_OVERHEAD = 500;
 
@@ -30,11 +34,6 @@ const parsed = new LRUCache<string, Promise<unknown[]>>({
   // A file that exceeded the time limit on a busy machine gets another attempt.
   ttl: 3_600_000,
 });
-
-/** Identifies a field, whatever its value. */
-export function fieldId({ path, document, key, linePrefix }: VersionField) {
-  return JSON.stringify([path, document, key, linePrefix]);
-}
 
 /** Removes fields that an earlier one already identifies. */
 export function distinctFields<Field extends VersionField>(
@@ -67,8 +66,12 @@ export async function withValues<Field extends VersionField>(
   const result: Field[] = [];
   for (const field of fields) {
     const file = files.get(field.path);
-    const value = file && (await valueOf(field, file));
-    result.push({ ...field, value: value?.slice(0, MAX_VALUE_LENGTH) });
+    const { value, image } = (file && (await readField(field, file))) ?? {};
+    result.push({
+      ...field,
+      value: value?.slice(0, MAX_VALUE_LENGTH),
+      image: image?.slice(0, MAX_VALUE_LENGTH),
+    });
   }
   return result;
 }
@@ -98,24 +101,33 @@ export function linesOf({ text }: CommittedFile): string[] {
   return text.split('\n').map(line => line.trim().replace(/\s+/g, ' '));
 }
 
-async function valueOf(
+async function readField(
   field: VersionField,
   file: CommittedFile,
-): Promise<string | undefined> {
+): Promise<Pick<VersionField, 'value' | 'image'> | undefined> {
   const { path, document, key = [], linePrefix } = field;
   if (isFileHash(field)) {
-    return file.hash;
+    return { value: file.hash };
   }
   if (linePrefix !== undefined) {
-    return linesOf(file)
-      .find(line => line.startsWith(linePrefix))
-      ?.slice(linePrefix.length)
-      .match(WORD)?.[0];
+    const line = linesOf(file).find(each => each.startsWith(linePrefix));
+    return { value: line?.slice(linePrefix.length).match(WORD)?.[0] };
   }
   return (await documentsOf(path, file))
     .filter((each, index) => isSelected(each, index, document))
-    .map(each => textOf(nodeAt(each, key)))
-    .find(value => value !== undefined);
+    .map(each => ({
+      value: textOf(nodeAt(each, key)),
+      image: imageBeside(each, key),
+    }))
+    .find(({ value }) => value !== undefined);
+}
+
+/** The `newName` of a kustomization's image, or the `repository` beside a tag. */
+function imageBeside(root: unknown, key: string[]): string | undefined {
+  const entry = /tag$/i.test(key.at(-1) ?? '') ? key.slice(0, -1) : key;
+  return ['newName', 'repository']
+    .map(name => textOf(nodeAt(root, [...entry, name])))
+    .find(name => name !== undefined && IMAGE_NAME.test(name));
 }
 
 function isSelected(

@@ -1,4 +1,6 @@
 import {
+  fieldChanges,
+  fieldId,
   isFileHash,
   OutsideChange,
   OutsideCommit,
@@ -6,7 +8,7 @@ import {
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LoggedCommit } from '@promotions/backstage-plugin-promotions-node/engine';
-import { fieldId, hasValue, pathsOf, withValues } from './fieldValues';
+import { hasValue, pathsOf, withValues } from './fieldValues';
 import { PlaceReader, Reading, RecordedWrite } from './PlaceReader';
 import { Write } from './writes';
 
@@ -18,6 +20,8 @@ export interface Observation {
   /** The outside commits that are new, oldest first. */
   commits: OutsideCommit[];
 }
+
+type Effect = Pick<OutsideChange, 'replaced' | 'ineffective'>;
 
 interface Context {
   reader: PlaceReader;
@@ -47,22 +51,23 @@ export async function observePlace(
   const arrived = write && reader.pending.includes(write) ? write : undefined;
   const expected = arrived ?? reader.expected;
   const commits = await newOutsideCommits(context);
-  const replaced = expected
-    ? replacedVersions(context, expected, reading)
-    : replacedWithoutRecord(context, commits, reading);
+  const effect = expected
+    ? effectOfChange(context, expected, reading)
+    : effectWithoutRecord(context, commits, reading);
   let change: OutsideChange | undefined;
-  if (replaced) {
+  if (effect) {
     const isKnown =
       commits.length === 0 &&
       stored?.change &&
-      fields.every(field => hasValue(stored.fields, field));
+      fieldChanges(stored.fields, fields, reader.known.snapshot.freight)
+        .length === 0;
     if (!isKnown && commits.length === 0) {
       commits.push({ ...(await causeOf(context)), freight, value });
     }
     const { commit, author, committedAt, accepted } = isKnown
       ? stored.change!
       : { ...commits.at(-1)!, accepted: undefined };
-    change = { commit, author, committedAt, replaced, accepted };
+    change = { commit, author, committedAt, ...effect, accepted };
   }
   const state = {
     ...reader.known.place,
@@ -79,42 +84,59 @@ export async function observePlace(
  * there is no such change. An edited file or a missing key need not be another
  * version, so they take none out.
  */
-function replacedVersions(
+function effectOfChange(
   { reader, others }: Context,
   expected: RecordedWrite,
   reading: Reading,
-): string[] | undefined {
+): Effect | undefined {
+  const changesSince = ({ values }: Write) =>
+    fieldChanges(
+      values?.fields ?? [],
+      reading.fields,
+      reader.known.snapshot.freight,
+    );
   const later = others.filter(it => it.startedAt > expected.startedAt);
-  const allowed = [expected, ...later].flatMap(it => it.values?.fields ?? []);
-  const changed = expected.values.fields.flatMap(written => {
-    const field = reading.fields.find(it => fieldId(it) === fieldId(written));
-    const { value } = field ?? {};
-    return hasValue(allowed, { ...written, value }) ? [] : { written, value };
+  const changed = changesSince(expected).filter(({ before }) => {
+    const isField = (field: VersionField) => fieldId(field) === fieldId(before);
+    return !later.some(
+      write =>
+        write.values?.fields.some(isField) &&
+        !changesSince(write).some(it => isField(it.before)),
+    );
   });
-  const versions = Object.values(expected.values.versions);
+  const { versions } = expected.values;
+  const ids = Object.values(versions);
   const isUnchanged = reading.write === expected || changed.length === 0;
-  if (isUnchanged || isPromotedSince(reader, versions, reading)) {
+  if (isUnchanged || isPromotedSince(reader, ids, reading)) {
     return undefined;
   }
   const isOtherVersion =
     reading.write !== undefined ||
-    changed.some(({ written, value }) =>
-      isFileHash(written)
-        ? value !== undefined && value === written.replacedHash
+    changed.some(({ before, value }) =>
+      isFileHash(before)
+        ? value !== undefined && value === before.replacedHash
         : value !== undefined,
     );
-  return versions.filter(id => isOtherVersion && !reading.freight.includes(id));
+  const replaced = ids.filter(
+    id => isOtherVersion && !reading.freight.includes(id),
+  );
+  const [ineffective] = changed.flatMap(({ before, ineffectiveTag: tag }) =>
+    tag && before.origin && replaced.length === 0
+      ? { tag, freight: versions[before.origin] }
+      : [],
+  );
+  return { replaced, ineffective };
 }
 
 /**
  * After the document has moved its fields, no record says what they should
  * hold. An outside commit counts if they no longer name what was promoted.
  */
-function replacedWithoutRecord(
+function effectWithoutRecord(
   { reader, stored }: Context,
   commits: OutsideCommit[],
   { freight }: Reading,
-): string[] | undefined {
+): Effect | undefined {
   const last = reader.known.writes.find(({ commit }) => commit);
   const gone = last?.freight.filter(id => !freight.includes(id)) ?? [];
   const wasThere = [
@@ -122,7 +144,7 @@ function replacedWithoutRecord(
     ...(stored?.change?.replaced ?? []),
   ];
   return gone.length > 0 && (commits.length > 0 || stored?.change)
-    ? gone.filter(id => wasThere.includes(id))
+    ? { replaced: gone.filter(id => wasThere.includes(id)) }
     : undefined;
 }
 
@@ -209,7 +231,7 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
 
 /** The fields that a commit changes, with their new values. */
 async function changedFields(
-  { git, fields }: PlaceReader,
+  { git, fields, known }: PlaceReader,
   { commit, paths }: LoggedCommit,
 ): Promise<VersionField[]> {
   const touched = fields.filter(({ path }) => paths.includes(path));
@@ -218,8 +240,11 @@ async function changedFields(
   try {
     const before = await withValues(touched, old);
     const after = await withValues(touched, files);
+    const isChanged =
+      fieldChanges(before, after, known.snapshot.freight).length > 0;
     return after.filter(
-      ({ path, value }, n) => old.has(path) && value !== before[n].value,
+      ({ path, value }, n) =>
+        isChanged && old.has(path) && value !== before[n].value,
     );
   } catch {
     return [];

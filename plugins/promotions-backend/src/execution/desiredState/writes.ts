@@ -1,13 +1,13 @@
 import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   commitOf,
+  fieldId,
   mainOrigins,
   repositoryKey,
   VersionField,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
-import { fieldId } from './fieldValues';
 import { WrittenValues } from './recordWrite';
 
 /** A completed or pending write to a branch by one promotion. */

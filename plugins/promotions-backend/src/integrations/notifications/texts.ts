@@ -27,7 +27,10 @@ type TextTemplate = (version: string, stage: string | undefined) => Text;
 const RECOVER = 'Promote a working version, or roll back.';
 
 export const rolledBackText = situationText('rolledBack');
-export const driftText = situationText('drifted');
+export const driftText: TextTemplate = (version, stage) => ({
+  ...situationText('drifted')(version, stage),
+  next: `Roll back ${stage} if that was intended, or promote ${version} again.`,
+});
 export const unhealthyText = situationText('unhealthy');
 
 export function promotionEndedText(promotion: Promotion): TextTemplate {
@@ -153,6 +156,12 @@ function situationText(name: SituationName): TextTemplate {
 }
 
 export function changedOutsideText({ stage, data }: TimelineEntry): Text {
+  if (data?.ineffective) {
+    return {
+      title: `A change to ${stage} outside Promotions had no effect.`,
+      next: `Roll back ${stage}, or promote the version that should run there.`,
+    };
+  }
   return {
     title: `${stage} was changed outside Promotions.`,
     next: data?.paused

@@ -51,10 +51,14 @@ function setUp(refusal?: Error) {
       },
     },
     {
-      select: async (_, { revisions }) => revisions,
+      select: async (_, { revisions }) =>
+        revisions.map(revision => ({ revision })),
       isCurrent: async (_, [{ revision }]) => revision === 'current',
       isPromoted: async () => false,
-      otherImage: async (_, images) => images.find(it => it === 'shop:other'),
+      checkImages: async (_, { images: [image] = [] }) =>
+        image === 'shop:other'
+          ? { kind: 'contradicted', image, freight: 'a' }
+          : { kind: 'confirmed' },
       isOverdue: async (_, { sender }) => sender === 'silent',
     },
   );

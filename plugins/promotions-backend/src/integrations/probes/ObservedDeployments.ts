@@ -111,7 +111,7 @@ export class ObservedDeployments {
     private readonly receiver: Pick<EventReceiver, 'observe'>,
     private readonly matcher: Pick<
       RevisionMatcher,
-      'select' | 'isCurrent' | 'isOverdue' | 'otherImage' | 'isPromoted'
+      'select' | 'isCurrent' | 'isOverdue' | 'checkImages' | 'isPromoted'
     >,
   ) {
     this.#reported = new DataLoader(
@@ -164,15 +164,17 @@ export class ObservedDeployments {
       return probeResult;
     }
     const { status, deployment } = outcome.report;
-    const image =
-      !reportsFor &&
-      status === 'True' &&
-      deployment?.images &&
-      (await this.matcher.otherImage({ pipelineId, stage }, deployment.images));
-    if (!image) {
+    const verdict =
+      !reportsFor && status === 'True' && deployment?.images
+        ? await this.matcher.checkImages({ pipelineId, stage }, deployment)
+        : undefined;
+    if (verdict?.kind !== 'contradicted' && verdict?.kind !== 'undecided') {
       return probeResult;
     }
-    const message = `The running image ${image} is not the promoted one.`;
+    const message =
+      verdict.kind === 'contradicted'
+        ? `The running image ${verdict.image} is not the promoted one.`
+        : 'Waiting for the pods of another version to terminate.';
     const report = { status: 'Unknown', reason: 'OtherImage', message };
     return { ...probeResult, outcome: { report: { ...report, deployment } } };
   }
@@ -201,8 +203,12 @@ export class ObservedDeployments {
           name: `${probe.watch.uses}:${findChanges.from}`,
           mayReportFor: () => true,
         };
-        for (const event of findChanges.events) {
-          await this.receiver.observe(sender, validateEvent(event));
+        for (const { expected, imageMatch, ...event } of findChanges.events) {
+          await this.receiver.observe(sender, {
+            ...validateEvent(event),
+            expected,
+            imageMatch,
+          });
         }
         this.#lastReported.set(pipelineId, {
           ...this.#lastReported.get(pipelineId),
@@ -284,14 +290,14 @@ export class ObservedDeployments {
       return undefined;
     }
     const events = revisions.map(
-      (revision): SentEvent =>
+      (selected): SentEvent =>
         stampAfterReport(
           {
             event: {
               pipeline: pipelineId,
               stage,
               target,
-              revision,
+              ...selected,
               phase: deployment.phase,
               message: eventMessage(message) || undefined,
               url,

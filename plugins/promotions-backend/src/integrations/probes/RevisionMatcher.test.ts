@@ -1,4 +1,7 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  emptyFreightStatus,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
@@ -64,7 +67,9 @@ describeSqlite('RevisionMatcher', databases => {
       matcher,
       place,
       select: (sources: DeployedSource[], revisions = ['any']) =>
-        matcher.select(place, { phase: 'Succeeded', sources, revisions }),
+        matcher
+          .select(place, { phase: 'Succeeded', sources, revisions })
+          .then(all => all.map(({ revision }) => revision)),
       isCurrent: (revision: string) =>
         matcher.isCurrent(place, [{ revision }], 1),
       isOverdue: (revision: string, receivedAt: string) =>
@@ -154,6 +159,7 @@ describeSqlite('RevisionMatcher', databases => {
   describe('with running images', () => {
     const images = [second, first].map((item, index) => ({
       ...item,
+      status: emptyFreightStatus(),
       artifacts: [{ kind: 'image', repository: 'shop', tag: `${2 - index}` }],
     })) as PipelineSnapshot['freight'];
 
@@ -165,27 +171,29 @@ describeSqlite('RevisionMatcher', databases => {
     ] as const)('selects %s', async (_, revision, image, phase, expected) => {
       const { matcher, place } = await setUp({ freight: images });
       const seen = { phase, revisions: [revision], images: [image] };
-      expect(await matcher.select(place, seen)).toEqual([expected]);
+      expect(await matcher.select(place, seen)).toMatchObject([
+        { revision: expected },
+      ]);
     });
 
-    it('reads an unknown commit before it compares them', async () => {
-      const histories: Record<string, string[]> = {};
-      const { matcher, place, searched } = await setUp({
-        freight: images,
-        histories,
-      });
-      const other = () => matcher.otherImage(place, ['shop:0'], LATER);
-      expect(await other()).toBeUndefined();
+    it('reports the image if the commit cannot be read', async () => {
+      const { matcher, place, searched } = await setUp({ freight: images });
+      const seen = { revisions: [LATER], images: ['shop:0'] };
+      expect(
+        await matcher.select(place, { ...seen, phase: 'Succeeded' }),
+      ).toEqual([{ revision: 'shop:0' }]);
       expect(searched).toEqual([LATER]);
-      histories[LATER] = [OURS];
-      expect(await other()).toBe('shop:0');
     });
 
     it('compares them with the current version in a stage without targets', async () => {
       const { matcher, place } = await setUp({ freight: images });
       const whole = { ...place, target: undefined };
-      expect(await matcher.otherImage(whole, ['shop:1'])).toBeUndefined();
-      expect(await matcher.otherImage(whole, ['shop:2'])).toBe('shop:2');
+      expect(await matcher.checkImages(whole, { images: ['shop:1'] })).toEqual({
+        kind: 'confirmed',
+      });
+      expect(
+        await matcher.checkImages(whole, { images: ['shop:2'] }),
+      ).toMatchObject({ image: 'shop:2' });
     });
   });
 

@@ -1,11 +1,12 @@
-import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   HistoryLookup,
   isPromotedTo,
   outsideLikeness,
-  resolveRevision,
   PipelineSnapshot,
   ReportedPlace,
+  requestFor,
+  resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   DeployedSource,
@@ -18,12 +19,22 @@ import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { validateEvent } from '../../engine/events/validateEvent';
 import type { SentEvent } from '../events/formats';
 import type { LatestReport } from '../../database/Store';
-import { contradictingImage } from './contradictingImage';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
+import {
+  checkImages,
+  ImageVerdict,
+  ListedImages,
+  relatedImages,
+} from './runningImages';
 
 export type SeenRevisions = Omit<SeenDeployment, 'place'>;
+
+/** A revision to report, with what the running images say about it. */
+type SelectedRevision = Pick<SentEvent, 'expected' | 'imageMatch'> & {
+  revision: string;
+};
 
 interface Place {
   pipelineId: string;
@@ -66,55 +77,71 @@ export class RevisionMatcher {
    * The revisions to report as deployed. A running image that contradicts a
    * revision is reported in its place.
    */
-  async select(place: Required<Place>, seen: SeenRevisions): Promise<string[]> {
-    const revisions = await this.#select(place, seen);
-    const { phase, images = [] } = seen;
-    if (phase !== 'Succeeded' || images.length === 0) {
-      return revisions;
+  async select(
+    place: Required<Place>,
+    seen: SeenRevisions,
+  ): Promise<SelectedRevision[]> {
+    const selected: SelectedRevision[] = [];
+    for (const revision of await this.#select(place, seen)) {
+      const checked =
+        seen.phase === 'Succeeded' && seen.images
+          ? await this.#cached([place, seen, revision], CURRENT_TTL_MS, () =>
+              this.#withImages(place, seen, revision),
+            )
+          : { revision };
+      selected.push(...(checked ? [checked] : []));
     }
-    return Promise.all(
-      revisions.map(
-        async revision =>
-          (await this.otherImage(place, images, revision)) ?? revision,
-      ),
+    return selected;
+  }
+
+  /** Checks the images of a stage without targets against what it should run. */
+  checkImages(
+    place: Place,
+    listed: ListedImages,
+  ): Promise<ImageVerdict | null | undefined> {
+    return this.#cached([place, listed], CURRENT_TTL_MS, () =>
+      this.#query(place, null, (snapshot, { stage }) => {
+        const observed = { snapshot, place, listed, now: this.options.now() };
+        return checkImages(observed, promotedTo(snapshot, stage)) ?? null;
+      }),
     );
   }
 
-  /**
-   * Finds an image that contradicts what the stage should run.
-   *
-   * @param revision - limits the check to the freight that it resolves to
-   */
-  async otherImage(
+  /** Returns undefined while the images leave open which version runs. */
+  #withImages(
     place: Place,
-    images: string[],
-    revision?: string,
-  ): Promise<string | undefined> {
-    const find = (maySearch: boolean): Promise<string | undefined> =>
-      this.#query(place, '', async (snapshot, at) => {
-        const imageAgainst = (freight: Freight[]) =>
-          freight
-            .map(it => contradictingImage(snapshot, place.stage, it, images))
-            .find(Boolean) ?? '';
-        const promoted = snapshot.freight.filter(({ id }) =>
-          isPromotedTo(snapshot, at.stage, id),
-        );
-        const image = imageAgainst(promoted);
-        if (!image || revision === undefined) {
-          return image;
-        }
-        const meaning = resolveRevision(snapshot, at, revision);
-        if (meaning.kind === 'open' && maySearch) {
-          await this.options.searchHistory(place.pipelineId, meaning.lookup);
-          return find(false);
-        }
-        return meaning.kind === 'freight'
-          ? imageAgainst([meaning.freight, ...meaning.also])
-          : undefined;
-      });
-    const input = [place, images, revision];
-    const image = await this.#cached(input, CURRENT_TTL_MS, () => find(true));
-    return image || undefined;
+    listed: ListedImages,
+    revision: string,
+    maySearch = true,
+  ): Promise<SelectedRevision | undefined> {
+    return this.#query(place, { revision }, async (snapshot, at) => {
+      const observed = { snapshot, place, listed, now: this.options.now() };
+      const meaning = resolveRevision(snapshot, at, revision);
+      const versions =
+        meaning.kind === 'freight'
+          ? [meaning.freight, ...meaning.also]
+          : promotedTo(snapshot, at.stage);
+      const verdict = checkImages(observed, versions);
+      const isDoubtful =
+        versions.length === 0 || verdict?.kind === 'contradicted';
+      if (isDoubtful && meaning.kind === 'open' && maySearch) {
+        await this.options.searchHistory(place.pipelineId, meaning.lookup);
+        return this.#withImages(place, listed, revision, false);
+      }
+      if (isDoubtful && meaning.kind !== 'freight') {
+        // The commit names no version, as when an overlay inherits its tag.
+        const sample =
+          versions[0] ?? snapshot.freight.find(it => requestFor(at.stage, it));
+        const images = sample ? relatedImages(observed, sample) : [];
+        return { revision: images.length === 1 ? images[0] : revision };
+      }
+      if (verdict?.kind === 'contradicted') {
+        return { revision: verdict.image, expected: verdict.freight };
+      }
+      return verdict?.kind === 'undecided'
+        ? undefined
+        : { revision, imageMatch: verdict?.kind };
+    });
   }
 
   async #select(
@@ -157,11 +184,11 @@ export class RevisionMatcher {
       return event;
     }
     const { stage, target } = event;
-    const [revision] = await this.select(
+    const [selected] = await this.select(
       { pipelineId: judged.pipelineId, stage, target },
       seen,
     );
-    return revision ? { ...event, revision } : undefined;
+    return selected && { ...event, ...selected };
   }
 
   /**
@@ -295,6 +322,10 @@ export class RevisionMatcher {
     }
     return value;
   }
+}
+
+function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {
+  return snapshot.freight.filter(({ id }) => isPromotedTo(snapshot, stage, id));
 }
 
 export function createRevisionMatcher(

@@ -1,6 +1,7 @@
 import { mainOrigins } from '../../versions';
 import {
   FreightWithStatus,
+  HeldVersions,
   OriginReport,
   Stage,
   TargetReport,
@@ -99,27 +100,50 @@ export function driftOf(target: TargetState): TargetReport | undefined {
     : undefined;
 }
 
+/** Returns the report of a target that had received the freight, and runs something else. */
+export function missedReport(
+  target: TargetState | undefined,
+  freight: string,
+): TargetReport | undefined {
+  return (
+    target &&
+    [target, ...(target.reports ?? [])].find(it => it.expected === freight)
+  );
+}
+
+/** The freight or the value that runs according to a report. */
+export function versionReported(report: TargetReport): HeldVersions {
+  const freight = deployedBy(report);
+  return freight
+    ? { freight: [freight] }
+    : { freight: [], value: report.value };
+}
+
 /**
- * Clears the drift of freight that has since been promoted. Returns the same
- * object if nothing changes.
+ * Clears the drift of freight that has since been promoted, and no longer
+ * expects freight that has been replaced. Returns the same object if nothing changes.
  */
 export function withoutDrift(
   target: TargetState,
   isPromoted: (freight: string) => boolean,
+  mayBeExpected = isPromoted,
 ): TargetState {
-  const isSettled = ({ drift, freight }: TargetReport) =>
-    drift && freight !== undefined && isPromoted(freight);
+  const settle = <Report extends TargetReport>(report: Report): Report => {
+    const { drift, freight, expected } = report;
+    const isSettled = drift && freight !== undefined && isPromoted(freight);
+    const isObsolete = expected !== undefined && !mayBeExpected(expected);
+    return isSettled || isObsolete
+      ? { ...report, drift: drift && !isSettled, expected: undefined }
+      : report;
+  };
   const { reports } = target;
   if (!reports) {
-    return isSettled(target) ? { ...target, drift: false } : target;
+    return settle(target);
   }
-  return reports.some(isSettled)
-    ? withReports(
-        target,
-        reports.map(report =>
-          isSettled(report) ? { ...report, drift: false } : report,
-        ),
-      )
+  const newest = target.expected === undefined ? target : settle(target);
+  return newest.expected !== target.expected ||
+    reports.some(report => settle(report) !== report)
+    ? withReports(newest, reports.map(settle))
     : target;
 }
 

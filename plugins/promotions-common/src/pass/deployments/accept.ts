@@ -57,8 +57,13 @@ export function acceptDeployment(options: {
       target: event.target,
       revision,
       phase: event.phase,
+      expected: event.expected,
+      ...(event.imageMatch && { imageMatch: event.imageMatch }),
       at: new Date(event.at).toISOString(),
-      receivedAt: options.now.toISOString(),
+      receivedAt:
+        previous && onlyImagesDiffer(previous, event)
+          ? previous.receivedAt
+          : options.now.toISOString(),
       url: event.url,
       message: event.message,
       sender: options.sender,
@@ -73,4 +78,16 @@ export function acceptDeployment(options: {
           previous ? `, from ${previous.at}` : ''
         }.`,
       };
+}
+
+/** Pods that start or end within one deployment are no new deployment. */
+export function onlyImagesDiffer(
+  state: TargetState,
+  event: IncomingDeployment,
+): boolean {
+  const keys = ['stage', 'target', 'revision', 'phase'] as const;
+  return (
+    state.imageMatch !== event.imageMatch &&
+    keys.every(key => state[key] === event[key])
+  );
 }

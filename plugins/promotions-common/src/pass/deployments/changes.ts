@@ -6,7 +6,7 @@ import {
 } from '../../versions';
 import { Freight, IncomingDeployment, PipelineSnapshot } from '../../model';
 import { noChanges, PassChanges } from '../changes';
-import { DeploymentOutcome } from './accept';
+import { DeploymentOutcome, onlyImagesDiffer } from './accept';
 
 /**
  * Returns the changes that an accepted event writes. Freight that the event
@@ -73,6 +73,9 @@ export function deploymentChanges(options: {
     });
   }
   changes.targets.push(target);
+  if (snapshot.targets.some(state => onlyImagesDiffer(state, event))) {
+    return changes;
+  }
   changes.timeline.push({
     at,
     kind: about.drift ? 'target.drifted' : 'target.reported',

@@ -1,8 +1,13 @@
-import { freightVersion, freightVersions } from '../../versions';
+import {
+  freightVersion,
+  freightVersions,
+  parseReference,
+} from '../../versions';
 import {
   Artifact,
   FreightWithStatus,
   PipelineSnapshot,
+  Stage,
   TargetState,
 } from '../../model';
 import { formatList } from '../../lib/sentences';
@@ -14,9 +19,13 @@ import {
   ReportedPlace,
 } from './resolveRevision';
 import {
+  mayStillRun,
+  missedReport,
   reportAbout,
   withReport,
 } from '../../execution/lifecycle/targetReports';
+import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
 
 /** A target's report before its revision is resolved. */
 export type RawReport = Omit<
@@ -59,7 +68,12 @@ export function resolveReport(
       freight: snapshot.freight,
       known: before,
       origin: about?.origin,
-      report: { ...raw, freight: about?.id, drift, ...(value && { value }) },
+      report: withHistory(snapshot, stage, before, {
+        ...raw,
+        freight: about?.id,
+        drift,
+        ...(value && { value }),
+      }),
     });
   if (resolved.kind === 'freight') {
     const { freight, also } = resolved;
@@ -105,8 +119,62 @@ export function resolveReport(
       previous,
       undefined,
       drift,
-      resolved.kind === 'unknown' ? resolved.value : undefined,
+      resolved.kind === 'open' ? undefined : valueOf(resolved, raw),
     ),
+  };
+}
+
+/** What the commit's version fields hold, or the tag of a reported image. */
+function valueOf(resolved: ResolvedRevision, { revision }: RawReport) {
+  const { repository, tag } = parseReference(revision);
+  return (
+    (resolved.kind === 'unknown' && resolved.value) ||
+    (repository?.includes('/') ? tag : undefined)
+  );
+}
+
+/**
+ * Adds what only the target's previous state can show: whether it has left a
+ * promoted version, as opposed to not having received it yet.
+ */
+function withHistory(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  before: TargetState | undefined,
+  { expected: contradicted, ...report }: TargetState,
+): TargetState {
+  const { phase, freight = '', drift } = report;
+  const index = snapshotIndex(snapshot);
+  const origin = index.freight(freight)?.origin;
+  const isFinal = phase === 'Succeeded' && (drift || freight !== '');
+  // A rollback can still be abandoned after a person has preempted it.
+  const hasLeft =
+    drift || index.inFlight(stage.name, freight).some(isRollbackPromotion);
+  const expected = [
+    contradicted,
+    ...snapshot.current
+      .filter(
+        it => it.stage === stage.name && it.origin === (origin ?? it.origin),
+      )
+      .map(entry => entry.freight)
+      .filter(
+        id =>
+          before &&
+          (missedReport(before, id) ||
+            (isFinal && hasLeft && mayStillRun(before, id))),
+      ),
+  ].find(
+    id =>
+      id && !(isFinal && id === freight) && isPromotedTo(snapshot, stage, id),
+  );
+  const imageMatch =
+    before && phase !== 'Succeeded'
+      ? reportAbout(before, freight)?.imageMatch
+      : undefined;
+  return {
+    ...report,
+    ...(expected && { expected }),
+    ...(imageMatch && { imageMatch }),
   };
 }
 

@@ -3,7 +3,10 @@ import {
   outsideChangeMessage,
   whyProtected,
 } from '../../rules/desired/outsideChanges';
-import { holdsNewerThan } from '../../rules/desired/versionsHeld';
+import {
+  holdsNewerThan,
+  namesNewerThan,
+} from '../../rules/desired/versionsHeld';
 import { repositoryKey } from '../../lib/forges';
 import {
   ENGINE_ACTOR,
@@ -57,18 +60,20 @@ export function withDesiredState<S extends PipelineSnapshot>(
   let next: S = { ...snapshot, desiredStates };
   for (const { freight, value: unmatched, ...commit } of commits) {
     const value = heldName(snapshot, { freight, value: unmatched });
-    const replaced = commit.commit === change?.commit && change.replaced;
+    const isLatest = commit.commit === change?.commit;
+    const { replaced, ineffective } = (isLatest && change) || {};
     next = appendTimeline(next, {
       at,
       kind: 'stage.changedOutside',
       actor: ENGINE_ACTOR,
       stage: stage.name,
       freight: freight[0],
-      message: outsideChangeMessage(state, commit, value),
+      message: outsideChangeMessage(state, { ...commit, ineffective }, value),
       data: {
         ...{ repository, branch, target, value, ...commit },
         ...(replaced && {
           replaced,
+          ...(ineffective && { ineffective: true }),
           paused: pausesAutomation(next, stage),
           // One commit can change many targets.
           repeated: snapshot.desiredStates?.some(
@@ -82,25 +87,47 @@ export function withDesiredState<S extends PipelineSnapshot>(
   if (!change) {
     return before?.change ? withoutOutsideHolds(next, stage) : next;
   }
-  requireFreight(snapshot, { freight: change.replaced });
-  const takenOut = snapshot.freight.filter(
-    freight =>
-      change.commit !== before?.change?.commit &&
-      change.replaced.includes(freight.id) &&
-      !holdsNewerThan(snapshot, stage, state, freight),
-  );
+  return change.commit === before?.change?.commit
+    ? next
+    : withTakenOut(next, stage, { ...state, change }, at);
+}
+
+/** Marks the versions that a change took out, or was meant to. */
+function withTakenOut<S extends PipelineSnapshot>(
+  snapshot: S,
+  stage: Stage,
+  state: StoredDesiredState & { change: OutsideChange },
+  at: string,
+): S {
+  const { replaced, ineffective, author, commit } = state.change;
+  const ids = ineffective ? [ineffective.freight] : replaced;
+  requireFreight(snapshot, { freight: ids });
+  const takenOut = snapshot.freight
+    .filter(({ id }) => ids.includes(id))
+    .filter(freight =>
+      ineffective
+        ? !namesNewerThan(
+            snapshot,
+            stage,
+            { freight: [], value: ineffective.tag },
+            freight,
+          )
+        : !holdsNewerThan(snapshot, stage, state, freight),
+    );
+  const held = heldName(snapshot, state);
+  const effect = ineffective
+    ? `the tag to ${ineffective.tag}, but the digest still selects ${held}`
+    : `it to ${held}`;
   return withMark(
-    next,
+    snapshot,
     takenOut.map(({ id }) => id),
     stage.name,
     {
       at,
-      by: change.author,
+      by: author,
       promotionId: OUTSIDE_ROLLBACK,
-      reason: `Commit ${change.commit.slice(0, 8)} changed it to ${heldName(
-        snapshot,
-        state,
-      )}.`,
+      reason: `Commit ${commit.slice(0, 8)} changed ${effect}.`,
+      ...(ineffective && { ineffective: true }),
     },
   );
 }

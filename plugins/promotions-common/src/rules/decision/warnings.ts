@@ -1,6 +1,7 @@
 import { Decision, FreightWithStatus } from '../../model';
 import { personName, sentence } from '../../lib/sentences';
 import { SnapshotIndex, StageRollback } from './SnapshotIndex';
+import { TARGET_ACTOR } from '../rollbackMarks';
 
 /** Warns of a withdrawal, and of each stage that was rolled back from it. */
 export function warningsOf(
@@ -20,11 +21,9 @@ export function warningsOf(
   return warnings.length > 0 ? { warnings } : undefined;
 }
 
-function describe({ stage, by, reason }: StageRollback): string {
-  const how = by.startsWith('policy:')
-    ? 'automatically'
-    : `by ${personName(by)}`;
-  return sentence(
-    `Rolled back in ${stage} ${how}${reason ? `: ${reason}` : ''}`,
-  );
+function describe({ stage, by, reason, ineffective }: StageRollback): string {
+  const what = ineffective ? 'Rollback attempted' : 'Rolled back';
+  const who = by.startsWith(TARGET_ACTOR) ? 'hand' : personName(by);
+  const how = by.startsWith('policy:') ? 'automatically' : `by ${who}`;
+  return sentence(`${what} in ${stage} ${how}${reason ? `: ${reason}` : ''}`);
 }

@@ -28,15 +28,26 @@ export function heldName(
   return [...names, ...(value ? [value] : [])].join(', ') || 'another value';
 }
 
+/** Says that a target runs another version than the promoted one. */
+export function runningInstead(running: string, expected: string): string {
+  return `Running ${running}, expected ${expected}`;
+}
+
 /** Describes an outside change by its value, commit and author. */
 export function outsideChangeMessage(
   { stage, target }: Pick<DesiredState, 'stage' | 'target'>,
-  { author, commit }: Pick<OutsideChange, 'author' | 'commit'>,
+  {
+    author,
+    commit,
+    ineffective,
+  }: Pick<OutsideChange, 'author' | 'commit' | 'ineffective'>,
   value: string,
 ): string {
   const place = target === undefined ? stage : `${stage}/${target}`;
   const hash = commit.slice(0, 8);
-  return `${author} changed ${place} to ${value} outside Promotions (commit ${hash}).`;
+  return ineffective
+    ? `${author} changed the tag of ${place} to ${ineffective.tag} (commit ${hash}), but the digest still selects ${value}.`
+    : `${author} changed ${place} to ${value} outside Promotions (commit ${hash}).`;
 }
 
 /**

@@ -1,10 +1,14 @@
 import {
   compareFreight,
+  compareReference,
+  imagesIn,
   mainOrigins,
+  parseReference,
   readVersion,
-  revisionNames,
-  Version,
   requireFreight,
+  revisionNames,
+  selectsVersion,
+  Version,
 } from '../../versions';
 import { Likeness, likenessTo } from '../../versions/revision';
 import { versionText } from '../../versions/versionChange';
@@ -17,11 +21,14 @@ import {
   Stage,
   VersionField,
 } from '../../model';
+import { withJoinedDigests } from './fieldChanges';
 
 /** The versions of a pipeline, and where they were promoted. */
 export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
   freight: readonly Freight[];
 };
+
+type HeldFields = Pick<DesiredState, 'freight' | 'value' | 'fields' | 'error'>;
 
 /** Separates a version from the rest of a value, such as a URL or a command. */
 const SEPARATORS = /[\s"'=?&,;()/]+/;
@@ -41,8 +48,14 @@ export function likenessOfValue(
   value: string,
 ): (freight: Pick<Freight, 'artifacts'>) => Likeness {
   const scores = wordsOf(value).map(likenessTo);
+  const reference = parseReference(value);
   return freight =>
-    Math.max(0, ...scores.map(score => score(freight))) as Likeness;
+    reference.digest &&
+    imagesIn([freight]).some(it =>
+      selectsVersion(compareReference(reference, it)),
+    )
+      ? 2
+      : (Math.max(0, ...scores.map(score => score(freight))) as Likeness);
 }
 
 /** Whether the field stands for a whole file. */
@@ -57,8 +70,10 @@ export function isFileHash({ key, linePrefix }: VersionField): boolean {
 export function versionsHeld(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
-  { fields, written }: FieldReading,
+  reading: FieldReading,
 ): HeldVersions {
+  const { written } = reading;
+  const fields = withJoinedDigests(reading.fields);
   // A file that belongs to a version names none once it has changed.
   const values = fields.filter(it => !isFileHash(it) || it.origin);
   requireFreight(snapshot, { freight: written });
@@ -100,7 +115,10 @@ function namedFreight(
     if (origin !== undefined && origin !== all[0]?.origin) {
       return [];
     }
-    const ofField = all.map(likenessOfValue(value));
+    // A version without a digest must not claim another one's by its tag.
+    const { digest = '' } = parseReference(value);
+    const isPinned = imagesIn(all).some(image => image.digest === digest);
+    const ofField = all.map(likenessOfValue(isPinned ? digest : value));
     return origin !== undefined || ofField.some(Boolean) ? [ofField] : [];
   });
   const ranked = all
@@ -137,7 +155,7 @@ function describeValues(fields: VersionField[]): string {
 export function versionsInGit(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
-  { freight, value, fields }: DesiredState,
+  { freight, value, fields }: HeldFields,
 ): HeldVersions {
   requireFreight(snapshot, { freight });
   return value === undefined
@@ -152,7 +170,7 @@ export function versionsInGit(
 export function holdsNewerThan(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
-  state: DesiredState,
+  state: HeldFields,
   freight: Freight,
 ): boolean {
   const ids = versionsInGit(snapshot, stage, state).freight;
@@ -173,6 +191,22 @@ export function holdsNewerThan(
       const sameLine = own.filter(version => version.line === line);
       return sameLine.length > 0 && sameLine.every(it => it.key < key);
     });
+}
+
+/** Like `holdsNewerThan`, for versions or a value that are not in git. */
+export function namesNewerThan(
+  snapshot: KnownVersions,
+  stage: Pick<Stage, 'name' | 'freight'>,
+  held: HeldVersions,
+  freight: Freight,
+): boolean {
+  const field = {
+    path: '',
+    key: [],
+    value: held.value,
+    origin: freight.origin,
+  };
+  return holdsNewerThan(snapshot, stage, { ...held, fields: [field] }, freight);
 }
 
 /** A build number, such as `4`, is of another line than `1.2.0`. */

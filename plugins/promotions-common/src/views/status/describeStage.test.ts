@@ -169,7 +169,7 @@ const CASES: Record<SituationName, [object, string, ...string[]]> = {
     { current: [], desired: [{ freight: ['v1'] }] },
     'Git has a version for prod, but nothing was promoted yet.',
   ],
-  empty: [{ current: [] }, 'Nothing is deployed to prod.'],
+  empty: [{ current: [] }, 'No version has been promoted to prod yet.'],
   passesOn: [
     { controlFlow: true },
     'Versions pass through prod when its requirements are met.',

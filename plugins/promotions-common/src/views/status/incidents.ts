@@ -1,9 +1,11 @@
 import { healthTypes } from '../../execution/lifecycle/health';
 import { Condition, PipelineSnapshot, Stage } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
-import { driftCause, promotionSituation } from './situationOf';
+import { promotionSituation } from './situationOf';
 import { StageFacts, unhealthyCondition } from './stageState';
 import { outsideChangeIn } from './unpromoted';
+import { driftCause, driftedTargets, isUndoneOnTarget } from './drift';
+import { versionIn } from '../../versions';
 
 /** A problem that arose in a stage on its own, outside of a release. */
 export interface Incident {
@@ -29,38 +31,49 @@ export function incidentChanges(
   const changes: IncidentChanges = { started: [], ended: [] };
   for (const stage of stages) {
     const [earlier, facts] = [factsOf(before, stage), factsOf(after, stage)];
-    const known = incidentsIn(stage.name, earlier).map(({ kind }) => kind);
+    const known = incidentsIn(before, stage.name, earlier).map(
+      ({ kind }) => kind,
+    );
     // A change in git is reported with its commit.
     if (outsideChangeIn(facts)) {
       known.push('drifted');
     }
     changes.started.push(
-      ...incidentsIn(stage.name, facts).filter(it => !known.includes(it.kind)),
+      ...incidentsIn(after, stage.name, facts).filter(
+        it => !known.includes(it.kind),
+      ),
     );
     if (hasRecovered(earlier, facts)) {
       changes.ended.push({ stage: stage.name, kind: 'unhealthy' });
     }
-    if (driftCause(earlier) && !driftCause(facts)) {
+    if (
+      driftedTargets(earlier).length > 0 &&
+      driftedTargets(facts).length === 0
+    ) {
       changes.ended.push({ stage: stage.name, kind: 'drifted' });
     }
   }
   return changes;
 }
 
-function incidentsIn(stage: string, facts: StageFacts): Incident[] {
+function incidentsIn(
+  { freight: known }: PipelineSnapshot,
+  stage: string,
+  facts: StageFacts,
+): Incident[] {
   const { run, current } = facts;
   const about = { stage, freight: current.map(({ freight }) => freight) };
   const isFirstRun = run?.state === 'Progressing' && !run.firstSucceededAt;
-  if (current.length === 0 || isFirstRun) {
+  if (current.length === 0 || (isFirstRun && !isUndoneOnTarget(facts))) {
     return [];
   }
   const incidents: Incident[] = [];
   const health = unhealthyCondition(facts);
-  if (health && !isPartOfRelease(health, facts)) {
+  if (health && !isFirstRun && !isPartOfRelease(health, facts)) {
     const cause = health.message ?? health.reason;
     incidents.push({ ...about, kind: 'unhealthy', cause });
   }
-  const cause = driftCause(facts);
+  const cause = driftCause(facts, id => versionIn({ freight: known }, id));
   if (cause && !isRollingOut(facts)) {
     incidents.push({ ...about, kind: 'drifted', cause });
   }
@@ -116,6 +129,10 @@ function factsOf(snapshot: PipelineSnapshot, stage: Stage): StageFacts {
     conditions: inStage(snapshot.conditions),
     desired: inStage(snapshot.desiredStates),
     promotion: inStage(snapshot.promotions).find(it => it.phase === 'Running'),
+    lastPromotion: inStage(snapshot.promotions)
+      .filter(it => it.phase === 'Succeeded')
+      .sort((a, b) => compareInstants(a.createdAt, b.createdAt))
+      .at(-1),
     run: inStage(snapshot.runs)
       .sort((a, b) => compareInstants(a.startedAt, b.startedAt))
       .at(-1),

@@ -1,5 +1,4 @@
 import type { BoardStage, MatrixStage } from '../../api';
-import { driftOf } from '../../execution/lifecycle/targetReports';
 import { outsideChangeMessage } from '../../rules/desired/outsideChanges';
 import { nameOf as taskName } from '../../execution/lifecycle/tasks';
 import { Condition, Promotion } from '../../model';
@@ -22,6 +21,7 @@ import {
   unhealthyCondition,
 } from './stageState';
 import { outsideChangeIn, unpromotedInGit } from './unpromoted';
+import { driftCause, isUndoneOnTarget } from './drift';
 
 export interface Situation extends SituationBadge {
   /** IDs of the freight that the sentence is about. */
@@ -90,19 +90,29 @@ export function runningSituation(
         const held = [...freight.map(nameOf), ...(value ? [value] : [])];
         const name = held.join(', ') || 'another value';
         const cause = outsideChangeMessage(outside, change, name);
-        const situation = is('changedOutside', cause);
+        const situation = is(
+          change.ineffective ? 'changeIneffective' : 'changedOutside',
+          cause,
+        );
         // The versions of other origins are still there.
         const gone = situation.freight.filter(id =>
           change.replaced.includes(id),
         );
         return gone.length > 0 ? { ...situation, freight: gone } : situation;
       }
-      return is(state, driftCause(stage));
+      return is(state, driftCause(stage, nameOf));
     }
     case 'rolledBack':
       return is(state, lastPromotion?.reason);
     case 'deployFailed':
-      return is(state, targetFailure(stage) ?? message, run?.freight);
+      return is(
+        state,
+        targetFailure(stage) ??
+          (isUndoneOnTarget(stage)
+            ? `${message} ${driftCause(stage, nameOf)}`
+            : message),
+        run?.freight,
+      );
     case 'verificationFailed':
     case 'tasksFailed':
       return is(state, taskFailure(stage) ?? message, run?.freight);
@@ -110,6 +120,14 @@ export function runningSituation(
     case 'verifying':
     case 'finishing':
       return is(state, health?.message ?? message, run?.freight);
+    case 'verified':
+    case 'running':
+      return is(
+        state,
+        stage.targets.some(it => it.facts?.unconfirmed)
+          ? 'no running image confirms it'
+          : undefined,
+      );
     default:
       return is(state, message);
   }
@@ -169,14 +187,6 @@ function awaitedPullRequest({ promotion, conditions }: StageFacts) {
       observedAt >= promotion.startedAt &&
       STEPS_THAT_WAIT_FOR_MERGE.some(uses => source === `promotion:${uses}`),
   );
-}
-
-/** Names the first target that has drifted, with its revision. */
-export function driftCause({ targets }: StageFacts): string | undefined {
-  return targets.flatMap(({ name, state }) => {
-    const report = state && driftOf(state);
-    return report ? `${name} reports ${report.revision}` : [];
-  })[0];
 }
 
 function targetFailure({ targets }: StageFacts): string | undefined {

@@ -98,6 +98,12 @@ export const SITUATIONS = {
     sentence: '{{stage}} was rolled back to {{freight}}',
     actions: [],
   },
+  changeIneffective: {
+    label: 'Change had no effect',
+    tone: 'warning',
+    sentence: '{{stage}} still has {{freight}}',
+    actions: ['rollBack', 'restore'],
+  },
   changedOutside: {
     label: 'Changed outside Promotions',
     tone: 'warning',
@@ -165,9 +171,9 @@ export const SITUATIONS = {
     actions: [],
   },
   empty: {
-    label: 'Empty',
+    label: 'Not promoted',
     tone: 'neutral',
-    sentence: 'Nothing is deployed to {{stage}}',
+    sentence: 'No version has been promoted to {{stage}} yet',
     actions: [],
   },
   passesOn: {

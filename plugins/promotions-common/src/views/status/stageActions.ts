@@ -5,6 +5,7 @@ import { promotionSituation, runningSituation, Situation } from './situationOf';
 import { SITUATIONS, StageActionKind } from './situations';
 import { unhealthyCondition } from './stageState';
 import { hasDrift, outsideChangeIn } from './unpromoted';
+import { driftedTargets } from './drift';
 
 export interface StageAction {
   kind: StageActionKind;
@@ -26,8 +27,16 @@ export function stageActions(stage: BoardStage): StageAction[] {
   const isUntouched =
     !promotion ||
     ['promotionFailed', 'aborted', 'waitingForMerge'].includes(promotion.name);
+  // After a rollback in the cluster, the next sync would bring the version back.
+  const needsRollback =
+    unhealthyCondition(stage) ||
+    (running.name === 'drifted' &&
+      driftedTargets(stage).some(
+        ({ report }) =>
+          report.expected && report.freight === stage.rollback?.freight,
+      ));
   const kinds = new Set<StageActionKind>([
-    ...(isUntouched && unhealthyCondition(stage) ? ['rollBack' as const] : []),
+    ...(isUntouched && needsRollback ? ['rollBack' as const] : []),
     ...(isUntouched ? SITUATIONS[running.name].actions : []),
     ...own,
   ]);
@@ -51,7 +60,7 @@ function freightFor(
   { freight, url }: Situation,
 ): string[] {
   const { rerunnable = [], overwritten = [] } = stage;
-  const inGit = outsideChangeIn(stage);
+  const inGit = replacementInGit(stage);
   switch (kind) {
     case 'rollBack': {
       const decision = wayBack(stage);
@@ -85,8 +94,14 @@ function freightFor(
 export function wayBack(stage: BoardStage): Decision | undefined {
   const { rollback, promotion, queue } = stage;
   return rollback &&
-    !outsideChangeIn(stage) &&
+    !replacementInGit(stage) &&
     ![promotion, ...queue].some(it => it?.freight.includes(rollback.freight))
     ? rollback
     : undefined;
+}
+
+/** An edit of the tag beside a digest leaves the promoted version in place. */
+function replacementInGit(stage: BoardStage) {
+  const outside = outsideChangeIn(stage);
+  return outside?.change.ineffective ? undefined : outside;
 }

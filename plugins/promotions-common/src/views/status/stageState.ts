@@ -5,6 +5,7 @@ import { presentPhase } from '../../execution/lifecycle';
 import { Condition, Promotion, StageRun, StageStatus } from '../../model';
 import { isFailing, isPresentRollback } from './conditions';
 import { outsideChangeIn } from './unpromoted';
+import { driftedTargets, isUndoneOnTarget } from './drift';
 
 /** The fields that determine the state of a stage. */
 export type StageFacts = Pick<
@@ -57,7 +58,7 @@ export function stageState(stage: StageFacts): [StageStatus, string?] {
   if (run?.state === 'Failed') {
     return [failedState(run), run.message];
   }
-  if (run?.state === 'Progressing') {
+  if (run?.state === 'Progressing' && !isUndoneOnTarget(stage)) {
     return [IN_PROGRESS[presentPhase(run)], run.message];
   }
   return (
@@ -75,9 +76,9 @@ function unhealthyState(stage: StageFacts): [StageStatus, string?] | undefined {
 function postReleaseProblem(
   stage: StageFacts,
 ): [StageStatus, string?] | undefined {
-  const drifted = stage.targets.find(target => target.state?.drift);
+  const [drifted] = driftedTargets(stage);
   if (drifted) {
-    return ['drifted', drifted.state?.message];
+    return ['drifted', drifted.report.message];
   }
   // Other freight may have been promoted since.
   const [rollback] = stage.lastPromotion?.rollbackOf
@@ -90,13 +91,35 @@ function isVerified(run: StageRun | undefined): boolean {
   return run?.verification === 'Succeeded';
 }
 
-/** The last finished promotion, unless freight has entered since. */
+/** The last finished promotion, unless events have overtaken it. */
 export function latestPromotion(stage: StageFacts): Promotion | undefined {
   const last = stage.lastPromotion;
   const ended = last && (last.finishedAt ?? last.createdAt);
-  return ended && stage.current.some(({ since }) => since > ended)
+  return ended &&
+    (stage.current.some(({ since }) => since > ended) ||
+      isDoneByHand(stage, last))
     ? undefined
     : last;
+}
+
+/** Whether a person has made the change that the promotion failed to make. */
+function isDoneByHand(
+  stage: StageFacts,
+  { phase, freight, desiredState }: Promotion,
+): boolean {
+  const held =
+    outsideChangeIn(stage)?.freight ??
+    (desiredState
+      ? []
+      : driftedTargets(stage).map(({ report }) => report.freight));
+  const added = freight.filter(
+    id => !stage.current.some(it => it.freight === id),
+  );
+  return (
+    phase !== 'Succeeded' &&
+    added.length > 0 &&
+    added.every(id => held.includes(id))
+  );
 }
 
 /** The newest promotion, if it failed and nothing has entered since. */

@@ -1,12 +1,12 @@
 import type { BoardStage } from '../../api';
-import { heldName } from '../../rules/desired/outsideChanges';
+import { heldName, mergeHeld } from '../../rules/desired';
 import {
   DesiredState,
   HeldVersions,
   OutsideChange,
   PipelineSnapshot,
 } from '../../model';
-import { mergeHeld } from '../../rules/desired';
+import { driftedTargets } from './drift';
 
 /**
  * Returns the desired state that an outside change has made differ from the
@@ -24,6 +24,7 @@ export function outsideChangeIn({
     .find(
       ({ change, freight, value }) =>
         value !== undefined ||
+        change.ineffective !== undefined ||
         change.replaced.some(isCurrent) ||
         !freight.every(isCurrent),
     );
@@ -34,8 +35,7 @@ export function hasDrift(
   stage: Pick<BoardStage, 'current' | 'desired' | 'targets'>,
 ): boolean {
   return (
-    outsideChangeIn(stage) !== undefined ||
-    stage.targets.some(target => target.state?.drift)
+    outsideChangeIn(stage) !== undefined || driftedTargets(stage).length > 0
   );
 }
 

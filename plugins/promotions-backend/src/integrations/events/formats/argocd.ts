@@ -40,6 +40,7 @@ const argoCdEvent = z.looseObject({
   results: z
     .array(
       z.object({
+        name: text,
         status: text,
         images: texts,
         hookType: text,
@@ -59,6 +60,7 @@ const argoCdEvent = z.looseObject({
       z.object({
         kind: text,
         name: text,
+        status: text,
         health: z.object({ status: text, message: text }).nullish(),
       }),
     )
@@ -153,7 +155,9 @@ export function readArgoCd(
         ) || undefined,
     },
     ...((suspects || sources || images) && { candidates: deployment }),
-    ...(images && !sources && event.sync === 'Synced' && { isLikely: true }),
+    ...(Boolean(images?.length) &&
+      !sources &&
+      event.sync === 'Synced' && { isLikely: true }),
   };
 }
 

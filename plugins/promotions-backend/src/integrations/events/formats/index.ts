@@ -1,7 +1,8 @@
 import { InputError } from '@backstage/errors';
 import {
-  OperationTypes,
   operations,
+  OperationTypes,
+  PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseAs } from '../../../lib/http/parse';
 import type { SeenRevisions } from '../../probes/RevisionMatcher';
@@ -9,10 +10,11 @@ import { EventFormat, ConfiguredSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';
 
-/** A deployment event as it was sent. */
+/** A deployment event as it was sent, with what its images say about it. */
 export type SentEvent = OperationTypes<
   typeof operations.receiveDeploymentEvent
->['body'];
+>['body'] &
+  Pick<PendingEvent, 'expected' | 'imageMatch'>;
 
 export interface ReadEvent<TEvent> {
   event: TEvent;

@@ -90,23 +90,38 @@ interface Compared<TEvent = SentEvent> {
   stored?: LatestReport;
 }
 
-/** Returns a key that identifies a target, revision and phase. */
+type Reported = Pick<SentEvent, 'revision' | 'phase' | 'imageMatch'>;
+
+/** Returns a key that identifies a target and what it reports. */
 export function reportKey(
   { entityRef, pipeline, stage, target }: SentEvent,
-  { revision, phase }: Pick<SentEvent, 'revision' | 'phase'>,
+  { revision, phase, imageMatch }: Reported,
 ): string {
-  return JSON.stringify([entityRef, pipeline, stage, target, revision, phase]);
+  const isUnconfirmed = imageMatch === 'unconfirmed';
+  return JSON.stringify([
+    entityRef,
+    pipeline,
+    stage,
+    target,
+    revision,
+    phase,
+    isUnconfirmed,
+  ]);
 }
 
 /** Whether the event adds nothing to the report. */
 export function repeats(
   event: SentEvent,
-  { revision, phase }: Pick<LatestReport, 'revision' | 'phase'>,
+  { revision, phase, imageMatch }: Reported,
 ): boolean {
+  // Images that have not been compared yet may confirm the version by now.
+  const hasSameImages = event.imageMatch
+    ? event.imageMatch === imageMatch
+    : phase !== 'Succeeded' || imageMatch !== 'unconfirmed';
   return (
     revision === event.revision &&
     // Only the outcome matters: `Started` adds nothing for a reported revision.
-    (phase === event.phase || event.phase === 'Started')
+    ((phase === event.phase && hasSameImages) || event.phase === 'Started')
   );
 }
 

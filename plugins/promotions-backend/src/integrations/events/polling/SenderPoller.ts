@@ -131,10 +131,13 @@ export class SenderPoller {
     const observe = async (event: SentEvent) => {
       const read = likely.get(reportKey(event, event));
       const resolved = read && (await receiver.resolve(sender, read));
-      if (resolved && resolved.revision !== event.revision) {
+      if (resolved && reportKey(event, resolved) !== reportKey(event, event)) {
         corrected.push(resolved);
       } else {
-        await receiver.observe(sender, event);
+        await receiver.observe(sender, {
+          imageMatch: resolved?.imageMatch,
+          ...event,
+        });
       }
     };
     for (const events of [reported, corrected]) {

@@ -1,17 +1,38 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  emptyFreightStatus,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { freight } from '@promotions/testkit/fixtures';
-import { contradictingImage } from './contradictingImage';
+import { checkImages } from './runningImages';
 
 const [OURS, OTHER] = [...'ab'].map(digit => `sha256:${digit.repeat(64)}`);
 
 /** The first version is promoted, and the stage writes it to the key. */
 function find(versions: Artifact[], images: string[], key: string[] = []) {
-  const all = versions.map((it, n) => freight(n + 1, { artifacts: [it] }));
-  const fields = [{ path: 'values.yaml', key, origin: all[0].origin }];
+  const all = versions.map((it, n) => ({
+    ...freight(n + 1, { artifacts: [it] }),
+    status: emptyFreightStatus(),
+  }));
+  const fields = [
+    {
+      path: 'values.yaml',
+      key,
+      origin: all[0].origin,
+      image: 'cache.example.com/store',
+    },
+  ];
   const desiredStates = [{ stage: 'dev', fields }];
-  const snapshot = { freight: all, desiredStates } as PipelineSnapshot;
-  return contradictingImage(snapshot, 'dev', all[0], images);
+  const snapshot = {
+    freight: all,
+    desiredStates,
+    targets: [],
+  } as unknown as PipelineSnapshot;
+  const verdict = checkImages(
+    { snapshot, place: { stage: 'dev' }, listed: { images }, now: new Date() },
+    [all[0]],
+  );
+  return verdict?.kind === 'contradicted' ? verdict.image : undefined;
 }
 
 describe('a version with an image', () => {
@@ -24,6 +45,12 @@ describe('a version with an image', () => {
   it.each([
     ['another tag', tag, 'acme/shop:1.0.0'],
     ['another tag with a digest', tag, `acme/shop:1.0.0@${OTHER}`],
+    ['another tag in a mirror', both, 'mirror.example.com/hub/acme/shop:1.0.0'],
+    [
+      'another tag under the name in its files',
+      both,
+      'cache.example.com/store:1.0.0',
+    ],
     ['another digest', both, `acme/shop@${OTHER}`],
     ['its tag with another digest', both, `acme/shop:2.0.0@${OTHER}`],
     ['the full Docker Hub name', tag, 'docker.io/acme/shop:1.0.0'],
@@ -39,7 +66,9 @@ describe('a version with an image', () => {
     ['its tag with a digest', tag, [`acme/shop:2.0.0@${OTHER}`]],
     ['a finished Job', tag, ['acme/shop:1.0.0', 'acme/shop:2.0.0']],
     ['a sidecar', tag, ['envoy:1.0.0']],
-    ['a mirror', tag, ['mirror.example.com/acme/shop:1.0.0']],
+    ['its tag in a mirror', tag, ['mirror.example.com/acme/shop:2.0.0']],
+    ['a derived tag', both, ['acme/shop:2.0.0-alpine']],
+    ['an image of another team', tag, ['other/shop:1.0.0']],
     ['a digest, if it has only a tag', tag, [`acme/shop@${OTHER}`]],
     ['a tag, if it has only a digest', { digest: OURS }, ['acme/shop:1.0.0']],
   ])('is not contradicted by %s', (_, reference, running) => {

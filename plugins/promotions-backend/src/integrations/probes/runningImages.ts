@@ -1,0 +1,198 @@
+import {
+  Freight,
+  FreightWithStatus,
+  TargetReport,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  compareReference,
+  desiredStatesOf,
+  freightMatchesRevision,
+  imagesIn,
+  missedReport,
+  PipelineSnapshot,
+  ReferenceMatch,
+  reportAbout,
+  requireFreight,
+  selectsVersion,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
+
+export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;
+
+/** What the images of a target say about a version. */
+export type ImageVerdict =
+  | { kind: 'contradicted'; image: string; freight: string }
+  | { kind: 'undecided' | NonNullable<TargetReport['imageMatch']> };
+
+/** The first that applies to any image applies to the version. */
+const PRECEDENCE: Array<ImageVerdict['kind']> = [
+  'contradicted',
+  'undecided',
+  'mixed',
+  'confirmed',
+  'unconfirmed',
+];
+
+/** Twice the default grace period of a terminating pod. */
+const TERMINATION_MS = 60_000;
+
+type Comparer = (image: string) => ReferenceMatch;
+
+interface Observed {
+  snapshot: PipelineSnapshot;
+  place: { stage: string; target?: string };
+  listed: ListedImages;
+  now: Date;
+}
+
+/**
+ * Checks whether a target that reports the commit of some versions also runs
+ * them, which it does not after `kubectl rollout undo`.
+ *
+ * @returns undefined if they have no images
+ */
+export function checkImages(
+  observed: Observed,
+  versions: FreightWithStatus[],
+): ImageVerdict | undefined {
+  const rank = ({ kind }: ImageVerdict) => PRECEDENCE.indexOf(kind);
+  return versions
+    .flatMap(freight =>
+      comparersOf(observed, freight).map(compare =>
+        checkImage(observed, freight, compare),
+      ),
+    )
+    .sort((a, b) => rank(a) - rank(b))
+    .at(0);
+}
+
+/** Returns the images that are any version of the freight's artifacts. */
+export function relatedImages(observed: Observed, freight: Freight): string[] {
+  const comparers = comparersOf(observed, freight);
+  return (observed.listed.images ?? []).filter(image =>
+    comparers.some(compare => compare(image) !== 'unrelated'),
+  );
+}
+
+function checkImage(
+  { snapshot, place, listed: { images = [], workloads }, now }: Observed,
+  { id, status }: FreightWithStatus,
+  compare: Comparer,
+): ImageVerdict {
+  const isOwn = (image: string) => selectsVersion(compare(image));
+  const { applied = [], appliedAt = '', healthySince = '' } = workloads ?? {};
+  const isListed = images.some(isOwn);
+  const isApplied = applied.some(isOwn);
+  // The manifests can keep another version for a second workload.
+  const other = (
+    isApplied
+      ? images.filter(it => !applied.includes(it))
+      : [...applied, ...images]
+  ).find(image => compare(image) === 'other');
+  const state = snapshot.targets.find(
+    it => it.stage === place.stage && it.target === place.target,
+  );
+  const markedAt = status.rolledBackFrom?.[place.stage]?.at ?? '';
+  const staysUndone =
+    workloads?.isOutOfSync &&
+    missedReport(state, id) &&
+    Date.parse(markedAt) > Date.parse(appliedAt);
+  if (!other) {
+    const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';
+    return { kind: isListed ? 'confirmed' : withoutPods };
+  }
+  const contradicted = {
+    kind: 'contradicted',
+    image: other,
+    freight: id,
+  } as const;
+  if (!workloads?.isOutOfSync) {
+    // The workloads are as git has them, so other images are those of old pods.
+    const hasNoPods =
+      applied.length > 0 ? isApplied : workloads?.olderPods === 'finished';
+    return isListed || hasNoPods
+      ? { kind: isListed ? 'mixed' : 'unconfirmed' }
+      : contradicted;
+  }
+  const last = state && reportAbout(state, id);
+  // An unapplied commit explains OutOfSync, if the images are as they were.
+  const kind = isListed ? 'mixed' : 'unconfirmed';
+  if (
+    workloads.isBehind &&
+    last?.phase === 'Succeeded' &&
+    (last.imageMatch ?? 'mixed') === kind
+  ) {
+    return { kind };
+  }
+  // A finished pod does not come back once it is gone.
+  if (!isListed || staysUndone || last?.imageMatch === 'confirmed') {
+    return contradicted;
+  }
+  if (workloads.olderPods === 'finished') {
+    return { kind };
+  }
+  return workloads.olderPods === 'terminating' &&
+    now.getTime() - Date.parse(healthySince) < TERMINATION_MS
+    ? { kind: 'undecided' }
+    : contradicted;
+}
+
+/** Returns one function for each image of the freight. */
+function comparersOf(
+  { snapshot, place, listed }: Observed,
+  freight: Freight,
+): Comparer[] {
+  requireFreight(snapshot, { revisions: listed.images });
+  const versions = snapshot.freight.filter(it => it.origin === freight.origin);
+  const fields = desiredStatesOf(snapshot, place.stage)
+    .flatMap(state => state.fields)
+    .filter(({ origin = freight.origin }) => origin === freight.origin);
+  const artifacts = imagesIn([freight]);
+  if (artifacts.length === 0) {
+    // Other freight can stand for an image, if the stage writes it as one.
+    const isImage = fields.some(
+      ({ origin, key = [] }) =>
+        origin && key.some(name => /^images?$/i.test(name)),
+    );
+    return isImage ? [image => compareByTag(image, freight, versions)] : [];
+  }
+  const known = imagesIn(versions);
+  return artifacts.map(artifact => {
+    const names = fields
+      .filter(
+        ({ key }) =>
+          artifacts.length === 1 ||
+          key?.includes(`name=${artifact.repository}`),
+      )
+      .flatMap(({ image }) => image ?? []);
+    return image => {
+      const reference = splitImage(image);
+      // Steps and charts derive tags such as `1.2.0-alpine`.
+      const isDerived =
+        `-${reference.tag}-`.includes(`-${artifact.tag}-`) &&
+        !known.some(({ tag }) => tag === reference.tag);
+      const expected = isDerived
+        ? { repository: artifact.repository, tag: reference.tag }
+        : artifact;
+      const isPinned = artifact.digest && reference.digest === artifact.digest;
+      return compareReference(reference, isPinned ? artifact : expected, {
+        known,
+        names,
+      });
+    };
+  });
+}
+
+function compareByTag(
+  image: string,
+  freight: Freight,
+  versions: Freight[],
+): ReferenceMatch {
+  if (freightMatchesRevision(freight, image)) {
+    return 'same';
+  }
+  return versions.some(other => freightMatchesRevision(other, image))
+    ? 'other'
+    : 'unrelated';
+}

@@ -1,0 +1,102 @@
+import {
+  missedReport,
+  targetStatesOf,
+  versionReported,
+} from '../../execution/lifecycle/targetReports';
+import { own } from '../../lib/own';
+import { compareInstants } from '../../lib/time/instant';
+import {
+  CurrentFreight,
+  ENGINE_ACTOR,
+  PipelineSnapshot,
+  Stage,
+  TargetState,
+} from '../../model';
+import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { heldName, namesNewerThan, runningInstead } from '../../rules/desired';
+import {
+  hasReturned,
+  OUTSIDE_ROLLBACK,
+  TARGET_ACTOR,
+  withMark,
+} from '../../rules/rollbackMarks';
+import { freightVersion } from '../../versions';
+import { appendTimeline } from './appended';
+
+/**
+ * Marks the versions that a target has left without a promotion or a commit, as
+ * with `kubectl rollout undo` or in Argo CD's history.
+ *
+ * @param reported - the targets that have just changed
+ */
+export function withClusterRollbacks<S extends PipelineSnapshot>(
+  snapshot: S,
+  reported: TargetState[],
+): S {
+  let next = snapshot;
+  for (const stage of reported.some(it => it.drift)
+    ? snapshot.pipeline.stages
+    : []) {
+    const entries = snapshot.current.filter(it => it.stage === stage.name);
+    for (const state of targetStatesOf(stage, reported)) {
+      for (const entry of entries) {
+        next = withRollback(next, stage, entry, state);
+      }
+    }
+  }
+  return next;
+}
+
+function withRollback<S extends PipelineSnapshot>(
+  snapshot: S,
+  stage: Stage,
+  { freight: id, since }: CurrentFreight,
+  state: TargetState,
+): S {
+  const index = snapshotIndex(snapshot);
+  const report = missedReport(state, id);
+  const freight = index.freight(id);
+  if (!freight || !report?.drift || report.phase !== 'Succeeded') {
+    return snapshot;
+  }
+  const { receivedAt: at } = report;
+  const running = versionReported(report);
+  const mark = own(freight.status.rolledBackFrom ?? {}, stage.name);
+  if (
+    (mark && !mark.ineffective && !hasReturned(freight.status, stage.name)) ||
+    compareInstants(at, since) <= 0 ||
+    // A controller undoes a failed deployment by itself.
+    index.newestRun(stage.name, id)?.deploy === 'Failed' ||
+    // An unreadable commit may well have the version.
+    (running.freight.length === 0 && running.value === undefined) ||
+    namesNewerThan(snapshot, stage, running, freight)
+  ) {
+    return snapshot;
+  }
+  const { target } = state;
+  const value = heldName(snapshot, running);
+  const version = freightVersion(freight);
+  const by = `${TARGET_ACTOR}${target}`;
+  return appendTimeline(
+    withMark(snapshot, [id], stage.name, {
+      at,
+      by,
+      promotionId: OUTSIDE_ROLLBACK,
+      reason: `Target ${target} was set back to ${value}.`,
+    }),
+    {
+      at,
+      kind: 'stage.revertedOutside',
+      actor: ENGINE_ACTOR,
+      stage: stage.name,
+      freight: id,
+      message: `${
+        stage.name
+      }/${target} was rolled back outside Promotions. ${runningInstead(
+        value,
+        version,
+      )}.`,
+      data: { target, value },
+    },
+  );
+}
