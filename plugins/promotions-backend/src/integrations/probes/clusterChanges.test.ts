@@ -93,6 +93,7 @@ describeSqlite('changes in the cluster', databases => {
           at,
           pipeline: id,
           phase: deployment!.phase,
+          revision: deployment!.revisions[0],
         };
         const selected = await createRevisionMatcher(test.access).selectFor(
           CLUSTER,
