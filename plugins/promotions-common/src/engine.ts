@@ -35,6 +35,7 @@ export * from './pass/retry';
 export * from './pass/state';
 export * from './rules/administration';
 export * from './rules/availability';
+export * from './rules/baseline';
 export * from './rules/candidate';
 export * from './rules/conditions';
 export * from './rules/decision';

@@ -23,7 +23,7 @@ export function run(
     if (names.length === 0) {
       throw new CliError(
         'refused',
-        `${stage} has no earlier good version. Specify the version to roll back to.`,
+        `${stage} has no earlier good version. Specify the version to roll back to. If its first promotion replaced no version (an inherited tag, for example), revert that commit.`,
       );
     }
     const members = await Promise.all(

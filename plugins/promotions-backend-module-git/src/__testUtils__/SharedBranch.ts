@@ -56,20 +56,21 @@ export async function startOnBranch(
   remote: BareRemote,
   { pipelines, policies = [], features = [], database }: SharedBranchOptions,
 ) {
+  const documents = Object.fromEntries(
+    Object.entries(pipelines).map(([name, stages]) => [
+      name,
+      JSON.stringify({
+        apiVersion: 'promotions/v1alpha1',
+        kind: 'Pipeline',
+        metadata: { name },
+        spec: { stages },
+      }),
+    ]),
+  );
   const backend = await startBackend({
     features: [gitModule, ...features],
     database,
-    documents: Object.fromEntries(
-      Object.entries(pipelines).map(([name, stages]) => [
-        name,
-        JSON.stringify({
-          apiVersion: 'promotions/v1alpha1',
-          kind: 'Pipeline',
-          metadata: { name },
-          spec: { stages },
-        }),
-      ]),
-    ),
+    documents,
     config: {
       promotions: {
         policies,
@@ -86,6 +87,7 @@ export async function startOnBranch(
   const { items } = await backend.client.listPipelines({});
   return {
     backend,
+    documents,
     poll: () => backend.runTask('poll-desired-state'),
     pipeline(name: string) {
       const { id, document } = items.find(item => item.name === name)!;

@@ -159,7 +159,7 @@ export const freightFields = {
       'Time used to order the freight instead of its build time. Set if the order of its origin requires another position.',
     ),
   createdBy: text.describe(
-    'Entity ref of a user, `origin:<name>` or `sender:<name>`.',
+    'Entity ref of a user, `origin:<name>`, `sender:<name>`, or `promotions` for a baseline.',
   ),
   colorIndex: z
     .number()
@@ -254,6 +254,12 @@ export const freightStatusFields = {
     .optional()
     .describe(
       'Stages that were rolled back from this freight. An entry ends when the freight is promoted to that stage and verified again.',
+    ),
+  baselineOf: z
+    .record(z.string(), z.object({ replacedAt: timestamp, destination: text }))
+    .optional()
+    .describe(
+      'Stages that had this freight before their first promotion. `destination` is a hash of their environment, branches and files at the time.',
     ),
   approvals: z
     .array(approvalSchema)

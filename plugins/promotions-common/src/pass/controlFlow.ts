@@ -12,6 +12,7 @@ import {
 import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
+import { isOnlyBaseline } from '../rules/baseline';
 
 /**
  * Maximum entries per stage and round, to keep a pass short. The next pass
@@ -38,6 +39,7 @@ export function planControlFlow(context: PassContext): PassChanges {
       .filter(
         freight =>
           requestFor(stage, freight) &&
+          !isOnlyBaseline(freight) &&
           !isVerifiedIn(freight.status, stage.name),
       )
       .flatMap(freight => {

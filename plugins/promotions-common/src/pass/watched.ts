@@ -24,6 +24,7 @@ import {
 import { own } from '../lib/own';
 import { PassContext } from './context';
 import { hasGate } from './gates';
+import { isOnlyBaseline } from '../rules/baseline';
 
 /** Freight whose decision for a stage can trigger an action. */
 export interface Watched {
@@ -204,7 +205,9 @@ function movingFreight(
   const index = snapshotIndex(snapshot);
   const requested = index
     .loaded(origin)
-    .filter(freight => isRequestOf(request, freight));
+    .filter(
+      freight => isRequestOf(request, freight) && !isOnlyBaseline(freight),
+    );
   if (isControlFlow(stage)) {
     return requested.filter(f => !isVerifiedIn(f.status, stage.name));
   }

@@ -16,10 +16,12 @@ export function isReturn(options: {
   hasRun?: boolean;
 }): boolean {
   const { freight, current, stay, hasRun } = options;
-  const { verifiedIn, rolledBackFrom = {} } = freight.status;
+  const { verifiedIn, rolledBackFrom = {}, baselineOf = {} } = freight.status;
   const mark = own(rolledBackFrom, stay.stage);
   return (
-    (hasRun || own(verifiedIn, stay.stage) !== undefined) &&
+    (hasRun ||
+      Object.hasOwn(baselineOf, stay.stage) ||
+      own(verifiedIn, stay.stage) !== undefined) &&
     compareFreight(freight, current) > 0 &&
     (!mark || mark.promotionId !== stay.promotionId)
   );

@@ -7,6 +7,7 @@ import { Knex } from 'knex';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { compact } from '../sql/rows';
 import {
+  baselines,
   clearings,
   liftedRejections,
   rejections,
@@ -20,6 +21,7 @@ import { Selection, readBatch } from '../sql/batchedReads';
 type StatusParts = Record<
   | 'stays'
   | 'verifications'
+  | 'baselines'
   | 'clearings'
   | 'rejections'
   | 'liftedRejections'
@@ -43,6 +45,7 @@ export function selectStatus(
       rows: stays.of(tx, pipelineId, freight).rows.whereNull('left_at'),
     },
     verifications: verifications.of(tx, pipelineId, freight),
+    baselines: baselines.of(tx, pipelineId, freight),
     clearings: clearings.of(tx, pipelineId, freight),
     rejections: rejections.of(tx, pipelineId, freight),
     liftedRejections: liftedRejections.of(tx, pipelineId, freight),
@@ -74,6 +77,7 @@ export function* toWithStatus(
 ): Generator<void, FreightWithStatus[]> {
   const current = yield* byFreight(stays, rows.stays);
   const verified = yield* byFreight(verifications, rows.verifications);
+  const replaced = yield* byFreight(baselines, rows.baselines);
   const cleared = yield* byFreight(clearings, rows.clearings);
   const rejected = yield* byFreight(rejections, rows.rejections);
   const lifted = yield* byFreight(liftedRejections, rows.liftedRejections);
@@ -89,6 +93,9 @@ export function* toWithStatus(
         rejections: rejected.get(item.id) ?? [],
         rolledBackFrom: rolledBack.has(item.id)
           ? byStage(rolledBack.get(item.id))
+          : undefined,
+        baselineOf: replaced.has(item.id)
+          ? byStage(replaced.get(item.id))
           : undefined,
         liftedRejections: lifted.get(item.id),
       }) satisfies FreightStatus,

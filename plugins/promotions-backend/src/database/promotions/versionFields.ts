@@ -24,6 +24,8 @@ export interface WrittenField extends VersionField {
   declared?: boolean;
   /** For a whole file, its hash before the promotion. */
   replacedHash?: string;
+  /** The value before the push, or empty. Absent in records of 1.0.0. */
+  replaced?: string;
 }
 
 /** The record that a step stores before it pushes. */

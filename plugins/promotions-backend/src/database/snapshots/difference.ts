@@ -113,6 +113,7 @@ function itemsOf(
     freight,
     stays: staysOf(snapshot, freight),
     verifications: ofEach(freight, ({ verifiedIn }) => byStage(verifiedIn)),
+    baselines: ofEach(freight, ({ baselineOf = {} }) => byStage(baselineOf)),
     clearings: ofEach(freight, ({ clearedFor }) => byStage(clearedFor)),
     rejections: ofEach(freight, ({ rejections }) => rejections),
     liftedRejections: ofEach(

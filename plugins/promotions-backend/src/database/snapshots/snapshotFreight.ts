@@ -82,6 +82,7 @@ export async function selectFreight(
       .select('id as freight_id'),
     freightNamedBy(tx, id, revisions),
     selectRuns(tx, id, stages, []).rows.select('freight_id'),
+    tx('baselines').where({ pipeline_id: id }).select('freight_id'),
     disruptionsSince(tx, id, current),
     passedFreight(tx, id, pipeline, inFlight),
     ...passingFreight(tx, id, pipeline),

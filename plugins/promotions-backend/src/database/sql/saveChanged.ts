@@ -8,6 +8,7 @@ import { queueInsert } from './batchedInserts';
 const KEYED_TABLES = [
   ...FACT_NAMES,
   'verifications',
+  'baselines',
   'clearings',
   'rejections',
   'liftedRejections',

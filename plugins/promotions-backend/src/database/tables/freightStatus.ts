@@ -38,6 +38,19 @@ export const verifications = new Table<
   },
 });
 
+export const baselines = new Table<
+  FreightInStage & NonNullable<FreightStatus['baselineOf']>[string]
+>({
+  name: 'baselines',
+  key: ['freight', 'stage'],
+  columns: {
+    freight: text('freight_id'),
+    stage: text('stage'),
+    replacedAt: instant('replaced_at'),
+    destination: text('destination'),
+  },
+});
+
 export const clearings = new Table<FreightInStage & Clearing>({
   name: 'clearings',
   key: ['freight', 'stage'],

@@ -4,6 +4,7 @@ import { conditions } from './conditions';
 import { desiredStates } from './desiredStates';
 import { freight } from './freight';
 import {
+  baselines,
   clearings,
   liftedRejections,
   rejections,
@@ -42,6 +43,7 @@ export const TABLES = {
   freight,
   stays,
   verifications,
+  baselines,
   clearings,
   rejections,
   liftedRejections,

@@ -22,6 +22,7 @@ import {
   instantName,
   isControlFlow,
   isObsolete,
+  isOnlyBaseline,
   isOpen,
   localRequirementMessage,
   memberDecisions,
@@ -210,6 +211,7 @@ function passingView(options: AutomaticOptions): AutoPromotionView {
   const waiting = newestFirst(snapshot.freight).find(
     freight =>
       requestFor(stage, freight) &&
+      !isOnlyBaseline(freight) &&
       !Object.hasOwn(freight.status.verifiedIn, stage.name),
   );
   if (!waiting) {

@@ -25,7 +25,7 @@ export interface Work {
   ref: WorkRef;
   pipelineId: string;
   /** `stage.promotion.steps` has one definition for each record in `steps`. */
-  plan: TaskPlan & Pick<PromotionPlan, 'reusedFrom'>;
+  plan: TaskPlan & Partial<Pick<PromotionPlan, 'reusedFrom' | 'replaces'>>;
   /** Freight IDs. */
   freight: string[];
   /** When the promotion started or the task was created, in ISO 8601. */

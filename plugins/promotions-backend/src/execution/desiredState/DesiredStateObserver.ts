@@ -35,6 +35,7 @@ import {
 import { messageOf } from '../../lib/messageOf';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
+import { recordBaselines } from '../baseline/recordBaselines';
 import { Destination, destinationsOf, pushesToGit } from './destinations';
 import { pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
@@ -46,6 +47,7 @@ import {
   storeObservations,
 } from './storeObservations';
 import { writesTo } from './writes';
+import { withReplaced } from './recordWrite';
 
 /** Number of times that an observation is repeated after a concurrent write. */
 const MAX_ATTEMPTS = 4;
@@ -138,6 +140,7 @@ export class DesiredStateObserver {
         isReliable &&
         (await storeObservations(access, records.snapshot, scopes, found))
       ) {
+        await this.#recordBaselines(records);
         return true;
       }
     }
@@ -188,6 +191,37 @@ export class DesiredStateObserver {
       }
     }
     return undefined;
+  }
+
+  /** Records the baselines of stages whose first promotion has landed. */
+  async recordBaselines(pipelineId: string): Promise<void> {
+    const records = await this.#records(pipelineId);
+    await (records && this.#recordBaselines(records));
+  }
+
+  async #recordBaselines(records: Records): Promise<void> {
+    for (const [stage, steps] of records.steps) {
+      const history = { snapshot: records.snapshot, stage, steps };
+      await recordBaselines(
+        this.options.access,
+        history,
+        async (write, step) => {
+          const { fields, repository, branch } = step.record!;
+          if (fields.every(it => it.replaced !== undefined)) {
+            return fields;
+          }
+          const destination = { repository, branch, declared: [] };
+          const source = { ...records, stage, destination, fresh: false };
+          // After a failure, the next observation tries again.
+          const files = await this.#read(source, async ({ git }) =>
+            git
+              .read([`${write.commit}^`], pathsOf(fields))
+              .catch(() => undefined),
+          ).catch(() => undefined);
+          return files ? withReplaced(files[0], fields) : [];
+        },
+      );
+    }
   }
 
   async #records(pipelineId: string): Promise<Records | undefined> {

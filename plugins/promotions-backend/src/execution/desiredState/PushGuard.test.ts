@@ -31,7 +31,7 @@ it.each([
       readWritingSteps: async () => [],
       savePushRecord: jest.fn(),
     },
-    { observe, readCommit: jest.fn() },
+    { observe, readCommit: jest.fn(), recordBaselines: jest.fn() },
   );
   const pass = {
     ref: { id: 'P1' },

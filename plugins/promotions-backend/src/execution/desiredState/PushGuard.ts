@@ -44,7 +44,7 @@ export class PushGuard {
     private readonly store: GuardStore,
     private readonly observer: Pick<
       DesiredStateObserver,
-      'observe' | 'readCommit'
+      'observe' | 'readCommit' | 'recordBaselines'
     >,
   ) {}
 
@@ -136,15 +136,19 @@ export class PushGuard {
    * them from git. Call it before the promotion ends.
    */
   async afterSteps(
-    { pipelineId, plan: { stage }, ref, begunAt }: Work,
+    { pipelineId, plan, freight, ref, begunAt }: Work,
     now: Date,
   ): Promise<StoredDesiredState[]> {
+    const { stage, replaces = [] } = plan;
     const steps = pushesToGit(stage)
       ? await this.store.readWritingSteps(pipelineId, stage.name)
       : [];
     const own = steps.filter(({ promotionId }) => promotionId === ref.id);
     if (own.length === 0) {
       return [];
+    }
+    if (replaces.length < freight.length) {
+      await this.observer.recordBaselines(pipelineId);
     }
     const states = own.map(step => pushedState(stage.name, step)).reverse();
     const stored = await this.store.readDesiredStates(pipelineId);

@@ -92,14 +92,26 @@ export async function recordWrite(
       ...previous?.versions,
       ...Object.fromEntries(members.map(({ origin, id }) => [origin, id])),
     },
-    fields: distinctFields([
-      // Two origins can have the same version number.
-      ...others.filter(field => isUnchanged(field)),
-      ...own,
-      ...others,
-    ]).slice(0, MAX_FIELDS),
+    fields: await withReplaced(
+      old,
+      distinctFields([
+        // Two origins can have the same version number.
+        ...others.filter(field => isUnchanged(field)),
+        ...own,
+        ...others,
+      ]).slice(0, MAX_FIELDS),
+    ),
     before,
   };
+}
+
+/** Adds the values that the fields had before a change. */
+export async function withReplaced(
+  old: Files,
+  fields: WrittenField[],
+): Promise<WrittenField[]> {
+  const before = await withValues(fields, old).catch(() => []);
+  return fields.map((it, n) => ({ ...it, replaced: before[n]?.value ?? '' }));
 }
 
 /** An image and its chart can have the same version. The key tells them apart. */

@@ -36,6 +36,7 @@ import {
   idempotencyKeyOf,
   promotionOfStep,
 } from '../../engine/work/work';
+import { withoutMissingDigests } from '../baseline/missingDigests';
 
 /** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
@@ -60,7 +61,11 @@ export async function renderConfig(
   const secrets = await secretsOf(pass, index, runner);
   const { mask, sealer } = secrets;
   const { steps } = pass.plan.stage.promotion;
-  const declared = effectiveConfig(steps, definitionOf(pass, index));
+  const declared = withoutMissingDigests(
+    runner.uses,
+    effectiveConfig(steps, definitionOf(pass, index)),
+    pass.facts.freight,
+  );
   try {
     const work = { ...secrets.work, promotion: promotionOfStep(pass, index) };
     const variables = stepVariables(work, index, secrets.values);

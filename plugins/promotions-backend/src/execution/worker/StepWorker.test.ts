@@ -36,7 +36,11 @@ const STAGES = ['one', 'two', 'three', 'four', 'five'];
 const SHORT_LEASE_MS = 7_000;
 
 /** An observer for pipelines that push nothing. */
-const NO_GIT = { observe: jest.fn(), readCommit: jest.fn() };
+const NO_GIT = {
+  observe: jest.fn(),
+  readCommit: jest.fn(),
+  recordBaselines: jest.fn(),
+};
 
 const directory = createMockDirectory();
 

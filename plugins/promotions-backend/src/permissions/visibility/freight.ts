@@ -23,6 +23,7 @@ export function narrowFreight<F extends FreightWithStatus>(
     ...(status.rolledBackFrom && {
       rolledBackFrom: keep(status.rolledBackFrom),
     }),
+    ...(status.baselineOf && { baselineOf: keep(status.baselineOf) }),
     ...(status.approvals && { approvals: status.approvals.filter(isVisible) }),
     ...(status.liftedRejections && {
       liftedRejections: status.liftedRejections.filter(isVisible),

@@ -14,7 +14,7 @@ export const rollbackAction = defineAction({
   name: 'rollback',
   title: 'Roll back a stage',
   description:
-    'Rolls a stage back to an earlier version, and marks the current one as rolled back. Without a version, each call goes back one verified version further. Call wait-for-promotion next.',
+    'Rolls a stage back to an earlier version, and marks the current one as rolled back. Without a version, each call goes back one verified version further, and finally to the version from before the first promotion. Call wait-for-promotion next.',
   attributes: { readOnly: false, destructive: true, idempotent: false },
   schema: {
     input: z =>
@@ -50,7 +50,7 @@ async function defaultTarget(
   const { stage } = await loadStage(api, input);
   if (!stage.rollback) {
     throw new ConflictError(
-      `${stage.name} has no earlier verified version to roll back to. Specify a version.`,
+      `${stage.name} has no earlier verified version to roll back to. Specify a version, or revert the commit of its first promotion if that replaced no version (an inherited tag, for example).`,
     );
   }
   const [freight, ...others] = freightOf(stage.rollback);

@@ -49,6 +49,19 @@ export function interruptedPromotions(
   );
 }
 
+/** Like {@link interruptedPromotions}, for origins with no current freight. */
+export function interruptedFirstPromotions(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+): Promotion[] {
+  const entries = snapshot.current.filter(it => it.stage === stage.name);
+  return newestFirst(snapshot, stage).filter(
+    promotion =>
+      promotion.desiredState !== undefined &&
+      !entries.some(entry => touches(snapshot, promotion, entry)),
+  );
+}
+
 /**
  * Returns the stage's last rollback, if nothing has been released since. One
  * that a user aborted counts, so that it is not repeated.

@@ -4,7 +4,7 @@ import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import { localRequirementMessage } from '../../rules/decision/redactedMessage';
 import { runningOn } from '../../execution/lifecycle/targetReports';
 import { whyProtected } from '../../rules/desired';
-import { originName, versionsIn } from '../../versions';
+import { freightVersion, originName, versionsIn } from '../../versions';
 import { isVerifiedIn } from '../../execution/lifecycle';
 import {
   CurrentFreight,
@@ -21,7 +21,7 @@ import { isOpen } from '../gates';
 import { lastRollback } from './history';
 import { hasFailedByItself, RollbackIncident } from './incidents';
 import { releasedPlan } from './releasedPlan';
-import { verifiedBefore } from './verifiedBefore';
+import { goodBaseline, verifiedBefore } from './verifiedBefore';
 
 /** The freight to roll back to, and the decision for it. */
 export interface RollbackTarget {
@@ -51,10 +51,15 @@ export function chooseRollbackTarget(
   for (const entry of incident.entries) {
     const freight = lastGood(snapshot, incident, entry);
     if (!freight) {
+      const baseline = goodBaseline(snapshot, stage, entry.origin);
       return {
-        why: `${stage.name} has no other verified version of ${originName(
-          entry.origin,
-        )} that is not rejected or rolled back.`,
+        why: baseline
+          ? `Roll back manually to ${freightVersion(baseline)}, which ${
+              stage.name
+            } had before its first promotion.`
+          : `${stage.name} has no other verified version of ${originName(
+              entry.origin,
+            )} that is not rejected or rolled back.`,
       };
     }
     members.push(freight);
@@ -64,7 +69,9 @@ export function chooseRollbackTarget(
   const index = snapshotIndex(snapshot);
   // Skipping it would take the stage further back than the failure justifies.
   const suspect = members.find(
-    member => index.isSuspect(member) && !isRunning(snapshot, incident, member),
+    member =>
+      (member.withdrawn || index.rollbacks(member).length > 0) &&
+      !isRunning(snapshot, incident, member),
   );
   if (suspect) {
     const what = suspect.withdrawn

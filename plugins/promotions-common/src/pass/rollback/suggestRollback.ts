@@ -17,8 +17,12 @@ import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { isRunOf } from '../context';
 import { healthFailure } from './health';
-import { interruptedPromotions, touches } from './history';
-import { verifiedBefore } from './verifiedBefore';
+import {
+  interruptedFirstPromotions,
+  interruptedPromotions,
+  touches,
+} from './history';
+import { goodBaseline, verifiedBefore } from './verifiedBefore';
 
 /**
  * Returns the decision for the freight that a user would roll a stage back to:
@@ -26,7 +30,7 @@ import { verifiedBefore } from './verifiedBefore';
  * so that a second rollback never goes forward. With several origins, it
  * prefers one that has failed, then the latest to change. A set is rolled back
  * as a whole. After a promotion that stopped partway, the way back leads to the
- * current freight, unless that has failed too.
+ * current freight, unless that has failed too. The last resort is the baseline.
  *
  * @public
  */
@@ -56,6 +60,18 @@ export function suggestRollback(options: {
     );
     return decideTogether({ snapshot, stage, members, now, actor });
   }
+  const baseline = ({ origin }: { origin: string }) => {
+    const freight = goodBaseline(snapshot, stage, origin);
+    return freight && !avoid?.(freight) ? freight : undefined;
+  };
+  if (unfinished && kept.length === 0) {
+    const members = snapshot.freight
+      .filter(({ id }) => unfinished.freight.includes(id))
+      .flatMap(freight => baseline(freight) ?? []);
+    if (members.length === unfinished.freight.length) {
+      return decideTogether({ snapshot, stage, members, now, actor });
+    }
+  }
   const bad = stays.filter(entry => isBad(snapshot, stage, entry));
   const before = (entry: CurrentFreight) =>
     verifiedBefore(
@@ -65,7 +81,7 @@ export function suggestRollback(options: {
         !freight.withdrawn &&
         precedes(snapshot, freight, entry) &&
         !avoid?.(freight),
-    );
+    ) ?? baseline(entry);
   const sets = currentSets(snapshot.current, stage);
   for (const entry of bad.length > 0 ? bad : stays) {
     const others = sets
@@ -91,7 +107,9 @@ function precedes(
 ): boolean {
   const current = snapshotIndex(snapshot).freight(id);
   const firstAt = ({ status }: FreightWithStatus) =>
-    own(status.verifiedIn, stage)?.verifiedAt ?? since;
+    own(status.baselineOf ?? {}, stage)?.replacedAt ??
+    own(status.verifiedIn, stage)?.verifiedAt ??
+    since;
   return (
     current !== undefined &&
     (compareFreight(current, freight) < 0 ||
@@ -111,7 +129,10 @@ export function unfinishedPromotions(
     !snapshot.current.some(
       entry => entry.stage === stage.name && entry.freight === freight,
     ) && !isReplacedOutside(snapshot, { stage: stage.name, freight });
-  return interruptedPromotions(snapshot, stage).filter(
+  return [
+    ...interruptedPromotions(snapshot, stage),
+    ...interruptedFirstPromotions(snapshot, stage),
+  ].filter(
     promotion =>
       !isRollbackPromotion(promotion) && promotion.freight.some(isNew),
   );

@@ -5,9 +5,11 @@ import {
   CurrentFreight,
   FreightWithStatus,
   PipelineSnapshot,
+  Stage,
 } from '../../model';
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
+import { baselineIn } from '../../rules/baseline';
 
 /**
  * Finds the most recently deployed of the other freight that the stage has
@@ -19,29 +21,18 @@ export function verifiedBefore(
   entry: CurrentFreight,
   accepts: (freight: FreightWithStatus) => boolean,
 ): FreightWithStatus | undefined {
-  const index = snapshotIndex(snapshot);
   const { stage } = entry;
   const lastVerifiedAt = ({ status }: FreightWithStatus) => {
     const verified = own(status.verifiedIn, stage);
     return verified?.leftAt ?? verified?.verifiedAt ?? '';
   };
-  const hasFailed = ({ id, status }: FreightWithStatus) => {
-    const run = index.newestRun(stage, id);
-    return run !== undefined && hasRunFailed(run, status);
-  };
-  const declared = index.stage(stage);
-  const isRejected = (freight: FreightWithStatus) =>
-    declared !== undefined &&
-    index.rejections().find(declared, freight) !== undefined;
   const found = snapshot.freight
     .filter(
       freight =>
         freight.origin === entry.origin &&
         freight.id !== entry.freight &&
         lastVerifiedAt(freight) !== '' &&
-        !index.rollbacks(freight).some(each => each.stage === stage) &&
-        !isRejected(freight) &&
-        !hasFailed(freight),
+        isGoodFor(snapshot, stage, freight),
     )
     .sort(
       (a, b) =>
@@ -53,6 +44,39 @@ export function verifiedBefore(
     requireAllFreight(snapshot);
   }
   return found;
+}
+
+/** Finds the baseline of an origin. If the targets differed, it is the newest. */
+export function goodBaseline(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  origin: string,
+): FreightWithStatus | undefined {
+  const index = snapshotIndex(snapshot);
+  return index
+    .loaded(origin)
+    .find(
+      freight =>
+        baselineIn(stage, freight) &&
+        !freight.withdrawn &&
+        freight.id !== index.current(stage.name, origin) &&
+        isGoodFor(snapshot, stage.name, freight),
+    );
+}
+
+function isGoodFor(
+  snapshot: PipelineSnapshot,
+  stage: string,
+  freight: FreightWithStatus,
+): boolean {
+  const index = snapshotIndex(snapshot);
+  const declared = index.stage(stage);
+  const run = index.newestRun(stage, freight.id);
+  return (
+    !index.rollbacks(freight).some(each => each.stage === stage) &&
+    !(declared && index.rejections().find(declared, freight)) &&
+    !(run && hasRunFailed(run, freight.status))
+  );
 }
 
 /** Whether the snapshot may omit a release that the stage ran since `at`. */

@@ -79,6 +79,16 @@ export function withoutClearing<S extends PipelineSnapshot>(
   });
 }
 
+export function withBaseline<S extends PipelineSnapshot>(
+  snapshot: S,
+  { stage, freight }: FreightInStage,
+  baseline: NonNullable<FreightStatus['baselineOf']>[string],
+): S {
+  return changeStatus(snapshot, freight, ({ baselineOf }) => ({
+    baselineOf: { ...baselineOf, [stage]: baseline },
+  }));
+}
+
 /** Rejects freight for one stage or the whole pipeline. */
 export function withRejection<S extends PipelineSnapshot>(
   snapshot: S,

@@ -11,6 +11,7 @@ import { compareInstants, toMillis } from '../../lib/time/instant';
 import { ApplyingRejection, isRejectedFor, Rejections } from './rejections';
 import { assessSoak, SoakFacts } from './soak';
 import { UpstreamProgress, upstreamsOf } from './upstreams';
+import { baselineIn } from '../baseline';
 
 export interface UpstreamFacts {
   progress: UpstreamProgress;
@@ -37,8 +38,8 @@ export interface AvailabilityFacts {
   /** The last withdrawn rejection, if no rejection applies any more. */
   lifted?: LiftedRejection;
   clearing?: Clearing;
-  /** When the stage itself verified it, if only that makes it available. */
-  verifiedHereAt?: string;
+  /** Set if it is available only because the stage has had it before. */
+  returning?: { since: string; isVerified: boolean };
   upstream?: UpstreamFacts;
   soak?: SoakFacts;
 }
@@ -47,8 +48,8 @@ type LiftedRejection = NonNullable<FreightStatus['liftedRejections']>[number];
 
 /**
  * Evaluates the availability rules in order: origin, rejection, clearing,
- * upstream, soak. Freight that the stage itself has verified skips upstream and
- * soak.
+ * upstream, soak. Freight that the stage itself has verified, or its baseline, skips
+ * upstream and soak.
  *
  * @param rejections - All rejections in the pipeline. Defaults to the freight's
  * own.
@@ -80,10 +81,11 @@ export function assessAvailability(
     facts.clearing = clearing;
   }
   const verified = own(status.verifiedIn, stage.name);
-  if (verified && !facts.available) {
+  const since = verified?.verifiedAt ?? baselineIn(stage, freight)?.replacedAt;
+  if (since && !facts.available) {
     facts.available = true;
-    facts.availableFrom = toMillis(verified.verifiedAt);
-    facts.verifiedHereAt = verified.verifiedAt;
+    facts.availableFrom = toMillis(since);
+    facts.returning = { since, isVerified: verified !== undefined };
   }
   const lifted = lastLifted(status.liftedRejections?.filter(isHere));
   if (lifted) {

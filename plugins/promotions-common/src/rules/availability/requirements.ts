@@ -59,10 +59,10 @@ export function availabilityRequirements(
     if (soaks) {
       requirements.push(cleared('soak', stage, facts, clearing));
     }
-  } else if (facts.verifiedHereAt !== undefined) {
-    requirements.push(verifiedHere('upstream', stage, facts.verifiedHereAt));
+  } else if (facts.returning) {
+    requirements.push(returning('upstream', stage, facts.returning));
     if (soaks) {
-      requirements.push(verifiedHere('soak', stage, facts.verifiedHereAt));
+      requirements.push(returning('soak', stage, facts.returning));
     }
   } else {
     requirements.push(
@@ -176,12 +176,14 @@ function cleared(
   };
 }
 
-function verifiedHere(
+function returning(
   id: 'upstream' | 'soak',
   stage: Stage,
-  since: string,
+  { since, isVerified }: NonNullable<AvailabilityFacts['returning']>,
 ): Requirement {
-  const message = `Not required: ${stage.name} has already verified it.`;
+  const message = isVerified
+    ? `Not required: ${stage.name} has already verified it.`
+    : `Not required: ${stage.name} had it before its first promotion.`;
   return { id, kind: id, status: 'Met', message, since };
 }
 

@@ -17,6 +17,7 @@ import { compareInstants, compareText } from '../../lib/time/instant';
 import { replacedByHotfix } from './alternatives';
 import { whyOverChangeLimit } from './changeLimit';
 import { whyWithdrawn } from './whyNot';
+import { baselineIn, isOnlyBaseline } from '../baseline';
 
 /** Queries for selecting freight for a stage, on one snapshot at one time. */
 export class Selection {
@@ -66,8 +67,8 @@ export class Selection {
   /**
    * Freight of the origin that is newer than the stage's current freight, and
    * that the request, or else any request of the stage, names. Freight of a
-   * retired origin, and releases that a hotfix has replaced, are left out. A
-   * search in it must end with `requireNewerFreight`.
+   * retired origin, baselines, and releases that a hotfix has replaced are left
+   * out. A search in it must end with `requireNewerFreight`.
    */
   newer(
     origin: string,
@@ -78,8 +79,13 @@ export class Selection {
     return this.#newer(origin).filter(
       freight =>
         !isReplaced(freight) &&
+        !this.#isWayBack(freight) &&
         requests.some(each => isRequestOf(each, freight)),
     );
+  }
+
+  #isWayBack(freight: FreightWithStatus): boolean {
+    return isOnlyBaseline(freight) || !!baselineIn(this.stage, freight);
   }
 
   #newer(origin: string): readonly FreightWithStatus[] {
@@ -99,10 +105,13 @@ export class Selection {
     );
   }
 
-  /** Explains that the freight was withdrawn or rolled back, if it was. */
+  /** Explains why only a user can promote the freight, if that is so. */
   whySuspect(freight: FreightWithStatus): string | undefined {
     if (freight.withdrawn) {
       return whyWithdrawn(freight);
+    }
+    if (isOnlyBaseline(freight)) {
+      return `${freightVersion(freight)} predates the first promotion.`;
     }
     const stages = this.index
       .rollbacks(freight)

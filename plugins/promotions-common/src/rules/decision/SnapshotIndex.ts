@@ -27,6 +27,7 @@ import {
   newestByOrigin,
 } from './lists';
 import { groups, StageGroups } from './StageGroups';
+import { isOnlyBaseline } from '../baseline';
 
 /** Lazily built lookup tables for a snapshot. */
 export class SnapshotIndex {
@@ -189,12 +190,14 @@ export class SnapshotIndex {
   }
 
   /**
-   * Whether the freight is withdrawn, or any stage was rolled back from it or
-   * is about to be. Only a user can promote such freight.
+   * Whether the freight is withdrawn or only a baseline, or any stage was rolled
+   * back from it or is about to be. Only a user can promote such freight.
    */
   isSuspect(freight: FreightWithStatus): boolean {
     return (
-      freight.withdrawn !== undefined || this.rollbacks(freight).length > 0
+      freight.withdrawn !== undefined ||
+      isOnlyBaseline(freight) ||
+      this.rollbacks(freight).length > 0
     );
   }
 

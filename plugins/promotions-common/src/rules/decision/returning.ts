@@ -9,6 +9,7 @@ import {
 import { own } from '../../lib/own';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { RuledGate, waived } from './stageGates';
+import { baselineIn } from '../baseline';
 
 /** Gates that check whether a version has proved itself elsewhere. */
 const READINESS: RequirementKind[] = [
@@ -29,12 +30,19 @@ const WAIVED: GateResult = Object.freeze({
   message: 'Not required: this stage has already verified the version.',
 });
 
+const WAIVED_FOR_BASELINE: GateResult = Object.freeze({
+  status: 'Met',
+  message:
+    'Not required: this stage had the version before its first promotion.',
+});
+
 /**
  * How freight would enter a stage. `moved` is a return to freight that the stage
  * verified outside its present environment: the document's editor can move a
- * stage, and must not escape the policies of where it goes.
+ * stage, and must not escape the policies of where it goes. The same holds for
+ * a `baseline`, because the editor chooses the fields that it is read from.
  */
-export type Direction = 'forward' | 'back' | 'moved';
+export type Direction = 'forward' | 'back' | 'moved' | 'baseline';
 
 /**
  * Whether promoting the freight is a rollback unless the request says
@@ -64,8 +72,9 @@ export function returnsTo(
 }
 
 /**
- * Only freight that the stage has verified is exempt from gates. Older freight
- * must be a return, and newer freight must not have been rolled back.
+ * Only the baseline and freight that the stage has verified are exempt from
+ * gates. Of the latter, older freight must be a return, and newer freight must
+ * not have been rolled back.
  */
 export function directionOf(
   index: SnapshotIndex,
@@ -76,7 +85,7 @@ export function directionOf(
   const verified = own(freight.status.verifiedIn, stage.name);
   const current = currentId && verified && index.freight(currentId);
   if (!current) {
-    return 'forward';
+    return baselineIn(stage, freight) ? 'baseline' : 'forward';
   }
   const order = compareFreight(freight, current);
   if (
@@ -95,5 +104,6 @@ export function gateFor(direction: Direction, gate: RuledGate): RuledGate {
       ? direction !== 'forward' &&
         [...READINESS, ...FREE_FORM].includes(gate.kind)
       : direction === 'back' && READINESS.includes(gate.kind);
-  return isWaived ? waived(gate, WAIVED) : gate;
+  const result = direction === 'baseline' ? WAIVED_FOR_BASELINE : WAIVED;
+  return isWaived ? waived(gate, result) : gate;
 }

@@ -9,9 +9,11 @@ import {
 import {
   changeFreight,
   declaredOrigin,
+  ENGINE_ACTOR,
   freeAlias,
   freightCreatedEntry,
   freightId,
+  freightMadeAt,
   hasGeneratedAlias,
   moveFreight,
   nextFreightColor,
@@ -123,6 +125,25 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/** Adds freight that predates all other, unless its version says otherwise. */
+export async function withEarlierFreight(
+  access: PipelineAccess,
+  snapshot: EngineSnapshot,
+  draft: FreightDraft,
+  now: Date,
+): Promise<{ id: string; snapshot: EngineSnapshot }> {
+  const [oldest] = snapshot.freight
+    .map(it => it.madeAt ?? freightMadeAt(it))
+    .sort();
+  const createdAt = new Date(Date.parse(oldest) - 1).toISOString();
+  const creation = { createdAt, createdBy: ENGINE_ACTOR };
+  const found = await findOrBuildFreight(access, snapshot, draft, creation);
+  const { id, madeAt = createdAt } = found.freight;
+  const freight = { ...found.freight, madeAt, createdAt: now.toISOString() };
+  const created = found.created ? [freight] : [];
+  return { id, snapshot: moveFreight(snapshot, { created }) };
 }
 
 async function findOrBuildFreight(

@@ -3,6 +3,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  ENGINE_ACTOR,
   freightId,
   freightMadeAt,
   isSameImage,
@@ -45,7 +46,8 @@ export function findSameVersion<F extends Freight>(
     const missing = missingIn(item, artifacts);
     if (
       missing.every(isConfirmed) ||
-      (isDiscovered(item) && !isDiscovered({ createdBy }))
+      ((isDiscovered(item) || item.createdBy === ENGINE_ACTOR) &&
+        !isDiscovered({ createdBy }))
     ) {
       return withDetails(item, missing.filter(isConfirmed));
     }

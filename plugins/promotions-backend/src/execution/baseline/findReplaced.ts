@@ -1,0 +1,128 @@
+import {
+  Artifact,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  artifactRevisions,
+  artifactSlot,
+  isFileHash,
+  likenessOfValue,
+  parseReference,
+  withJoinedDigests,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { WrittenField } from '../../database/promotions/versionFields';
+
+/** Excludes the placeholders of a service that was never deployed. */
+const VERSION =
+  /^(?!(?:none|placeholder|todo|changeme|0\.0\.0)$)\w[\w.+-]{0,127}$/i;
+
+/** A field that a promotion set to one of its artifacts. */
+interface Replacement {
+  artifact: Artifact;
+  value: string;
+  replaced: string;
+}
+
+/**
+ * Identifies what a release replaced in its version fields: known freight, or
+ * else its artifacts. Undefined if that is the release, or a field had no value.
+ */
+export function findReplaced(
+  release: Freight,
+  fields: WrittenField[],
+  known: Freight[],
+): { id?: string; artifacts: Artifact[] } | undefined {
+  const all = release.artifacts.flatMap(it => replacementOf(it, fields) ?? []);
+  const isNamed = ({ artifacts }: Freight) =>
+    all.every(({ artifact, replaced }) =>
+      likenessOfValue(replaced)({
+        artifacts: artifacts.filter(
+          it => artifactSlot(it) === artifactSlot(artifact),
+        ),
+      }),
+    );
+  if (isNamed(release)) {
+    return undefined;
+  }
+  // A tag can name the commit of its build, without identifying it.
+  const artifacts = all.flatMap(it => {
+    const earlier = earlierArtifact(it);
+    return earlier || it.artifact.kind !== 'commit' ? [earlier] : [];
+  });
+  return (
+    known.find(isNamed) ??
+    (artifacts.length > 0 && artifacts.every(it => it !== undefined)
+      ? { artifacts }
+      : undefined)
+  );
+}
+
+/** Artifacts can share a version number, so the field's key decides among them. */
+function replacementOf(
+  artifact: Artifact,
+  fields: WrittenField[],
+): Replacement | undefined {
+  const before = withJoinedDigests(
+    fields.map(it => ({ ...it, value: it.replaced })),
+  );
+  const naming = withJoinedDigests(fields)
+    .map((field, n) => ({ ...field, replaced: before[n]?.value }))
+    .filter(
+      it =>
+        !isFileHash(it) &&
+        likenessOfValue(it.value ?? '')({ artifacts: [artifact] }),
+    );
+  const fit = ({ key = [], value }: WrittenField) =>
+    2 * Number(/image|tag/i.test(key.join()) === (artifact.kind === 'image')) +
+    Number(
+      [...key, value]
+        .join('/')
+        .split(/[/=:@]/)
+        .includes(artifact.name),
+    );
+  const [best] = naming.sort((a, b) => fit(b) - fit(a));
+  return (
+    best && { artifact, value: best.value ?? '', replaced: best.replaced ?? '' }
+  );
+}
+
+function earlierArtifact({
+  artifact,
+  value,
+  replaced,
+}: Replacement): Artifact | undefined {
+  const [revision] = artifactRevisions(artifact);
+  // The steps may write text around the version, as in `?ref=v1.2.0`.
+  const [prefix, suffix] = value.split(revision);
+  const inner =
+    suffix !== undefined &&
+    replaced.startsWith(prefix) &&
+    replaced.endsWith(suffix)
+      ? replaced.slice(prefix.length, replaced.length - suffix.length)
+      : '';
+  const version = VERSION.exec(inner)?.[0];
+  const { kind, name } = artifact;
+  if (kind === 'image') {
+    const [written, earlier] = [value, replaced].map(parseReference);
+    const { tag, digest } = version
+      ? { tag: version, digest: undefined }
+      : earlier;
+    const isWritable =
+      version ||
+      (written.repository === earlier.repository &&
+        (written.tag ?? artifact.tag) === artifact.tag);
+    return isWritable && (tag ? VERSION.test(tag) : digest)
+      ? { kind, name, repository: artifact.repository, tag, digest }
+      : undefined;
+  }
+  if (version === undefined) {
+    return undefined;
+  }
+  if (kind === 'generic') {
+    return { kind, name, version };
+  }
+  const { repository } = artifact;
+  return kind === 'chart'
+    ? { kind, name, repository, version }
+    : { kind, name, repository, commit: version };
+}
