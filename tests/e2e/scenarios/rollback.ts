@@ -30,7 +30,10 @@ export const rollback: Story = {
     } finally {
       await demo.setDeployments('podinfo', 'prod', true);
     }
-    await card.getByText(`${freightVersion(good)} is still running`).waitFor();
+    await card
+      .getByTestId('current-version')
+      .getByText(freightVersion(good), { exact: true })
+      .waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
 
     await rita.press(

@@ -60,7 +60,14 @@ export function rollbackKind(status: string): RollbackOutcome['kind'] {
 }
 
 export function rolledBackIn({ status }: FreightWithStatus): string[] {
-  return Object.keys(status.rolledBackFrom ?? {});
+  const marks = status.rolledBackFrom ?? {};
+  return Object.keys(marks).filter(stage => !marks[stage].ineffective);
+}
+
+/** Returns the stages that still run the freight after an attempted rollback. */
+export function rollbackAttemptedIn({ status }: FreightWithStatus): string[] {
+  const marks = status.rolledBackFrom ?? {};
+  return Object.keys(marks).filter(stage => marks[stage].ineffective);
 }
 
 /** Returns the newest withdrawn or rolled-back version, if the stage has no other one to move on to. */
@@ -78,7 +85,8 @@ export function skippedVersion(
   }
   return [...freightById.values()]
     .filter(freight => {
-      if (rolledBackIn(freight).length === 0 && !freight.withdrawn) {
+      const marks = Object.keys(freight.status.rolledBackFrom ?? {});
+      if (marks.length === 0 && !freight.withdrawn) {
         return false;
       }
       const running = currentOf(stage, freight, freightById);

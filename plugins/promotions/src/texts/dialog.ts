@@ -18,6 +18,7 @@ export const dialogTexts = {
     artifact: 'Artifact',
     now: 'Before',
     then: 'After',
+    alreadyThere: 'already in {{stage}}',
     nothing: 'None',
     same: 'Unchanged',
     happens: 'Preview',

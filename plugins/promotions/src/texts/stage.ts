@@ -1,6 +1,7 @@
 /** Messages for the stage panel and the version strip. */
 export const stageTexts = {
   strip: {
+    attempted: 'Rollback attempted',
     in: 'In {{stages}}',
     reached: 'Reached {{stage}}',
   },

@@ -56,7 +56,7 @@ export function useVersionIn(
     ...promotions.flatMap(
       promotion => (promotion && rolledBackBy(promotion)) ?? [],
     ),
-    ...stage.targets.flatMap(({ state }) => state?.running ?? []),
+    ...(stage.actual?.freight ?? []),
     ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
   ].map(id => freightById.get(id));
   return (id: string) => version(freightById.get(id), id, beside);

@@ -53,6 +53,9 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
             text={`${t('freight.rolledBackIn')} ${abbreviate(rolledBackIn)}`}
           />
         )}
+        {marks.attemptedIn.length > 0 && (
+          <Chip kind="problem" Icon={RestoreIcon} text={t('strip.attempted')} />
+        )}
         {(rejected || rejectedFor.length > 0) && (
           <Chip
             kind="problem"

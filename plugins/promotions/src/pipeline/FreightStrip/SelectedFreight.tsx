@@ -70,12 +70,11 @@ export function SelectedFreight(props: SelectedFreightProps) {
         </div>
       )}
       {Object.entries(freight.status.rolledBackFrom ?? {}).map(
-        ([stage, { by, at, reason, promotionId }]) => (
+        ([stage, { by, at, reason, promotionId, ineffective }]) => (
           <div key={stage} className={styles.rejection}>
             <StatusBadge tone="warning" plain>
-              {t('freight.rolledBackIn')} {stage} {t('freight.by')}{' '}
-              {/* Without a promotion, it is the author of a commit. */}
-              {promotionId ? <Actor actor={by} /> : by},{' '}
+              {t(ineffective ? 'freight.attemptedIn' : 'freight.rolledBackIn')}{' '}
+              {stage} <RolledBackBy by={by} promotionId={promotionId} />,{' '}
               <RelativeTime at={at} />
               {reason && `: ${reason}`}
             </StatusBadge>
@@ -211,5 +210,27 @@ function RejectionLine(props: SelectedFreightProps & { rejection: Rejection }) {
       )}
       <ActionError error={error} title={t('panel.failed')} />
     </div>
+  );
+}
+
+/** Without a promotion, `by` is a target or the author of a commit. */
+function RolledBackBy({
+  by,
+  promotionId,
+}: {
+  by: string;
+  promotionId: string;
+}) {
+  const t = useTexts();
+  const target = by.match(/^target:(.+)/)?.[1];
+  const outside = target
+    ? t('freight.outsideOn', { target })
+    : t('freight.outsideBy', { author: by });
+  return promotionId ? (
+    <>
+      {t('freight.by')} <Actor actor={by} />
+    </>
+  ) : (
+    <>{outside}</>
   );
 }

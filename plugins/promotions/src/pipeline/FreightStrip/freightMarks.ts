@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import { layoutStages } from '../board/layers';
-import { rolledBackIn } from '../../model/rollback';
+import { rollbackAttemptedIn, rolledBackIn } from '../../model/rollback';
 
 /** Status of freight across stages, furthest stage first. */
 export interface FreightMarks {
@@ -16,6 +16,8 @@ export interface FreightMarks {
   /** Stages with a stage-specific rejection. */
   rejectedFor: string[];
   rolledBackIn: string[];
+  /** Stages in which a rollback had no effect. */
+  attemptedIn: string[];
   withdrawn?: boolean;
   clearedFor: string[];
   /** Stages in which it has approvals and no rejection. */
@@ -24,22 +26,14 @@ export interface FreightMarks {
 
 export function freightMarks(
   freight: FreightWithStatus,
-  stages: Pick<
-    BoardStage,
-    'name' | 'current' | 'desired' | 'overwritten' | 'upstreams' | 'controlFlow'
-  >[],
+  stages: Pick<BoardStage, 'name' | 'actual' | 'upstreams' | 'controlFlow'>[],
 ): FreightMarks {
   const { status } = freight;
   const names = layoutStages(stages).columns.flat().reverse();
   // A control-flow stage runs nothing.
   const running = stages
     .filter(({ controlFlow }) => !controlFlow)
-    .filter(({ current }) => current.some(it => it.freight === freight.id))
-    .filter(({ overwritten }) => !overwritten?.includes(freight.id))
-    .filter(
-      ({ desired }) =>
-        !desired?.some(({ change }) => change?.replaced.includes(freight.id)),
-    )
+    .filter(({ actual }) => actual?.freight.includes(freight.id))
     .map(({ name }) => name);
   const runsIn = names.filter(name => running.includes(name));
   const keysOf = (byStage: object) =>
@@ -62,6 +56,7 @@ export function freightMarks(
       status.rejections.some(({ stage }) => stage === name),
     ),
     rolledBackIn: rolledBack,
+    attemptedIn: rollbackAttemptedIn(freight),
     ...(freight.withdrawn && { withdrawn: true }),
     clearedFor: keysOf(status.clearedFor),
     approvedFor: names.flatMap(name => approvedFor(freight, name)),

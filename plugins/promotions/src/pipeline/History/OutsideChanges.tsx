@@ -6,7 +6,7 @@ import {
   ENGINE_ACTOR,
   outsideChangeMessage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { heldText } from '../../model/divergence';
+import { heldText } from '../../model/heldVersions';
 import { useVersion } from '../../ui';
 import { EventEntry } from './EventEntry';
 import styles from './History.module.css';

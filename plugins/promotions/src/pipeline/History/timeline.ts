@@ -17,6 +17,7 @@ const TONES: Readonly<Record<string, Tone>> = {
   'stage.failed': 'danger',
   'stage.warned': 'warning',
   'stage.changedOutside': 'warning',
+  'stage.revertedOutside': 'warning',
   'task.failed': 'danger',
   'run.rerun': 'info',
   'run.aborted': 'warning',

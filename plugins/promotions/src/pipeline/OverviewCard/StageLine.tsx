@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useStatusLabel } from '../../ui/useStatusLabel';
 import { useTexts } from '../../texts/useTexts';
-import { divergenceOf, heldText } from '../../model/divergence';
+import { heldText } from '../../model/heldVersions';
 import { memberIds } from '../../model/freightSets';
 import { groupStagesByState } from '../board/groups';
 import { layoutStages } from '../board/layers';
@@ -38,24 +38,16 @@ export function StageLine(props: {
   const ordered = layoutStages(board.stages)
     .columns.flat()
     .flatMap(name => byName.get(name) ?? []);
-  const all = board.stages.flatMap(({ current }) =>
-    current.slice(0, 1).map(({ freight }) => freightById.get(freight)),
-  );
+  const all = board.stages
+    .flatMap(({ actual }) => actual?.freight ?? [])
+    .map(id => freightById.get(id));
   const namesOf = (ids: string[]) =>
     ids.map(id => version(freightById.get(id), id, all)).join(', ');
-  const divergentName = (stage: BoardStage) => {
-    const { held, isRunning } = divergenceOf(stage) ?? {};
-    const freight = held && heldText(held, id => namesOf([id]));
-    return freight && !isRunning
-      ? t('facts.versionInGit', { freight })
-      : freight;
-  };
+  const actualName = ({ actual }: BoardStage) =>
+    actual && heldText(actual, id => namesOf([id]));
   const tiles = groupStagesByState(
     ordered,
-    stage =>
-      `${label(stageSituation(stage))} ${
-        divergentName(stage) ?? stage.current[0]?.freight
-      }`,
+    stage => `${label(stageSituation(stage))} ${actualName(stage)}`,
   );
   return (
     <ol
@@ -64,8 +56,7 @@ export function StageLine(props: {
     >
       {tiles.map(([stage, ...others]) => {
         const state = runningSituation(stage);
-        const current = stage.current[0]?.freight;
-        const divergent = divergentName(stage);
+        const running = stage.actual?.freight ?? [];
         const { next } = nextOffer({ stage, freightById });
         const promotion = promotionSituation(stage);
         const rollback = lastRollback(stage);
@@ -98,17 +89,18 @@ export function StageLine(props: {
             {others.length > 0 && (
               <Hint>{t('card.alike', { number: String(others.length) })}</Hint>
             )}
-            {divergent && <span className={styles.version}>{divergent}</span>}
-            {current && !divergent && (
+            {stage.actual && (
               <span className={styles.version}>
-                <VersionSwatch freight={freightById.get(current)} />
-                {namesOf([current])}
+                {running.map(id => (
+                  <VersionSwatch key={id} freight={freightById.get(id)} />
+                ))}
+                {actualName(stage)}
               </span>
             )}
             <StatusBadge tone={state.tone} plain>
               {label(state)}
             </StatusBadge>
-            {stage.current.map(({ freight }) => (
+            {running.map(freight => (
               <DoNotShip
                 key={freight}
                 stage={stage}

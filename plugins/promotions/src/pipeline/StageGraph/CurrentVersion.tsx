@@ -1,30 +1,27 @@
-import { runningSituation } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasDrift,
+  runningSituation,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useSituationText } from '../../ui/useSituationText';
 import { useStatusLabel } from '../../ui/useStatusLabel';
 import { useTexts } from '../../texts/useTexts';
-import { divergenceOf } from '../../model/divergence';
 import { rollbackOutcomes } from '../../model/rollback';
 import { stageChecks } from '../board/stageChecks';
-import {
-  FreightName,
-  RelativeTime,
-  StatusBadge,
-  VersionSwatch,
-} from '../../ui';
-import { ArrivalLines } from './ArrivalLines';
+import { StatusBadge } from '../../ui';
+import { ActualVersions } from './ActualVersions';
 import { ConditionCounts } from './ConditionCounts';
 import { ConditionList } from './ConditionList';
-import { DivergentVersion } from './DivergentVersion';
 import { DoNotShip } from './DoNotShip';
 import { LastRollback } from './LastRollback';
 import { LogLink } from './LogLink';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RollbackBadge } from './RollbackBadge';
+import { VersionNote } from './VersionNote';
 import { isProblemTone } from '../../model/tones';
 import styles from './StageCard.module.css';
 
-/** The upper half of a card: the current versions and their conditions. */
+/** The upper half of a card: the actual versions and their conditions. */
 export function CurrentVersion(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, nameOf, onOpen, isCompact } = props;
@@ -33,44 +30,25 @@ export function CurrentVersion(props: CardPartProps) {
   const state = runningSituation(stage, nameOf);
   const { name: status, tone } = state;
   const checks = stageChecks(stage);
-  const { run } = stage;
-  const divergence = divergenceOf(stage);
+  const { run, actual } = stage;
+  const promoted = stage.current
+    .map(({ freight }) => freight)
+    .filter(id => !stage.overwritten?.includes(id));
   // These have a richer form of their sentence.
   const isExplained =
     status === 'rolledBack' ||
     status === 'changedOutside' ||
-    (status === 'drifted' && divergence);
+    (status === 'drifted' &&
+      promoted.some(id => !actual?.freight.includes(id)));
   const hasSentence = isProblemTone(tone) || (tone === 'info' && !isCompact);
-  const running = stage.current.filter(
-    ({ freight }) => !divergence && !stage.overwritten?.includes(freight),
-  );
-  const originLabel = (origin: string, via?: string) =>
-    (via || stage.current.length > 1) && `${via ?? origin}, `;
+  const runningOrArriving = new Set([
+    ...(actual?.freight ?? []),
+    ...(hasDrift(stage) ? [] : promoted),
+  ]);
   return (
     <div className={styles.part} data-testid="current-version">
-      {divergence && <DivergentVersion {...props} {...divergence} />}
-      {running.map(({ origin, freight, since }) => (
-        <div key={origin} className={styles.version}>
-          {isCompact ? (
-            <span className={styles.headingVersion}>
-              <VersionSwatch freight={live.freightById.get(freight)} />
-              {nameOf(freight)}
-            </span>
-          ) : (
-            <FreightName
-              freight={live.freightById.get(freight)}
-              name={nameOf(freight)}
-            />
-          )}
-          <span className={styles.aside}>
-            {originLabel(origin, live.freightById.get(freight)?.via)}
-            <RelativeTime at={since} narrow />
-          </span>
-        </div>
-      ))}
-      {status === 'empty' && (
-        <p className={styles.secondary}>{t('graph.empty')}</p>
-      )}
+      <ActualVersions {...props} />
+      <VersionNote {...props} />
       {status === 'passesOn' && (
         <p className={styles.secondary} title={t('graph.controlFlowHelp')}>
           {t('stageStatus.passesOn')}
@@ -111,13 +89,10 @@ export function CurrentVersion(props: CardPartProps) {
           stage={stage.name}
         />
       )}
-      {status === 'deployFailed' && (
-        <ArrivalLines stage={stage} freightById={live.freightById} />
-      )}
-      {!divergence && (
+      {!hasDrift(stage) && (
         <LastRollback stage={stage} nameOf={nameOf} isCompact={isCompact} />
       )}
-      {running.map(({ freight }) => (
+      {[...runningOrArriving].map(freight => (
         <DoNotShip
           key={freight}
           {...props}

@@ -33,13 +33,13 @@ export function DoNotShip(props: {
   if (!reason) {
     return null;
   }
-  const { kind, cause, stages } = reason;
+  const { kind, cause, stages, isAttempt } = reason;
   const prevents = t(`doNotShip.prevents.${kind}`);
   return (
     <>
       <StatusBadge tone={props.isSkipped ? 'neutral' : 'warning'} plain>
         {stages
-          ? t('doNotShip.rolledBackIn', {
+          ? t(isAttempt ? 'doNotShip.attemptedIn' : 'doNotShip.rolledBackIn', {
               freight: name,
               stages: stages.join(', '),
             })

@@ -8,6 +8,7 @@ import { stageSituation } from '@promotions/backstage-plugin-promotions-common/e
 import { StageDecisions } from '../board/useDecisions';
 import { useStatusLabel } from '../../ui/useStatusLabel';
 import { useTexts } from '../../texts/useTexts';
+import { shortValue } from '../../model/heldVersions';
 import { countBy } from './countBy';
 import { promoteState } from '../board/promoteState';
 import { stageChecks } from '../board/stageChecks';
@@ -38,13 +39,9 @@ export function GroupCard(props: {
   const id = useId();
   const { stages, freightById } = props;
   const [first] = stages;
-  const all = stages.flatMap(({ current }) =>
-    current.map(({ freight }) => freightById.get(freight)),
-  );
-  const versions = countBy(
-    stages.flatMap(({ current }) => current.slice(0, 1)),
-    ({ freight }) => freight,
-  );
+  const ids = stages.flatMap(({ actual }) => actual?.freight ?? []);
+  const all = ids.map(freight => freightById.get(freight));
+  const values = stages.flatMap(({ actual }) => actual?.value ?? []);
   const waiting = stages.flatMap(({ queue }) => queue).length;
   const states = stages.map(stage => stageSituation(stage));
   const tones = new Map(states.map(state => [label(state), state.tone]));
@@ -83,10 +80,15 @@ export function GroupCard(props: {
         <span className={styles.secondary}>
           {first.name} … {stages[stages.length - 1].name}
         </span>
-        {versions.map(([freight, count]) => (
+        {countBy(ids, String).map(([freight, count]) => (
           <span key={freight}>
             <VersionSwatch freight={freightById.get(freight)} />
             {count} × {version(freightById.get(freight), freight, all)}
+          </span>
+        ))}
+        {countBy(values, shortValue).map(([value, count]) => (
+          <span key={value}>
+            {count} × {value}
           </span>
         ))}
       </div>

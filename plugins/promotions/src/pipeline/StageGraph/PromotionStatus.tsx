@@ -6,7 +6,6 @@ import { useStatusLabel } from '../../ui/useStatusLabel';
 import { useTexts } from '../../texts/useTexts';
 import { stepProgress } from '../../promotion/Steps/stepProgress';
 import { RelativeTime, StatusBadge } from '../../ui';
-import { ArrivalLines } from './ArrivalLines';
 import { LogLink } from './LogLink';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -57,9 +56,6 @@ export function PromotionStatus(
         />
       )}
       {!isWorking && <Message text={textOf(situation)} tone={tone} />}
-      {promotion.desiredState && (
-        <ArrivalLines stage={stage} freightById={live.freightById} />
-      )}
       <div className={cardStyles.inline}>
         {step && (
           <span className={cardStyles.secondary}>

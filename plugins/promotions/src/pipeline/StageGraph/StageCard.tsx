@@ -20,7 +20,7 @@ export function StageCard(props: StageCardProps) {
   const t = useTexts();
   const menuAction = useAction();
   const part = { ...props, nameOf: useVersionIn(stage, live.freightById) };
-  const runsIt = stage.current.some(current => current.freight === selected);
+  const runsIt = stage.actual?.freight.some(id => id === selected);
   // A promotion that has changed nothing says nothing about health.
   const situationOf = interruptedPromotion(stage)
     ? stageSituation

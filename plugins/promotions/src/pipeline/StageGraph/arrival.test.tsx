@@ -54,6 +54,10 @@ function failedDeployment(
       ...target,
       name: `zone-${index}`,
       state: { ...target.state!, ...state },
+      facts: {
+        promoted: { freight: [NEW] },
+        running: { freight: [state.running ?? NEW] },
+      },
     })),
   };
 }
@@ -98,7 +102,7 @@ describe('failed promotion', () => {
       apiWith({ ...ended({ desiredState: 'Unknown' }), targets: [] }),
     );
     expect(prod.getByText(/^6.6.0 may be partly deployed/)).toBeVisible();
-    expect(prod.queryByText(/still running/)).toBeNull();
+    expect(prod.queryByText(/running/)).toBeNull();
   });
 });
 
@@ -118,9 +122,9 @@ describe('failed deployment', () => {
   it('names the version that still runs on the card', async () => {
     const prod = await card(apiWith(failedDeployment(failed, {})));
     expect(prod.getByText('Deployment failed')).toBeVisible();
-    expect(
-      prod.getByText('6.5.1 is still running on 1 of 2 targets'),
-    ).toBeVisible();
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /^6.5.1.*on zone-06.6.0.*on zone-1/,
+    );
     expect(prod.queryByText(/^here/)).toBeNull();
   });
 
@@ -129,7 +133,9 @@ describe('failed deployment', () => {
       view: 'Status',
     });
     expect(panel.getByText(/^6.6.0 failed to deploy to prod/)).toBeVisible();
-    expect(panel.getByText('6.5.1 is still running')).toBeVisible();
+    expect(panel.getByText('Promoted').parentElement).toHaveTextContent(
+      'Promoted6.6.0Running6.5.1',
+    );
     expect(panel.getByText('6.6.0 (runs 6.5.1)')).toBeVisible();
   });
 });

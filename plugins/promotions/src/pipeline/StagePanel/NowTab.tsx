@@ -6,7 +6,6 @@ import { useSituationText } from '../../ui/useSituationText';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
 import { Section, Sentence, useVersionIn } from '../../ui';
-import { ArrivalLines } from '../StageGraph/ArrivalLines';
 import { ConditionList } from '../StageGraph/ConditionList';
 import { PromotionStatus } from '../StageGraph/PromotionStatus';
 import type { StageCardProps } from '../StageGraph/props';
@@ -40,9 +39,6 @@ export function NowTab(
       </p>
       {checks.length > 0 && (
         <ConditionList {...part} checks={checks} onOpen={props.onConditions} />
-      )}
-      {situation.name === 'deployFailed' && (
-        <ArrivalLines stage={stage} freightById={freightById} />
       )}
       <PromotionStatus {...part} />
       <SituationActions {...part} actions={stageActions(stage)} />

@@ -3,7 +3,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
-import { heldText } from '../../model/divergence';
+import { heldText } from '../../model/heldVersions';
 import { targetTone } from '../../model/tones';
 import { StatusBadge, useVersionIn } from '../../ui';
 import shared from '../../ui/shared.module.css';

@@ -2,8 +2,9 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
+import { mergeHeld } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
-import { heldText, runningIn } from '../../model/divergence';
+import { heldText } from '../../model/heldVersions';
 import { CommitHash, Section, useVersionIn } from '../../ui';
 import styles from './Now.module.css';
 
@@ -15,16 +16,18 @@ export function VersionFacts(props: {
   const t = useTexts();
   const { stage } = props;
   const nameOf = useVersionIn(stage, props.freightById);
-  if (!stage.desired) {
+  if (stage.controlFlow) {
     return null;
   }
   const promoted = stage.current.map(({ freight }) => nameOf(freight));
-  const running = runningIn(stage);
-  const states = stage.desired.map(state => ({
+  const running = mergeHeld(
+    stage.targets.flatMap(({ facts }) => facts?.running ?? []),
+  );
+  const states = (stage.desired ?? []).map(state => ({
     ...state,
     text: state.error
       ? t('facts.unknownBecause', { cause: state.error })
-      : heldText(state, nameOf) || t('facts.none'),
+      : heldText(state, nameOf) || t('facts.unknown'),
   }));
   const agree = states.every(it => !it.change && it.text === states[0].text);
   return (
@@ -32,7 +35,7 @@ export function VersionFacts(props: {
       <dl className={styles.facts}>
         <dt>{t('facts.promoted')}</dt>
         <dd>{promoted.join(', ') || t('facts.none')}</dd>
-        <dt>{t('facts.desired')}</dt>
+        {states.length > 0 && <dt>{t('facts.desired')}</dt>}
         {(agree ? states.slice(0, 1) : states).map(
           ({ target, repository, branch, change, text }) => (
             <dd key={`${target} ${repository} ${branch}`}>

@@ -10,7 +10,7 @@ import {
   outsideChangeIn,
   runningSituation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { divergenceOf } from '../../model/divergence';
+import { includesHeld } from '../../model/heldVersions';
 import { isRollback } from '../../model/rollback';
 import { runPhases } from '../../promotion/StageRun/stageRun';
 import {
@@ -73,9 +73,13 @@ export function stageChecks(stage: BoardStage): StageCheck[] {
     return [];
   }
   const reported = reportedChecks(stage);
-  if (outsideChangeIn(stage)) {
+  const outside = outsideChangeIn(stage);
+  if (outside) {
     // A passing check says nothing about a version that is only in git.
-    const { isRunning } = divergenceOf(stage) ?? {};
+    const isRunning =
+      stage.actual?.source === 'running' &&
+      !stage.actual.targets &&
+      includesHeld(stage.actual, outside);
     return [
       ...reported.filter(({ tone }) => isRunning || tone !== 'success'),
       { kind: 'outside', type: 'Drifted', tone: 'warning' },

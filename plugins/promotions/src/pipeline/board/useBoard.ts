@@ -9,6 +9,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { mergeFreight } from './mergeFreight';
 import { usePolling } from '../../data/usePolling';
+import { withActualVersions } from '../../data/withActualVersions';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 3000;
@@ -54,7 +55,9 @@ export function useBoard(
     key: pipelineId ?? '',
     enabled: pipelineId !== undefined,
     load: () =>
-      api.getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT }),
+      api
+        .getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT })
+        .then(withActualVersions),
     interval: board =>
       board?.stages.some(isActive) ? ACTIVE_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
     same: sameBoard,

@@ -6,12 +6,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { artifactChanges } from '../../model/artifactChanges';
+import { shortValue } from '../../model/heldVersions';
 import { TableHead } from '../../ui';
 import styles from './Changes.module.css';
 
 /** Compares the current and target freight of a stage by artifact. */
 export function ChangesTable(props: {
   from: Freight | undefined;
+  /** What the stage has instead of `from`, if it matches no version. */
+  fromValue?: string;
   to: Freight;
   /** Column headings. Defaults to the current and the new version. */
   names?: [from: string, to: string];
@@ -34,7 +37,15 @@ export function ChangesTable(props: {
               )}
             </th>
             <td>
-              <Version artifact={change.from} />
+              {props.from ? (
+                <Version artifact={change.from} />
+              ) : (
+                <span
+                  className={props.fromValue ? styles.version : styles.nothing}
+                >
+                  {shortValue(props.fromValue ?? t('facts.unknown'))}
+                </span>
+              )}
             </td>
             <td className={styles.then}>
               <Version artifact={change.to} />

@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
   MemberDecision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { rolledBackIn } from '../../model/rollback';
+import { rollbackAttemptedIn, rolledBackIn } from '../../model/rollback';
 
 /** The text that names a version that should not ship, by reason. */
 export const DO_NOT_SHIP = {
@@ -18,6 +18,8 @@ export interface ReasonNotToShip {
   cause?: string;
   /** The stages that rolled it back, if there is no `cause`. */
   stages?: string[];
+  /** Whether those rollbacks had no effect. */
+  isAttempt?: boolean;
 }
 
 /**
@@ -26,7 +28,7 @@ export interface ReasonNotToShip {
  * @param decision - Adds pending rollbacks, and rejections of the same artifacts.
  */
 export function reasonNotToShip(
-  { name, failures = [], current }: BoardStage,
+  { name, failures = [], current, actual }: BoardStage,
   freight: FreightWithStatus,
   decision?: MemberDecision,
 ): ReasonNotToShip | undefined {
@@ -47,12 +49,18 @@ export function reasonNotToShip(
     return { kind: warnings[0].kind, cause: warnings[0].message };
   }
   // The situation of the stage already reports what its own version did there.
-  const isRunning = current.some(entry => entry.freight === freight.id);
-  const stages = rolledBackIn(freight).filter(it => !isRunning || it !== name);
+  const isOwn =
+    actual?.freight.includes(freight.id) ||
+    current.some(entry => entry.freight === freight.id);
+  const isAttempt = rolledBackIn(freight).length === 0;
+  const marked = isAttempt
+    ? rollbackAttemptedIn(freight)
+    : rolledBackIn(freight);
+  const stages = marked.filter(it => !isOwn || it !== name);
   if (stages.length > 0) {
-    return { kind: 'rolledBack', stages };
+    return { kind: 'rolledBack', stages, isAttempt };
   }
-  return !isRunning && failures.some(it => it.freight === freight.id)
+  return !isOwn && failures.some(it => it.freight === freight.id)
     ? { kind: 'failed' }
     : undefined;
 }

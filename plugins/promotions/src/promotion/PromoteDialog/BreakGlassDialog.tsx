@@ -143,13 +143,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
             nameOf={id => version(props.freightById.get(id), id)}
           />
         )}
-        <FreightChanges
-          pipelineId={pipelineId}
-          stage={stage.name}
-          freight={freight}
-          current={props.current}
-          isRollback={isRollback}
-        />
+        <FreightChanges {...props} isRollback={isRollback} />
         <Companions {...props} />
         {!decision && !breakGlass.loadError && <Loading heights={[24, 24]} />}
         {breakGlass.loadError && <Problem error={breakGlass.loadError} />}

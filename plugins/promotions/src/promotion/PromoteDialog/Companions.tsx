@@ -40,9 +40,12 @@ export function Companions(props: {
         const all = [...freightById.values()]
           .filter(item => item.origin === origin)
           .sort(compareFreight);
-        const current = all.find(({ id }) =>
-          stage.current.some(({ freight }) => freight === id),
+        const running = all.filter(({ id }) =>
+          stage.actual?.freight.includes(id),
         );
+        const isSettled = ({ id }: Freight) =>
+          stage.actual?.freight.includes(id) &&
+          stage.current.some(({ freight }) => freight === id);
         const selected = all.find(({ id }) => ids.includes(id));
         const choose = (key: string) => {
           const next = [...ids.filter(id => id !== selected?.id), key].filter(
@@ -62,14 +65,17 @@ export function Companions(props: {
                 options={[
                   {
                     value: KEEP,
-                    label: current
-                      ? t('dialog.togetherKeep', {
-                          freight: version(current, current.id, all),
-                        })
-                      : t('dialog.togetherNone'),
+                    label:
+                      running.length > 0
+                        ? t('dialog.togetherKeep', {
+                            freight: running
+                              .map(it => version(it, it.id, all))
+                              .join(', '),
+                          })
+                        : t('dialog.togetherNone'),
                   },
                   ...all
-                    .filter(item => item !== current || item === selected)
+                    .filter(item => !isSettled(item) || item === selected)
                     .map(item => ({
                       value: item.id,
                       label:
@@ -86,9 +92,9 @@ export function Companions(props: {
               <FreightChanges
                 title={t('dialog.togetherChanges', { origin })}
                 pipelineId={pipelineId}
-                stage={stage.name}
+                stage={stage}
                 freight={selected}
-                current={current}
+                freightById={freightById}
               />
             )}
           </div>

@@ -4,10 +4,6 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  interruptedPromotion,
-  outsideChangeIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import {
   seenFreight,
   snapshotOf,
   StageSnapshot,
@@ -58,22 +54,12 @@ export function DraftDialog(props: {
   onDone(response: CreatePromotionResponse | undefined): void;
 }) {
   const { draft, onChange, component, ...given } = props;
-  const { stage, freight, freightById } = given;
-  const current = stage.current.find(({ origin }) => origin === freight.origin);
-  // Promoting the current version replaces what was put in its place.
-  const intruders =
-    current?.freight === freight.id
-      ? (outsideChangeIn(stage) ?? interruptedPromotion(stage))?.freight
-      : undefined;
   const dialog = {
     ...given,
     with: draft.with,
     reason: draft.reason,
     isRollback: draft.isRollback,
-    seen: seenFreight(stage, draft),
-    current: [...(intruders ?? []), current?.freight]
-      .map(id => (id ? freightById.get(id) : undefined))
-      .find(other => other?.origin === freight.origin),
+    seen: seenFreight(props.stage, draft),
   };
   return draft.breakGlass ? (
     <BreakGlassDialog {...dialog} />

@@ -1,61 +1,96 @@
 import {
+  BoardStage,
   Freight,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  interruptedPromotion,
+  replacedVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useChanges } from '../Changes/useChanges';
 import { useTexts } from '../../texts/useTexts';
 import { artifactChanges, isOlder } from '../../model/artifactChanges';
+import { shortValue } from '../../model/heldVersions';
 import { ChangesTable, Commits } from '../Changes';
 import { Fold, FreightName, RelativeTime, useVersion } from '../../ui';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
-/**
- * Compares a stage's current and target freight, with the commits between them.
- */
+/** Compares what a stage runs with the freight, and lists the commits. */
 export function FreightChanges(props: {
   title?: string;
   pipelineId: string;
-  stage: string;
+  stage: BoardStage;
   freight: Freight & Partial<Pick<FreightWithStatus, 'status'>>;
-  current: Freight | undefined;
+  freightById: ReadonlyMap<string, Freight>;
   isRollback?: boolean;
 }) {
   const t = useTexts();
   const version = useVersion();
-  const { pipelineId, stage, freight, current } = props;
-  const changes = useChanges(pipelineId, { stage, freight: freight.id });
+  const { pipelineId, stage, freight, freightById } = props;
+  const { actual } = stage;
+  const replaced = replacedVersion(actual, freight, [...freightById.values()]);
+  const othersIn = (ids: string[] = []) =>
+    ids
+      .flatMap(id => freightById.get(id) ?? [])
+      .filter(it => it.origin === freight.origin && it.id !== freight.id);
+  const leaving = othersIn(actual?.freight);
+  const value = !replaced || actual?.targets ? actual?.value : undefined;
+  const isThere = replaced?.id === freight.id && !value;
+  // A rollback also takes out a version that never reached the targets.
+  const takenOut = othersIn([
+    ...stage.current.map(entry => entry.freight),
+    ...(interruptedPromotion(stage)?.freight ?? []),
+  ]).at(0);
+  const nameOf = (item: Freight) =>
+    version(
+      item,
+      item.id,
+      [freight, takenOut, ...leaving].filter(it => it !== item),
+    );
+  const named = (item: Freight) => (
+    <FreightName key={item.id} freight={item} name={nameOf(item)} />
+  );
+  const changes = useChanges(pipelineId, {
+    stage: stage.name,
+    freight: freight.id,
+  });
   const title =
     props.title ??
-    t(isOlder(freight, current) ? 'ships.titleBack' : 'dialog.changes');
+    t(isOlder(freight, replaced) ? 'ships.titleBack' : 'dialog.changes');
   const hasCommits = changes.data?.repositories.some(
     ({ commits }) => commits.length > 0,
   );
-  const table = <ChangesTable from={current} to={freight} />;
-  const from = current && version(current, current.id, [freight]);
-  const leaves = from ? (
-    <FreightName freight={current} name={from} />
-  ) : (
-    t('dialog.nothing')
+  const table = <ChangesTable from={replaced} fromValue={value} to={freight} />;
+  const leaves = (
+    <>
+      {leaving.map(named)}
+      {value && <FreightName name={shortValue(value)} />}
+      {!replaced && !value && t('facts.unknown')}
+    </>
   );
   const arrives = (
-    <FreightName
-      freight={freight}
-      name={version(freight, freight.id, [current])}
-    />
+    <>
+      {named(freight)}
+      {isThere && (
+        <span className={styles.hint}>
+          {t('dialog.alreadyThere', { stage: stage.name })}
+        </span>
+      )}
+    </>
   );
-  const verifiedAt = freight.status?.verifiedIn[stage]?.verifiedAt;
+  const verifiedAt = freight.status?.verifiedIn[stage.name]?.verifiedAt;
   return (
     <section aria-label={title} className={shared.tightStack}>
-      {props.isRollback && from ? (
+      {props.isRollback && takenOut ? (
         <>
           <dl className={styles.exchange}>
             <dt>{t('dialog.leaves')}</dt>
-            <dd>{leaves}</dd>
+            <dd>{isThere ? named(takenOut) : leaves}</dd>
             <dt>{t('dialog.returns')}</dt>
             <dd>
               {arrives}
-              {verifiedAt && (
+              {verifiedAt && !isThere && (
                 <span className={styles.hint}>
                   {t('dialog.lastVerified')} <RelativeTime at={verifiedAt} />
                 </span>
@@ -63,7 +98,7 @@ export function FreightChanges(props: {
             </dd>
           </dl>
           <p className={styles.hint}>
-            {t('dialog.rollbackEffect', { freight: from })}
+            {t('dialog.rollbackEffect', { freight: nameOf(takenOut) })}
           </p>
         </>
       ) : (
@@ -71,7 +106,7 @@ export function FreightChanges(props: {
           <h3 className={styles.title}>{title}</h3>
           <p className={styles.fromTo}>
             {leaves}
-            <span aria-hidden>→</span>
+            {!isThere && <span aria-hidden>→</span>}
             {arrives}
           </p>
         </>
@@ -84,7 +119,7 @@ export function FreightChanges(props: {
           open={
             !changes.loading &&
             !hasCommits &&
-            artifactChanges(current, freight).length > 1
+            artifactChanges(replaced, freight).length > 1
           }
         >
           {table}

@@ -2,11 +2,13 @@ import { Alert, Button, Checkbox, TextAreaField } from '@backstage/ui';
 import { useState } from 'react';
 import {
   memberDecisions,
+  outsideChangeIn,
+  replacedVersion,
   stageActions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
-import { isSetOutside } from '../../model/divergence';
+import { isOlder } from '../../model/artifactChanges';
 import { needsApproval } from '../../model/approvals';
 import { needsConfirmation } from '../../model/freightSets';
 import { canBreakGlass } from '../../model/overrides';
@@ -34,7 +36,9 @@ export interface PromoteDialogProps extends DraftDialogProps {
 export function PromoteDialog(props: PromoteDialogProps) {
   const t = useTexts();
   const version = useVersion();
-  const { pipelineId, stage, freight, current, onClose } = props;
+  const { pipelineId, stage, freight, onClose } = props;
+  const knownFreight = [...props.freightById.values()];
+  const replaced = replacedVersion(stage.actual, freight, knownFreight);
   const [reason, setReason] = useState(props.reason ?? '');
   const [isChosenRollback, setChosenRollback] = useState(false);
   const ids = [freight.id, ...(props.with ?? [])];
@@ -54,12 +58,12 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const refused = offer === 'refused';
   const request = offer === 'request';
   const move = moveOf(stage, freight.id, props.freightById);
-  const keep = isSetOutside(stage, freight.id);
+  const keep = outsideChangeIn(stage)?.freight.includes(freight.id) ?? false;
   const rollback =
     !keep && (props.isRollback || move === 'return' || isChosenRollback);
   const names = {
     freight: [
-      version(freight, freight.id, [current]),
+      version(freight, freight.id, [replaced]),
       ...(props.with ?? []).map(id => version(props.freightById.get(id), id)),
     ].join(', '),
     stage: stage.name,
@@ -114,13 +118,13 @@ export function PromoteDialog(props: PromoteDialogProps) {
       }
     >
       <div className={styles.body}>
-        {move === 'down' && !rollback && !keep && current && (
+        {replaced && isOlder(freight, replaced) && !rollback && !keep && (
           <Alert
             status="warning"
             icon
             title={t('dialog.olderNotice', {
               stage: stage.name,
-              current: version(current, current.id, [freight]),
+              current: version(replaced, replaced.id, [freight]),
             })}
           />
         )}
@@ -139,13 +143,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
             nameOf={id => version(props.freightById.get(id), id)}
           />
         )}
-        <FreightChanges
-          pipelineId={pipelineId}
-          stage={stage.name}
-          freight={freight}
-          current={current}
-          isRollback={rollback}
-        />
+        <FreightChanges {...props} isRollback={rollback} />
         <Companions {...props} busy={busy} />
         {!decision && !promote.error && <Loading heights={[24, 24]} />}
         {!refused && !props.isRollback && steps && (
@@ -162,7 +160,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
           <DecisionPart
             promote={promote}
             decision={decision}
-            knownFreight={[...props.freightById.values()]}
+            knownFreight={knownFreight}
           />
         )}
         {!refused && (

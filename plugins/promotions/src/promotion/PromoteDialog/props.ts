@@ -10,14 +10,12 @@ export interface DraftDialogProps {
   pipelineId: string;
   stage: BoardStage;
   freight: Freight;
-  /** The freight of the same origin that it replaces. */
-  current: Freight | undefined;
   isRollback?: boolean;
   /** Initial value of the reason field. */
   reason?: string;
   /** IDs of freight from other origins to promote with it. */
   with?: string[];
-  /** IDs of the stage's current freight as displayed to the user. */
+  /** IDs of the stage's promoted freight, as the request's precondition. */
   seen: string[];
   freightById: ReadonlyMap<string, FreightWithStatus>;
   onClose(): void;

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
+import { withActualVersions } from '../../data/withActualVersions';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 10_000;
@@ -27,7 +28,8 @@ export function useCurrentStage(
   const api = useApi(promotionsApiRef);
   const { data: board, refresh } = usePolling({
     key: pipelineId,
-    load: () => api.getBoard(pipelineId, { freightLimit: 1 }),
+    load: () =>
+      api.getBoard(pipelineId, { freightLimit: 1 }).then(withActualVersions),
     interval: POLL_INTERVAL_MS,
   });
   useSignalledRefresh(pipelineId, refresh);

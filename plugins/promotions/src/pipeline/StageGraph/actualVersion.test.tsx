@@ -8,6 +8,7 @@ import {
   makeCondition,
   makeDecision,
   makePromotion,
+  makeRun,
   makeStage,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -103,6 +104,22 @@ describe('a stage that was changed outside Promotions', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent(/6.5.0→6.5.1/);
   });
 
+  it('is compared by what runs, while the request names the promoted version', async () => {
+    const stage = {
+      ...reverted,
+      ...runs(OLD),
+      suggestion: makeDecision('prod', 'calm-fox'),
+    };
+    const api = apiWith(stage);
+    const create = jest.spyOn(api, 'createPromotion');
+    const { prod } = await card(stage, api);
+    await userEvent.click(prod.getByText('Promote 6.6.0'));
+    await screen.findByText('Steps');
+    expect(screen.getByRole('dialog')).toHaveTextContent('6.5.0→6.6.0');
+    await userEvent.click(screen.getByText('Promote'));
+    expect(create.mock.lastCall?.[1]).toMatchObject({ replaces: [PROMOTED] });
+  });
+
   it('is kept without a warning', async () => {
     const api = apiWith(reverted);
     api.decisions = [reverted.rollback!];
@@ -111,6 +128,10 @@ describe('a stage that was changed outside Promotions', () => {
     await screen.findByText('Steps');
     expect(screen.getByRole('button', { name: 'Keep' })).toBeVisible();
     expect(screen.queryByText(OVERWRITES)).toBeNull();
+    expect(screen.getByRole('dialog')).toHaveTextContent(
+      /6.5.0already in prod/,
+    );
+    expect(screen.getByRole('dialog')).not.toHaveTextContent('6.5.1');
   });
 
   it('has the change in its history, and no longer has the version', async () => {
@@ -118,7 +139,9 @@ describe('a stage that was changed outside Promotions', () => {
     expect(
       await screen.findByText(/^Sam changed prod to 6.5.0 .*commit 4e1c0aa7/),
     ).toBeVisible();
-    expect(screen.queryByText(/^In .*prod/)).toBeNull();
+    expect(
+      screen.getByText(/^In .*prod/).closest('[role=option]'),
+    ).toHaveTextContent('6.5.0');
   });
 
   it('does not call a value healthy that is only in git', async () => {
@@ -127,7 +150,7 @@ describe('a stage that was changed outside Promotions', () => {
       ...runs(PROMOTED),
       desired: desired({ value: 'hotfix', change: changeOf(PROMOTED) }),
     });
-    expect(upper).toHaveTextContent(/^hotfixin gitRunning 6.5.1. Expected/);
+    expect(upper).toHaveTextContent(/^6.5.1.*Git has hotfix. Set by Sam/);
     expect(upper).not.toHaveTextContent(/Healthy|Deployed|Verified/);
   });
 
@@ -187,4 +210,85 @@ it('names the cause of an unknown desired state only in the panel', async () => 
   const prod = screen.getByTestId('stage-prod');
   expect(prod).toHaveTextContent(/6.5.1.*Healthy/);
   expect(prod).not.toHaveTextContent(/git/);
+});
+
+it('raises no alarm while the targets catch up with a promotion', async () => {
+  const { upper, buttons } = await card({
+    ...makeStage('prod', 'quiet-heron'),
+    actual: { freight: [OLD], source: 'running' },
+    run: makeRun('prod', 'quiet-heron', {
+      state: 'Progressing',
+      deploy: 'Progressing',
+      verification: 'Pending',
+    }),
+  });
+  expect(upper).toHaveTextContent(/^6.5.0runningPromoted 6.5.1.*Deploying/);
+  expect(
+    upper.querySelector('[data-tone=warning], [data-tone=danger]'),
+  ).toBeNull();
+  expect(buttons).toEqual([]);
+});
+
+it('shows each version if the targets differ', async () => {
+  const targets = [
+    { name: 'eu', freight: [PROMOTED] },
+    { name: 'us', freight: [PROMOTED] },
+    { name: 'asia', freight: [], value: 'hotfix' },
+  ];
+  const { upper } = await card({
+    actual: {
+      freight: [PROMOTED],
+      value: 'hotfix',
+      source: 'running',
+      targets,
+    },
+  });
+  expect(upper).toHaveTextContent(/^6.5.1.*on 2 targetshotfixon asia/);
+});
+
+it('says that no running image confirms the version', async () => {
+  const { upper } = await card({
+    actual: { freight: [PROMOTED], source: 'running', unconfirmed: true },
+  });
+  expect(upper).toHaveTextContent(/No running image confirms it.*Verified/);
+});
+
+it.each([
+  ['5.0.0', '5.0.0'],
+  [undefined, 'Unknown'],
+])('compares a first promotion with the value %s', async (value, text) => {
+  const { prod, upper } = await card({
+    ...makeStage('prod', undefined),
+    desired: desired({ value }),
+    suggestion: makeDecision('prod', 'calm-fox'),
+  });
+  expect(upper).toHaveTextContent(value ?? 'Version unknown');
+  await userEvent.click(prod.getByText('Promote 6.6.0'));
+  await screen.findByText('Steps');
+  expect(screen.getByRole('dialog')).toHaveTextContent(`${text}→6.6.0`);
+  expect(screen.getByRole('dialog')).not.toHaveTextContent('None');
+});
+
+it('distinguishes a rollback in the cluster from one that had no effect', async () => {
+  const board = guardedBoard({});
+  const mark = { at: ago(5), promotionId: '' };
+  const rolledBackFrom = {
+    dev: { ...mark, by: 'target:eu' },
+    prod: { ...mark, by: 'Sam', ineffective: true },
+  };
+  const freight = board.freight.map(it =>
+    it.id === PROMOTED
+      ? { ...it, status: { ...it.status, rolledBackFrom } }
+      : it,
+  );
+  await card({}, new FakePromotionsApi({ ...board, freight }));
+  await userEvent.click(screen.getByText('Rollback attempted'));
+  expect(
+    await screen.findByText(
+      /^Rolled back in dev outside Promotions on target eu/,
+    ),
+  ).toBeVisible();
+  expect(
+    screen.getByText(/^Rollback attempted in prod outside Promotions by Sam/),
+  ).toBeVisible();
 });

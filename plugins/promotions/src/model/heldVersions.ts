@@ -1,0 +1,27 @@
+import { HeldVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** Whether `all` has every version of `part`, and its unmatched value. */
+export function includesHeld(
+  all: HeldVersions | undefined,
+  part: HeldVersions,
+): boolean {
+  return (
+    part.freight.every(id => all?.freight.includes(id)) &&
+    (!part.value || part.value === all?.value)
+  );
+}
+
+/** Names versions and an unmatched value. */
+export function heldText(
+  { freight, value }: HeldVersions,
+  nameOf: (freight: string) => string,
+): string {
+  return [...freight.map(nameOf), ...(value ? [shortValue(value)] : [])].join(
+    ', ',
+  );
+}
+
+/** Shortens the commit hashes and digests in an unmatched value. */
+export function shortValue(value: string): string {
+  return value.replace(/\b([0-9a-f]{12})[0-9a-f]{28,52}\b/g, '$1');
+}

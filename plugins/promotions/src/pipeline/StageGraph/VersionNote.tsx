@@ -1,0 +1,45 @@
+import {
+  outsideChangeIn,
+  runningSituation,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../../texts/useTexts';
+import { heldText, includesHeld } from '../../model/heldVersions';
+import { CommitHash } from '../../ui';
+import { CardPartProps } from './props';
+import styles from './StageCard.module.css';
+
+/** Names the promoted version and the one in git, if the stage runs another. */
+export function VersionNote({ stage, nameOf }: CardPartProps) {
+  const t = useTexts();
+  const { actual, current, promotion, overwritten = [] } = stage;
+  const outside = outsideChangeIn(stage);
+  const freight = current
+    .map(entry => entry.freight)
+    .filter(id => !actual?.freight.includes(id) && !overwritten.includes(id))
+    .map(nameOf)
+    .join(', ');
+  // A target can report a version before its promotion has ended.
+  const isMissing = freight && (outside || !promotion);
+  const isExpected = outside || runningSituation(stage).name === 'drifted';
+  const sentences = [
+    current.length === 0 && !stage.controlFlow && t('facts.nothingPromoted'),
+    actual?.unconfirmed && t('facts.unconfirmed'),
+    isMissing &&
+      t(isExpected ? 'facts.expected' : 'facts.promotedVersion', { freight }),
+    outside &&
+      !includesHeld(actual, outside) &&
+      t('facts.gitHas', { freight: heldText(outside, nameOf) }),
+    outside && t('facts.setBy', { author: outside.change.author }),
+  ].filter(Boolean);
+  return sentences.length === 0 ? null : (
+    <p className={styles.secondary}>
+      {sentences.join(' ')}{' '}
+      {outside && (
+        <CommitHash
+          repository={outside.repository}
+          commit={outside.change.commit}
+        />
+      )}
+    </p>
+  );
+}
