@@ -59,4 +59,5 @@ export * from './views/status/situations';
 export * from './views/status/stageActions';
 export * from './views/status/stageState';
 export * from './views/status/unpromoted';
+export { driftedTargets } from './views/status/drift';
 export * from './windows';

@@ -234,6 +234,7 @@ export const boardTexts = {
     onTargets_one: 'on {{name}}',
     onTargets_other: 'on {{count}} targets',
     nothingPromoted: 'Nothing promoted yet.',
+    tagEditedBy: 'Tag edited by {{author}} in',
     setBy: 'Set by {{author}} in',
     overwrites: 'This overwrites a change made outside Promotions',
   },

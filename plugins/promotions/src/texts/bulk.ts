@@ -82,6 +82,7 @@ export const bulkTexts = {
       arrives: 'Promoting to {{stage}}',
       reported: 'Reported by a target in {{stage}}',
       waits: 'Waiting for {{stage}}',
+      reverted: 'Rolled back by hand in {{stage}}',
       ran: 'Previously in {{stage}}',
     },
     since: {

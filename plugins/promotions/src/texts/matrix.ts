@@ -22,6 +22,7 @@ export const matrixTexts = {
     behind: '{{number}} behind',
     waiting: 'Needs approval:',
     incoming: 'Incoming:',
+    promoted: 'Promoted {{freight}}',
     after: {
       promotionFailed: 'Still on {{freight}}',
       deployFailed: '{{freight}} not deployed',

@@ -59,6 +59,14 @@ export function actualVersion(
       if (value) {
         return { freight: ids, value };
       }
+      // No origin remains for which a less certain value could stand.
+      const known = ids.map(originOf);
+      const isCovered = (id: string) =>
+        overwritten.includes(id) || known.includes(originOf(id));
+      const rest = [...promoted.freight, ...(facts.desired?.freight ?? [])];
+      if (ids.length > 0 && rest.every(isCovered)) {
+        break;
+      }
     }
     return { freight: ids };
   };

@@ -48,7 +48,7 @@ describe('bulk actions', () => {
       .mockResolvedValue({});
     const { actions } = select(
       [
-        row('a'),
+        row('a', { actual: '0.9' }),
         row('b', { offer: 'request' }),
         row('c'),
         row('d', { offer: 'refused', message: 'Not verified.' }),
@@ -57,6 +57,7 @@ describe('bulk actions', () => {
     );
     await press('Promote');
     await screen.findByText('Not verified.');
+    expect(screen.getByText('0.9 →')).toBeVisible();
     await userEvent.click(screen.getByLabelText('Include c prod 2'));
     await press('Promote 2');
     await screen.findByText('The database is away.');

@@ -118,7 +118,8 @@ function Line(props: {
   onInclude(include: boolean): void;
 }) {
   const { row, result, state } = props;
-  const { pipeline, stage, freight, replaces, gates } = row;
+  const { pipeline, stage, freight, gates } = row;
+  const running = row.actual ?? row.replaces?.version;
   const t = useTexts();
   const hrefOf = usePipelineHref();
   const runHref = useRunHref();
@@ -151,8 +152,8 @@ function Line(props: {
       </th>
       <td>{stage ?? (freight && t('bulk.allStages'))}</td>
       <td>
-        {replaces?.version}
-        {replaces && freight && ' → '}
+        {running}
+        {running && freight && ' → '}
         <strong>{freight?.version}</strong>
         {gates && stage && freight && (
           <CommitsFold

@@ -8,7 +8,7 @@ import { Polled } from '../../data/usePolling';
 import { StateQuery, useStagesInState } from './useStagesInState';
 import { useTexts } from '../../texts/useTexts';
 import { FAILED_STATES } from '../MatrixPage/query';
-import { versionsOf } from '../MatrixPage/rows';
+import { actualOf } from '../MatrixPage/rows';
 import { ActionError, Loading, Section, StatusBadge } from '../../ui';
 import { ApprovalGroup } from './ApprovalGroup';
 import { FreezeLines } from './FreezeLines';
@@ -61,7 +61,7 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           tone="danger"
           query={UNHEALTHY}
           stages={unhealthy.data}
-          detailOf={({ current }) => versionsOf(current)}
+          detailOf={actualOf}
         />
         <StageGroup
           title={t('stageStatus.drifted')}
@@ -74,7 +74,7 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           tone={SITUATIONS.rolledBack.tone}
           query={ROLLED_BACK}
           stages={rolledBack.data}
-          detailOf={({ current }) => versionsOf(current)}
+          detailOf={actualOf}
         />
         <StageGroup
           title={t('matrix.states.invalidDocument')}

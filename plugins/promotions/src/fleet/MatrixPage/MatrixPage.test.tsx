@@ -60,15 +60,27 @@ describe('MatrixPage', () => {
   );
 
   it.each([
-    ['drifted', 'changedOutside', 'Changed outside Promotions 0.9.0 in git'],
-    ['empty', 'notPromoted', 'Not promoted 0.9.0 in git'],
+    [
+      'drifted',
+      'changedOutside',
+      '0.9.0',
+      '0.9.0 Changed outside Promotions Expected 1.0.0',
+    ],
+    [
+      'drifted',
+      'changedOutside',
+      '0.8.0',
+      '0.9.0 Changed outside Promotions 0.8.0 in git',
+    ],
+    ['deploying', 'deploying', undefined, '0.9.0 Deploying Promoted 1.0.0'],
   ] as const)(
-    'shows what git has instead: %s',
-    async (state, situation, name) => {
+    'leads with what runs: %s, %s, %s in git',
+    async (state, situation, inGit, name) => {
       const live = makeMatrixStage('live', {
         state,
         situation,
-        inGit: '0.9.0',
+        inGit,
+        actual: { version: '0.9.0', behind: 0 },
       });
       await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
       expect(screen.getByRole('link', { name })).toBeVisible();

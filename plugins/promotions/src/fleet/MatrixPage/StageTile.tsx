@@ -13,7 +13,14 @@ import {
 import { useStatusLabel } from '../../ui/useStatusLabel';
 import { TabState } from '../../navigation/useTabState';
 import { Texts, useTexts } from '../../texts/useTexts';
-import { hasProblem, leadingStage, stagesLike, versionsOf } from './rows';
+import { shortValue } from '../../model/heldVersions';
+import {
+  actualOf,
+  hasProblem,
+  leadingStage,
+  stagesLike,
+  versionsOf,
+} from './rows';
 import {
   EnvironmentMark,
   RelativeTime,
@@ -42,20 +49,21 @@ export function StageTile(props: {
   const status = matrixSituation(stage);
   const { tone } = status;
   const awaitingApproval = hasProblem(stage) ? undefined : stage.waiting.at(0);
-  const since = stage.current
+  const promotedAndRunning = stage.actual ? [] : stage.current;
+  const since = promotedAndRunning
     .map(current => current.since)
     .sort()
     .at(-1);
   // The status of a problem needs the whole line.
   const behind = hasProblem(stage) ? 0 : behindOf(stage);
-  const versionLabel = versionLabelOf(t, stage);
+  const [headline, versionLabel] = versionLinesOf(t, stage);
   const note = pendingVersionsText(t, cell.stages);
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
   const scope = scopeOf(t, cell, stage, foldedName);
   const summaryOf = (each: MatrixStage) =>
     [
       foldedName?.(each) ?? each.name,
-      versionLabelOf(t, each) ?? versionsOf(each.current),
+      ...versionLinesOf(t, each),
       label(matrixSituation(each)),
       each.freeze && t('matrix.frozenBy', { name: each.freeze.title }),
       pendingVersionsText(t, [each]),
@@ -82,20 +90,22 @@ export function StageTile(props: {
           <EnvironmentMark environment={props.environment} />
         </div>
       )}
-      {since && !versionLabel && (
+      {headline && (
         <div className={styles.line}>
           <span className={styles.version}>
-            {stage.current.map(({ freight, colorIndex }) => (
+            {promotedAndRunning.map(({ freight, colorIndex }) => (
               <VersionSwatch
                 key={freight}
                 freight={{ id: freight, colorIndex }}
               />
             ))}
-            {versionsOf(stage.current)}
+            {headline}
           </span>{' '}
-          <small>
-            <RelativeTime at={since} narrow />
-          </small>
+          {since && (
+            <small>
+              <RelativeTime at={since} narrow />
+            </small>
+          )}
         </div>
       )}
       <div className={`${styles.line} ${styles.status}`}>
@@ -174,23 +184,28 @@ function scopeOf(
 }
 
 /**
- * After a failure to arrive, a bare version above the status would mislead: a
- * failed promotion leaves the previous version current, and after a failed
- * deployment or drift the current version is not the one that runs.
+ * Returns the lines above and below the status. A bare version is omitted where
+ * it would read as the one that failed, or is not known to run.
  */
-function versionLabelOf(
+function versionLinesOf(
   t: Texts,
-  { state, current, inGit }: MatrixStage,
-): string | undefined {
-  if (inGit) {
-    return t('facts.versionInGit', { freight: inGit });
+  stage: MatrixStage,
+): [above?: string, below?: string] {
+  const { state, actual, inGit } = stage;
+  const running = shortValue(actualOf(stage));
+  const freight = versionsOf(stage.current);
+  if (inGit && inGit !== actualOf(stage)) {
+    return [running, t('facts.versionInGit', { freight: inGit })];
   }
-  return current.length > 0 &&
-    (state === 'promotionFailed' ||
-      state === 'deployFailed' ||
-      state === 'drifted')
-    ? t(`matrix.after.${state}`, { freight: versionsOf(current) })
-    : undefined;
+  if (state === 'promotionFailed' && running) {
+    return [undefined, t('matrix.after.promotionFailed', { freight: running })];
+  }
+  if (!freight || state === 'promoting' || inGit === freight) {
+    return [running];
+  }
+  return state === 'deployFailed' || state === 'drifted'
+    ? [actual && running, t(`matrix.after.${state}`, { freight })]
+    : [running, actual && t('matrix.promoted', { freight })];
 }
 
 function pendingVersionsText(

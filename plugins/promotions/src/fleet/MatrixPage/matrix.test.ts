@@ -103,17 +103,25 @@ describe('cell with multiple stages', () => {
     const [headings, ...lines] = toCsvRows([
       makeRow('a', { cells: [makeCell('prod', stages)] }),
       makeRow('b', { cells: [], broken: true }),
+      makeRow('c', {
+        cells: [
+          makeCell('prod', [
+            { ...stages[0], actual: { version: '0.9.0', behind: 1 } },
+          ]),
+        ],
+      }),
     ]);
     expect(
       lines.map(line =>
         Object.fromEntries(headings.map((name, at) => [name, line[at]])),
       ),
     ).toMatchObject([
-      { environment: 'prod', stage: 'fine', version: '1.0.0' },
+      { environment: 'prod', stage: 'fine', version: '1.0.0', actual: '1.0.0' },
       { behind: 3 },
       { waiting: '2' },
       { state: 'deployFailed' },
       { pipeline: 'b', broken: true },
+      { version: '1.0.0', actual: '0.9.0' },
     ]);
   });
 });

@@ -85,6 +85,7 @@ export function stagesLike(
   return cell.stages.filter(
     other =>
       other.state === stage.state &&
+      actualOf(other) === actualOf(stage) &&
       other.inGit === stage.inGit &&
       hasProblem(other) === hasProblem(stage) &&
       versionsOf(other.current) === versionsOf(stage.current),
@@ -93,6 +94,11 @@ export function stagesLike(
 
 export function versionsOf(freight: Array<{ version: string }>): string {
   return [...new Set(freight.map(({ version }) => version))].join(', ');
+}
+
+/** Names what a stage runs. The matrix omits `actual` if it equals `current`. */
+export function actualOf(stage: Pick<MatrixStage, 'actual' | 'current'>) {
+  return stage.actual?.version ?? versionsOf(stage.current);
 }
 
 const HEADINGS = [
@@ -112,6 +118,7 @@ const HEADINGS = [
   'incoming',
   'waiting',
   'freeze',
+  'actual',
 ];
 
 /**
@@ -143,6 +150,7 @@ export function toCsvRows(rows: MatrixRow[]): CsvRows {
         versionsOf(stage?.incoming ?? []),
         versionsOf(stage?.waiting ?? []),
         stage?.freeze?.title,
+        stage?.actual?.version ?? current?.version,
       ]),
     );
   });

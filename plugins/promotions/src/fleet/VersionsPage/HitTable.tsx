@@ -64,15 +64,17 @@ function Places({
   return (
     <ul className={styles.places}>
       {places.length === 0 && <li>{t('versions.nowhere')}</li>}
-      {places.map(({ stage, environment, state, since }) => (
+      {places.map(({ stage, environment, state, since, rolledBackByHand }) => (
         <li key={stage}>
           <StatusBadge
             plain
             tone={
-              state === 'runs' && isRejected(stage) ? 'warning' : TONES[state]
+              rolledBackByHand || (state === 'runs' && isRejected(stage))
+                ? 'warning'
+                : TONES[state]
             }
           >
-            {t(`versions.place.${state}`, {
+            {t(`versions.place.${rolledBackByHand ? 'reverted' : state}`, {
               stage: stageLabel(stage, environment),
             })}
           </StatusBadge>

@@ -21,6 +21,12 @@ const hit: VersionHit = {
       places: [
         { stage: 'dev', environment: 'dev', state: 'runs' },
         { stage: 'eu', environment: 'prod', state: 'reported' },
+        {
+          stage: 'qa',
+          environment: 'qa',
+          state: 'ran',
+          rolledBackByHand: true,
+        },
       ],
     },
   ],
@@ -39,6 +45,7 @@ describe('VersionsPage', () => {
     );
     const row = (await screen.findByText('shop/api')).closest('tr');
     expect(row).toHaveTextContent('Running in dev');
+    expect(row).toHaveTextContent('Rolled back by hand in qa');
     expect(row).toHaveTextContent('Reported by a target in eu (prod)');
     expect(row).toHaveTextContent(/Withdrawn.*Tag deleted/);
     expect(row).toHaveTextContent('2 older versions');

@@ -136,10 +136,11 @@ describe('freightMarks', () => {
         ],
       },
     });
+    const actual = { freight: [freight.id], source: 'running' as const };
     expect(
       freightMarks(freight, [
-        makeStage('dev', 'calm-fox'),
-        makeStage('staging', 'calm-fox'),
+        makeStage('dev', 'calm-fox', { actual }),
+        makeStage('staging', 'brave-otter', { actual }),
         makeStage('prod', 'brave-otter'),
       ]),
     ).toEqual({
@@ -148,6 +149,7 @@ describe('freightMarks', () => {
       rejected: false,
       rejectedFor: ['prod'],
       rolledBackIn: [],
+      attemptedIn: [],
       clearedFor: ['prod'],
       approvedFor: [],
     });

@@ -51,11 +51,8 @@ function labelOf(
   check: StageCheck,
   { stage, nameOf }: ConditionListProps,
 ): string {
-  if (check.kind === 'phase') {
+  if (check.kind === 'phase' || check.kind === 'outside') {
     return t(`stageStatus.${check.status}`);
-  }
-  if (check.kind === 'outside') {
-    return t('stageStatus.changedOutside');
   }
   if (check.kind === 'task') {
     const { state, title, name } = check.task;

@@ -19,7 +19,7 @@ export function PromotionStatus(
 ) {
   const t = useTexts();
   const label = useStatusLabel();
-  const { stage, live, nameOf, isCompact } = props;
+  const { stage, nameOf, isCompact } = props;
   const textOf = useSituationText(stage, nameOf);
   const situation = promotionSituation(stage);
   const promotion = stage.promotion ?? stage.lastPromotion;

@@ -29,7 +29,10 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
     outside &&
       !includesHeld(actual, outside) &&
       t('facts.gitHas', { freight: heldText(outside, nameOf) }),
-    outside && t('facts.setBy', { author: outside.change.author }),
+    outside &&
+      t(outside.change.ineffective ? 'facts.tagEditedBy' : 'facts.setBy', {
+        author: outside.change.author,
+      }),
   ].filter(Boolean);
   return sentences.length === 0 ? null : (
     <p className={styles.secondary}>

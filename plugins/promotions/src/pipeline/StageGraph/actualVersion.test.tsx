@@ -117,7 +117,7 @@ describe('a stage that was changed outside Promotions', () => {
     await screen.findByText('Steps');
     expect(screen.getByRole('dialog')).toHaveTextContent('6.5.0→6.6.0');
     await userEvent.click(screen.getByText('Promote'));
-    expect(create.mock.lastCall?.[1]).toMatchObject({ replaces: [PROMOTED] });
+    expect(create.mock.lastCall?.[1]).toMatchObject({ seen: [PROMOTED] });
   });
 
   it('is kept without a warning', async () => {
@@ -131,7 +131,7 @@ describe('a stage that was changed outside Promotions', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent(
       /6.5.0already in prod/,
     );
-    expect(screen.getByRole('dialog')).not.toHaveTextContent('6.5.1');
+    expect(screen.getByRole('dialog')).not.toHaveTextContent('→');
   });
 
   it('has the change in its history, and no longer has the version', async () => {
@@ -152,6 +152,19 @@ describe('a stage that was changed outside Promotions', () => {
     });
     expect(upper).toHaveTextContent(/^6.5.1.*Git has hotfix. Set by Sam/);
     expect(upper).not.toHaveTextContent(/Healthy|Deployed|Verified/);
+  });
+
+  it('says that the digest still selects the version, and offers the rollback', async () => {
+    const ineffective = { tag: '6.5.0', freight: PROMOTED };
+    const change = { ...changeOf(PROMOTED), replaced: [], ineffective };
+    const { upper, buttons } = await card({
+      ...reverted,
+      ...runs(PROMOTED),
+      desired: desired({ freight: [PROMOTED], change }),
+    });
+    expect(upper).toHaveTextContent(/^6.5.1.*the digest still selects 6.5.1/);
+    expect(upper).not.toHaveTextContent(/Verified|Set by|Changed outside/);
+    expect(buttons).toContain('Roll back to 6.5.0');
   });
 
   it('shows bad health, without a rollback', async () => {
@@ -192,6 +205,7 @@ it('leads with the running version after a change in the cluster', async () => {
     suggestion: makeDecision('prod', 'quiet-heron'),
   });
   expect(upper).toHaveTextContent(/^6.5.0.*runningExpected 6.5.1.*Drifted/);
+  expect(upper).not.toHaveTextContent('Verified');
   expect(buttons).toEqual(['Restore 6.5.1']);
 });
 
@@ -215,7 +229,7 @@ it('names the cause of an unknown desired state only in the panel', async () => 
 it('raises no alarm while the targets catch up with a promotion', async () => {
   const { upper, buttons } = await card({
     ...makeStage('prod', 'quiet-heron'),
-    actual: { freight: [OLD], source: 'running' },
+    ...runs(OLD),
     run: makeRun('prod', 'quiet-heron', {
       state: 'Progressing',
       deploy: 'Progressing',

@@ -5,6 +5,7 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useLanguage } from '../../texts/useLanguage';
@@ -32,7 +33,6 @@ import {
   WhoList,
 } from '../../promotion/Decision';
 import { EachMember, Member } from './EachMember';
-import { currentOf } from '../../model/rollback';
 import shared from '../../ui/shared.module.css';
 import styles from './StagePanel.module.css';
 
@@ -82,7 +82,10 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
                 pipelineId={pipelineId}
                 stage={stage.name}
                 freight={member.freight}
-                replaces={currentOf(stage, member.freight, freightById)}
+                replaces={replacedVersion(stage.actual, member.freight, [
+                  ...freightById.values(),
+                ])}
+                replacesValue={stage.actual?.value}
               />
             )}
             <FilesFold

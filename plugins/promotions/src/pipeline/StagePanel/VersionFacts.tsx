@@ -43,7 +43,9 @@ export function VersionFacts(props: {
               {text}
               {change && (
                 <span className={styles.block}>
-                  {t('facts.setBy', { author: change.author })}{' '}
+                  {t(change.ineffective ? 'facts.tagEditedBy' : 'facts.setBy', {
+                    author: change.author,
+                  })}{' '}
                   <CommitHash repository={repository} commit={change.commit} />
                 </span>
               )}

@@ -7,8 +7,10 @@ import {
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  driftedTargets,
   outsideChangeIn,
   runningSituation,
+  SITUATIONS,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { includesHeld } from '../../model/heldVersions';
 import { isRollback } from '../../model/rollback';
@@ -31,7 +33,7 @@ export type StageCheck = {
 } & (
   | { kind: 'condition'; condition: Condition }
   | { kind: 'task'; task: StageTask }
-  | { kind: 'outside' }
+  | { kind: 'outside'; status: 'changedOutside' | 'changeIneffective' }
   | {
       kind: 'phase';
       status:
@@ -80,17 +82,30 @@ export function stageChecks(stage: BoardStage): StageCheck[] {
       stage.actual?.source === 'running' &&
       !stage.actual.targets &&
       includesHeld(stage.actual, outside);
+    const status = outside.change.ineffective
+      ? 'changeIneffective'
+      : 'changedOutside';
     return [
       ...reported.filter(({ tone }) => isRunning || tone !== 'success'),
-      { kind: 'outside', type: 'Drifted', tone: 'warning' },
+      {
+        kind: 'outside',
+        type: 'Drifted',
+        status,
+        tone: SITUATIONS[status].tone,
+      },
     ];
   }
+  const { run, actual } = stage;
+  const { name } = runningSituation(stage);
+  const isUndone =
+    name === 'drifted' && !actual?.freight.some(id => id === run?.freight);
   const isHealth = ({ type }: StageCheck) =>
     (stage.healthy ?? ['Healthy']).includes(type);
   return [
     ...reported.filter(isHealth),
-    ...(stage.run ? runChecks(stage, stage.run) : []),
-    ...driftChecks(stage),
+    ...(run && !isUndone ? runChecks(stage, run) : []),
+    // Targets run another version until a rollout reaches them.
+    ...(name === 'deploying' ? [] : driftChecks(stage)),
     ...reported.filter(check => !isHealth(check)),
   ];
 }
@@ -209,9 +224,9 @@ function taskCheck(type: string, task: StageTask): StageCheck {
   return { kind: 'task', type, task, tone, message, ...(share && { share }) };
 }
 
-function driftChecks({ targets }: BoardStage): StageCheck[] {
-  const done = targets.filter(({ state }) => state?.drift).length;
-  const total = targets.length;
+function driftChecks(stage: BoardStage): StageCheck[] {
+  const done = driftedTargets(stage).length;
+  const total = stage.targets.length;
   return done === 0
     ? []
     : [

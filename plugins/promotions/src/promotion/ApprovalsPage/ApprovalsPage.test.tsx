@@ -116,6 +116,15 @@ describe('approvals inbox', () => {
     expect(await card.findByText('staging has verified it.')).toBeVisible();
   });
 
+  it('shows a running value that matches no version', async () => {
+    const item = makeInboxItem({
+      replaces: undefined,
+      replacesValue: 'hotfix',
+    });
+    renderPage('/promotions/approvals', apiWith(item));
+    expect((await screen.findAllByText('hotfix'))[0]).toBeVisible();
+  });
+
   it('shows every member of an automatically promoted set', async () => {
     const chart = {
       freight: makeFreight('new-chart', '2.0.0', { origin: 'chart' }),

@@ -21,7 +21,12 @@ export function InboxChanges({ item }: { item: InboxItem }) {
     [];
   return (
     <>
-      <VersionChanges {...where} freight={freight} replaces={item.replaces} />
+      <VersionChanges
+        {...where}
+        freight={freight}
+        replaces={item.replaces}
+        replacesValue={item.replacesValue}
+      />
       {item.with?.map(({ freight: other, replaces }) => {
         const title = t('inbox.shipsWith', { freight: memberName(other) });
         return (

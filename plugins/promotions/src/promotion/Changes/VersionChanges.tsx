@@ -11,6 +11,7 @@ export function VersionChanges(props: {
   stage: string;
   freight: Freight;
   replaces: Freight | undefined;
+  replacesValue?: string;
 }) {
   const t = useTexts();
   const { pipelineId, stage, freight } = props;
@@ -22,7 +23,11 @@ export function VersionChanges(props: {
         aria-label={t('inbox.changes')}
         className={styles.scroll}
       >
-        <ChangesTable from={props.replaces} to={freight} />
+        <ChangesTable
+          from={props.replaces}
+          fromValue={props.replacesValue}
+          to={freight}
+        />
       </div>
       <Commits changes={changes} />
     </div>

@@ -105,6 +105,11 @@ describe('PromotionPage', () => {
     expect(recorded.getByText(/^until/)).toHaveTextContent(/20\d\d/);
   });
 
+  it('shows a replaced value that matches no version', async () => {
+    openPage(apiWith({ replaces: [], replacesValue: 'hotfix' }));
+    expect((await screen.findAllByText('hotfix'))[0]).toBeVisible();
+  });
+
   it('shows the source version and reason of an automatic rollback', async () => {
     openPage(
       apiWith({

@@ -15,7 +15,7 @@ export function ShippedVersions(props: {
   changes: Polled<PromotionChanges>;
 }) {
   const t = useTexts();
-  const { freightDetails, replaces } = props.promotion;
+  const { freightDetails, replaces, replacesValue } = props.promotion;
   const { data, error, loading, refresh } = props.changes;
   return (
     <CardSection title={t('run.changes')} className={styles.stack}>
@@ -24,6 +24,7 @@ export function ShippedVersions(props: {
           <ChangesTable
             to={freight}
             from={replaces.find(({ origin }) => origin === freight.origin)}
+            fromValue={replacesValue}
           />
           <Commits
             changes={{
