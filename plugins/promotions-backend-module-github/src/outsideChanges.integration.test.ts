@@ -97,26 +97,84 @@ describe('the desired state of a stage with pull requests', () => {
     }),
   );
 
-  it.concurrent(
-    'does not count a version whose pull request a reviewer changed',
-    withScenario(async s => {
+  it.concurrent.each(['merge', 'squash', 'rebase'] as const)(
+    'names a pull request that a reviewer changed before a %s, and does not count its version',
+    withScenario(async (s, method: 'merge' | 'squash' | 'rebase') => {
       await s.open(s.strategy(), AUTOMATIC);
       await release(s, '2.0.0');
       const next = await propose(s, '3.0.0');
       await s.repo.commit(values('2.0.1'), { branch: s.repo.pulls[1].head });
 
-      await s.repo.merge(2, 'squash');
+      await s.repo.merge(2, method);
 
       const { lastPromotion } = await stageWhen(s, it =>
         it.lastPromotion?.freight.includes(next),
       );
       await s.ended(lastPromotion!.id);
-      const { freight, holds } = await poll(s);
+      const { freight, holds, changes } = await poll(s);
+      expect([...changes.map(it => it.message), holds[0].reason]).toEqual(
+        Array(2).fill(
+          expect.stringContaining('Pull request #2 changed dev to 2.0.1'),
+        ),
+      );
       expect(freight).toEqual([]);
       expect(holds).toHaveLength(1);
       const board = await s.client.getBoard(lastPromotion!.pipelineId);
       const { status } = board.freight.find(({ id }) => id === next)!;
       expect(status.verifiedIn).toEqual({});
+    }),
+  );
+
+  it.concurrent.each(['open', 'merged'])(
+    'rolls back a fix only if it reached the stage: %s pull request',
+    withScenario(async (s, fate: string) => {
+      await s.open(s.strategy(), AUTOMATIC);
+      const good = await release(s, '2.0.0');
+      const bad = await release(s, '3.0.0');
+      const fix = await propose(s, '3.0.1');
+      await until(async () => {
+        const { source, status } = (await s.condition()) ?? {};
+        return status === 'True' && source === 'promotion:git-wait-for-pr';
+      });
+      if (fate === 'merged') {
+        await s.repo.merge(3, 'squash');
+      }
+
+      const id = await s.request(good);
+
+      await until(() => s.repo.pulls.length === 4);
+      const { rollback, pipelineId } = await s.client.getPromotion(id);
+      const { freight } = await s.client.getBoard(pipelineId);
+      const marked = freight.filter(it => it.status.rolledBackFrom);
+      expect(marked.map(it => it.id).sort()).toEqual(rollback?.from.sort());
+      expect(rollback?.from).toEqual(
+        fate === 'merged' ? expect.arrayContaining([fix]) : [bad],
+      );
+    }),
+  );
+
+  it.concurrent(
+    'goes forward from the version that a revert restored',
+    withScenario(async s => {
+      await s.open(s.strategy(), AUTOMATIC);
+      const restored = await release(s, '2.0.0');
+      const between = await release(s, '3.0.0');
+      await release(s, '4.0.0');
+      await s.repo.commit(values('2.0.0'));
+      await poll(s);
+      const { pipelineId } = (await s.stage()).lastPromotion!;
+
+      const { promotion } = await s.client.createPromotion(pipelineId, {
+        stage: 'dev',
+        freight: between,
+        rollback: false,
+      });
+      await s.client.abortPromotion(promotion!.id);
+      await s.ended(promotion!.id);
+
+      const kept = await s.ended(await s.request(restored));
+      expect(kept.phase).toBe('Succeeded');
+      expect(kept.rollback).toEqual({ from: [] });
     }),
   );
 });

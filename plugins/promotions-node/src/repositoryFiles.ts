@@ -23,6 +23,8 @@ export interface LoggedCommit {
   commit: string;
   author: string;
   committedAt: string;
+  /** Number of the pull request that the subject names. */
+  changeRequest?: string;
   /** The files that it changes. */
   paths: string[];
 }

@@ -8,6 +8,7 @@ import {
 import {
   ExplainedCause,
   StageExplanation,
+  versionToOverwrite,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardFreight, findStage } from '../commands/session';
 import { CliError } from '../exitCodes';
@@ -76,10 +77,13 @@ export function refusal(
 /** Returns an error if the stage has or is receiving a newer version. */
 export function supersededIn(
   { board, freight }: StageView,
-  { name, current, promotion }: BoardStage,
+  stage: BoardStage,
 ): CliError | undefined {
-  const ids = [...current.map(it => it.freight), ...(promotion?.freight ?? [])];
-  const newer = boardFreight(board).find(
+  const { name, promotion } = stage;
+  const byId = new Map(boardFreight(board).map(item => [item.id, item]));
+  const present = versionToOverwrite(stage, freight, byId);
+  const ids = [present?.id, ...(promotion?.freight ?? [])];
+  const newer = [...byId.values()].find(
     other =>
       ids.includes(other.id) &&
       other.origin === freight.origin &&

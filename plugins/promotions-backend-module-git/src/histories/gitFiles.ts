@@ -1,3 +1,4 @@
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Branches,
   HistoryReader,
@@ -122,8 +123,9 @@ function historyReader(
         .slice(1)
         .map(record => {
           const [header, ...names] = record.split(/\0\n?/);
-          const [{ commit, author, committedAt }] = parseCommits(header);
-          return { commit, author, committedAt, paths: names.filter(Boolean) };
+          const [{ subject, rest, ...commit }] = parseCommits(header);
+          const changeRequest = changeRequestIn(subject, undefined);
+          return { ...commit, changeRequest, paths: names.filter(Boolean) };
         });
     },
   };

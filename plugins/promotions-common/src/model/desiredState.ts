@@ -57,6 +57,7 @@ export const outsideChangeFields = {
   commit: text,
   author: text,
   committedAt: timestamp,
+  changeRequest: text.optional().describe('Number of its pull request.'),
   replaced: z
     .array(text)
     .describe('Ids of the freight that Promotions wrote, and that is gone.'),

@@ -7,7 +7,7 @@ import {
   Promotion,
 } from '../model';
 import { findCondition } from './state';
-import { rolledBackBy } from '../rules/rollbackMarks';
+import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
 import { supersedingActor } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
@@ -15,6 +15,7 @@ import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { incidentsOf } from './rollback';
+import { rollbackAtStart } from './rollback/rollbackAtStart';
 import { Ending, stopPromotion } from './stopPromotion';
 
 /**
@@ -73,7 +74,8 @@ function superseded(
       stage === promotion.stage && origin === member.origin,
   );
   const current = entry && snapshotIndex(snapshot).freight(entry.freight);
-  const from = rolledBackBy(promotion);
+  const from =
+    rollbackAtStart(snapshot, promotion)?.from ?? rolledBackBy(promotion);
   if (!current || current === member || from.includes(current.id)) {
     return undefined;
   }
@@ -95,7 +97,7 @@ function rolledBackSince(
   { status }: FreightWithStatus,
 ): Ending | undefined {
   const isManualRollback =
-    promotion.rollback !== undefined && promotion.trigger !== 'policy';
+    isRollbackPromotion(promotion) && promotion.trigger !== 'policy';
   const wasRolledBack = Object.values(status.rolledBackFrom ?? {}).some(
     ({ at }) => compareInstants(at, promotion.createdAt) > 0,
   );

@@ -1,3 +1,4 @@
+import { writeOn } from '../execution/steps/writes';
 import { findHold, hasAutoPromotion } from '../rules/candidate/automation';
 import { snapshotIndex } from '../rules/decision/SnapshotIndex';
 import {
@@ -15,9 +16,8 @@ import {
   Promotion,
   RollbackMark,
   Stage,
-  WritePlace,
 } from '../model';
-import { hasPromotionEnded, placeKey } from './state';
+import { hasPromotionEnded } from './state';
 import {
   hasReturned,
   isRollbackPromotion,
@@ -108,7 +108,12 @@ function whyStopped(
   if (states.length === 0) {
     return undefined;
   }
-  const unwritten = states.filter(it => !hasWritten(snapshot, promotion, it));
+  const unwritten = states.filter(state => {
+    const left = snapshot.left?.filter(
+      it => it.promotionId === promotion.id && it.target === state.target,
+    );
+    return !writeOn(state, [{ left }]);
+  });
   if (unwritten.length < states.length) {
     // It is half done, and stops only for a change that it would overwrite.
     return whyProtected({ ...snapshot, desiredStates: unwritten }, stage);
@@ -127,19 +132,6 @@ function whyStopped(
     members.map(each => whyBehindGit(snapshot, stage, each)).find(Boolean) ??
     (takenOut &&
       `${versionIn(snapshot, takenOut.id)} was rolled back outside Promotions.`)
-  );
-}
-
-/** The branch of an open pull request does not count. */
-function hasWritten(
-  { left = [] }: PipelineSnapshot,
-  { id }: Promotion,
-  place: WritePlace,
-): boolean {
-  return left.some(
-    ({ promotionId, target, repository = '', branch = '' }) =>
-      promotionId === id &&
-      placeKey({ ...place, target, repository, branch }) === placeKey(place),
   );
 }
 

@@ -21,6 +21,7 @@ import { gateOf, isOpen } from './gates';
 import { promotionName } from './promotionName';
 import { comparePending } from './promotions';
 import { holdAfterRollback } from './rollback';
+import { rollbackAtStart } from './rollback/rollbackAtStart';
 
 /**
  * Starts at most one pending promotion per stage. The decision is re-evaluated
@@ -58,6 +59,7 @@ export function planStarts(context: PassContext): PassChanges {
         }
         locks.forEach(lock => locked.add(lock));
         taken = true;
+        const rollback = rollbackAtStart(snapshot, promotion);
         const at = now.toISOString();
         changes.promotionsUpdated.push({
           id: promotion.id,
@@ -69,6 +71,7 @@ export function planStarts(context: PassContext): PassChanges {
             plan === 'current' && {
               planDigest: planDefinition(declared).digest,
             }),
+          ...(rollback && { rollback }),
           ...(locks.length > 0 && { locks }),
         });
         changes.timeline.push({

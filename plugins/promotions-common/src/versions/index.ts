@@ -6,6 +6,7 @@ export * from './compare';
 export * from './created';
 export * from './freightId';
 export * from './isReturn';
+export * from './move';
 export * from './name';
 export * from './origin';
 export * from './partial';

@@ -8,14 +8,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isPresentRollback,
-  isReturn,
   isRollbackPromotion,
+  moveOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
 
 export {
   isRollback,
   isRollbackPromotion,
+  moveOf,
   rolledBackBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
@@ -95,40 +96,6 @@ export function skippedVersion(
         : requests.some(({ origin }) => origin === freight.origin);
     })
     .sort(compareFreight)[0];
-}
-
-/** Whether promoting the freight returns the stage to what it ran before. */
-export function returnsTo(
-  stage: BoardStage,
-  freight: FreightWithStatus | undefined,
-  current: Freight | undefined,
-): boolean {
-  const stay = stage.current.find(entry => entry.freight === current?.id);
-  return freight && current && stay
-    ? isReturn({
-        freight,
-        current,
-        stay: { ...stay, stage: stage.name },
-        hasRun: stage.unverified?.includes(freight.id),
-      })
-    : false;
-}
-
-/** `down` is a step to older freight that is not a return. */
-export type Move = 'forward' | 'return' | 'down';
-
-/** Returns how promoting the freight would move the stage. */
-export function moveOf(
-  stage: BoardStage,
-  id: string,
-  freightById: ReadonlyMap<string, FreightWithStatus>,
-): Move {
-  const freight = freightById.get(id);
-  const current = freight && currentOf(stage, freight, freightById);
-  if (returnsTo(stage, freight, current)) {
-    return 'return';
-  }
-  return freight && isOlder(freight, current) ? 'down' : 'forward';
 }
 
 /**

@@ -18,7 +18,7 @@ import { oldRuleChangeId } from './backfillRules';
 import { addEntries } from './entries';
 import { namesOf, stageEnvironments } from './pipelines';
 import { lockPipeline, LoggedWork, readWork, saveWork } from './work';
-import { writingSteps } from './writes';
+import { ownWrites } from './writes';
 
 /** Small, because an archived record includes its logs. */
 const BATCH_SIZE = 50;
@@ -135,7 +135,7 @@ async function backfillPipeline(
   const save = async (tx: Knex, work: LoggedWork | undefined) => {
     if (work) {
       const record = 'task' in work ? work.task : work.promotion;
-      const [write] = writingSteps(work.steps);
+      const write = ownWrites(work.steps).at(0)?.step;
       const at = write?.finishedAt ?? record.finishedAt ?? record.createdAt;
       const environment = work.environment ?? environments.get(record.stage);
       const initial = { ...namesAt(at), unknown: ['names' as const] };

@@ -25,9 +25,9 @@ import {
   clearanceOf,
   distinct,
   interruptedCommits,
+  ownCommits,
+  ownWrites,
   stepApprovers,
-  writingSteps,
-  writtenCommits,
 } from './writes';
 
 /** A promotion or task, with the environment that was recorded for it. */
@@ -142,7 +142,7 @@ export async function saveWork(
   const updated: ChangeLogEntry = {
     ...entry,
     commits: distinct(
-      [...commits, ...interrupted, ...writtenCommits(steps)],
+      [...commits, ...interrupted, ...ownCommits(steps)],
       c => c.commit,
     ),
     changeRequests: distinct([...changeRequests, ...stepChangeRequests(steps)]),
@@ -160,7 +160,7 @@ function showsWrite(work: LoggedWork): boolean {
   const { phase, wroteToEnvironment, retryOf }: Partial<Promotion> =
     'promotion' in work ? work.promotion : {};
   return (
-    writingSteps(work.steps).length > 0 ||
+    ownWrites(work.steps).length > 0 ||
     phase === 'Succeeded' ||
     // A retry inherits the flag from the promotion whose steps it reuses.
     (wroteToEnvironment === true && retryOf === undefined)

@@ -7,8 +7,8 @@ import {
 import {
   APPROVAL_STEP,
   FULL_COMMIT_HASH,
-  proposingStep,
   stepCommits,
+  writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 export type Clearance = Required<
@@ -46,41 +46,24 @@ export function stepApprovers(steps: StepRecord[]): Clearance['approvals'] {
     );
 }
 
-/** Returns the revisions that a step published itself, and not in an earlier promotion. */
-export function revisionsOf({ uses, left, output, reusedFrom }: StepRecord) {
-  // The first release stored only the output of a push.
-  const pushed =
-    uses === 'git-push' && output?.pushed
-      ? [{ revision: String(output.commit), branch: String(output.branch) }]
-      : [];
-  const revisions: NonNullable<StepRecord['left']> = left ?? pushed;
-  return reusedFrom ? [] : revisions.filter(({ unchanged }) => !unchanged);
-}
-
-/** Returns the steps that published a revision, other than a proposal. */
-export function writingSteps(steps: StepRecord[]): StepRecord[] {
-  return steps.filter(
-    step => revisionsOf(step).length > 0 && !proposingStep(step, steps),
+/** Returns the writes that landed, except those of an earlier promotion. */
+export function ownWrites(steps: StepRecord[]) {
+  return writesOf(steps).filter(
+    ({ step, result }) => result === 'landed' && !step.reusedFrom,
   );
 }
 
-export function writtenCommits(steps: StepRecord[]): StepCommit[] {
+export function ownCommits(steps: StepRecord[]): StepCommit[] {
   const reported = stepCommits(steps);
-  return (
-    writingSteps(steps)
-      // A tag names an existing commit.
-      .filter(({ uses }) => uses !== 'git-tag')
-      .flatMap(revisionsOf)
-      .filter(
-        each =>
-          (each.repository ?? each.branch) &&
-          FULL_COMMIT_HASH.test(each.revision),
-      )
-      .map(({ revision: commit, repository, branch }) => {
-        const url = reported.find(each => each.commit === commit)?.url;
-        return { commit, repository, branch, url };
-      })
-  );
+  return ownWrites(steps).flatMap(write => {
+    const { step, revision: commit = '', repository, branch } = write;
+    const url = reported.find(each => each.commit === commit)?.url;
+    // A tag names an existing commit.
+    const isCommit = step.uses !== 'git-tag' && FULL_COMMIT_HASH.test(commit);
+    return isCommit && (repository ?? branch)
+      ? { commit, repository, branch, url }
+      : [];
+  });
 }
 
 /**
@@ -88,16 +71,14 @@ export function writtenCommits(steps: StepRecord[]): StepCommit[] {
  * them.
  */
 export function interruptedCommits(steps: StepRecord[]): StepCommit[] {
-  return steps
+  return writesOf(steps)
     .filter(
-      step =>
+      ({ step, result }) =>
+        result === 'unknown' &&
         step.uses === 'git-push' &&
-        step.attempts > 0 &&
-        (step.state === 'Running' || step.state === 'Aborted') &&
-        !step.left &&
-        !proposingStep(step, steps),
+        (step.state === 'Running' || step.state === 'Aborted'),
     )
-    .flatMap(push =>
+    .flatMap(({ step: push }) =>
       stepCommits(
         steps.filter(
           ({ uses, index, target }) =>

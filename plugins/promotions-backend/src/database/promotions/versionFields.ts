@@ -49,6 +49,8 @@ export interface WritingStep {
   target?: string;
   left: OutsideRevision[];
   record?: PushRecord;
+  /** Number of the pull request that the step opened or waited for. */
+  changeRequest?: string;
 }
 
 interface WritingStepRow {
@@ -60,6 +62,7 @@ interface WritingStepRow {
   position: number;
   target: string | null;
   left_outside: string | null;
+  request: string | null;
   own: string | null;
   reused: string | null;
 }
@@ -120,6 +123,8 @@ export async function readWritingSteps(
         's.version_fields as own',
       ],
       'original.version_fields as reused',
+      // Skip other outputs, which can be large.
+      tx.raw("case when s.uses like 'git-%-pr' then s.output end as request"),
     );
   return rows.map(row => ({
     promotionId: row.id,
@@ -133,6 +138,9 @@ export async function readWritingSteps(
     target: optional(row.target),
     left: fromOptionalJson<OutsideRevision[]>(row.left_outside) ?? [],
     record: fromOptionalJson<PushRecord>(row.own ?? row.reused),
+    changeRequest: fromOptionalJson<{ number?: number }>(
+      row.request,
+    )?.number?.toString(),
   }));
 }
 

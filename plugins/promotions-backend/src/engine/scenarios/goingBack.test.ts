@@ -51,6 +51,22 @@ describeEachDatabase('rolling back', databases => {
     ]);
   });
 
+  it.each([
+    [undefined, ['1.1.0']],
+    ['Changed', ['1.1.0', '1.2.0']],
+  ] as const)(
+    'rolls back a running promotion only if it wrote: %s',
+    async (wrote, versions) => {
+      const { setup, team } = await start();
+      await team.request('1.2.0', 'dev');
+      await team.request('1.0.0', 'dev');
+      await team.interrupt('dev', 'Failed', wrote);
+      const from = await Promise.all(versions.map(it => team.freight(it)));
+      const [promotion] = await setup.promotions('dev');
+      expect(promotion).toMatchObject({ phase: 'Running', rollback: { from } });
+    },
+  );
+
   it('leaves each version the color that it was created with', async () => {
     const { setup, team } = await start();
     await team.release('1.1.0', 'prod');

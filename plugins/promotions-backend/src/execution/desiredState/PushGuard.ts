@@ -1,7 +1,9 @@
 import {
   findDesiredState,
+  isSameBranch,
   placeKey,
   StoredDesiredState,
+  writeOn,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -17,12 +19,7 @@ import { pushesToGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
 import { publicField } from './PlaceReader';
 import { recordWrite } from './recordWrite';
-import {
-  coversStage,
-  isSameBranch,
-  withCurrentOrigins,
-  writesTo,
-} from './writes';
+import { coversStage, withCurrentOrigins, writesTo } from './writes';
 
 /** After a longer promotion, git is read again before the promotion ends. */
 const MAX_UNOBSERVED_MS = 30_000;
@@ -222,15 +219,13 @@ function pushedState(
   stage: string,
   { record, left, target }: WritingStep,
 ): StoredDesiredState | undefined {
-  const pushed = record && left.find(each => isSameBranch(each, record));
+  const pushed = record && writeOn(record, [{ left }]);
   return (
     pushed && {
-      ...{
-        stage,
-        target,
-        repository: record.repository,
-        branch: record.branch,
-      },
+      stage,
+      target,
+      repository: record.repository,
+      branch: record.branch,
       commit: pushed.revision,
       fields: record.fields.map(publicField),
       freight: Object.values(record.versions),

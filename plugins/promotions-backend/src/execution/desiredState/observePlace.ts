@@ -64,10 +64,17 @@ export async function observePlace(
     if (!isKnown && commits.length === 0) {
       commits.push({ ...(await causeOf(context)), freight, value });
     }
-    const { commit, author, committedAt, accepted } = isKnown
+    const { commit, author, committedAt, changeRequest, accepted } = isKnown
       ? stored.change!
       : { ...commits.at(-1)!, accepted: undefined };
-    change = { commit, author, committedAt, ...effect, accepted };
+    change = {
+      commit,
+      author,
+      committedAt,
+      changeRequest,
+      ...effect,
+      accepted,
+    };
   }
   const state = {
     ...reader.known.place,
@@ -219,8 +226,10 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
     const reading = await reader.readAt(commit.commit).catch(() => undefined);
     const before = Object.values(expected?.values.versions ?? {});
     if (reading && !isPromotedSince(reader, before, reading)) {
+      const merge = known.writes.find(it => it.commit === commit.commit);
       commits.push({
         ...commit,
+        changeRequest: merge?.changeRequest ?? commit.changeRequest,
         freight: reading.freight,
         value: reading.value,
       });
@@ -267,15 +276,26 @@ async function causeOf({
       break;
     }
   }
-  const isOwn = known.writes.some(({ commit }) => commit === cause?.commit);
-  const { commit, author, committedAt } =
-    cause && !isOwn
-      ? cause
-      : {
-          commit: head,
-          // Without an earlier search, the commit may only be very old.
-          author: isOwn || stored?.searchedCommit ? 'A force push' : 'Someone',
-          committedAt: new Date().toISOString(),
-        };
-  return { commit, author, committedAt };
+  const atHead = { commit: head, committedAt: new Date().toISOString() };
+  const { commit: merge, changeRequest, unchanged } = reader.expected ?? {};
+  // If nothing changed since the promotion's merge, its request was edited.
+  if (
+    merge &&
+    changeRequest &&
+    !unchanged &&
+    (await git.contains(head, merge)) &&
+    (await git.contains(merge, cause?.commit ?? merge))
+  ) {
+    const [merged] = await git.log({ to: merge, limit: 1 });
+    cause = merged && { ...merged, changeRequest };
+  } else if (known.writes.some(({ commit }) => commit === cause?.commit)) {
+    return { ...atHead, author: 'A force push' };
+  }
+  if (!cause) {
+    // Without an earlier search, the commit may only be very old.
+    const author = stored?.searchedCommit ? 'A force push' : 'Someone';
+    return { ...atHead, author };
+  }
+  const { paths, ...commit } = cause;
+  return commit;
 }

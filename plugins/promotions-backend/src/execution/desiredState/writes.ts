@@ -1,10 +1,10 @@
 import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  commitOf,
   fieldId,
+  isSameBranch,
   mainOrigins,
-  repositoryKey,
   VersionField,
+  writeOn,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
@@ -19,15 +19,8 @@ export interface Write
   commit?: string;
   /** Whether the branch already had the values. */
   unchanged?: boolean;
-}
-
-type Branch = Pick<WritePlace, 'repository' | 'branch'>;
-
-export function isSameBranch(a: Partial<Branch>, b: Branch): boolean {
-  return (
-    a.branch === b.branch &&
-    repositoryKey(a.repository ?? '') === repositoryKey(b.repository)
-  );
+  /** Number of the pull request that was merged as `commit`. */
+  changeRequest?: string;
 }
 
 /**
@@ -50,18 +43,17 @@ export function writesTo(
     const record = ofPromotion
       .map(step => step.record)
       .find(each => each && isSameBranch(each, place));
-    const left = ofPromotion
-      .flatMap(step => step.left)
-      .find(each => isSameBranch(each, place) && commitOf(each.revision));
+    const left = writeOn(place, ofPromotion);
     const values = record && {
       versions: record.versions,
       fields: record.fields.filter(
         field => !field.declared || (ids?.has(fieldId(field)) ?? true),
       ),
     };
-    const { revision: commit, unchanged } = left ?? {};
+    const { revision: commit, unchanged, step } = left ?? {};
+    const landing = { commit, unchanged, changeRequest: step?.changeRequest };
     return left || (record && mayLand)
-      ? { promotionId, freight, startedAt, values, commit, unchanged }
+      ? { promotionId, freight, startedAt, values, ...landing }
       : [];
   });
 }

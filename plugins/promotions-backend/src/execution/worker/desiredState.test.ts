@@ -8,6 +8,9 @@ type Step = Pick<StepRecord, 'uses'> &
 const left = [{ revision: 'a'.repeat(40) }];
 const clone: Step = { uses: 'git-clone' };
 const push: Step = { uses: 'git-push', left };
+const branch = 'promotions/shop/prod/01JG0000000000000000000000';
+const generated: Step = { ...push, left: [{ ...left[0], branch }] };
+const post: Step = { uses: 'http', with: { method: 'POST' } };
 const failed = { state: 'Failed' } as const;
 const skipped = { state: 'Skipped', attempts: 0 } as const;
 
@@ -29,6 +32,29 @@ describe('the desired state after a promotion that did not succeed', () => {
     [
       'a step that failed after writing',
       [{ uses: 'argocd-update', left, ...failed }],
+      'Changed',
+    ],
+    [
+      'a push to a generated branch, and a failed request to propose it',
+      [generated, { ...post, ...failed }],
+      undefined,
+    ],
+    [
+      'a failed push to a generated branch',
+      [{ uses: 'git-push', with: { generateTargetBranch: true }, ...failed }],
+      undefined,
+    ],
+    [
+      'a request that was opened over HTTP, and may be merged',
+      [generated, post, { ...post, ...failed }],
+      'Unknown',
+    ],
+    [
+      'a push whose expression generated no branch',
+      [
+        { ...push, with: { generateTargetBranch: '${{ vars.review }}' } },
+        { ...post, ...failed },
+      ],
       'Changed',
     ],
     ['a failed GET', [{ uses: 'http', ...failed }], undefined],

@@ -3,10 +3,7 @@ import {
   StepDefinition,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  isPassiveStep,
-  proposingStep,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { writesOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 
 /**
@@ -18,24 +15,19 @@ export function desiredStateAfter(
   definitions: ReadonlyArray<Pick<StepDefinition, 'uses' | 'with'>>,
   runnerOf: (uses: string) => Pick<StepRunner, 'preview' | 'pure'> | undefined,
 ): Promotion['desiredState'] {
-  const started = steps.filter(
-    step => step.attempts > 0 && !proposingStep(step, steps),
+  const writes = writesOf(
+    steps.map(step => ({ ...step, config: definitions[step.index].with })),
   );
-  if (started.some(({ left }) => left?.some(({ unchanged }) => !unchanged))) {
+  if (writes.some(({ result }) => result === 'landed')) {
     return 'Changed';
   }
-  const mayHaveChanged = ({ index, uses, state, left }: StepRecord) => {
+  const onlyReads = ({ index, uses }: StepRecord) => {
     const runner = runnerOf(uses);
-    return (
-      !isPassiveStep({ uses }) &&
-      !isSafeRequest(definitions[index]) &&
-      !runner?.preview &&
-      !runner?.pure &&
-      state !== 'Skipped' &&
-      left === undefined
-    );
+    return runner?.preview || runner?.pure || isSafeRequest(definitions[index]);
   };
-  return started.some(mayHaveChanged) ? 'Unknown' : undefined;
+  return writes.some(it => it.result === 'unknown' && !onlyReads(it.step))
+    ? 'Unknown'
+    : undefined;
 }
 
 /** Whether the step is an HTTP request that only reads. */

@@ -6,12 +6,14 @@ import {
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isPublished,
   PromotionFacts,
   StoredDesiredState,
+  writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
 import { Outbounds } from '../../outbound';
-import { revisionsOf } from '../../database/changeLog/writes';
+import { ownWrites } from '../../database/changeLog/writes';
 import { Store, WorkLease } from '../../database/Store';
 import { Engine } from '../../engine/createEngine';
 import { Registry } from '../../engine/registry';
@@ -158,7 +160,7 @@ export function workHost(
         () => store.saveSteps(work.ref, lease.fence, steps),
         retryOptions,
       );
-      if (isOwnedWrite || steps.some(step => revisionsOf(step).length > 0)) {
+      if (isOwnedWrite || ownWrites(steps).length > 0) {
         await writeUntilStored(
           () =>
             store.recordWork(work.pipelineId, work.ref, now(), isOwnedWrite),
@@ -253,7 +255,7 @@ export function workHost(
 function hasWritten({ state, left, consecutiveErrors }: StepRecord): boolean {
   return (
     (state === 'Succeeded' || (state === 'Running' && !consecutiveErrors)) &&
-    (left?.some(({ unchanged }) => !unchanged) ?? true)
+    (!left || writesOf([{ left }]).some(isPublished))
   );
 }
 

@@ -1,4 +1,8 @@
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isPublished,
+  repositoryKey,
+  writesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { FoundRevision } from '@promotions/backstage-plugin-promotions-node';
 import { WritingStep } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';
@@ -53,10 +57,10 @@ function wrote(step: WritingStep, found: FoundRevision): boolean {
     return false;
   }
   return (
-    step.left.some(
+    writesOf([step]).some(
       left =>
         left.revision === (tag ?? commit) &&
-        !left.unchanged &&
+        isPublished(left) &&
         isSameRepository(left.repository, repository),
     ) ||
     // A poll can see the merge before any step does.

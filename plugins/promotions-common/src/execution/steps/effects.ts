@@ -1,5 +1,13 @@
 import { StepRecord } from '../../model';
 
+/** As much of a step's record and configuration as the caller has loaded. */
+export type PartialStep = Partial<StepRecord> & {
+  config?: Record<string, unknown>;
+};
+
+/** The name that `generateTargetBranch` gives, which ends in a ULID. */
+const GENERATED_BRANCH = /^promotions\/.+\/[0-9A-Z]{26}$/;
+
 /** Built-in steps that deploy nothing, or report it in `left` when they do. */
 const PASSIVE_STEPS = new Set([
   'git-merge-pr',
@@ -15,20 +23,28 @@ const PASSIVE_STEPS = new Set([
 ]);
 
 /** Whether a step changes the stage only through `left`, if at all. */
-export function isPassiveStep({ uses }: Pick<StepRecord, 'uses'>): boolean {
+export function isPassiveStep({ uses = '' }: PartialStep): boolean {
   return PASSIVE_STEPS.has(uses);
 }
 
-/**
- * Returns the step that opens a pull request for a push, if there is one. Such
- * a push changes nothing until the request is merged.
- */
-export function proposingStep<
-  Step extends Pick<StepRecord, 'index' | 'target' | 'uses'>,
->(push: Step, steps: readonly Step[]): Step | undefined {
+/** Whether a push changes nothing until a pull request is merged. */
+export function isProposal(push: PartialStep, steps: readonly PartialStep[]) {
+  // The setting can be an expression, whose result only the branch shows.
+  const isGenerated =
+    push.config?.generateTargetBranch === true ||
+    (push.left?.some(({ branch = '' }) => GENERATED_BRANCH.test(branch)) ??
+      Boolean(push.config?.generateTargetBranch));
+  return isGenerated || proposingStep(push, steps) !== undefined;
+}
+
+/** Returns the `git-open-pr` step for a push, if there is one. */
+export function proposingStep<Step extends PartialStep>(
+  push: Step,
+  steps: readonly Step[],
+): Step | undefined {
   const next = steps.find(
-    ({ index, target, uses }) =>
-      index > push.index &&
+    ({ index = 0, target, uses }) =>
+      index > (push.index ?? 0) &&
       target === push.target &&
       (uses === 'git-open-pr' || uses === 'git-push'),
   );

@@ -12,3 +12,4 @@ export * from './secretOutputs';
 export * from './superseding';
 export * from './transitions';
 export * from './variables';
+export * from './writes';

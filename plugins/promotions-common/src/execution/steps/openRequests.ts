@@ -1,6 +1,7 @@
 import { Stage, StepRecord } from '../../model';
 import { formatList } from '../../lib/sentences';
 import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
+import { writesOf } from './writes';
 
 /*
  * Rules for a `forEachTarget` promotion whose result no longer depends on the
@@ -95,10 +96,9 @@ function hasEnoughTargets(
   return (
     succeeded.length >= requiredTargets &&
     !fatalFailure(promotion.steps, steps) &&
-    steps.some(
-      ({ target, left = [] }) =>
-        succeeded.some(name => name === target) &&
-        left.some(({ unchanged }) => !unchanged),
+    writesOf(steps).some(
+      ({ step, result }) =>
+        result === 'landed' && succeeded.some(name => name === step.target),
     )
   );
 }

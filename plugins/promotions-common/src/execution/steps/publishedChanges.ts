@@ -5,6 +5,7 @@ import type {
   StepCommit,
   StepRecord,
 } from '../../model';
+import { writesOf } from './writes';
 
 /**
  * Returns the distinct commits in the steps' `commit` outputs, with the last
@@ -50,12 +51,12 @@ export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
  * none.
  */
 export function madeBySteps(steps: StepRecord[]): MadeBySteps | undefined {
-  const left = steps.flatMap(step => step.left ?? []);
+  const writes = writesOf(steps);
   const writing = steps.filter(({ uses }) => uses !== 'git-tag');
   const commits = stepCommits(writing).filter(
     ({ commit, repository, url }) =>
       (repository ?? url) &&
-      !left.find(({ revision }) => revision === commit)?.unchanged,
+      writes.find(it => it.revision === commit)?.result !== 'unchanged',
   );
   const changeRequests = stepChangeRequests(steps);
   return commits.length + changeRequests.length > 0

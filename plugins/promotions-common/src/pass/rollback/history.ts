@@ -101,7 +101,7 @@ function isRollbackAttempt(promotion: Promotion): boolean {
     promotion.abortRequestedBy === ENGINE_ACTOR ||
     supersededBy(promotion) !== undefined;
   return promotion.rollbackOf === undefined
-    ? promotion.rollback !== undefined && promotion.startedAt !== undefined
+    ? isRollbackPromotion(promotion) && promotion.startedAt !== undefined
     : !isWithdrawn;
 }
 

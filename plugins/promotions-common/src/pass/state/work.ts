@@ -31,6 +31,7 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'decision'
       | 'planDigest'
       | 'desiredState'
+      | 'rollback'
     >
   > & {
     /** Names of the locks that the promotion acquires when it starts. */

@@ -7,7 +7,7 @@ import {
 import { variablesOf } from '../../expression/uses';
 import { pathSegments } from '../../lib/pathSegments';
 import { Pipeline, Stage, StepDefinition, VersionField } from '../../model';
-import { proposingStep } from '../../execution/steps/effects';
+import { isProposal, proposingStep } from '../../execution/steps/effects';
 import { isRecord } from '../../lib/isRecord';
 
 /** A version field as a step names it, with its key not yet parsed. */
@@ -92,7 +92,7 @@ export function declaredWrites(options: {
         step: push.index,
         target: push.target,
         destination: clone && destinationOf(clone, push, request),
-        isProposal: Boolean(request ?? push.config.generateTargetBranch),
+        isProposal: isProposal(push, steps),
         fields,
       };
     });

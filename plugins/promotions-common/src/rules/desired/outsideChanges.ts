@@ -36,18 +36,17 @@ export function runningInstead(running: string, expected: string): string {
 /** Describes an outside change by its value, commit and author. */
 export function outsideChangeMessage(
   { stage, target }: Pick<DesiredState, 'stage' | 'target'>,
-  {
-    author,
-    commit,
-    ineffective,
-  }: Pick<OutsideChange, 'author' | 'commit' | 'ineffective'>,
+  change: Omit<OutsideChange, 'replaced' | 'committedAt'>,
   value: string,
 ): string {
+  const { author, commit, changeRequest, ineffective } = change;
   const place = target === undefined ? stage : `${stage}/${target}`;
   const hash = commit.slice(0, 8);
+  const subject = changeRequest ? `Pull request #${changeRequest}` : author;
+  const source = changeRequest ? `${hash} by ${author}` : hash;
   return ineffective
-    ? `${author} changed the tag of ${place} to ${ineffective.tag} (commit ${hash}), but the digest still selects ${value}.`
-    : `${author} changed ${place} to ${value} outside Promotions (commit ${hash}).`;
+    ? `${subject} changed the tag of ${place} to ${ineffective.tag} (commit ${source}), but the digest still selects ${value}.`
+    : `${subject} changed ${place} to ${value} outside Promotions (commit ${source}).`;
 }
 
 /**

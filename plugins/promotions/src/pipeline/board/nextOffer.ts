@@ -46,8 +46,7 @@ export function nextOffer(options: {
     stage,
     decision,
     checking: selection?.checking,
-    freight,
-    current: current && freightById.get(current.freight),
+    freightById,
   });
   const { kind } = state;
   const failed = failedPromotion(stage)?.freight ?? [];

@@ -12,12 +12,12 @@ import { promoteState } from './promoteState';
 
 const young = makeFreight('calm-fox', '2', { age: 5 });
 const old = makeFreight('brave-otter', '1', { age: 60 });
+const byId = (...all: Array<typeof old>) => new Map(all.map(it => [it.id, it]));
 const stage = makeStage('prod', 'brave-otter');
 const offer = {
   stage,
   decision: makeDecision('prod', 'calm-fox'),
-  freight: young,
-  current: old,
+  freightById: byId(young, old),
 };
 const locked = {
   ...stage,
@@ -40,8 +40,10 @@ describe('promoteState', () => {
         promoteState({
           stage: makeStage('prod', 'calm-fox'),
           decision: makeDecision('prod', 'brave-otter'),
-          freight: { ...old, status: { ...old.status, verifiedIn } },
-          current: young,
+          freightById: byId(
+            { ...old, status: { ...old.status, verifiedIn } },
+            young,
+          ),
         }),
       ).toEqual({ kind: 'eligible', rollback });
     },
@@ -52,8 +54,10 @@ describe('promoteState', () => {
       promoteState({
         stage: { ...makeStage('prod', 'calm-fox'), unverified: [old.id] },
         decision: makeDecision('prod', 'brave-otter'),
-        freight: { ...old, status: { ...old.status, verifiedIn: {} } },
-        current: young,
+        freightById: byId(
+          { ...old, status: { ...old.status, verifiedIn: {} } },
+          young,
+        ),
       }),
     ).toEqual({ kind: 'eligible', rollback: true });
   });
@@ -91,8 +95,7 @@ describe('promoteState', () => {
       promoteState({
         stage,
         decision: makeDecision('prod', 'brave-otter'),
-        freight: old,
-        current: old,
+        freightById: byId(old, old),
       }),
     ).toEqual({ kind: 'current' });
   });
@@ -104,8 +107,7 @@ describe('promoteState', () => {
           run: makeRun('prod', 'brave-otter', { state: 'Failed' }),
         }),
         decision: makeDecision('prod', 'brave-otter'),
-        freight: old,
-        current: old,
+        freightById: byId(old, old),
       }),
     ).toEqual({ kind: 'eligible', rollback: false });
   });

@@ -1,12 +1,11 @@
 import {
   BoardStage,
   Decision,
-  Freight,
   FreightWithStatus,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine';
-import { returnsTo } from '../../model/rollback';
+import { moveOf } from '../../model/rollback';
 
 /**
  * State of a stage's promote button. Only `eligible` and `requestable` show a
@@ -29,11 +28,9 @@ export function promoteState(options: {
   decision: Decision | undefined;
   /** Whether the decision is loading. */
   checking?: boolean;
-  freight?: FreightWithStatus;
-  /** The stage's current freight of the same origin. */
-  current?: Freight;
+  freightById?: ReadonlyMap<string, FreightWithStatus>;
 }): PromoteState {
-  const { stage, decision, checking, freight, current } = options;
+  const { stage, decision, checking, freightById = new Map() } = options;
   if (stage.controlFlow) {
     return { kind: 'passesOn' };
   }
@@ -59,7 +56,7 @@ export function promoteState(options: {
   }
   return {
     kind: 'eligible',
-    rollback: returnsTo(stage, freight, current),
+    rollback: moveOf(stage, decision.freight, freightById) === 'return',
   };
 }
 

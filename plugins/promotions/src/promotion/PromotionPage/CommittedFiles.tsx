@@ -3,7 +3,10 @@ import {
   StepChanges,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stepCommits } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  stepCommits,
+  writesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { stepName } from '../Steps/stepProgress';
 import { FileList } from '../Changes';
@@ -53,11 +56,12 @@ function StepFiles(props: {
   if (!step) {
     return null;
   }
-  const isPushed = steps.some(
-    ({ index, target, left = [] }) =>
+  const isPushed = writesOf(steps).some(
+    ({ step: { index, target }, result, repository }) =>
+      result !== 'unknown' &&
       index >= step.index &&
       target === step.target &&
-      left.some(({ repository }) => repository === files?.[0]?.repository),
+      repository === files?.[0]?.repository,
   );
   return (
     <div className={shared.tightStack}>

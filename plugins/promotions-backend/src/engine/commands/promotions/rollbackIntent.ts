@@ -2,15 +2,18 @@ import { ConflictError } from '@backstage/errors';
 import {
   compareFreight,
   CreatePromotionRequest,
-  Freight,
   freightVersion,
   FreightWithStatus,
   Rollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  desiredStateViews,
+  moveOf,
   PipelineSnapshot,
   returnsTo,
   unfinishedPromotions,
+  versionToOverwrite,
+  yieldsTo,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
@@ -25,27 +28,30 @@ export function rollbackIntent(
   members: FreightWithStatus[],
   { stage, rollback }: CreatePromotionRequest,
 ): Rollback | undefined {
-  const find = (ids: string[], { origin }: Freight) =>
-    snapshot.freight.find(
-      item => item.origin === origin && ids.includes(item.id),
-    );
-  const currentIds = snapshot.current
-    .filter(entry => entry.stage === stage)
-    .map(entry => entry.freight);
   const definition = snapshot.pipeline.stages.find(it => it.name === stage);
-  const arrivingIds = [
-    ...snapshot.promotions.filter(
-      item => item.stage === stage && item.phase === 'Running',
-    ),
-    ...(rollback && definition
-      ? unfinishedPromotions(snapshot, definition).slice(0, 1)
-      : []),
-  ].flatMap(item => item.freight);
+  const byId = new Map(snapshot.freight.map(item => [item.id, item]));
+  const facts = {
+    name: stage,
+    current: snapshot.current.filter(entry => entry.stage === stage),
+    desired: definition && desiredStateViews(snapshot, definition),
+    unverified: members
+      .filter(member => returnsTo(snapshot, stage, member))
+      .map(({ id }) => id),
+  };
+  const promoted = facts.current.map(entry => entry.freight);
+  const running = snapshot.promotions.find(
+    item => item.stage === stage && item.phase === 'Running',
+  );
+  const [unfinished] =
+    rollback && definition ? unfinishedPromotions(snapshot, definition) : [];
+  const arriving = [running, unfinished].flatMap(item => item?.freight ?? []);
   const from = members.flatMap(member => {
-    const current = find(currentIds, member);
-    const replaced = [current, find(arrivingIds, member)].flatMap(other =>
-      other && other.id !== member.id ? other : [],
-    );
+    const present = versionToOverwrite(facts, member, byId)?.id ?? '';
+    const isReturn = moveOf(facts, member.id, byId) === 'return';
+    const undone = rollback || isReturn ? promoted : [];
+    const replaced = [present, ...undone, ...arriving]
+      .flatMap(id => byId.get(id) ?? [])
+      .filter(({ id, origin }) => origin === member.origin && id !== member.id);
     if (rollback) {
       return replaced;
     }
@@ -58,11 +64,20 @@ export function rollbackIntent(
       );
     }
     // Requesting the current freight returns from the one that is arriving.
-    return current?.id === member.id || returnsTo(snapshot, stage, member)
-      ? newer
-      : [];
+    return isReturn || [present, ...promoted].includes(member.id) ? newer : [];
   });
-  return from.length > 0
-    ? { from: [...new Set(from.map(({ id }) => id))] }
+  const ids = [...new Set(from.map(({ id }) => id))];
+  // `rollbackAtStart` adds the version of an open pull request if it is merged.
+  const proposed =
+    running && yieldsTo(snapshot, running, ...members) ? running.freight : [];
+  const ran = ids.filter(id => promoted.includes(id) || !proposed.includes(id));
+  // Keeping a revert marks nothing, but must render the source of that release.
+  const keepsRevert = members.every(
+    member =>
+      returnsTo(snapshot, stage, member) &&
+      versionToOverwrite(facts, member, byId)?.id === member.id,
+  );
+  return ids.length > 0 || keepsRevert
+    ? { from: ran.length > 0 ? ran : ids }
     : undefined;
 }

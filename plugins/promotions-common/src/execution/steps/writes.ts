@@ -1,0 +1,86 @@
+import { repositoryKey } from '../../lib/forges/addresses';
+import { OutsideRevision, StepRecord } from '../../model';
+import { commitOf } from '../../versions/revision';
+import {
+  isPassiveStep,
+  isProposal,
+  PartialStep,
+  proposingStep,
+} from './effects';
+
+type Branch = Pick<OutsideRevision, 'repository' | 'branch'>;
+
+/** A revision that a step published, or a write that it may have made. */
+export interface StepWrite<Step> extends Partial<OutsideRevision> {
+  step: Step;
+  /** `proposed` changes nothing until a pull request is merged. */
+  result: 'landed' | 'proposed' | 'unchanged' | 'unknown';
+}
+
+/**
+ * Returns what the steps of one promotion or task wrote, in their order. A step
+ * that ran and reported nothing is `unknown`, unless it is passive.
+ */
+export function writesOf<Step extends PartialStep>(
+  steps: readonly Step[],
+): StepWrite<Step>[] {
+  return steps.flatMap((step): StepWrite<Step>[] => {
+    const result = isProposal(step, steps) ? 'proposed' : 'landed';
+    const left = step.left ?? legacyPush(step);
+    if (left) {
+      return left.map(revision => ({
+        ...revision,
+        step,
+        result: revision.unchanged ? 'unchanged' : result,
+      }));
+    }
+    const isHarmless =
+      !step.attempts ||
+      step.state === 'Skipped' ||
+      result === 'proposed' ||
+      isPassiveStep(step) ||
+      failedToOpenRequest(step, steps);
+    return isHarmless ? [] : [{ step, result: 'unknown' }];
+  });
+}
+
+/** Whether the write created a revision, on whichever branch. */
+export function isPublished({ result }: StepWrite<unknown>): boolean {
+  return result === 'landed' || result === 'proposed';
+}
+
+/** Finds the first commit that the steps put on a branch, or found there. */
+export function writeOn<Step extends PartialStep>(
+  branch: Branch,
+  steps: readonly Step[],
+): StepWrite<Step> | undefined {
+  return writesOf(steps).find(
+    write => isSameBranch(write, branch) && commitOf(write.revision ?? ''),
+  );
+}
+
+export function isSameBranch(a: Branch, b: Branch): boolean {
+  return (
+    a.branch === b.branch &&
+    repositoryKey(a.repository ?? '') === repositoryKey(b.repository ?? '')
+  );
+}
+
+/** The first release stored only the output of a push. */
+function legacyPush({ uses, output }: PartialStep): StepRecord['left'] {
+  return uses === 'git-push' && output?.pushed
+    ? [{ revision: String(output.commit), branch: String(output.branch) }]
+    : undefined;
+}
+
+/** Without `git-open-pr`, an `http` step opens the request for a proposal. */
+function failedToOpenRequest(step: PartialStep, steps: readonly PartialStep[]) {
+  return (
+    step.uses === 'http' &&
+    step.state !== 'Succeeded' &&
+    steps
+      .slice(0, steps.indexOf(step))
+      .filter(({ target }) => target === step.target)
+      .some(push => isProposal(push, steps) && !proposingStep(push, steps))
+  );
+}

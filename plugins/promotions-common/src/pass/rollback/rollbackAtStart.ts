@@ -1,0 +1,31 @@
+import { PipelineSnapshot, Promotion, Rollback } from '../../model';
+import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+
+/**
+ * Corrects a user's rollback by the result of the promotion that was running at
+ * the request. Its version is rolled back only if it may have reached the stage.
+ */
+export function rollbackAtStart(
+  snapshot: PipelineSnapshot,
+  { id, stage, freight, createdAt, rollback, rollbackOf }: Promotion,
+): Rollback | undefined {
+  if (!rollback || rollbackOf !== undefined) {
+    return rollback;
+  }
+  const index = snapshotIndex(snapshot);
+  const earlier = index.promotions(stage).filter(other => other.id < id);
+  const originOf = (each: string) => index.freight(each)?.origin ?? '';
+  const origins = rollback.from.map(originOf);
+  const arriving = earlier
+    .filter(({ startedAt }) => startedAt && startedAt <= createdAt)
+    .filter(({ finishedAt }) => finishedAt && finishedAt >= createdAt)
+    .flatMap(other => other.freight)
+    .filter(it => origins.includes(originOf(it)) && !freight.includes(it));
+  const from = [...new Set([...rollback.from, ...arriving])].filter(
+    each =>
+      !arriving.includes(each) ||
+      index.current(stage, originOf(each)) === each ||
+      earlier.some(it => it.desiredState && it.freight.includes(each)),
+  );
+  return { ...rollback, from };
+}
