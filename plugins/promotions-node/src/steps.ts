@@ -383,12 +383,13 @@ export interface StepRunner<
    * than once. Also called after a success, if another version supersedes it
    * before the step's health check reaches its `until`.
    *
-   * @returns the stage conditions that changed as a result
+   * @returns the stage conditions that changed as a result, or the revisions of
+   * an effect that completed before it could be withdrawn
    */
   withdraw?(
     context: StepContext<TConfig>,
     withdrawal: Withdrawal,
-  ): Promise<StepCondition[] | void>;
+  ): Promise<StepCondition[] | { left: OutsideRevision[] } | void>;
 }
 
 /**

@@ -20,6 +20,7 @@ import { defaultSubject, generatedBranch } from './defaults';
 import {
   conditionOf,
   ERROR_THRESHOLD,
+  mergedRevisions,
   PULL_REQUEST_TIMEOUT_MS,
   REQUEST_CONDITION,
   requestFields,
@@ -159,6 +160,9 @@ export function createOpenPrRunner(forges: Forges) {
       const own = found.find(request => isOwn(request, context));
       if (own && own.state !== 'open') {
         await cleanUpBranch(call.repository, own, context);
+      }
+      if (own?.state === 'merged') {
+        return { left: mergedRevisions(own, call.repository.url) };
       }
       if (own?.state !== 'open' || !provider.close) {
         return [];

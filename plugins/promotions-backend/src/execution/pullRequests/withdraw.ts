@@ -1,9 +1,13 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { targetPhases } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  targetPhases,
+  writesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
 import { createStepContext, renderConfig } from '../stepContext/context';
+import { parseRevisions } from '../stepContext/reports';
 import { haltOf, throwIfLost } from '../worker/halt';
 import { EndPhase, WorkHost, WorkPass } from '../worker/pass';
 
@@ -46,7 +50,7 @@ export function promotionUrl(
 /**
  * Asks steps to close what they left open in external systems. Failures and
  * timeouts are written to the step's log and do not keep the work from
- * finishing.
+ * finishing. An effect that completed unnoticed is added to `pass.steps`.
  *
  * @throws LeaseLostError if another worker owns the lease
  */
@@ -102,13 +106,22 @@ async function withdrawStep(
         trace: pass.plan.trace,
         withdrawing: true,
       });
-      const conditions = await runner
-        .withdraw(context, withdrawal)
-        .catch(error => {
-          throw flow.error(mask.error(error));
+      const result = await runner.withdraw(context, withdrawal).catch(error => {
+        throw flow.error(mask.error(error));
+      });
+      if (result && 'left' in result) {
+        const known = writesOf(pass.steps)
+          .filter(it => it.result === 'landed')
+          .map(it => it.revision);
+        const { left } = flow.redactResult({
+          status: 'Succeeded',
+          left: parseRevisions(mask.json(result.left), step.uses),
         });
-      if (conditions?.length) {
-        await host.report(step, flow.conditions(mask.json(conditions)));
+        if (left?.some(it => !known.includes(it.revision))) {
+          pass.steps[index] = { ...step, left };
+        }
+      } else if (result?.length) {
+        await host.report(step, flow.conditions(mask.json(result)));
       }
       return;
     } catch (error) {

@@ -61,6 +61,9 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
     if (haltOf(host.halt)?.kind === 'stop') {
       return retryNow;
     }
+    for (const { index } of open.filter(step => !pass.steps.includes(step))) {
+      await host.saveSteps([pass.steps[index]]);
+    }
   }
   if (phase === 'Succeeded') {
     await closeUnreplacedRequests(pass, healthChecksOf(pass));
