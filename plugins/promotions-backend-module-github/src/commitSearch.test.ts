@@ -87,11 +87,11 @@ describe('the commits inside versions', () => {
       'TOTALS round',
     ]) {
       expect(await find(search)).toEqual([
-        'Fix rounding in totals first in v1.1.0, dev included v1.2.0, staging missing v1.2.1, prod missing v1.0.0, unused missing',
+        'Fix rounding in totals first in v1.1.0, dev included v1.2.0, staging missing v1.2.1, prod missing v1.0.0, unused unknown',
       ]);
     }
     expect(await find('crash')).toEqual([
-      'Fix a crash first in v1.2.1, dev missing v1.2.0, staging included v1.2.1, prod missing v1.0.0, unused missing',
+      'Fix a crash first in v1.2.1, dev missing v1.2.0, staging included v1.2.1, prod missing v1.0.0, unused unknown',
     ]);
   });
 

@@ -56,13 +56,8 @@ export class PromotionsCollatorFactory implements DocumentCollatorFactory {
       }
       if (!freightCursor) {
         yield documents.ofPipeline();
-        const freightById = new Map(
-          [...board.freight, ...(board.namedFreight ?? [])].map(freight => [
-            freight.id,
-            freight,
-          ]),
-        );
-        yield* board.stages.map(stage => documents.ofStage(stage, freightById));
+        const known = [...board.freight, ...(board.namedFreight ?? [])];
+        yield* board.stages.map(stage => documents.ofStage(stage, known));
       }
       yield* board.freight.map(freight => documents.ofVersion(freight));
       freightCursor = board.nextFreightCursor;

@@ -9,7 +9,7 @@ import {
   freightVersion,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { heldName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentResourceRef } from './visibility';
 
 /** A search document for a pipeline, stage or version. */
@@ -50,20 +50,13 @@ export class PipelineDocuments {
     });
   }
 
-  /** @param freight - the pipeline's freight, by ID */
-  ofStage(
-    stage: BoardStage,
-    freight: ReadonlyMap<string, Freight>,
-  ): PromotionsDocument {
-    const running = stage.current.flatMap(
-      ({ freight: id }) => freight.get(id) ?? [],
-    );
-    const runs = freightVersions(running);
+  ofStage(stage: BoardStage, freight: Freight[]): PromotionsDocument {
+    const runs = stage.actual && heldName({ freight }, stage.actual);
     return this.#document('stage', {
       stage: stage.name,
       title: `${this.#entity} in ${stage.name}`,
       text: [
-        runs.length > 0 ? `Runs ${runs.join(', ')}.` : 'Runs nothing yet.',
+        runs ? `Runs ${runs}.` : 'Version unknown.',
         ...(stage.description ? [stage.description] : []),
       ].join(' '),
     });

@@ -58,7 +58,7 @@ describe('search', () => {
         }),
         expect.objectContaining({
           title: 'shop in prod',
-          text: 'Runs nothing yet.',
+          text: 'Version unknown.',
           location: `${tab}&stage=prod`,
         }),
         expect.objectContaining({

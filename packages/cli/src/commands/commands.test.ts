@@ -140,7 +140,7 @@ describe('a release', () => {
       expect(text).toContain('# #[error]disk-full');
     }
     expect(status.stdout).toMatch(
-      /^dev +- +Promotion failed +The promotion of 1.0.0/m,
+      /^dev +unknown +Promotion failed +The promotion of 1.0.0/m,
     );
   });
 

@@ -54,7 +54,7 @@ const matrixStageWhen = (state: string) =>
 it('shows what git has, and restores the promoted version with a warning', async () => {
   expect(await matrixStageWhen('empty')).toMatchObject({ inGit: '0.9.0' });
   expect((await cli('status shop')).stdout).toMatch(
-    /prod +- +Not promoted +There is no version for prod yet. Git has 0.9.0./,
+    /prod +0.9.0 +Not promoted +There is no version for prod yet. Git has 0.9.0./,
   );
 
   for (const version of ['1.0.0', '2.0.0']) {
@@ -75,12 +75,14 @@ it('shows what git has, and restores the promoted version with a warning', async
   );
   expect((await cli('why shop prod 1.0.0')).stdout).toContain(change);
   expect((await cli('status shop')).stdout).toMatch(
-    /2.0.0 +Changed outside Promotions .*Dev/,
+    /1.0.0 +Changed outside Promotions .*Dev/,
   );
   const desired = [{ version: '1.0.0', change: { commit, author: 'Dev' } }];
   for (const command of ['status', 'why']) {
     const { stdout } = await cli(`${command} shop --json`);
-    expect(JSON.parse(stdout).stages).toMatchObject([{ desired }]);
+    expect(JSON.parse(stdout).stages).toMatchObject([
+      { desired, actual: { version: '1.0.0', source: 'desired' } },
+    ]);
   }
   expect(await matrixStageWhen('drifted')).toMatchObject({ inGit: '1.0.0' });
 

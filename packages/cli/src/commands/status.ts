@@ -7,7 +7,6 @@ import {
   describeStage,
   explainStage,
   namedFacts,
-  setNameIn,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
@@ -37,13 +36,9 @@ export function run(
     if (options.json) {
       return title;
     }
-    const freight = boardFreight(board);
     const rows = stages.map(stage => [
       stage.name,
-      setNameIn(
-        { freight },
-        stage.versions.map(({ id }) => id),
-      ) || '-',
+      stage.actual?.version ?? 'unknown',
       stage.label,
       details(stage),
     ]);
@@ -88,12 +83,14 @@ function details({
   tone,
   summary,
   action,
+  actual,
   explanation,
 }: ReturnType<typeof stageSummary>): string {
   if (tone !== 'success' && tone !== 'neutral') {
     return action ? `${summary} ${action}` : summary;
   }
-  return explanation.status === 'Released' ? '' : explanation.summary;
+  const next = explanation.status === 'Released' ? '' : explanation.summary;
+  return actual?.unconfirmed ? `${summary} ${next}` : next;
 }
 
 function table(rows: string[][]): string[] {

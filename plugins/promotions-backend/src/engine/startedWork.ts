@@ -1,8 +1,10 @@
 import {
   currentFacts,
+  holdsExactly,
   PipelineSnapshot,
   plannedWork,
   replacedFreight,
+  replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges, WorkRef } from '../database/Store';
 import { withoutStatus } from './lookup';
@@ -57,23 +59,27 @@ export function startedWork(
       ? { before, after }
       : [],
   );
-  const replanned = [...started, ...confirmed].flatMap(({ before, after }) =>
-    before
-      ? stageOf(after.stage).map(stage => ({
-          id: after.id,
-          replaces: replacedFreight(
-            snapshot.current,
-            stage.name,
-            snapshot.freight.filter(({ id }) => after.freight.includes(id)),
-          ),
-          ...(before.planDigest !== after.planDigest && {
-            work: plannedWork(stage),
-          }),
-          ...(before.retryStart?.continuesAt &&
-            !after.retryStart?.continuesAt && { restarts: true }),
-        }))
-      : [],
-  );
+  const replanned = [...started, ...confirmed].flatMap(({ before, after }) => {
+    const replaces = replacedFreight(
+      snapshot.current,
+      after.stage,
+      snapshot.freight.filter(({ id }) => after.freight.includes(id)),
+    );
+    const held = replacedIn(snapshot, after.stage, after.freight);
+    const actual = holdsExactly(held, replaces) ? undefined : held;
+    const versions = { id: after.id, replaces, actual };
+    if (!before) {
+      return [versions];
+    }
+    return stageOf(after.stage).map(stage => ({
+      ...versions,
+      ...(before.planDigest !== after.planDigest && {
+        work: plannedWork(stage),
+      }),
+      ...(before.retryStart?.continuesAt &&
+        !after.retryStart?.continuesAt && { restarts: true }),
+    }));
+  });
   return {
     ...(pinnedInputs.length > 0 && { pinnedInputs }),
     ...(replanned.length > 0 && { replanned }),

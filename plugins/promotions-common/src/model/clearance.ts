@@ -209,7 +209,7 @@ export interface DependencyState {
     /** ISO 8601. */
     finishedAt: string;
     alias: string;
-    /** Versions of the artifacts of its freight. */
+    /** Versions of its artifacts, or of those that a rollback by hand restored. */
     versions: string[];
   };
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { HeldVersions } from './desiredState';
 import { decisionSchema } from './decision';
 import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 import { Freight } from './freight';
@@ -252,6 +253,8 @@ export interface PromotionPlan {
   stage: Stage;
   /** Ids of the stage's freight from the same origins. Updated at the start. */
   replaces: string[];
+  /** What the stage ran at the start, if that was not `replaces`. */
+  actual?: HeldVersions;
   /** In a retry, the promotions that ran its reused steps. */
   reusedFrom?: Promotion[];
   trace?: TraceContext;

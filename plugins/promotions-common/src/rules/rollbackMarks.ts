@@ -69,6 +69,13 @@ export function withMark<S extends PipelineSnapshot>(
   };
 }
 
+/** Describes a mark if a person took the version out without a promotion. */
+export function describeRollbackByHand(mark?: RollbackMark) {
+  return mark?.promotionId === OUTSIDE_ROLLBACK && !mark.ineffective
+    ? `Rolled back by hand. ${mark.reason}`
+    : undefined;
+}
+
 /** Whether freight has entered a stage again after being rolled back from it. */
 export function hasReturned(status: FreightStatus, stage: string): boolean {
   const mark = own(status.rolledBackFrom ?? {}, stage);

@@ -146,7 +146,9 @@ export async function recordOutsideChanges(
   pipelineId: string,
   timeline: TimelineEntry[],
 ): Promise<void> {
-  const outside = timeline.filter(e => e.kind === 'stage.changedOutside');
+  const outside = timeline.filter(e =>
+    ['stage.changedOutside', 'stage.revertedOutside'].includes(e.kind),
+  );
   if (outside.length === 0) {
     return;
   }
@@ -155,8 +157,10 @@ export async function recordOutsideChanges(
   for (const { at, stage = '', message, data } of outside) {
     const { repository, branch, commit, author, value } = data as OutsideCommit;
     const environment = environments.get(stage) ?? stage;
+    // A rollback in the cluster has no commit.
+    const logged = commit ? await entriesOfCommit(tx, commit) : [];
     // After a stage is renamed, its earlier commits look like outside changes.
-    const isLogged = (await entriesOfCommit(tx, commit)).some(
+    const isLogged = logged.some(
       entry =>
         entry.stage !== undefined &&
         ((entry.pipelineId === pipelineId && !environments.has(entry.stage)) ||
@@ -164,7 +168,7 @@ export async function recordOutsideChanges(
             entry.environments.includes(environment))),
     );
     const entry: ChangeLogEntry = {
-      id: digestOf(pipelineId, stage, branch, commit),
+      id: digestOf(pipelineId, stage, branch, commit ?? at),
       // The time of detection, because authors choose the dates of commits.
       at,
       kind: 'outside',
@@ -172,8 +176,9 @@ export async function recordOutsideChanges(
       ...namesOf(row),
       stage,
       versions: value ? [value] : [],
-      commits: [{ commit, repository, branch }],
-      author,
+      ...(commit
+        ? { commits: [{ commit, repository, branch }], author }
+        : { unknown: ['author'] }),
       outcome: 'Changed',
       message,
     };

@@ -1,9 +1,11 @@
 import {
   compareFreight,
   DeploymentRecord,
+  describeRollbackByHand,
   Freight,
   isNewOutage,
   liveFreight,
+  markFailed,
   progressOf,
   recordsOf,
   rolledBackBy,
@@ -23,13 +25,17 @@ import { deployments, saveDeployments } from './table';
 /** Maximum number of skipped freight read for a stage, oldest first. */
 export const MAX_SKIPPED_FREIGHT = 50;
 
-/** Records deployments from changed runs. Makes no query for other changes. */
+/** Records deployments from runs and rollbacks by hand, or makes no query. */
 export async function recordDeployments(
   tx: Knex,
   pipelineId: string,
-  { runs: changed = [], promotions = [], finalStages = [] }: PipelineChanges,
+  changes: PipelineChanges,
   now: Date,
 ): Promise<void> {
+  const { runs: changed = [], promotions = [], finalStages = [] } = changes;
+  const marks = (changes.rollbackMarks ?? [])
+    .flatMap(({ after }) => after ?? [])
+    .filter(describeRollbackByHand);
   const runs = changed
     .flatMap(({ before, after }) =>
       after?.promotionId &&
@@ -38,7 +44,7 @@ export async function recordDeployments(
         : [],
     )
     .sort((a, b) => toMillis(a.startedAt) - toMillis(b.startedAt));
-  for (const stage of new Set(runs.map(run => run.stage))) {
+  for (const stage of new Set([...runs, ...marks].map(item => item.stage))) {
     const rows = await tx(deployments.name)
       .where({ pipeline_id: pipelineId, stage })
       .whereRaw('is_open');
@@ -87,6 +93,12 @@ export async function recordDeployments(
       records = run.firstSucceededAt
         ? await datedOutages(tx, pipelineId, records, updated, time)
         : updated;
+    }
+    for (const { freight, at } of marks.filter(item => item.stage === stage)) {
+      const failed = records.map(it =>
+        it.latest && it.freight === freight ? markFailed(it, 'rolledBack') : it,
+      );
+      records = await datedOutages(tx, pipelineId, records, failed, at);
     }
     await saveDeployments(
       tx,

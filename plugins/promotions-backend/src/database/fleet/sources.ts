@@ -18,8 +18,16 @@ const PROMOTION_COLUMNS = promotions.columns.filter(
   name => name !== 'decision',
 );
 
-/** Uses a fixed number of queries for any number of pipelines. */
-export async function readSources(tx: Knex, ids: string[]) {
+/**
+ * Uses a fixed number of queries for any number of pipelines.
+ *
+ * @param extra - pipeline and freight IDs to read even if no record names them
+ */
+export async function readSources(
+  tx: Knex,
+  ids: string[],
+  extra: string[][] = [],
+) {
   const of = (table: string) => tx(table).where(keyIn(tx, 'pipeline_id', ids));
   const latest = (table: string, instant: string) =>
     tx(table).whereIn(
@@ -63,7 +71,7 @@ export async function readSources(tx: Knex, ids: string[]) {
     current: toCurrent(stays(id)),
     conditions: TABLES.conditions.fromRows(conditions(id)),
     targets: TABLES.targets.fromRows(targets(id)),
-    desired: TABLES.desiredStates.fromRows(desired(id)),
+    desiredStates: TABLES.desiredStates.fromRows(desired(id)),
     asked: TABLES.waits
       .fromRows(waits(id))
       .filter(({ kind }) => kind === 'approval'),
@@ -76,9 +84,15 @@ export async function readSources(tx: Knex, ids: string[]) {
       ...source.current,
       ...source.asked,
       ...source.running,
-      ...source.desired,
-    ];
-    return [...new Set(all.flatMap(item => item.freight))].map(id => [
+      ...source.desiredStates,
+    ].flatMap(item => item.freight);
+    const reported = source.targets
+      .flatMap(state => [state, ...(state.reports ?? [])])
+      .flatMap(report => report.running ?? report.freight ?? []);
+    const wanted = extra.flatMap(([id, item]) =>
+      id === source.id ? item : [],
+    );
+    return [...new Set([...all, ...reported, ...wanted])].map(id => [
       source.id,
       id,
     ]);

@@ -22,15 +22,19 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
   extends Pick<Stage, 'labels' | 'environment'>,
-    Omit<MatrixStage, 'current' | 'freeze' | 'promotable'> {
+    Omit<MatrixStage, 'current' | 'actual' | 'freeze' | 'promotable'> {
   /** IDs of the freezes that cover the stage, whether or not they are active. */
   freezes?: string[];
   /**
    * `behind` is computed later, because it depends on which stages the user can
    * see.
    */
-  current: Array<Omit<MatrixCurrent, 'behind'> & { newer: number }>;
+  current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
+  actual?: { version: string; ranks: Rank[] };
 }
+
+/** The position of a version among those of its origin. */
+export type Rank = { origin: string; newer: number };
 
 /** The summary of a pipeline that lists use. */
 export interface FleetPipeline {

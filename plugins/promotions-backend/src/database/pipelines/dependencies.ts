@@ -1,9 +1,14 @@
 import {
   artifactVersion,
   DependencyGate,
+  HeldVersions,
 } from '@promotions/backstage-plugin-promotions-common';
-import { DependencyState } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  DependencyState,
+  replacedIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { readSources } from '../fleet/sources';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { compact, fromJson, Millis, toIso } from '../sql/rows';
@@ -28,11 +33,14 @@ interface LastRow {
   freight: string;
   phase: string;
   finished_at: Millis;
+  stage: string;
+  outside_rollback: string | null;
 }
 
 /**
  * Reads the input of dependency gates: the named stages in the pipelines of
- * related entities. Uses at most three queries.
+ * related entities. Uses at most three queries, unless one was rolled back by
+ * hand.
  */
 export async function readDependencies(
   tx: Knex,
@@ -189,22 +197,30 @@ async function readLast(
   if (ids.length === 0) {
     return new Map();
   }
-  const rows = await tx('promotions')
+  const rows: LastRow[] = await tx('promotions')
     .where(keyIn(tx, 'id', ids))
-    .select<LastRow[]>('id', 'pipeline_id', 'freight', 'phase', 'finished_at');
-  const promoted = new Map(
-    rows.map(row => [row.id, fromJson<string[]>(row.freight)]),
+    .select('id', 'pipeline_id', 'freight', 'phase', 'finished_at')
+    .select('stage', 'outside_rollback');
+  const reverted = rows.flatMap(it =>
+    it.outside_rollback ? it.pipeline_id : [],
   );
+  const sources = reverted.length > 0 ? await readSources(tx, reverted) : [];
+  const heldAfter = (row: LastRow): HeldVersions => {
+    const freight = fromJson<string[]>(row.freight);
+    const source = sources.find(({ id }) => id === row.pipeline_id);
+    return source ? replacedIn(source, row.stage, freight) : { freight };
+  };
+  const held = rows.map(heldAfter);
   const freightRows = await tx<FreightRow>('freight')
     .where(keyIn(tx, 'pipeline_id', unique(rows.map(row => row.pipeline_id))))
-    .where(keyIn(tx, 'id', unique([...promoted.values()].flat())))
+    .where(keyIn(tx, 'id', unique(held.flatMap(it => it.freight))))
     .select('*');
   const freightByKey = new Map(
     freightRows.map(row => [keyOf(row.pipeline_id, row.id), toFreight(row)]),
   );
   return new Map(
-    rows.map(row => {
-      const freight = (promoted.get(row.id) ?? []).flatMap(
+    rows.map((row, index) => {
+      const freight = held[index].freight.flatMap(
         id => freightByKey.get(keyOf(row.pipeline_id, id)) ?? [],
       );
       return [
@@ -214,7 +230,9 @@ async function readLast(
           phase: row.phase as NonNullable<DependencyState['last']>['phase'],
           finishedAt: toIso(row.finished_at),
           alias: freight.map(({ alias }) => alias).join(', '),
-          versions: freight.flatMap(f => f.artifacts.map(artifactVersion)),
+          versions: freight
+            .flatMap(f => f.artifacts.map(artifactVersion))
+            .concat(held[index].value ?? []),
         },
       ];
     }),

@@ -6,7 +6,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   hasPromotionEnded,
-  NewPromotion,
   PromotionPlan,
   stepRecords,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -17,7 +16,6 @@ import { NEWEST_ID_FIRST, readPage } from '../sql/paging';
 import { fromJson, Millis, NO_LEASE, toJson, toMillis } from '../sql/rows';
 import { createSteps, selectSteps, toSteps } from './steps';
 import { PipelineChanges } from '../types';
-import { Changed } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { Selection, readBatch } from '../sql/batchedReads';
@@ -48,9 +46,9 @@ export function carries(tx: Knex, promotion: string, column: string): string {
 export async function savePromotions(
   tx: Knex,
   pipelineId: string,
-  changed: Changed<Promotion>[],
-  created: NewPromotion[],
+  { promotions: changed = [], appended, replanned = [] }: PipelineChanges,
 ): Promise<void> {
+  const created = appended?.promotions ?? [];
   const createdById = new Map(created.map(item => [item.promotion.id, item]));
   for (const { before, after } of [
     ...changed.filter(isEnding),
@@ -67,12 +65,13 @@ export async function savePromotions(
           ...(hasPromotionEnded(after) && NO_LEASE),
         });
     } else if (fresh) {
+      const actual = replanned.find(({ id }) => id === after.id)?.actual;
       await queueInsert(
         tx,
         tx(promotions.name).insert({
           ...promotions.toRow(after),
           freight_key: freightKey(after.freight),
-          plan: toJson(fresh.plan),
+          plan: toJson({ ...fresh.plan, actual }),
           idempotency_key: fresh.idempotencyKey ?? null,
           fence: 0,
         }),
@@ -81,20 +80,22 @@ export async function savePromotions(
       await createSteps(tx, work, fresh.steps);
     }
   }
+  const waited = replanned.filter(({ id }) => !createdById.has(id));
+  await replacePlans(tx, waited);
 }
 
 /** Updates the plans of promotions that have run no step. */
-export async function replacePlans(
+async function replacePlans(
   tx: Knex,
   replanned: NonNullable<PipelineChanges['replanned']>,
 ): Promise<void> {
-  for (const { id, replaces, work, restarts } of replanned) {
+  for (const { id, work, restarts, ...versions } of replanned) {
     const ref = { kind: 'promotion' as const, id };
     const row = await tx(promotions.name).where({ id }).first('plan');
     const stored = fromJson<PromotionPlan>(row.plan);
     const plan = toJson({
       ...stored,
-      replaces,
+      ...versions,
       ...(work && { stage: work.stage }),
     });
     if (plan !== row.plan) {

@@ -13,7 +13,7 @@ import { Row } from '../tables/Table';
 /** The stage run and rollback that followed a promotion's successful steps. */
 export interface PromotionOutcome {
   run?: StageRun;
-  /** The promotion that rolled the stage back from this freight. */
+  /** The rollback from this freight, by a promotion or by hand. */
   rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }
 
@@ -33,9 +33,17 @@ export async function readPromotionOutcomes(
   }
   const stages = [...new Set(released.map(({ stage }) => stage))];
   const freight = [...new Set(released.flatMap(item => item.freight))];
+  const ids = released.map(({ id }) => id);
+  const byHand: Selection<{ id: string; outside_rollback: string }> = {
+    columns: ['id', 'outside_rollback'],
+    rows: tx('promotions')
+      .where(keyIn(tx, 'id', ids))
+      .whereNotNull('outside_rollback'),
+  };
   const found = await readBatch(tx, {
     runs: selectRuns(tx, pipelineId, { stages, freight }),
     rollbacks: selectRollbacks(tx, pipelineId, released),
+    byHand,
   });
   const candidates = found.runs.map(row => runs.fromRow(row));
   for (const promotion of released) {
@@ -50,6 +58,9 @@ export async function readPromotionOutcomes(
         ? { reason: back.reason ?? undefined }
         : { by: back.requested_by };
     outcomes.set(id, { ...outcomes.get(id), rollback });
+  }
+  for (const { id, outside_rollback: reason } of found.byHand) {
+    outcomes.set(id, { ...outcomes.get(id), rollback: { reason } });
   }
   return outcomes;
 }

@@ -13,11 +13,12 @@ import { writeOutbox } from '../outbox/outbox';
 import { PipelineRow } from '../pipelines/pipelines';
 import { savePinnedInputs } from '../promotions/pinnedInputs';
 import { savePlanParts } from '../gates/planParts';
-import { replacePlans, savePromotions } from '../promotions/promotions';
+import { savePromotions } from '../promotions/promotions';
 import { prune } from '../history/prune';
 import { toOptionalMillis } from '../sql/rows';
 import { withBatchedInserts } from '../sql/batchedInserts';
 import { saveKeyedTables } from '../sql/saveChanged';
+import { saveOutsideRollbacks } from '../promotions/outsideRollbacks';
 import { saveStays } from '../stageRuns/stays';
 import { PipelineChanges, RevisionConflictError, WorkRef } from '../types';
 import { saveTasks } from '../stageRuns/tasks';
@@ -141,13 +142,8 @@ async function writeChanges(
   await saveKeyedTables(tx, id, changes);
   await recordDeployments(tx, id, changes, now);
   await saveTasks(tx, id, changes.tasks ?? [], appended?.tasks ?? []);
-  await savePromotions(
-    tx,
-    id,
-    changes.promotions ?? [],
-    appended?.promotions ?? [],
-  );
-  await replacePlans(tx, changes.replanned ?? []);
+  await savePromotions(tx, id, changes);
+  await saveOutsideRollbacks(tx, id, changes);
   await savePinnedInputs(tx, changes.pinnedInputs ?? []);
   await savePlanParts(tx, id, changes.planParts ?? []);
   await saveLocks(tx, id, changes.locks ?? []);

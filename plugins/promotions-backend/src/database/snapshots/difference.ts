@@ -45,7 +45,12 @@ export function changesBetween(
       changes[name] = changed as never;
     }
   }
-  const stages = movedStages(changes.promotions ?? []);
+  const marked = (changes.rollbackMarks ?? []).map(
+    it => (it.after ?? it.before)!.stage,
+  );
+  const stages = [
+    ...new Set([...movedStages(changes.promotions ?? []), ...marked]),
+  ];
   const stored = new Set(before.planParts);
   const planParts = after.planParts?.filter(part => !stored.has(part)) ?? [];
   const incidents = incidentChanges(

@@ -1,4 +1,5 @@
 import {
+  HeldVersions,
   Stage,
   StepRecord,
   StoredPlanPart,
@@ -29,8 +30,8 @@ export interface PipelineChanges extends TableChanges {
   /** Records that are appended as they are, without a comparison. */
   appended?: Appended;
   /**
-   * Stages in which promotions start or finish. Pipelines that wait for them
-   * are woken.
+   * Stages in which promotions start, finish or are rolled back. Pipelines that
+   * wait for them are woken.
    */
   moved?: { entityRef: string; stages: string[] };
   /**
@@ -44,12 +45,13 @@ export interface PipelineChanges extends TableChanges {
   /** The inputs of the promotions and tasks that start. */
   pinnedInputs?: Array<{ work: WorkRef; facts: PromotionFacts }>;
   /**
-   * Promotions that start after waiting or are confirmed, with the freight that
-   * they replace now. `work` is set if the plan is newer than the request.
+   * Promotions that start or are confirmed, with the freight that they replace
+   * now. `work` is set if the plan is newer than the request.
    */
   replanned?: Array<{
     id: string;
     replaces: string[];
+    actual?: HeldVersions;
     work?: { stage: Stage; steps: StepRecord[] };
     /** Set for a retry that can no longer reuse steps. */
     restarts?: boolean;

@@ -3,13 +3,17 @@ import {
   PipelineName,
   VersionPlace,
 } from '@promotions/backstage-plugin-promotions-common';
-import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  OUTSIDE_ROLLBACK,
+  VersionSearch,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
+import { readSources } from '../fleet/sources';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { FreightRow, NEWEST_FIRST, toFreight } from '../freight/freight';
 import { BY_NAME, readPage } from '../sql/paging';
-import { fromJson, Millis, toIso } from '../sql/rows';
+import { fromJson, Millis } from '../sql/rows';
 import { TABLES } from '../tables';
 import { rejections } from '../tables/freightStatus';
 import { Row } from '../tables/Table';
@@ -98,16 +102,12 @@ export class VersionStore {
   }
 
   /**
-   * Returns the current locations of the pipelines' freight, most significant
-   * first.
+   * Returns where the pipelines' freight arrives, is reported or waits, most
+   * significant first.
    */
   places(pipelineIds: string[]): Promise<StoredPlace[]> {
     return this.database.read(async tx => {
       const inPipelines = keyIn(tx, 'pipeline_id', pipelineIds);
-      const stays: PlaceRow[] = await tx('stays')
-        .where(inPipelines)
-        .whereRaw('is_current')
-        .select({ ...PLACE, since: 'since' });
       const open: Array<PlaceRow & { phase: string }> = await tx('promotions')
         .where(inPipelines)
         .whereRaw("phase in ('Pending', 'Running')")
@@ -130,7 +130,6 @@ export class VersionStore {
             ),
           );
       return [
-        ...stays.map(row => toPlace(row, 'runs')),
         ...promoted('Running', 'arrives'),
         ...targets.flatMap(toReported),
         ...promoted('Pending', 'waits'),
@@ -139,32 +138,10 @@ export class VersionStore {
     });
   }
 
-  /** Returns the current freight of the stages that have more than one. */
-  async sharingStages(pipelineIds: string[]) {
-    const rows = await this.database.single<
-      Array<FreightRow & { stage: string; since: Millis }>
-    >(async tx =>
-      tx('stays as s')
-        .join('freight as f', {
-          'f.pipeline_id': 's.pipeline_id',
-          'f.id': 's.freight_id',
-        })
-        .where(keyIn(tx, 's.pipeline_id', pipelineIds))
-        .whereRaw('s.is_current')
-        .whereExists(
-          tx('stays as o').whereRaw(
-            'o.pipeline_id = s.pipeline_id and o.stage = s.stage and o.origin <> s.origin and o.is_current',
-          ),
-        )
-        .select('f.*', 's.stage', 's.since'),
-    );
-    return rows.map(row => ({
-      pipelineId: row.pipeline_id,
-      stage: row.stage,
-      freight: row.id,
-      since: toIso(row.since),
-      artifacts: toFreight(row).artifacts,
-    }));
+  /** Reads the records that show whether the freight runs. */
+  sources(keys: FreightKey[]) {
+    const ids = [...new Set(keys.map(key => key.pipelineId))];
+    return this.database.read(tx => readSources(tx, ids, keys.map(toPair)));
   }
 
   /**
@@ -173,10 +150,7 @@ export class VersionStore {
    */
   async details(keys: FreightKey[]) {
     return this.database.read(async tx => {
-      const pairs = keys.map(({ pipelineId, freight }) => [
-        pipelineId,
-        freight,
-      ]);
+      const pairs = keys.map(toPair);
       const of = (table: string, column = 'freight_id') =>
         tx(table).whereIn(
           ['pipeline_id', column],
@@ -199,13 +173,23 @@ export class VersionStore {
         )
         .groupBy(Object.values(PLACE))
         .select(PLACE, tx.raw('max(left_at) as since'));
+      const reverted: PlaceRow[] = await of('rollback_marks')
+        .where({ promotion_id: OUTSIDE_ROLLBACK })
+        .whereRaw('ineffective is not true')
+        .select({ ...PLACE, since: 'rolled_back_at' });
       const rejected: FreightRow[] = await of(rejections.name);
       return {
         freight: freight.map(row => ({
           ...toFreight(row),
           pipelineId: row.pipeline_id,
         })),
-        places: left.map(row => toPlace(row, 'ran')),
+        places: [
+          ...reverted.map(row => ({
+            ...toPlace(row, 'ran'),
+            rolledBackByHand: true,
+          })),
+          ...left.map(row => toPlace(row, 'ran')),
+        ],
         rejections: rejected.map(row => ({
           ...rejections.fromRow(row),
           pipelineId: row.pipeline_id,
@@ -222,6 +206,10 @@ export function matchingTerms(knex: Knex, { terms, prefixes }: VersionSearch) {
       any.orWhereBetween('term', [prefix, prefix + LAST]);
     }
   });
+}
+
+function toPair({ pipelineId, freight }: FreightKey): string[] {
+  return [pipelineId, freight];
 }
 
 function toReported(row: Row): StoredPlace[] {

@@ -15,6 +15,7 @@ import {
   changeLimit,
   comparePending,
   createDecider,
+  describeRollbackByHand,
   desiredStateViews,
   hasAutoPromotion,
   hasPromotionEnded,
@@ -66,13 +67,14 @@ export function buildStage(options: {
     b.startedAt.localeCompare(a.startedAt),
   )[0];
   const controlFlow = isControlFlow(stage);
-  // No later promotion has superseded the last one, so its run determines the
-  // outcome.
+  // No later promotion has superseded the last one, so the snapshot determines
+  // its outcome.
   const withOutcome = (promotion: Promotion): Promotion => ({
     ...promotion,
     outcome: releaseOutcome({
       promotion,
       run: releaseRun(promotion, snapshot.runs),
+      rollback: rollbackByHand(snapshot, promotion),
     }),
   });
   const [running] = promotions.filter(p => p.phase === 'Running');
@@ -321,4 +323,16 @@ function of<T>(record: Record<string, T>, stage: Stage): T | undefined {
 
 function byEnd(a: Promotion, b: Promotion): number {
   return (b.finishedAt ?? '').localeCompare(a.finishedAt ?? '');
+}
+
+function rollbackByHand(
+  snapshot: EngineSnapshot,
+  { stage, freight, finishedAt = '' }: Promotion,
+) {
+  return snapshot.freight
+    .filter(({ id }) => freight.includes(id))
+    .flatMap(({ status }) => status.rolledBackFrom?.[stage] ?? [])
+    .filter(({ at }) => at >= finishedAt)
+    .map(mark => ({ reason: describeRollbackByHand(mark) }))
+    .find(({ reason }) => reason);
 }

@@ -27,6 +27,7 @@ import {
   queryPipeline,
 } from '../changePipeline';
 import { withoutStatus } from '../lookup';
+import { replacedBy } from './replacedBy';
 import { pipelineName } from './getRun';
 import { planOfMembers, withRunningPlan } from '../approvals/reviewedPlans';
 import { needsConfirmation } from '../commands/promotions/confirmPlan';
@@ -62,7 +63,8 @@ export async function getPromotion(
         continuesOnError(plan.stage.promotion.steps[index]),
     )
     .map(({ id }) => id);
-  const replaces = await load(plan.replaces);
+  const replaced = await replacedBy(access, found);
+  const replaces = await load(replaced.freight);
   return {
     ...promotion,
     outcome: releaseOutcome({ promotion, run, rollback }),
@@ -75,6 +77,7 @@ export async function getPromotion(
     tasks: run ? await store.listTasks(run.id, { round: run.round }) : [],
     freightDetails: await load(promotion.freight),
     replaces,
+    replacesValue: replaced.value,
     ...(await unrecordedRollback(access, promotion, replaces)),
   };
 }
@@ -90,7 +93,9 @@ async function unrecordedRollback(
   }
   const origins = await store.readRolledBackOrigins(promotion);
   const returnedFrom = replaces
-    .filter(({ origin }) => origins.includes(origin))
+    .filter(
+      it => origins.includes(it.origin) && !promotion.freight.includes(it.id),
+    )
     .map(({ id }) => id);
   return returnedFrom.length > 0 ? { returnedFrom } : {};
 }

@@ -6,7 +6,9 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
   decideStepApproval,
+  replacedVersion,
   setForApprovers,
   stageGates,
   StepApproval,
@@ -229,25 +231,21 @@ function releaseContents(
   stage: Stage,
   freight: FreightWithStatus,
   set: string[] | undefined,
-): Pick<InboxItem, 'freight' | 'replaces' | 'with'> {
+): Pick<InboxItem, 'freight' | 'replaces' | 'replacesValue' | 'with'> {
+  const actual = actualVersionIn(snapshot, stage);
   const [own, ...others] = [
     freight,
     ...otherMembers(snapshot, set, freight.id),
-  ].map(member => ({
-    freight: withoutStatus(member),
-    replaces: replacedBy(snapshot, stage, member),
-  }));
-  return others.length > 0 ? { ...own, with: others } : own;
-}
-
-function replacedBy(
-  snapshot: EngineSnapshot,
-  stage: Stage,
-  { id, origin }: FreightWithStatus,
-): InboxItem['replaces'] {
-  const current = snapshot.current.find(
-    c => c.stage === stage.name && c.origin === origin && c.freight !== id,
-  );
-  const freight = snapshot.freight.find(f => f.id === current?.freight);
-  return freight && withoutStatus(freight);
+  ].map(member => {
+    const replaced = replacedVersion(actual, member, snapshot.freight);
+    return {
+      freight: withoutStatus(member),
+      replaces: replaced && withoutStatus(replaced),
+    };
+  });
+  return {
+    ...own,
+    ...(!own.replaces && { replacesValue: actual?.value }),
+    ...(others.length > 0 && { with: others }),
+  };
 }

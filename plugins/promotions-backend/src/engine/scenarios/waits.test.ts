@@ -12,6 +12,7 @@ import {
   RITA,
   TestEngine,
 } from '@promotions/testkit/engine';
+import { changeOutside } from '../__testUtils__/changeOutside';
 
 const lock: Gate = { kind: 'lock', name: 'database', lock: 'shared-database' };
 const dependsOnCheckout: Gate = {
@@ -176,7 +177,9 @@ describeEachDatabase('a waiting promotion', databases => {
 
   it('waits for the stage of an entity that it depends on', async () => {
     const setup = await createTestEngine(databases, {
-      pipeline: linearPipeline({ dev: [dependsOnCheckout] }),
+      pipeline: linearPipeline({
+        dev: [{ ...dependsOnCheckout, constraint: '^2.0.0' }],
+      }),
       document: {
         entity: {
           kind: 'Component',
@@ -195,6 +198,12 @@ describeEachDatabase('a waiting promotion', databases => {
     expect(await due(setup)).toContain(setup.id);
     await setup.settle();
     expect(await phaseOf(setup, ours.id)).toBe('Running');
+
+    await end(setup, ours.id);
+    await changeOutside(setup.access, other, { stage: 'dev', value: '1.9.0' });
+    await expect(promote(setup, setup.id, '1.1.0')).rejects.toThrow(
+      'dev is not ready in related entities',
+    );
   });
 });
 

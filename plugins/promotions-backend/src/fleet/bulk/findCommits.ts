@@ -1,17 +1,15 @@
 import {
   CommitHit,
   CommitQuery,
-  HeldVersions,
   Page,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
   apiLimits,
-  desiredStateViews,
   fleetEnvironment,
   isControlFlow,
   overwrittenFreight,
-  targetFacts,
   versionIn,
   VersionSearch,
   versionsIn,
@@ -103,10 +101,8 @@ async function toHit(
   // Another origin deploys other artifacts, unless it has overwritten these.
   const relevantOf = (stage: Stage, ids: string[]) => {
     const overwritten = overwrittenFreight(stage, snapshot.current, freightOf);
-    const own = ids.find(id => (freightOf(id)?.origin ?? origin) === origin);
-    return own && overwritten.includes(own)
-      ? ids.find(id => !overwritten.includes(id))
-      : own;
+    const isOwn = (id: string) => (freightOf(id)?.origin ?? origin) === origin;
+    return overwritten.some(isOwn) ? ids.at(0) : ids.find(isOwn);
   };
 
   // Git decides, not the order of versions: a newer hotfix may lack the commit.
@@ -135,13 +131,16 @@ async function toHit(
   const places = stages
     .filter(stage => !isControlFlow(stage))
     .filter(stage => stage.freight.some(it => it.origin === origin))
-    .map(stage => ({
-      stage,
-      targets: runningIn(snapshot, stage).map(({ freight, value }) => ({
-        id: relevantOf(stage, freight),
-        value,
-      })),
-    }));
+    .map(stage => {
+      const actual = actualVersionIn(snapshot, stage);
+      const held = actual?.targets ?? [actual];
+      const targets = held.map(it => ({
+        id: it && relevantOf(stage, it.freight),
+        value: it?.value,
+        isKnown: it && !it.value,
+      }));
+      return { stage, targets };
+    });
   const states = new Map(
     await Promise.all(
       distinct(places.flatMap(it => it.targets.map(({ id }) => id))).map(
@@ -156,8 +155,8 @@ async function toHit(
       stage: stage.name,
       environment: fleetEnvironment(stage),
       state: combine(
-        targets.map(({ id, value }) => {
-          const withoutVersion = value ? 'unknown' : 'missing';
+        targets.map(({ id, isKnown }) => {
+          const withoutVersion = isKnown ? 'missing' : 'unknown';
           return id ? states.get(id)! : withoutVersion;
         }),
       ),
@@ -167,19 +166,6 @@ async function toHit(
       ],
     })),
   };
-}
-
-/**
- * Returns what each target reports, or else what git has for it, or else what
- * was promoted. A stage without targets counts as one target.
- */
-function runningIn(snapshot: EngineSnapshot, stage: Stage): HeldVersions[] {
-  const inGit = desiredStateViews(snapshot, stage);
-  const targets = stage.targets.map(({ name }) => name);
-  return (targets.length > 0 ? targets : [stage.name]).map(target => {
-    const facts = targetFacts(snapshot, { stage, target }, inGit);
-    return facts.running ?? facts.desired ?? facts.promoted;
-  });
 }
 
 function combine(states: State[]): State {

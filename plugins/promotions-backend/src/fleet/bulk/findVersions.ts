@@ -7,13 +7,15 @@ import {
   VersionQuery,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
   fleetEnvironment,
   freightVersions,
   isControlFlow,
-  VersionSearch,
   overwrittenFreight,
+  VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
+import { RowSource } from '../../database/fleet/sources';
 import { Store } from '../../database/Store';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { StoredPlace } from '../../database/versions/VersionStore';
@@ -49,19 +51,16 @@ export async function findVersions(
   const seen = await withVisibleStages(store, caller, page.items);
   const ids = page.items.map(({ id }) => id);
   const found = await versions.findFreight(search, ids);
-  const sharing = await versions.sharingStages(ids);
-  const overwritten = seen.flatMap(({ pipeline, stages }) => {
-    const current = forPipeline(pipeline, sharing);
-    return stages.flatMap(stage =>
-      overwrittenFreight(stage, current, id =>
-        current.find(({ freight }) => freight === id),
-      ).map(freight => `${pipeline.id} ${stage.name} ${freight}`),
-    );
-  });
-  const present = (await versions.places(ids)).filter(
-    ({ pipelineId, stage, freight, state }) =>
-      (state !== 'runs' && state !== 'reported') ||
-      !overwritten.includes(`${pipelineId} ${stage} ${freight}`),
+  const sources = await versions.sources(
+    page.items.flatMap(it =>
+      forPipeline(it, found).slice(0, MAX_INACTIVE_FREIGHT),
+    ),
+  );
+  const stored = await versions.places(ids);
+  const present = sources.flatMap(source =>
+    (source.pipeline?.stages ?? []).flatMap(stage =>
+      presentIn(source, stage, forPipeline(source, stored)),
+    ),
   );
   const details = await versions.details(
     seen.flatMap(({ pipeline, stages }) => {
@@ -99,8 +98,36 @@ export async function findVersions(
   return { ...page, items };
 }
 
+/** Lists what a stage runs or is deploying, followed by its stored places. */
+function presentIn(source: RowSource, stage: Stage, stored: StoredPlace[]) {
+  const inStage = <T extends { stage: string }>(items: T[]) =>
+    items.filter(item => item.stage === stage.name);
+  const current = inStage(source.current);
+  const place = (freight: string, state: StoredPlace['state']) => {
+    const since = current.find(it => it.freight === freight)?.since;
+    return { pipelineId: source.id, stage: stage.name, freight, state, since };
+  };
+  const running = actualVersionIn(source, stage)?.freight ?? [];
+  const isDeploying =
+    inStage(source.runs).some(run => run.state === 'Progressing') &&
+    !inStage(source.targets).some(it => it.drift && it.expected);
+  const overwritten = overwrittenFreight(stage, current, id =>
+    source.freight.find(item => item.id === id),
+  );
+  const arriving = current.filter(
+    it => isDeploying && !overwritten.includes(it.freight),
+  );
+  return [
+    ...running.map(id => place(id, 'runs')),
+    ...arriving.map(({ freight }) => place(freight, 'arrives')),
+    ...inStage(stored).filter(
+      it => it.state !== 'reported' || !overwritten.includes(it.freight),
+    ),
+  ];
+}
+
 function forPipeline<T extends { pipelineId: string }>(
-  { id }: PipelineName,
+  { id }: { id: string },
   all: T[],
 ) {
   return all.filter(({ pipelineId }) => pipelineId === id);
@@ -129,6 +156,7 @@ function placesOf(
           environment: fleetEnvironment(stage),
           state: place.state,
           since: place.since,
+          rolledBackByHand: place.rolledBackByHand,
         }
       : [];
   });

@@ -7,9 +7,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightVersions,
+  heldName,
+  holdsExactly,
   isStepApprovalId,
   memberDecisions,
   PipelineSnapshot,
+  replacedIn,
   setName,
   setNameIn,
   stageFailures,
@@ -169,8 +172,9 @@ function change(
 ): Omit<Proposal, 'offer'> {
   const { stage, freight: id } = decision;
   const origin = snapshot.freight.find(it => it.id === id)?.origin;
-  const running = snapshot.current.filter(it => it.stage === stage);
-  const current = running.find(it => it.origin === origin)?.freight;
+  const promoted = snapshot.current.filter(it => it.stage === stage);
+  const current = promoted.find(it => it.origin === origin)?.freight;
+  const held = replacedIn(snapshot, stage, [id]);
   const [version, before] = versionsIn(snapshot, [id, current ?? id]);
   return {
     stage,
@@ -185,6 +189,9 @@ function change(
         : version,
     },
     replaces: current ? { id: current, version: before } : undefined,
-    seen: running.map(it => it.freight),
+    actual: holdsExactly(held, current ? [current] : [])
+      ? undefined
+      : heldName(snapshot, held),
+    seen: promoted.map(it => it.freight),
   };
 }

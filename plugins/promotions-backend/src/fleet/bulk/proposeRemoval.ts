@@ -1,5 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
+  isReplacedOutside,
   memberDecisions,
   reportAbout,
   suggestRollback,
@@ -22,20 +24,25 @@ export function proposeRemoval(
 ): Proposal[] {
   const { snapshot } = context;
   const stage = context.stage.name;
+  const actual = actualVersionIn(snapshot, context.stage)?.freight ?? [];
   const offered = new Set<string>();
   return snapshot.freight.flatMap((freight): Proposal[] => {
     const { id } = freight;
-    const runs = snapshot.current.some(
-      it => it.stage === stage && it.freight === id,
+    // Until git drops it, a sync brings back a version that no target runs.
+    const isPromoted = snapshot.current.some(
+      it =>
+        it.stage === stage &&
+        it.freight === id &&
+        !(isReplacedOutside(snapshot, it) && !actual.includes(id)),
     );
-    const message = runs
+    const message = isPromoted
       ? 'No earlier good version in this stage is unaffected. Promote a fixed version.'
-      : whyStillPresent(context, id);
+      : whyStillPresent(context, id, actual);
     if (!message || !isBad(freight)) {
       return [];
     }
     const rollback =
-      runs && suggestRollback({ ...context, from: id, avoid: isBad });
+      isPromoted && suggestRollback({ ...context, from: id, avoid: isBad });
     if (rollback) {
       // A set needs only one rollback, however many of its members are bad.
       if (offered.has(rollback.freight)) {
@@ -53,6 +60,7 @@ export function proposeRemoval(
 function whyStillPresent(
   context: StageContext,
   id: string,
+  actual: string[],
 ): string | undefined {
   const { snapshot, stage } = context;
   if (freightOfPromotions(context, 'Running').includes(id)) {
@@ -66,6 +74,9 @@ function whyStillPresent(
     return `Not the current version of this stage, but last reported by ${targets.join(
       ', ',
     )}. Check the deployment there.`;
+  }
+  if (actual.includes(id)) {
+    return 'The stage runs this version, although it is not the promoted one. Promote another version.';
   }
   return freightOfPromotions(context, 'Pending').includes(id)
     ? 'A promotion of this version is pending. Abort it, or reject the version.'

@@ -9,6 +9,7 @@ import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common
 import { Caller } from '../../permissions/Caller';
 import { FleetStage } from '../../database/fleet/types';
 import { ScopedPipeline } from '../scope';
+import { withBehind } from '../scope/behind';
 import { ActiveFreezes } from './activeFreezes';
 
 export async function toRow(
@@ -68,17 +69,13 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     incoming,
     waiting,
   } = stage;
-  const current = stage.current.map(own => {
-    const { newer: _newer, ...one } = own;
-    return { ...one, behind: behindBy(own, stage, visible) };
-  });
   return {
     name,
     state,
     situation,
     unhealthy,
     rolledBack,
-    current,
+    ...versionsOf(stage, visible),
     inGit,
     incoming,
     waiting,
@@ -86,17 +83,8 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
 }
 
 /** Compares with every earlier stage, because the first may run a hotfix. */
-function behindBy(
-  own: FleetStage['current'][number],
-  stage: FleetStage,
-  visible: FleetStage[],
-): number {
-  const leads = visible
-    .slice(0, visible.indexOf(stage))
-    .flatMap(other => other.current)
-    .filter(({ origin }) => origin === own.origin)
-    .map(other => own.newer - other.newer);
-  return Math.max(0, ...leads);
+function versionsOf(stage: FleetStage, visible: FleetStage[]) {
+  return withBehind(stage, visible.slice(0, visible.indexOf(stage)));
 }
 
 /**
@@ -111,10 +99,10 @@ function hasNewerFreight(stage: FleetStage, visible: FleetStage[]): boolean {
   const running = visible.flatMap(other => other.current);
   return stage.current.length === 0
     ? running.length > 0
-    : stage.current.some(own => {
+    : stage.current.some((own, index) => {
         const first = running.find(({ origin }) => origin === own.origin);
         return first === own
           ? own.newer > 0
-          : behindBy(own, stage, visible) > 0;
+          : versionsOf(stage, visible).current[index].behind > 0;
       });
 }

@@ -5,6 +5,7 @@ import {
   pipelineStatesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Facet, FacetValue, FleetPipeline } from '../../database/fleet/types';
+import { withBehind } from './behind';
 
 /**
  * Normalizes catalog text for comparison, and for storage in any supported
@@ -29,7 +30,6 @@ export function freezeValue(freezeId: string): string {
 /** Returns all facet values of a pipeline. May contain duplicates. */
 export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
   const { stages, type } = pipeline;
-  const running = stages.flatMap(stage => stage.current);
   return [
     ...each('entityRef', [pipeline.entityRef]),
     ...each('owner', pipeline.owners),
@@ -42,16 +42,8 @@ export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
       const environment = fleetEnvironment(stage);
       // Compare with every other stage, because any of them may be the first
       // that a caller can see.
-      const current = stage.current.map(own => ({
-        ...own,
-        behind: Math.max(
-          ...running
-            .filter(other => other.origin === own.origin)
-            .map(other => own.newer - other.newer),
-        ),
-      }));
       const states = [
-        ...matrixStatesOf({ ...stage, current }),
+        ...matrixStatesOf({ ...stage, ...withBehind(stage, stages) }),
         ...pipelineStatesOf(pipeline),
         ...(stage.freezes ?? []).map(freezeValue),
       ];

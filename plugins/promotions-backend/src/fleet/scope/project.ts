@@ -5,17 +5,19 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  actualVersionIn,
   healthTypes,
   heldName,
+  holdsExactly,
   isControlFlow,
   isRollbackPromotion,
   latestPromotion,
+  overwrittenFreight,
   rulesForEntity,
   stageSituation,
   stageState,
   unhealthyCondition,
   unpromotedInGit,
-  overwrittenFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
@@ -29,7 +31,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or `stageState` change, to rebuild all rows. */
-export const PROJECTION_VERSION = 9;
+export const PROJECTION_VERSION = 10;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -122,7 +124,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
       current.flatMap(({ healthChecks = [] }) => healthChecks),
     ),
     current,
-    desired: inStage(source.desired),
+    desired: inStage(source.desiredStates),
     promotion,
     lastPromotion: inStage(source.ended)[0],
     run: inStage(source.runs)[0],
@@ -136,6 +138,8 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
   const situation = stageSituation(facts).name;
   const last = promotion ? undefined : latestPromotion(facts);
   const inGit = unpromotedInGit(facts);
+  const actual = actualVersionIn(source, stage);
+  const promoted = current.map(({ freight }) => freight);
   const hidesFailingHealth =
     state !== 'unhealthy' &&
     !facts.controlFlow &&
@@ -161,6 +165,15 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
           newer: item.newer,
         })),
     ),
+    ...(actual &&
+      !holdsExactly(actual, promoted) && {
+        actual: {
+          version: heldName(source, actual),
+          ranks: source.freight
+            .filter(({ id }) => actual.freight.includes(id))
+            .map(({ origin, newer }) => ({ origin, newer })),
+        },
+      }),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(inStage(source.asked).flatMap(({ freight }) => freight)),

@@ -3,7 +3,11 @@ import {
   Freight,
   FreightChanges,
 } from '@promotions/backstage-plugin-promotions-common';
-import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  actualVersionIn,
+  declaredOrigin,
+  replacedVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
 import { findFreight, findStage } from '../../engine/lookup';
 import {
@@ -34,7 +38,7 @@ export interface ChangesAccess {
 
 /**
  * Returns the changes that promoting the freight would add to or remove from a
- * stage, compared with the stage's current freight of the same origin.
+ * stage, compared with the version that the stage runs.
  *
  * @throws InputError if the pipeline has no such stage or freight
  */
@@ -50,11 +54,10 @@ export async function freightChanges(
   });
   const stage = findStage(snapshot, query.stage);
   const after = findFreight(snapshot, query.freight);
-  const current = snapshot.current.find(
-    each => each.stage === stage.name && each.origin === after.origin,
-  );
-  const before = snapshot.freight.find(({ id }) => id === current?.freight);
-  return changesBetween(dependencies, snapshot, { before, after });
+  const actual = actualVersionIn(snapshot, stage);
+  const before = replacedVersion(actual, after, snapshot.freight);
+  const fromValue = actual?.value;
+  return changesBetween(dependencies, snapshot, { before, fromValue, after });
 }
 
 /**
@@ -78,6 +81,12 @@ export async function changesBetweenIds(
   });
 }
 
+interface ComparedVersions extends Pick<FreightChanges, 'fromValue'> {
+  before?: Freight;
+  after: Freight;
+  stored?: FreightChanges;
+}
+
 /**
  * Returns the changes from one freight to another.
  *
@@ -86,11 +95,7 @@ export async function changesBetweenIds(
 export async function changesBetween(
   { comparer, forgeOf }: ChangesAccess,
   snapshot: CompareRequest['snapshot'],
-  {
-    before,
-    after,
-    stored,
-  }: { before?: Freight; after: Freight; stored?: FreightChanges },
+  { before, fromValue, after, stored }: ComparedVersions,
 ): Promise<FreightChanges> {
   const origin = snapshot.pipeline.origins.find(
     ({ name }) => name === declaredOrigin(after),
@@ -131,7 +136,7 @@ export async function changesBetween(
     changedArtifacts(before, after).map(changesOf),
   );
   return {
-    ...(before && { from: before.id }),
+    ...(before ? { from: before.id } : fromValue && { fromValue }),
     to: after.id,
     repositories,
     ...(stillLoading.size > 0 && { unfinished: true }),

@@ -4,6 +4,7 @@ import {
   PromotionChanges,
 } from '@promotions/backstage-plugin-promotions-common';
 import { readSnapshot } from '../../engine/changePipeline';
+import { replacedBy } from '../../engine/queries/replacedBy';
 import { hasCommitList } from './artifactChanges';
 import { ChangesAccess, changesBetween } from './freightChanges';
 
@@ -24,10 +25,11 @@ export async function promotionChanges(
   if (!found) {
     throw new NotFoundError(`Promotion ${promotionId} not found.`);
   }
-  const { promotion, plan, steps } = found;
+  const { promotion, steps } = found;
+  const replaced = await replacedBy(access, found);
   const stored = await store.readPromotionChanges(promotionId);
   const snapshot = await readSnapshot(access, promotion.pipelineId, {
-    freight: [...promotion.freight, ...plan.replaces],
+    freight: [...promotion.freight, ...replaced.freight],
     partial: true,
     forDisplay: true,
   });
@@ -36,7 +38,10 @@ export async function promotionChanges(
   const source = await Promise.all(
     freightOf(promotion.freight).map(after =>
       changesBetween(dependencies, snapshot, {
-        before: freightOf(plan.replaces).find(f => f.origin === after.origin),
+        before: freightOf(replaced.freight).find(
+          f => f.origin === after.origin,
+        ),
+        fromValue: replaced.value,
         after,
         stored: stored.source.find(({ to }) => to === after.id),
       }),

@@ -32,6 +32,17 @@ describeEachDatabase('forge deployments', databases => {
     ).toHaveLength(1);
   });
 
+  it('become inactive after a rollback by hand', async () => {
+    const setup = await reporting(databases);
+    await setup.release(1);
+    await setup.release(2);
+    await setup.report();
+    setup.advanceSeconds(1);
+    await setup.event('undo', 'dev', 'v1');
+    await setup.report();
+    expect(setup.forge.shown[1]).toBe('v2 was rolled back: success inactive');
+  });
+
   it('catch up in order after an outage, which the timeline records once', async () => {
     const { forge, release, report, later, notes } = await reporting(databases);
     forge.before = throwing(new Error('It is down.'));

@@ -42,7 +42,7 @@ export function desiredStateOf(
   const desired = promotion
     ? DESIRED_STATES[releaseOutcome({ promotion, ...followed }).state]
     : archived;
-  if (desired !== SUCCESS || isCurrent) {
+  if (desired !== SUCCESS || (isCurrent && !rollback)) {
     return desired;
   }
   return rollback

@@ -18,15 +18,19 @@ type Grants = Pick<Outbounds, 'forgeEnvironment'>;
 /** Returns the forge reports for a change. Most changes have none. */
 export function reportsOf(
   snapshot: PipelineSnapshot,
-  { promotions = [], runs = [], stays = [] }: PipelineChanges,
+  changes: PipelineChanges,
   grants: Grants,
 ): ForgeReports | undefined {
+  const { promotions = [], runs = [], stays = [], rollbackMarks } = changes;
   const moved = promotions.filter(
     ({ before, after }) => after?.startedAt && before?.phase !== after.phase,
   );
-  const stages = [...moved, ...runs, ...stays].flatMap(
-    ({ before, after }) => (after ?? before)?.stage ?? [],
-  );
+  const stages = [
+    ...moved,
+    ...runs,
+    ...stays,
+    ...(rollbackMarks ?? []),
+  ].flatMap(({ before, after }) => (after ?? before)?.stage ?? []);
   const started = moved.flatMap(({ before, after }) =>
     after && !before?.startedAt ? subjectsOf(snapshot, after, grants) : [],
   );

@@ -88,7 +88,18 @@ function stageSchema(z: ActionsZod) {
     name: z.string(),
     environment: text,
     upstreams: z.array(z.string()),
-    version: text.describe('The current version, which was promoted last'),
+    actual: z
+      .object({
+        version: z.string(),
+        source: z.enum(['running', 'desired', 'promoted']),
+        unconfirmed: z
+          .boolean()
+          .optional()
+          .describe('No running image confirms it'),
+      })
+      .optional()
+      .describe('What the stage runs. Absent if unknown'),
+    version: text.describe('The version that was promoted last. See actual'),
     desired: z
       .array(
         z.object({

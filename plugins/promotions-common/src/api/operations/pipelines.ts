@@ -147,9 +147,9 @@ export const pipelineOperations = {
     path: '/pipelines/{id}/changes',
     tag,
     summary:
-      'Get the commits between the current freight of a stage and other freight',
+      'Get the commits between the freight that a stage runs and other freight',
     description:
-      'If the freight is older than the current freight, these are the commits that would be reverted. Links are included only for hosts with a configured integration.',
+      'If the freight is older than that, these are the commits that would be reverted. Links are included only for hosts with a configured integration.',
     params: pipelineParams,
     query: z.strictObject({ stage: name, freight: freightRef }),
     result: freightChangesSchema,

@@ -28,7 +28,7 @@ export const versionPlaceFields = {
   state: z
     .enum(['runs', 'arrives', 'reported', 'waits', 'ran'])
     .describe(
-      '`arrives`: its promotion is running. `reported`: a target last reported it, but is not known to run it. `waits`: its promotion is pending, or it is waiting at a gate.',
+      '`arrives`: it is being promoted or deployed. `reported`: a target last reported it, but is not known to run it. `waits`: its promotion is pending, or it is waiting at a gate.',
     ),
   since: timestamp
     .optional()

@@ -67,6 +67,20 @@ describe('maxAutoChange', () => {
     },
   );
 
+  it('measures from the older version that a revert has restored', () => {
+    const { snapshot, stage } = situation(['2.0.0', '1.9.0', '2.0.1'], 'patch');
+    const [promoted, restored, next] = snapshot.freight;
+    const place = { stage: 'prod', repository: 'deploy', branch: 'main' };
+    const reverted = {
+      ...snapshot,
+      freight: [promoted, { ...restored, createdAt: minutesAgo(60) }, next],
+      desiredStates: [{ ...place, fields: [], freight: [restored.id] }],
+    };
+    expect(whyOverChangeLimit(reverted, stage, next)).toContain(
+      'a major change from 1.9.0',
+    );
+  });
+
   it.each([
     ['0.1.0', '0.2.0', 'it is a minor change from 0.1.0'],
     ['1.0.0 3.0.0', '1.0.1 4.0.0', 'it is a major change'],

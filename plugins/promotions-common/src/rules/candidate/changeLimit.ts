@@ -1,5 +1,6 @@
 import { snapshotIndex } from '../decision/SnapshotIndex';
-import { freightVersions } from '../../versions';
+import { actualVersionIn, replacedVersion } from '../desired/actualVersion';
+import { compareFreight, freightVersions } from '../../versions';
 import { freightChange } from '../../versions/versionChange';
 import { Freight, PipelineSnapshot, Stage } from '../../model';
 import { own } from '../../lib/own';
@@ -25,7 +26,8 @@ export function changeLimit(
  * Explains why freight exceeds the stage's {@link changeLimit}, or returns
  * undefined if it does not. A change of unknown size exceeds every limit.
  *
- * @param baseline - Defaults to the stage's current freight of the same origin.
+ * @param baseline - Defaults to the stage's current freight of the same origin,
+ * or to the older one that it runs.
  */
 export function whyOverChangeLimit(
   snapshot: PipelineSnapshot,
@@ -38,8 +40,20 @@ export function whyOverChangeLimit(
     return undefined;
   }
   const index = snapshotIndex(snapshot);
-  const from =
-    baseline ?? index.freight(index.current(stage.name, freight.origin) ?? '');
+  const current = index.freight(
+    index.current(stage.name, freight.origin) ?? '',
+  );
+  const actual = replacedVersion(
+    actualVersionIn(snapshot, stage),
+    freight,
+    snapshot.freight,
+  );
+  const isReverted =
+    current &&
+    actual &&
+    current.id !== freight.id &&
+    compareFreight(current, actual) < 0;
+  const from = baseline ?? (isReverted ? actual : current);
   const change =
     from && (from.id === freight.id ? 'none' : freightChange(from, freight));
   if (change === 'none' || change === 'patch' || change === limit.max) {

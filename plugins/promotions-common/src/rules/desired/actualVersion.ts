@@ -4,6 +4,7 @@ import {
   DesiredState,
   Freight,
   HeldVersions,
+  PipelineSnapshot,
   Stage,
   TargetFacts,
 } from '../../model';
@@ -121,6 +122,30 @@ export function replacedVersion<Item extends Freight>(
     .filter(it => it.origin === next.origin && actual?.freight.includes(it.id))
     .sort((a, b) => compareFreight(b, a));
   return held.find(({ id }) => id !== next.id) ?? held.at(0);
+}
+
+/** Returns what promoting the freight, given by ID, replaces in a stage. */
+export function replacedIn(
+  records: VersionRecords & Partial<Pick<PipelineSnapshot, 'pipeline'>>,
+  stageName: string,
+  ids: string[],
+): HeldVersions {
+  const stage = records.pipeline?.stages.find(it => it.name === stageName);
+  const actual = stage && actualVersionIn(records, stage);
+  const freight = ids
+    .flatMap(id => records.freight.find(item => item.id === id) ?? [])
+    .flatMap(next => replacedVersion(actual, next, records.freight)?.id ?? []);
+  const value = freight.length < ids.length && actual?.value;
+  return { freight, ...(value && { value }) };
+}
+
+/** Whether a stage or target has exactly this freight. */
+export function holdsExactly(held: HeldVersions, ids: string[]): boolean {
+  return (
+    held.value === undefined &&
+    held.freight.length === ids.length &&
+    ids.every(id => held.freight.includes(id))
+  );
 }
 
 /** Combines the versions of several targets. Undefined if there are none. */

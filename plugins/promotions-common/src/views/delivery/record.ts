@@ -304,7 +304,7 @@ function markLive(record: DeploymentRecord, now: string): DeploymentRecord {
   };
 }
 
-function markFailed(
+export function markFailed(
   record: DeploymentRecord,
   failure: Deployment['failure'],
 ): DeploymentRecord {

@@ -1,10 +1,15 @@
 import type { Board, BoardStage } from '../../api';
 import { memberDecisions } from '../../rules/decision';
-import { mayStillRun } from '../../execution/lifecycle/targetReports';
 import {
+  mayStillRun,
+  missedReport,
+} from '../../execution/lifecycle/targetReports';
+import {
+  actualVersion,
   heldName,
   outsideChangeMessage,
-} from '../../rules/desired/outsideChanges';
+  replacedVersion,
+} from '../../rules/desired';
 import { compareFreight, freightVersion, setNameIn } from '../../versions';
 import { Decision, FreightWithStatus } from '../../model';
 import { isOpen } from '../../pass/gates';
@@ -327,7 +332,12 @@ function isIn(subject: Subject, id: string): boolean {
 
 function isReplaced({ stage, ids }: Subject): boolean {
   const outside = outsideChangeIn(stage);
-  return outside !== undefined && ids.some(id => !outside.freight.includes(id));
+  return ids.some(id =>
+    outside
+      ? !outside.freight.includes(id) ||
+        outside.change.ineffective?.freight === id
+      : stage.targets.some(({ state }) => missedReport(state, id)),
+  );
 }
 
 function isVerified(subject: Subject, id: string): boolean {
@@ -337,13 +347,9 @@ function isVerified(subject: Subject, id: string): boolean {
 
 function newerVersionIn(subject: Subject): FreightWithStatus | undefined {
   const freight = find(subject, subject.decision.freight);
-  const entry = subject.stage.current.find(
-    ({ origin }) => origin === freight?.origin,
-  );
-  const current = entry && find(subject, entry.freight);
-  return freight && current && compareFreight(current, freight) < 0
-    ? current
-    : undefined;
+  const held = actualVersion(subject.stage, subject.freight);
+  const actual = freight && replacedVersion(held, freight, subject.freight);
+  return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
 }
 
 function find({ freight }: Subject, id: string) {

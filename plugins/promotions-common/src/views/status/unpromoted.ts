@@ -1,5 +1,6 @@
 import type { BoardStage } from '../../api';
-import { heldName, mergeHeld } from '../../rules/desired';
+import { actualVersion, heldName, mergeHeld } from '../../rules/desired';
+import { setNameIn } from '../../versions';
 import {
   DesiredState,
   HeldVersions,
@@ -56,11 +57,22 @@ export function unpromotedInGit(
  */
 export function namedFacts(
   known: Pick<PipelineSnapshot, 'freight'>,
-  { desired, targets }: BoardStage,
+  stage: BoardStage,
 ) {
+  const { desired, targets } = stage;
+  // An earlier backend does not send `actual`.
+  const actual = actualVersion(stage, known.freight);
   const nameOf = (held?: HeldVersions) =>
     held && mergeHeld([held]) && heldName(known, held);
   return {
+    actual: actual && {
+      version:
+        actual.value || actual.targets
+          ? heldName(known, actual)
+          : setNameIn(known, actual.freight),
+      source: actual.source,
+      unconfirmed: actual.unconfirmed,
+    },
     desired: desired?.map(state => {
       const { target, repository, branch, change, error } = state;
       const version = nameOf(state);

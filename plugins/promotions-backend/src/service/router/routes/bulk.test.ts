@@ -134,7 +134,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     await api.settle();
 
     expect(await where('proxy:bad')).toEqual([
-      '1, ran dev, waits staging, reported prod',
+      '1, ran dev, waits staging, runs prod',
     ]);
     expect(await plan('rollBack', bad)).toEqual([
       ...item(/^refused staging.*pending/),

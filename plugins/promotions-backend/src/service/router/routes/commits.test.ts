@@ -93,7 +93,7 @@ describeEachDatabase('commit search', databases => {
 
     expect(states(await find(hashOf(1)))).toEqual([
       'dev unknown v2',
-      'staging missing',
+      'staging unknown',
       'prod included v1',
     ]);
   });
