@@ -31,12 +31,18 @@ const incident = scene(async demo => {
   await promoteAndFail(demo, pipeline, next, 'preview');
 });
 
-/** Simulates every situation, as changes to the incident's real stages. */
+/**
+ * Simulates the situations, as changes to the incident's real stages. `running`
+ * is omitted to fit two pages: it is `verified` without the badges.
+ */
 function situationsOf(
   prod: BoardStage,
   failed: Promotion,
   [next, bad, good]: string[],
-): Record<SituationName | 'rollbackRefused', Partial<BoardStage>> {
+): Record<
+  Exclude<SituationName, 'running'> | 'rollbackRefused',
+  Partial<BoardStage>
+> {
   const { name: stage, conditions: unhealthy } = prod;
   const at = prod.current[0].since;
   const condition = (fields: Partial<Condition>): Condition => ({
@@ -63,9 +69,14 @@ function situationsOf(
   const target = (fields: Partial<TargetState>) => {
     const report = { stage, target: 'eu', at, receivedAt: at, drift: false };
     const state = { ...report, revision: '1.1.0', freight: bad, ...fields };
+    const id = state.running ?? state.freight;
+    const facts = {
+      promoted: { freight: [bad] },
+      running: id ? { freight: [id] } : { freight: [], value: state.revision },
+    };
     return {
       requiredTargets: 1,
-      targets: [{ name: 'eu', labels: {}, state: state as TargetState }],
+      targets: [{ name: 'eu', labels: {}, state: state as TargetState, facts }],
     };
   };
   const inGit = (more: object) => ({
@@ -96,6 +107,12 @@ function situationsOf(
     rollback: { ...prod.rollback!, freight: bad },
   });
   const empty = { current: [], run: undefined, rollback: undefined };
+  const change = {
+    commit: '4e1c0aa7'.padEnd(40, '0'),
+    author: 'Sam',
+    committedAt: at,
+    replaced: [bad],
+  };
   const automatic = { type: 'RolledBack', freight: bad };
   return {
     unhealthy: { conditions: unhealthy },
@@ -127,12 +144,13 @@ function situationsOf(
         condition({ ...automatic, reason: 'NotPossible' }),
       ],
     },
-    changedOutside: inGit({
+    changedOutside: inGit({ change }),
+    changeIneffective: inGit({
+      freight: [bad],
       change: {
-        commit: '4e1c0aa7'.padEnd(40, '0'),
-        author: 'Sam',
-        committedAt: at,
-        replaced: [bad],
+        ...change,
+        replaced: [],
+        ineffective: { tag: '1.0.0', freight: bad },
       },
     }),
     drifted: target({
@@ -189,8 +207,10 @@ function situationsOf(
       }),
       ...task('promotionTasks', 'Changelog', 'Progressing'),
     },
-    running: { ...target({ phase: 'Succeeded' }), run: undefined },
-    verified: target({ phase: 'Succeeded' }),
+    verified: {
+      ...target({ phase: 'Succeeded' }),
+      actual: { freight: [bad], source: 'running', unconfirmed: true },
+    },
     notPromoted: { ...empty, ...inGit({}) },
     empty,
     passesOn: { ...empty, controlFlow: true, suggestion: undefined },
@@ -213,6 +233,8 @@ function gallery(page: number, isFrozen: boolean) {
     );
     const base: BoardStage = {
       ...prod,
+      // The page derives it from the simulated facts.
+      actual: undefined,
       conditions: prod.conditions
         .filter(({ type }) => type === 'Healthy')
         .map(condition => ({ ...condition, status: 'True', message: '' })),
