@@ -191,7 +191,8 @@ describeEachDatabase('changes outside Promotions', databases => {
     expect(resumed.desired).toMatchObject([{ freight: [last] }]);
     expect(resumed.desired?.[0].change).toBeUndefined();
     // The version that was taken out is not a way back.
-    expect(resumed.rollback).toBeUndefined();
+    const baseline = await shop.client.getFreight(shop.id, '1.0.0');
+    expect(resumed.rollback?.freight).toBe(baseline.id);
   });
 
   it('warns in a dry run of a change that no poll has seen', async () => {

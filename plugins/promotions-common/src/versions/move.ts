@@ -45,16 +45,20 @@ export function moveOf(
  * runs. Undefined for the promoted version itself, which only repairs drift.
  */
 export function versionToOverwrite<Item extends Freight>(
-  { current, desired = [] }: MovingStage,
-  { id, origin }: Freight,
+  { name, current, desired = [] }: MovingStage,
+  { id, origin, status }: Freight & Partial<FreightWithStatus>,
   freightById: ReadonlyMap<string, Item>,
 ): Item | undefined {
   const find = (ids: string[]) =>
     ids.map(each => freightById.get(each)).find(it => it?.origin === origin);
   const promoted = find(current.map(({ freight }) => freight));
+  // A first promotion that failed after its push left its version only in git.
+  const isUnfinished =
+    !promoted && Object.hasOwn(status?.baselineOf ?? {}, name);
   const [inGit = promoted] = desired
     .flatMap(
-      ({ change, freight }) => (change && find(freight)) ?? promoted ?? [],
+      ({ change, freight }) =>
+        (change || isUnfinished ? find(freight) : undefined) ?? promoted ?? [],
     )
     .sort(compareFreight);
   return promoted?.id === id ? undefined : inGit;
