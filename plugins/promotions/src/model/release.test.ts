@@ -2,7 +2,8 @@ import {
   Promotion,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
-import { releaseOf } from './release';
+import { makeFreight, makePromotion } from '../__testUtils__/build';
+import { releaseOf, rolledBackFrom } from './release';
 
 describe('releaseOf', () => {
   it.each([
@@ -18,4 +19,20 @@ describe('releaseOf', () => {
 
     expect(endedAt).toBe(expected);
   });
+});
+
+it('does not call the fix after a rollback by hand a rollback', () => {
+  const freight = [
+    makeFreight('fix', '1.1.1', { age: 1 }),
+    makeFreight('bad', '1.1.0', { age: 9 }),
+  ];
+  const releases = [
+    makePromotion('prod', 'fix', { phase: 'Succeeded' }),
+    makePromotion('prod', 'bad', {
+      phase: 'Succeeded',
+      outcome: { state: 'RolledBack' },
+    }),
+  ].map(promotion => releaseOf(promotion));
+  const byId = new Map(freight.map(item => [item.id, item]));
+  expect(rolledBackFrom(releases[0], releases, byId)).toBeUndefined();
 });

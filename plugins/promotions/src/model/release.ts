@@ -10,6 +10,7 @@ import {
   isReleaseInProgress as isInProgress,
   releaseOutcome,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOlder } from './artifactChanges';
 import { rolledBackBy } from './rollback';
 import { Tone } from './tones';
 
@@ -120,7 +121,8 @@ export function rolledBackFrom(
     return recorded[0];
   }
   // The backend also recognizes returns that were not recorded as rollbacks.
-  const origin = freightById.get(promotion.freight[0])?.origin;
+  const freight = freightById.get(promotion.freight[0]);
+  const origin = freight?.origin;
   const ofOrigin = ({ promotion: other }: Release) =>
     other.freight.find(id => freightById.get(id)?.origin === origin);
   const before = releases
@@ -131,9 +133,13 @@ export function rolledBackFrom(
         other.promotion.phase === 'Succeeded' &&
         ofOrigin(other),
     );
-  return origin !== undefined &&
+  const from = before && ofOrigin(before);
+  // After a rollback by hand, the next release usually moves forward.
+  return freight &&
+    from &&
+    isOlder(freight, freightById.get(from)) &&
     promotion.phase === 'Succeeded' &&
-    before?.promotion.outcome?.state === 'RolledBack'
-    ? ofOrigin(before)
+    before.promotion.outcome?.state === 'RolledBack'
+    ? from
     : undefined;
 }

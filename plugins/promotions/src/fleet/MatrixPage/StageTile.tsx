@@ -60,6 +60,8 @@ export function StageTile(props: {
   const note = pendingVersionsText(t, cell.stages);
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
   const scope = scopeOf(t, cell, stage, foldedName);
+  // A tile has room for three lines. The tooltip has the rest.
+  const isFull = headline && (note || scope);
   const summaryOf = (each: MatrixStage) =>
     [
       foldedName?.(each) ?? each.name,
@@ -124,7 +126,7 @@ export function StageTile(props: {
           </small>
         )}
       </div>
-      {versionLabel && (
+      {versionLabel && !isFull && (
         <div className={styles.statusMessage}>{versionLabel}</div>
       )}
       {note && (

@@ -43,6 +43,19 @@ describe('OverviewCard', () => {
     ).toHaveAttribute('href', '/catalog/default/component/podinfo/promotions');
   });
 
+  it('names both versions during a rollout', async () => {
+    const prod = makeStage('prod', 'calm-fox', {
+      actual: { freight: ['id-of-quiet-heron'], source: 'running' },
+      run: makeRun('prod', 'calm-fox', {
+        state: 'Progressing',
+        deploy: 'Progressing',
+      }),
+    });
+    renderOnEntity(<OverviewCard />, new FakePromotionsApi(guardedBoard(prod)));
+    const badge = await screen.findByText('Deploying: 6.6.0');
+    expect(badge.closest('li')).toHaveTextContent(/^prod6.5.1/);
+  });
+
   it('marks a stage that runs a withdrawn version', async () => {
     const board = straightBoard();
     const withdrawn = { at: ago(5), reason: 'Gone.' };

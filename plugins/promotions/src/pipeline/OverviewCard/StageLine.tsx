@@ -57,6 +57,9 @@ export function StageLine(props: {
       {tiles.map(([stage, ...others]) => {
         const state = runningSituation(stage);
         const running = stage.actual?.freight ?? [];
+        const isAboutOther =
+          ['deploying', 'deployFailed'].includes(state.name) &&
+          state.freight.some(id => !running.includes(id));
         const { next } = nextOffer({ stage, freightById });
         const promotion = promotionSituation(stage);
         const rollback = lastRollback(stage);
@@ -99,6 +102,7 @@ export function StageLine(props: {
             )}
             <StatusBadge tone={state.tone} plain>
               {label(state)}
+              {isAboutOther && `: ${namesOf(state.freight)}`}
             </StatusBadge>
             {running.map(freight => (
               <DoNotShip

@@ -117,11 +117,11 @@ describe('approvals inbox', () => {
   });
 
   it('shows a running value that matches no version', async () => {
-    const item = makeInboxItem({
+    const entry = makeInboxItem({
       replaces: undefined,
       replacesValue: 'hotfix',
     });
-    renderPage('/promotions/approvals', apiWith(item));
+    renderPage('/promotions/approvals', apiWith(entry));
     expect((await screen.findAllByText('hotfix'))[0]).toBeVisible();
   });
 
