@@ -95,13 +95,14 @@ export interface SeenDeployment {
     /** The images in the manifests that were last applied. */
     applied: string[];
     appliedAt?: string;
-    healthySince?: string;
     /** Whether they differ from the manifests in git. */
     isOutOfSync: boolean;
     /** Whether git has a commit that has not been applied. */
     isBehind: boolean;
-    /** The pods that best explain an older image beside the applied one. */
-    olderPods: 'finished' | 'terminating' | 'running';
+    /** Whether finished pods explain an older image beside the applied one. */
+    hasFinishedPods?: boolean;
+    /** ISO 8601 time until which terminating pods explain it. */
+    terminatingUntil?: string;
   };
 }
 

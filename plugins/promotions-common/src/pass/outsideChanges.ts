@@ -29,7 +29,10 @@ import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { stopPromotion } from './stopPromotion';
-import { missedReport } from '../execution/lifecycle/targetReports';
+import {
+  missedReport,
+  targetStatesOf,
+} from '../execution/lifecycle/targetReports';
 
 /**
  * Reacts to changes that were made outside Promotions: pauses automation, stops
@@ -165,7 +168,8 @@ function isRestored(
   if (!mark.by.startsWith(TARGET_ACTOR)) {
     return states.some(state => state.freight.includes(id));
   }
-  const isPromotedAgain = snapshotIndex(snapshot)
+  const index = snapshotIndex(snapshot);
+  const isPromotedAgain = index
     .promotions(stage)
     .some(
       ({ phase, freight, finishedAt = mark.at }) =>
@@ -175,6 +179,8 @@ function isRestored(
     );
   return (
     isPromotedAgain ||
-    !snapshot.targets.some(it => it.stage === stage && missedReport(it, id))
+    !targetStatesOf(index.stage(stage)!, snapshot.targets).some(it =>
+      missedReport(it, id),
+    )
   );
 }

@@ -20,6 +20,8 @@ export interface ReferenceScope {
   known?: readonly ImageArtifact[];
   /** The repositories to which the stage's files map it. */
   names?: readonly string[];
+  /** Whether a tag such as `1.2.0-alpine`, which a chart derives, is `1.2.0`. */
+  mayBeDerived?: boolean;
 }
 
 const DIGEST = /^sha(256|384|512):[0-9a-f]+$/i;
@@ -53,7 +55,7 @@ export function imagesIn(
 export function compareReference(
   reference: Reference,
   image: Reference,
-  { known = [], names = [] }: ReferenceScope = {},
+  { known = [], names = [], mayBeDerived }: ReferenceScope = {},
 ): ReferenceMatch {
   const { repository, tag, digest } = reference;
   const versions = known.filter(it => it.repository === image.repository);
@@ -61,10 +63,9 @@ export function compareReference(
     Boolean(tag && other.tag && plainVersion(tag) === plainVersion(other.tag));
   const isKnownTag = [image, ...versions].some(hasTag);
   if (digest && digest === image.digest) {
-    // An alias such as `stable` names no version.
-    return image.tag && /\d/.test(tag ?? '') && !hasTag(image)
-      ? 'retagged'
-      : 'same';
+    // An alias such as `stable` or `1.2` names no other version.
+    const isVersion = isKnownTag || patternOf(tag) === patternOf(image.tag);
+    return image.tag && isVersion && !hasTag(image) ? 'retagged' : 'same';
   }
   if (digest && versions.some(it => it.digest === digest)) {
     const isOwn = versions.some(
@@ -82,6 +83,14 @@ export function compareReference(
     if (!isNamed && !isMirror) {
       return 'unrelated';
     }
+  }
+  if (
+    mayBeDerived &&
+    tag &&
+    !isKnownTag &&
+    `-${tag}-`.includes(`-${image.tag}-`)
+  ) {
+    return 'same';
   }
   if (digest && image.digest) {
     return 'other';
@@ -103,6 +112,11 @@ function isUnder(repository: string, name: string): boolean {
   return own.path.includes('/')
     ? `/${found.path}`.endsWith(`/${own.path}`)
     : found.path === own.path;
+}
+
+/** A tag without its numbers and hashes. */
+function patternOf(tag = ''): string {
+  return plainVersion(tag).replace(/[0-9a-f]{7,}|\d+/g, '0');
 }
 
 function baseName(repository: string): string | undefined {

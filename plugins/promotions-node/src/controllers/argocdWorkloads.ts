@@ -7,6 +7,11 @@ const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|Rollout)$/;
 const AUTOSCALER = /^(HorizontalPodAutoscaler|ScaledObject)$/;
 const SCHEDULED = /^(CronJob|ScaledJob|CronWorkflow)$/;
 
+/** Twice the default grace period of a terminating pod. */
+const TERMINATION_MS = 60_000;
+/** With an autoscaler, OutOfSync can be normal, so slow pods get more time. */
+const AUTOSCALED_TERMINATION_MS = 10 * 60_000;
+
 /**
  * Argo CD lists the images of all pods, without saying which pods have finished.
  * This collects the facts that tell them apart.
@@ -19,34 +24,38 @@ export function workloadsOf(
   return {
     applied,
     appliedAt: facts.finishedAt || undefined,
-    healthySince: facts.healthSince || undefined,
     isOutOfSync:
       facts.sync !== 'Synced' &&
       (workloads.length === 0 || workloads.some(it => it.status !== 'Synced')),
     isBehind,
-    olderPods: olderPods(facts, applied),
+    ...olderPods(facts, applied),
   };
 }
 
 function olderPods(
   facts: ArgoCdFacts,
   applied: string[],
-): Workloads['olderPods'] {
+): Pick<Workloads, 'hasFinishedPods' | 'terminatingUntil'> {
   const results = facts.results ?? [];
   // A hook's finished pod explains the applied image after a rollout is undone.
   const hasHookPod = results.some(
     ({ hookType, images }) =>
       hookType && images?.some(image => applied.includes(image)),
   );
-  if (hasHookPod && ofKind(facts, AUTOSCALER).length === 0) {
-    return 'running';
+  const isAutoscaled = ofKind(facts, AUTOSCALER).length > 0;
+  if (hasHookPod && !isAutoscaled) {
+    return {};
   }
   const hasEarlierJob = ofKind(facts, /^Job$/).some(
     job => !results.some(({ name }) => name === job.name),
   );
-  return hasEarlierJob || ofKind(facts, SCHEDULED).length > 0
-    ? 'finished'
-    : 'terminating';
+  const end =
+    Date.parse(facts.healthSince || facts.finishedAt || '') +
+    (isAutoscaled ? AUTOSCALED_TERMINATION_MS : TERMINATION_MS);
+  return {
+    hasFinishedPods: hasEarlierJob || ofKind(facts, SCHEDULED).length > 0,
+    terminatingUntil: end ? new Date(end).toISOString() : undefined,
+  };
 }
 
 function ofKind({ resources }: ArgoCdFacts, kind: RegExp) {

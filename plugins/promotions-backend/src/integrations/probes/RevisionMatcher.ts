@@ -136,7 +136,11 @@ export class RevisionMatcher {
         return { revision: images.length === 1 ? images[0] : revision };
       }
       if (verdict?.kind === 'contradicted') {
-        return { revision: verdict.image, expected: verdict.freight };
+        return {
+          revision: verdict.image,
+          expected: verdict.freight,
+          imageMatch: 'confirmed',
+        };
       }
       return verdict?.kind === 'undecided'
         ? undefined

@@ -200,6 +200,15 @@ describeSqlite('changes in the cluster', databases => {
       [{}, { ...changed(), images: [OLD] }, {}],
       VERIFIED,
     ],
+    [
+      "a rollback in Argo CD's history before verification",
+      [
+        { health: 'Progressing' },
+        { phase: 'Running', revision: '1.0.0' },
+        { ...changed(), revision: '1.0.0', results: [], images: [OLD] },
+      ],
+      UNDONE,
+    ],
   ])('reads %s', async (_, reports, expected) => {
     const { see, status, mark } = await setUp();
     for (const facts of reports) {
@@ -214,6 +223,9 @@ describeSqlite('changes in the cluster', databases => {
   it('takes old pods for running ones if they do not terminate', async () => {
     const { see, advanceSeconds } = await setUp();
     advanceSeconds(60);
+    expect(await see({ ...changed('ScaledObject'), ...BOTH })).toEqual(
+      DEPLOYING,
+    );
     expect(await see({ ...changed(), ...BOTH })).toBe(UNDONE);
   });
 
@@ -230,6 +242,15 @@ describeSqlite('changes in the cluster', databases => {
       expect((await mark()) !== undefined).toBe(isRollback);
     },
   );
+
+  it('marks a version that is undone after its deployment has failed', async () => {
+    const { see, mark } = await setUp();
+    await see({ health: 'Degraded', reconciledAt: '2026-01-10T13:00:00Z' });
+    expect(await see({ ...changed(), images: [OLD] })).toMatch(
+      /failed to deploy.*Running 1.0.0, expected 1.1.0/,
+    );
+    expect(await mark()).toBeDefined();
+  });
 
   it('offers the rollback first, and keeps the mark after the next release', async () => {
     const { see, status, promote, mark } = await setUp();

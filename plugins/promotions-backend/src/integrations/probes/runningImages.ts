@@ -34,9 +34,6 @@ const PRECEDENCE: Array<ImageVerdict['kind']> = [
   'unconfirmed',
 ];
 
-/** Twice the default grace period of a terminating pod. */
-const TERMINATION_MS = 60_000;
-
 type Comparer = (image: string) => ReferenceMatch;
 
 interface Observed {
@@ -81,7 +78,11 @@ function checkImage(
   compare: Comparer,
 ): ImageVerdict {
   const isOwn = (image: string) => selectsVersion(compare(image));
-  const { applied = [], appliedAt = '', healthySince = '' } = workloads ?? {};
+  const {
+    applied = [],
+    appliedAt = '',
+    terminatingUntil = '',
+  } = workloads ?? {};
   const isListed = images.some(isOwn);
   const isApplied = applied.some(isOwn);
   // The manifests can keep another version for a second workload.
@@ -110,7 +111,7 @@ function checkImage(
   if (!workloads?.isOutOfSync) {
     // The workloads are as git has them, so other images are those of old pods.
     const hasNoPods =
-      applied.length > 0 ? isApplied : workloads?.olderPods === 'finished';
+      applied.length > 0 ? isApplied : workloads?.hasFinishedPods;
     return isListed || hasNoPods
       ? { kind: isListed ? 'mixed' : 'unconfirmed' }
       : contradicted;
@@ -129,11 +130,10 @@ function checkImage(
   if (!isListed || staysUndone || last?.imageMatch === 'confirmed') {
     return contradicted;
   }
-  if (workloads.olderPods === 'finished') {
+  if (workloads.hasFinishedPods) {
     return { kind };
   }
-  return workloads.olderPods === 'terminating' &&
-    now.getTime() - Date.parse(healthySince) < TERMINATION_MS
+  return now.getTime() < Date.parse(terminatingUntil)
     ? { kind: 'undecided' }
     : contradicted;
 }
@@ -166,21 +166,12 @@ function comparersOf(
           key?.includes(`name=${artifact.repository}`),
       )
       .flatMap(({ image }) => image ?? []);
-    return image => {
-      const reference = splitImage(image);
-      // Steps and charts derive tags such as `1.2.0-alpine`.
-      const isDerived =
-        `-${reference.tag}-`.includes(`-${artifact.tag}-`) &&
-        !known.some(({ tag }) => tag === reference.tag);
-      const expected = isDerived
-        ? { repository: artifact.repository, tag: reference.tag }
-        : artifact;
-      const isPinned = artifact.digest && reference.digest === artifact.digest;
-      return compareReference(reference, isPinned ? artifact : expected, {
+    return image =>
+      compareReference(splitImage(image), artifact, {
         known,
         names,
+        mayBeDerived: true,
       });
-    };
   });
 }
 

@@ -107,7 +107,12 @@ export function missedReport(
 ): TargetReport | undefined {
   return (
     target &&
-    [target, ...(target.reports ?? [])].find(it => it.expected === freight)
+    [target, ...(target.reports ?? [])].find(
+      // A replica of 1.0.0 does not clear `expected` when the freight is back.
+      it =>
+        it.expected === freight &&
+        !(it.phase === 'Succeeded' && it.freight === freight),
+    )
   );
 }
 

@@ -68,7 +68,7 @@ export function resolveReport(
       freight: snapshot.freight,
       known: before,
       origin: about?.origin,
-      report: withHistory(snapshot, stage, before, {
+      report: withExpectedVersion(snapshot, stage, before, {
         ...raw,
         freight: about?.id,
         drift,
@@ -137,7 +137,7 @@ function valueOf(resolved: ResolvedRevision, { revision }: RawReport) {
  * Adds what only the target's previous state can show: whether it has left a
  * promoted version, as opposed to not having received it yet.
  */
-function withHistory(
+function withExpectedVersion(
   snapshot: PipelineSnapshot,
   stage: Stage,
   before: TargetState | undefined,
@@ -160,8 +160,7 @@ function withHistory(
       .filter(
         id =>
           before &&
-          (missedReport(before, id) ||
-            (isFinal && hasLeft && mayStillRun(before, id))),
+          (missedReport(before, id) || (hasLeft && mayStillRun(before, id))),
       ),
   ].find(
     id =>

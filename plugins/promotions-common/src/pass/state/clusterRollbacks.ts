@@ -65,8 +65,9 @@ function withRollback<S extends PipelineSnapshot>(
   if (
     (mark && !mark.ineffective && !hasReturned(freight.status, stage.name)) ||
     compareInstants(at, since) <= 0 ||
-    // A controller undoes a failed deployment by itself.
-    index.newestRun(stage.name, id)?.deploy === 'Failed' ||
+    // Flux undoes a failed deployment by itself. Argo CD, which lists images, does not.
+    (index.newestRun(stage.name, id)?.deploy === 'Failed' &&
+      !report.imageMatch) ||
     // An unreadable commit may well have the version.
     (running.freight.length === 0 && running.value === undefined) ||
     namesNewerThan(snapshot, stage, running, freight)

@@ -20,14 +20,12 @@ const freight = [
 /** A list stands for separate tag and digest keys. */
 type Value = string | Array<string | undefined>;
 const fields = (value: Value): VersionField[] =>
-  [value]
-    .flat()
-    .map((text, n) => ({
-      path: 'values.yaml',
-      key: ['image', ['tag', 'digest'][n]],
-      value: text,
-      origin: 'app',
-    }));
+  [value].flat().map((text, n) => ({
+    path: 'values.yaml',
+    key: ['image', ['tag', 'digest'][n]],
+    value: text,
+    origin: 'app',
+  }));
 const changes = (before: Value, after: Value) =>
   fieldChanges(fields(before), fields(after), freight);
 
@@ -40,6 +38,7 @@ describe('a version field', () => {
     ['emptying a digest key', ['1.1.0', NEW], ['1.1.0', '']],
     ['dropping the tag', `1.1.0@${NEW}`, NEW],
     ['an alias beside the digest', `1.1.0@${NEW}`, `stable@${NEW}`],
+    ['the commit tag of the same build', `1.1.0@${NEW}`, `sha-1a2b3c4@${NEW}`],
     ['mirroring', 'acme/shop:1.1.0', 'mirror.example.com/shop:1.1.0'],
     [
       'mirroring by digest',

@@ -57,7 +57,7 @@ export function driftCause(
   const { freight, value } = versionReported(report);
   const running = freight.map(nameOf).at(0) ?? value;
   const place = stage.targets.length > 1 ? ` in ${name}` : '';
-  return running && report.expected
+  return running && report.expected && !freight.includes(report.expected)
     ? `${runningInstead(running, nameOf(report.expected))}${place}`
     : `${name} reports ${
         report.freight ? nameOf(report.freight) : value ?? report.revision
