@@ -159,10 +159,16 @@ export async function recordOutsideChanges(
     const environment = environments.get(stage) ?? stage;
     // A rollback in the cluster has no commit.
     const logged = commit ? await entriesOfCommit(tx, commit) : [];
+    // The merge of an edited pull request is also the commit of its promotion.
+    const isEdited = (entry: ChangeLogEntry) =>
+      entry.pipelineId === pipelineId &&
+      entry.stage === stage &&
+      data?.changeRequest !== undefined;
     // After a stage is renamed, its earlier commits look like outside changes.
     const isLogged = logged.some(
       entry =>
         entry.stage !== undefined &&
+        !isEdited(entry) &&
         ((entry.pipelineId === pipelineId && !environments.has(entry.stage)) ||
           (entry.kind !== 'outside' &&
             entry.environments.includes(environment))),

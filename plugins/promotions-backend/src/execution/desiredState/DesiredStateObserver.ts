@@ -114,15 +114,16 @@ export class DesiredStateObserver {
    * be read makes them unknown.
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
-   * heads are enough as long as they show nothing new.
+   * heads are enough as long as they show nothing new. `abandoned` is a promotion
+   * that is about to end without having changed its stage.
    * @returns false if concurrent changes prevented it
    */
   async observe(
     pipelineId: string,
-    options: { scopes?: Scope[]; fresh?: boolean } = {},
+    options: { scopes?: Scope[]; fresh?: boolean; abandoned?: string } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes } = options;
+    const { scopes, abandoned } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -130,7 +131,11 @@ export class DesiredStateObserver {
       if (!records) {
         return true;
       }
-      const found = await this.#observeAll(records, scopes, fresh);
+      const found = await this.#observeAll(
+        abandoned ? withoutPromotion(records, abandoned) : records,
+        scopes,
+        fresh,
+      );
       this.#stopped.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
       const isReliable =
@@ -373,6 +378,18 @@ export class DesiredStateObserver {
       return unknown(messageOf(error));
     }
   }
+}
+
+/** A commit by hand can have the values that a promotion only proposed. */
+function withoutPromotion({ snapshot, steps }: Records, id: string): Records {
+  const promotions = snapshot.promotions.filter(it => it.id !== id);
+  const isOther = (step: WritingStep) => step.promotionId !== id;
+  return {
+    snapshot: { ...snapshot, promotions },
+    steps: new Map(
+      [...steps].map(([stage, all]) => [stage, all.filter(isOther)]),
+    ),
+  };
 }
 
 /** Keeps what is needed to continue once the branch can be read again. */

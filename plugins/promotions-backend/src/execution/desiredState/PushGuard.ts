@@ -1,3 +1,4 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   findDesiredState,
   isSameBranch,
@@ -135,6 +136,7 @@ export class PushGuard {
   async afterSteps(
     { pipelineId, plan, freight, ref, begunAt }: Work,
     now: Date,
+    end: Pick<Promotion, 'phase' | 'desiredState'>,
   ): Promise<StoredDesiredState[]> {
     const { stage, replaces = [] } = plan;
     const steps = pushesToGit(stage)
@@ -156,8 +158,10 @@ export class PushGuard {
     ) {
       return states.filter(({ fields }) => fields.length > 0);
     }
+    const mayLand = end.phase === 'Succeeded' || end.desiredState !== undefined;
     await this.observer.observe(pipelineId, {
       scopes: [{ stage: stage.name }],
+      abandoned: mayLand ? undefined : ref.id,
     });
     return [];
   }

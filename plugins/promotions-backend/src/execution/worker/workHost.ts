@@ -209,7 +209,9 @@ export function workHost(
     }),
     finish: async end => {
       const written =
-        lease.kind === 'promotion' ? await guard?.afterSteps(work, now()) : [];
+        lease.kind === 'promotion'
+          ? await guard?.afterSteps(work, now(), end)
+          : [];
       await finish(engine, lease, end, written);
     },
     guard: guard && {

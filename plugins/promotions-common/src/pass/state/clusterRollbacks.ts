@@ -13,7 +13,12 @@ import {
   TargetState,
 } from '../../model';
 import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
-import { heldName, namesNewerThan, runningInstead } from '../../rules/desired';
+import {
+  heldName,
+  isReplacedOutside,
+  namesNewerThan,
+  runningInstead,
+} from '../../rules/desired';
 import {
   hasReturned,
   OUTSIDE_ROLLBACK,
@@ -68,6 +73,8 @@ function withRollback<S extends PipelineSnapshot>(
     // Flux undoes a failed deployment by itself. Argo CD, which lists images, does not.
     (index.newestRun(stage.name, id)?.deploy === 'Failed' &&
       !report.imageMatch) ||
+    // The target only follows a commit.
+    isReplacedOutside(snapshot, { stage: stage.name, freight: id }) ||
     // An unreadable commit may well have the version.
     (running.freight.length === 0 && running.value === undefined) ||
     namesNewerThan(snapshot, stage, running, freight)
