@@ -6,7 +6,11 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
   overrides: [
     {
       // These scenarios combine the test helpers of several packages.
-      files: ['import/**', 'docs/{prometheus,recipe}.integration.test.ts'],
+      files: [
+        'import/**',
+        'journeys/**',
+        'docs/{prometheus,recipe}.integration.test.ts',
+      ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },
   ],

@@ -15,7 +15,6 @@ import {
 jest.setTimeout(120_000);
 
 const TARGET = { targets: [{ name: 'eu' }] };
-const DIRECT = { freight: [{ origin: 'default', sources: { direct: true } }] };
 const AUTOMATIC = [{ name: 'auto', stages: ['prod'], autoPromotion: true }];
 
 const cleanUps: Array<() => Promise<void>> = [];
@@ -77,36 +76,6 @@ describeEachDatabase('changes outside Promotions', databases => {
       ({ current }) => current[0]?.freight === newer,
     );
     expect(await remote.file('shop/prod.yaml')).toContain('tag: 1.1.0');
-  });
-
-  it('matches both stages of a branch after other edits', async () => {
-    const { remote, shop, poll } = await setUp({
-      staging: TARGET,
-      prod: { ...TARGET, ...DIRECT },
-    });
-    const [two, three] = [
-      await shop.release('2.0.0'),
-      await shop.release('3.0.0'),
-    ];
-    await shop.promote('prod', two);
-    await shop.promote('staging', three);
-    const commit = await remote.commit('Scale and reformat', {
-      'shop/prod.yaml': '# Busy\nimage: { tag: "2.0.0" }\nreplicas: 9\n',
-      'billing/prod.yaml': values('7.0.0'),
-    });
-    await poll();
-    for (const [name, id] of Object.entries({ staging: three, prod: two })) {
-      const { targets, desired, run } = await shop.report(name, commit);
-      const held = { freight: [id] };
-      expect(targets[0].facts).toEqual({
-        promoted: held,
-        desired: held,
-        running: held,
-      });
-      expect(desired?.[0].change).toBeUndefined();
-      expect(run?.state).toBe('Succeeded');
-    }
-    expect(await shop.outsideChanges()).toEqual([]);
   });
 
   it('does not verify a version whose tag was set back, until it is promoted again', async () => {

@@ -33,6 +33,7 @@ export interface ArgoApplication extends KubeObject {
     conditions?: { type: string; message: string }[];
     summary?: { images?: string[] };
     reconciledAt?: string;
+    history?: { revision: string }[];
     sourceHydrator?: { lastSuccessfulOperation?: object };
     operationState?: {
       phase: string;

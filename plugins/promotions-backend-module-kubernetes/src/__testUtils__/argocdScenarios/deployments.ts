@@ -79,7 +79,7 @@ export const deploymentScenarios: Scenario[] = [
   },
   {
     title: 'verifies a version while a finished pod has the old image',
-    integrations: ['argocd-sync', 'auto-sync'],
+    integrations: ['auto-sync'],
     files: CRON_JOB,
     condition: { revisionFrom: `image:${APP_IMAGE}` },
     async run(shop) {

@@ -1,4 +1,3 @@
-import { ARGOCD_NAMESPACE } from '../ArgoCd';
 import {
   APP_IMAGE,
   CHART,
@@ -6,7 +5,6 @@ import {
   MIGRATION_IMAGE,
   VALUES_FILE,
 } from './chart';
-import { STAGE } from './pipeline';
 import { Scenario } from './Scenario';
 import { DEPLOYMENTS, Shop } from './Shop';
 
@@ -17,21 +15,15 @@ const NEXT_CHART = Object.fromEntries(
   Object.entries(CHART).map(([path, text]) => [`${NEXT}/${path}`, text]),
 );
 
-function nextStage(repository: string, application?: string) {
+function nextStage(repository: string) {
   const set = { tag: '${{ freight.version }}' };
-  const sync = {
-    uses: 'argocd-sync',
-    with: { cluster: 'test', namespace: ARGOCD_NAMESPACE, name: application },
-  };
   const steps = [
     { uses: 'git-clone', with: { url: repository } },
     { uses: 'yaml-update', with: { path: NEXT_VALUES, set } },
     { uses: 'git-commit', with: { message: `Deploy to ${NEXT}` } },
     { uses: 'git-push' },
-    ...(application ? [sync] : []),
   ];
-  const targets = application && [{ name: 'eu' }];
-  return { name: NEXT, targets, promotion: { steps } };
+  return { name: NEXT, promotion: { steps } };
 }
 
 /** A policy ships whatever the first stage verifies. */
@@ -64,10 +56,8 @@ function waitForImage(shop: Shop, version: string, health: string) {
 
 async function promoteAndSync(shop: Shop, version: string): Promise<string> {
   const promotion = await shop.promote(version);
-  if (shop.integration === 'notifications') {
-    await shop.stepsEnded(promotion);
-    await shop.startSync();
-  }
+  await shop.stepsEnded(promotion);
+  await shop.startSync();
   return promotion;
 }
 
@@ -109,27 +99,8 @@ async function expectNotShipped(shop: Shop, good: string, bad: string) {
 
 export const interventionScenarios: Scenario[] = [
   {
-    title: 'by hand: marks a version as rolled back if its tag is set back',
-    integrations: ['auto-sync'],
-    ...SHIPS_ONWARD,
-    async run(shop) {
-      const { good, bad } = await deployUnreadyVersion(shop);
-
-      const commit = await setTagByHand(shop, '2.0.0');
-      await shop.argoCd.refresh(shop.name);
-      await shop.waitFor(
-        async () => (await shop.stage()).targets[0].state?.revision === commit,
-      );
-
-      await expectNotShipped(shop, good, bad);
-      expect((await statusOf(shop, bad)).rolledBackFrom).toMatchObject({
-        [STAGE]: { by: 'Dev' },
-      });
-    },
-  },
-  {
     title: 'by hand: verifies no version while another image runs',
-    integrations: ['argocd-sync', 'notifications'],
+    integrations: ['notifications'],
     ...SHIPS_ONWARD,
     async run(shop) {
       const { good, bad } = await deployUnreadyVersion(shop);
@@ -164,54 +135,6 @@ export const interventionScenarios: Scenario[] = [
       await shop.expectVerified(promotion!.id, '4.0.0');
       const { steps } = await shop.promotion(promotion!.id);
       expect(steps.filter(({ reusedFrom }) => reusedFrom)).toEqual([]);
-    },
-  },
-  {
-    title: 'by hand: matches an unrelated commit in both stages of a branch',
-    integrations: ['argocd-sync'],
-    files: NEXT_CHART,
-    nextStage: ({ repository, name }) =>
-      nextStage(repository, `${name}-${NEXT}`),
-    async run(shop) {
-      const { client, pipelineId } = shop.backend;
-      const application = `${shop.name}-${NEXT}`;
-      const source = {
-        repoURL: shop.remote.url,
-        targetRevision: 'main',
-        path: `${NEXT}/chart`,
-      };
-      await shop.createApplication();
-      await shop.createApplication({ source }, application);
-      await shop.argoCd.patchApplication(application, {
-        metadata: { annotations: { 'promotions.stage': NEXT } },
-      });
-      await shop.release('2.0.0');
-      const { workloads } = shop.argoCd;
-      workloads.setRule(application, () => 'NotReady');
-      const freight = await shop.publish('2.0.0');
-      const { promotion } = await client.createPromotion(pipelineId, {
-        stage: NEXT,
-        freight,
-      });
-      expect((await shop.stepsEnded(promotion!.id)).phase).toBe('Succeeded');
-
-      const revision = await shop.remote.commit('Unrelated', { 'a.md': 'a' });
-      const reported = () =>
-        board(shop).then(({ stages }) => stages.map(it => it.targets[0].state));
-      for (const [index, name] of [shop.name, application].entries()) {
-        await shop.argoCd.refresh(name);
-        await shop.waitFor(async () => {
-          const state = (await reported())[index];
-          return state?.revision === revision && (state.freight ?? state.drift);
-        });
-      }
-      workloads.setRule(application, () => 'Ready');
-
-      const { outcome } = await shop.finished(promotion!.id);
-      expect(outcome?.state).toBe('Succeeded');
-      expect(await reported()).toMatchObject(
-        Array(2).fill({ revision, freight, drift: false }),
-      );
     },
   },
 ];

@@ -1,0 +1,217 @@
+/* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['runJourney'] }] */
+import { ArgoCd } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ArgoCd';
+import { until } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/until';
+import { ArgoCdTarget } from './lib/ArgoCdTarget';
+import {
+  JOURNEY_TIMEOUT_MS,
+  runJourney,
+  toTeam,
+  verified,
+} from './lib/Journey';
+import { StartTarget } from './lib/Target';
+
+jest.setTimeout(JOURNEY_TIMEOUT_MS);
+
+let argoCd: ArgoCd;
+
+beforeAll(async () => {
+  argoCd = await ArgoCd.start();
+});
+afterAll(() => argoCd?.stop());
+
+const target: StartTarget<ArgoCdTarget> = (component, git) =>
+  ArgoCdTarget.start(argoCd, component, git);
+
+const STAGING = { stage: 'staging', origin: 'default' };
+
+/** The outcome of a rollback in dev's cluster. */
+function undoneInDev(promoted: string, runs: string) {
+  const says = new RegExp(`[Rr]unning ${runs}, expected ${promoted}`);
+  return {
+    dev: { runs, label: 'Drifted', says, revertedByHand: promoted },
+    notified: toTeam('drift', new RegExp(runs)),
+  };
+}
+
+it.concurrent(
+  'adoption: rolls the first release back to an unlisted version',
+  () =>
+    runJourney(
+      { name: 'adoption', target, overlays: { staging: null } },
+      async (journey, world) => {
+        await journey.step('The team declares its pipeline', () => {}, {
+          staging: { runs: '1.0.0', label: 'Not promoted', mayBeUnknown: true },
+        });
+        await journey.publish('1.1.0');
+        await journey.release('1.1.0');
+
+        await journey.step(
+          'The developer requests a rollback',
+          () => world.cli('rollback', 'prod', '--request'),
+          {
+            notified: [/^approver approval-wanted: .*1.0.0/],
+          },
+        );
+        await journey.step('The approver approves it', () => world.approve(), {
+          prod: { runs: '1.1.0', label: 'Waiting for merge' },
+        });
+        await journey.step('A reviewer merges it', () => world.git.merge(), {
+          prod: verified('1.0.0'),
+          notified: [
+            /^owner rolled-back: .*1.0.0/,
+            /^developer promotion-ended: .*1.0.0/,
+          ],
+        });
+      },
+    ),
+);
+
+it.concurrent('incident: ships no version that was rolled back in git', () =>
+  runJourney({ name: 'incident', target }, async (journey, world) => {
+    const { git, client, pipelineId, service } = world;
+    await journey.publish('1.0.0');
+    await client.setHold(pipelineId, STAGING);
+    await journey.step(
+      'CI publishes 1.1.0 while staging is on hold',
+      () => world.publish('1.1.0'),
+      { dev: verified('1.1.0') },
+    );
+
+    const says = /digest still selects 1.1.0/;
+    await journey.step(
+      'The owner sets the tag back, and leaves the digest',
+      async () => {
+        await git.editImage('dev', { newTag: '1.0.0' });
+        await world.target.sync('dev');
+      },
+      {
+        dev: {
+          runs: '1.1.0',
+          label: 'Change had no effect',
+          says,
+          wayBack: '1.0.0',
+        },
+        notified: toTeam('changed-outside', says),
+      },
+    );
+    await journey.step('The hold ends', () =>
+      client.liftHold(pipelineId, STAGING),
+    );
+
+    await journey.step(
+      'The owner reverts the digest too',
+      async () => {
+        await git.editImage('dev', {
+          digest: service.buildOf('1.0.0')!.digest,
+        });
+        await world.target.sync('dev');
+      },
+      {
+        dev: {
+          runs: '1.0.0',
+          label: 'Changed outside Promotions',
+          says: /changed dev to 1.0.0/,
+          revertedByHand: '1.1.0',
+        },
+        notified: toTeam('changed-outside', /dev to 1.0.0/),
+      },
+    );
+  }),
+);
+
+it.concurrent(
+  'incident: ships no version that was rolled back in the cluster',
+  () =>
+    runJourney(
+      { name: 'cluster', target, job: 'PreSync' },
+      async (journey, world) => {
+        const { git, client, pipelineId } = world;
+        await journey.publish('1.0.0');
+        await client.setHold(pipelineId, STAGING);
+        await journey.step(
+          'CI publishes 1.1.0 while staging is on hold',
+          () => world.publish('1.1.0'),
+          { dev: verified('1.1.0') },
+        );
+
+        await journey.step(
+          "The owner rolls back in Argo CD's history",
+          () => world.target.rollBackInHistory('dev'),
+          undoneInDev('1.1.0', '1.0.0'),
+        );
+        await journey.step('The hold ends', () =>
+          client.liftHold(pipelineId, STAGING),
+        );
+
+        await journey.publish('1.2.0');
+        await journey.step(
+          "The owner undoes the rollout, and the migration's pod stays",
+          () => world.target.undoRollout('dev'),
+          undoneInDev('1.2.0', '1.0.0'),
+        );
+        await journey.step('Another team commits', async () => {
+          await git.commit({ 'README.md': 'Deployments\n' });
+          await world.target.refresh('dev');
+        });
+      },
+    ),
+);
+
+it.concurrent(
+  'incident: verifies no version that was undone behind a mirror',
+  () => {
+    const dev = { newName: 'mirror.test/cache/app', newTag: '1.0.0' };
+    return runJourney(
+      { name: 'mirror', target, overlays: { dev } },
+      async (journey, world) => {
+        world.target.setUnready('dev', '1.1.0');
+        await journey.step(
+          'CI publishes 1.1.0, which crashes',
+          () => world.publish('1.1.0'),
+          { dev: { runs: '1.1.0', label: 'Deploying' } },
+        );
+
+        await journey.step(
+          'The owner undoes the rollout',
+          () => world.target.undoRollout('dev'),
+          undoneInDev('1.1.0', '1.0.0'),
+        );
+        const { status } = await world.client.getFreight(
+          world.pipelineId,
+          '1.1.0',
+        );
+        expect(status.verifiedIn).toEqual({});
+      },
+    );
+  },
+);
+
+it.concurrent(
+  'autoscaler: verifies releases beside finished pods, and without pods',
+  () =>
+    runJourney(
+      { name: 'autoscaler', target, job: 'CronJob' },
+      async (journey, world) => {
+        await world.target.runCronJob('dev');
+        await journey.publish('1.1.0');
+        await journey.step('The autoscaler scales dev up', () =>
+          world.target.scale('dev', 2),
+        );
+
+        await journey.step(
+          'Dev scales up during the next rollout, and staging scales to zero',
+          async () => {
+            await world.git.setReplicas('staging', 0);
+            world.target.setUnready('dev', '1.2.0');
+            await world.publish('1.2.0');
+            await until(async () =>
+              /^dev .* Deploying/m.test(await world.cli('status')),
+            );
+            await world.target.scale('dev', 3);
+            world.target.setUnready('dev');
+          },
+          { dev: verified('1.2.0'), staging: verified('1.2.0') },
+        );
+      },
+    ),
+);
