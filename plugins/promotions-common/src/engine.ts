@@ -11,6 +11,7 @@ export * from './document/templates';
 export * from './document/validation';
 export * from './execution/lifecycle';
 export * from './execution/steps';
+export * from './execution/steps/missingDigests';
 export * from './expression';
 export * from './lib/backoff';
 export * from './lib/budget';

@@ -45,6 +45,13 @@ const FILES: Record<string, [object, string]> = {
     update({ tag: TAG, digest: DIGEST }),
     `tag: 1.0.0\ndigest: ${digestOf('old')}\n`,
   ],
+  vars: [
+    {
+      ...update({ image: `acme/shop:${TAG}@\${{ vars.digest }}` }),
+      if: "freight.version != ''",
+    },
+    'image: acme/shop:1.0.0\n',
+  ],
   manifest: [
     update({ image: `mirror/shop:${TAG}@${DIGEST}` }),
     'image: mirror/shop:1.0.0\n',
@@ -63,7 +70,7 @@ let running: Awaited<ReturnType<typeof startOnBranch>>;
 
 beforeAll(async () => {
   const files = Object.entries({ ...FILES, ...WITHOUT_BASELINE });
-  const chains = ['listed', 'twice', 'moved', 'upgraded'];
+  const chains = ['listed', 'late', 'twice', 'moved', 'upgraded'];
   remote = await BareRemote.start(
     {},
     Object.fromEntries([
@@ -74,6 +81,7 @@ beforeAll(async () => {
       ]),
       ['targets/eu.yaml', values('1.0.0')],
       ['targets/us.yaml', values('0.9.0')],
+      ['targets/asia.yaml', values('1.1.0')],
     ]),
   );
   const stage = (name: string, extra?: object) =>
@@ -94,10 +102,11 @@ beforeAll(async () => {
     database: { getClient: async () => database },
     pipelines: {
       ...Object.fromEntries(
-        files.map(([name, [step]]) => [
-          name,
-          [pushingStage(remote.url, 'prod', [step])],
-        ]),
+        files.map(([name, [step]]) => {
+          const prod = pushingStage(remote.url, 'prod', [step]);
+          const vars = name === 'vars' ? { digest: DIGEST } : {};
+          return [name, [{ ...prod, promotion: { ...prod.promotion, vars } }]];
+        }),
       ),
       ...Object.fromEntries(
         chains.map(name => [name, [stage('dev'), stage('prod')]]),
@@ -275,12 +284,44 @@ describe('the baseline', () => {
     expect(JSON.stringify(conditions)).toContain('Roll back manually to 1.0.0');
   });
 
-  it('is the newest of those of the targets', async () => {
+  it('is the newest of those of the targets, even if one lands or is added later', async () => {
     const pipeline = running.pipeline('targets');
-    await ship(pipeline, '1.1.0');
+    const freight = await ship(pipeline, '1.1.0');
+    const newest = (await pipeline.stage('prod')).rollback!.freight;
+    // The state after only the other target's pull request was merged.
+    await database('baselines')
+      .where({ pipeline_id: pipeline.id, freight_id: newest })
+      .delete();
+    await publish(pipeline, '1.2.0');
+    await pipeline.client.createPromotion(pipeline.id, {
+      stage: 'prod',
+      freight,
+      dryRun: true,
+    });
+    await pipeline.stageWhen('prod', it => it.rollback?.freight === newest);
+
+    const { documents } = running;
+    documents.targets = documents.targets.replace(
+      '{"name":"us"}',
+      '$&,{"name":"asia"}',
+    );
+    await pipeline.client.refreshPipeline(pipeline.id);
+    await pipeline.stageWhen('prod', it => it.targets.length === 3);
 
     await rollBack(pipeline);
     expect(await textOf('targets/us.yaml')).toBe(values('1.0.0'));
+  });
+
+  it('becomes a version of the origin once that lists it', async () => {
+    const pipeline = running.pipeline('late');
+    await ship(pipeline, '1.1.0');
+
+    const { id } = await pipeline.client.createFreight(pipeline.id, {
+      artifacts: [{ kind: 'image', repository: 'acme/shop', tag: '1.0.0' }],
+    });
+
+    expect((await pipeline.stage('prod')).rollback?.freight).toBe(id);
+    expect((await pipeline.promote('dev', id)).phase).toBe('Succeeded');
   });
 
   it('does not follow a stage to another file', async () => {

@@ -168,6 +168,7 @@ export const memberDecisionFields = {
         stage: text
           .optional()
           .describe('The stage that was rolled back, if you can read it.'),
+        ineffective: z.boolean().optional().describe('Set if only attempted.'),
         message: text,
       }),
     )

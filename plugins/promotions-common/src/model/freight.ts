@@ -159,7 +159,7 @@ export const freightFields = {
       'Time used to order the freight instead of its build time. Set if the order of its origin requires another position.',
     ),
   createdBy: text.describe(
-    'Entity ref of a user, `origin:<name>`, `sender:<name>`, or `promotions` for a baseline.',
+    'Entity ref of a user, `origin:<name>`, `sender:<name>`, or `promotions` for a baseline until its origin lists it.',
   ),
   colorIndex: z
     .number()
@@ -259,7 +259,7 @@ export const freightStatusFields = {
     .record(z.string(), z.object({ replacedAt: timestamp, destination: text }))
     .optional()
     .describe(
-      'Stages that had this freight before their first promotion. `destination` is a hash of their environment, branches and files at the time.',
+      'Stages that had this freight before their first promotion. `destination` has hashes of their environment, branches and files at the time.',
     ),
   approvals: z
     .array(approvalSchema)

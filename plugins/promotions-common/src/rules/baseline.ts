@@ -1,17 +1,17 @@
 import { repositoryKey } from '../lib/forges/addresses';
 import { own } from '../lib/own';
-import { FreightWithStatus, Stage } from '../model';
+import { ENGINE_ACTOR, Freight, FreightWithStatus, Stage } from '../model';
 import { fingerprint } from './decision/fingerprint';
 import { declaredWrites } from './desired/declaredWrites';
 import { declaredSteps } from './releasePlan/definition';
 
-const destinations = new WeakMap<Stage, string>();
+const destinations = new WeakMap<Stage, string[]>();
 
 /**
- * Hashes the environment of a stage, and the branches and files to which it
- * writes. The hash is stored, so changing its input invalidates all baselines.
+ * Hashes the environment of a stage, and each branch and file to which it
+ * writes. The hashes are stored, so changing their input invalidates all baselines.
  */
-export function destinationHash(stage: Stage): string {
+export function destinationHashes(stage: Stage): string[] {
   if (!destinations.has(stage)) {
     const targets = stage.promotion.forEachTarget ? stage.targets : [undefined];
     const places = declaredWrites({
@@ -27,8 +27,11 @@ export function destinationHash(stage: Stage): string {
       ...fields.map(({ path }) => path),
     ]);
     const environment = stage.originalEnvironment ?? stage.environment;
-    const hash = fingerprint([environment, [...new Set(places)].sort()]);
-    destinations.set(stage, hash);
+    const parts = [{ environment }, ...new Set(places)];
+    destinations.set(
+      stage,
+      parts.map(it => fingerprint(it).slice(0, 16)),
+    );
   }
   return destinations.get(stage)!;
 }
@@ -36,9 +39,13 @@ export function destinationHash(stage: Stage): string {
 /** The record that makes freight a stage's baseline, unless the stage has moved. */
 export function baselineIn(stage: Stage, { status }: FreightWithStatus) {
   const baseline = status.baselineOf && own(status.baselineOf, stage.name);
-  return baseline && baseline.destination === destinationHash(stage)
-    ? baseline
-    : undefined;
+  const remains = (hash: string) => destinationHashes(stage).includes(hash);
+  return baseline?.destination.split(' ').every(remains) ? baseline : undefined;
+}
+
+/** Whether freight was created as a baseline, and its origin has not listed it. */
+export function isUnlisted({ createdBy }: Pick<Freight, 'createdBy'>): boolean {
+  return createdBy === ENGINE_ACTOR;
 }
 
 /** Whether freight is a baseline that nothing but a return to it has verified. */

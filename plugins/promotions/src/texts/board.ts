@@ -135,6 +135,7 @@ export const boardTexts = {
   doNotShip: {
     rejected: 'Do not ship: {{freight}} was rejected',
     failed: 'Do not ship: {{freight}} failed here',
+    attempted: 'Do not ship: a rollback of {{freight}} was attempted',
     attemptedIn:
       'Do not ship: a rollback of {{freight}} was attempted in {{stages}}',
     rolledBackIn: 'Do not ship: {{freight}} was rolled back in {{stages}}',

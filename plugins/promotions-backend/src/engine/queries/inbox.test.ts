@@ -88,6 +88,31 @@ describeEachDatabase('the inbox', databases => {
     expect(item.promotion).toBeUndefined();
   });
 
+  it('does not say that a version replaces itself', async () => {
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({
+        dev: [approvalGate('release', { expiresAfter: 60_000 })],
+      }),
+      automatic: ['dev'],
+    });
+    const where = { stage: 'dev', freight: await setup.freight('1.0.0') };
+    await setup.engine.approve(
+      setup.id,
+      { ...where, gate: 'release', decision: 'approve' },
+      RITA,
+    );
+    await setup.finish('dev');
+    setup.advanceSeconds(120);
+    await setup.engine.createPromotion(
+      setup.id,
+      { ...where, request: true },
+      ADA,
+    );
+    expect(await inbox(setup, RITA)).toMatchObject([
+      { replaces: undefined, unchanged: true },
+    ]);
+  });
+
   it('lists approvals while other requirements are still waiting', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({

@@ -231,16 +231,21 @@ function releaseContents(
   stage: Stage,
   freight: FreightWithStatus,
   set: string[] | undefined,
-): Pick<InboxItem, 'freight' | 'replaces' | 'replacesValue' | 'with'> {
+): Pick<
+  InboxItem,
+  'freight' | 'replaces' | 'replacesValue' | 'unchanged' | 'with'
+> {
   const actual = actualVersionIn(snapshot, stage);
   const [own, ...others] = [
     freight,
     ...otherMembers(snapshot, set, freight.id),
   ].map(member => {
     const replaced = replacedVersion(actual, member, snapshot.freight);
+    const unchanged = replaced?.id === member.id || undefined;
     return {
       freight: withoutStatus(member),
-      replaces: replaced && withoutStatus(replaced),
+      replaces: replaced && !unchanged ? withoutStatus(replaced) : undefined,
+      unchanged,
     };
   });
   return {

@@ -1,6 +1,7 @@
 import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  destinationHash,
+  destinationHashes,
+  freightId,
   mainOrigins,
   withBaseline,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -59,19 +60,23 @@ export async function recordBaselines(
           .map(release => ({ stage: stage.name, release, write })),
       )
       .at(-1);
-    if (!first || isSettled(snapshot, first)) {
+    if (!first || hasEarlierRelease(snapshot, first)) {
       continue;
     }
+    const hasBaseline = known.some(it => it.status.baselineOf?.[stage.name]);
     const byTarget = new Map<string | undefined, WrittenField[]>();
     for (const { write, step } of landed) {
       if (write.promotionId === first.write.promotionId && !write.unchanged) {
-        const all = await fieldsOf(write, step);
+        // Spare every later observation a read of git.
+        const all = hasBaseline
+          ? step.record!.fields
+          : await fieldsOf(write, step);
         const own = all.filter(it => it.origin === origin);
         byTarget.set(step.target, own.concat(byTarget.get(step.target) ?? []));
       }
     }
-    const changed = [...byTarget.values()].filter(fields =>
-      findReplaced(first.release, fields, known),
+    const changed = [...byTarget.values()].filter(
+      fields => !isBaselineDecided(snapshot, first, fields),
     );
     if (changed.length > 0) {
       await saveBaselines(access, first, changed);
@@ -79,17 +84,38 @@ export async function recordBaselines(
   }
 }
 
-/** An earlier verification shows that the real first promotion is archived. */
-function isSettled(
+/** Whether the real first promotion is archived. */
+function hasEarlierRelease(
   { freight }: EngineSnapshot,
   { stage, release, write }: FirstRelease,
 ): boolean {
   return freight.some(
     ({ origin, status }) =>
       origin === release.origin &&
-      (Object.hasOwn(status.baselineOf ?? {}, stage) ||
-        status.verifiedIn[stage]?.verifiedAt < write.startedAt),
+      [
+        status.baselineOf?.[stage]?.replacedAt,
+        status.verifiedIn[stage]?.verifiedAt,
+      ].some(at => at && at < write.startedAt),
   );
+}
+
+/** Whether a target had no version, or one that the stage has a record of. */
+function isBaselineDecided(
+  { freight }: EngineSnapshot,
+  { stage, release }: FirstRelease,
+  fields: WrittenField[],
+): boolean {
+  const known = freight.filter(it => it.origin === release.origin);
+  const recorded = known.filter(({ status }) =>
+    Object.hasOwn(
+      { ...status.baselineOf, ...status.currentlyIn, ...status.verifiedIn },
+      stage,
+    ),
+  );
+  // Recorded freight comes first, because later builds can reuse its tag.
+  const found = findReplaced(release, fields, [...recorded, ...known]);
+  const id = found && (found.id ?? freightId(release.origin, found.artifacts));
+  return !id || recorded.some(it => it.id === id);
 }
 
 async function saveBaselines(
@@ -103,11 +129,14 @@ async function saveBaselines(
   if (!stored) {
     return;
   }
-  const destination = destinationHash(stored.plan.stage);
+  const destination = destinationHashes(stored.plan.stage).join(' ');
   const baseline = { replacedAt: write.startedAt, destination };
   const record = async (snapshot: EngineSnapshot, now: Date) => {
     let next = snapshot;
-    for (const fields of isSettled(snapshot, first) ? [] : fieldsByTarget) {
+    for (const fields of fieldsByTarget) {
+      if (isBaselineDecided(next, first, fields)) {
+        continue;
+      }
       const known = next.freight.filter(it => it.origin === origin);
       const { id, artifacts } = findReplaced(release, fields, known)!;
       const found = id

@@ -3,6 +3,7 @@ import {
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  allowMissingDigests,
   effectiveConfig,
   ExpressionError,
   readsOutput,
@@ -10,6 +11,7 @@ import {
   renderTemplate,
   stepOutputs,
   stepVariables,
+  StepWork,
   templateScopes,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -36,7 +38,6 @@ import {
   idempotencyKeyOf,
   promotionOfStep,
 } from '../../engine/work/work';
-import { withoutMissingDigests } from '../baseline/missingDigests';
 
 /** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
@@ -61,13 +62,8 @@ export async function renderConfig(
   const secrets = await secretsOf(pass, index, runner);
   const { mask, sealer } = secrets;
   const { steps } = pass.plan.stage.promotion;
-  const declared = withoutMissingDigests(
-    runner.uses,
-    effectiveConfig(steps, definitionOf(pass, index)),
-    pass.facts.freight,
-  );
-  try {
-    const work = { ...secrets.work, promotion: promotionOfStep(pass, index) };
+  const declared = effectiveConfig(steps, definitionOf(pass, index));
+  const render = (work: StepWork) => {
     const variables = stepVariables(work, index, secrets.values);
     const { with: rendered } = renderTemplate(
       { with: declared },
@@ -86,6 +82,12 @@ export async function renderConfig(
         );
       }
     }
+    return rendered;
+  };
+  try {
+    const work = { ...secrets.work, promotion: promotionOfStep(pass, index) };
+    const empty = runner.uses === 'kustomize-set-image' ? undefined : '';
+    const rendered = allowMissingDigests(work, empty, render);
     const config = await parseConfig(rendered, runner);
     const flow = new SecretFlow(runner, config, secrets);
     return { config, mask, flow, sealer };

@@ -76,11 +76,16 @@ export const inboxItemFields = {
   freight: freightSchema,
   replaces: freightSchema
     .optional()
-    .describe('The freight from the same origin that the stage runs.'),
+    .describe('Other freight from the same origin that the stage runs.'),
+  unchanged: z.boolean().optional().describe('Set if it runs `freight`.'),
   replacesValue: text.optional().describe('What it runs, if not a version.'),
   with: z
     .array(
-      z.object({ freight: freightSchema, replaces: freightSchema.optional() }),
+      z.object({
+        freight: freightSchema,
+        replaces: freightSchema.optional(),
+        unchanged: z.boolean().optional(),
+      }),
     )
     .optional()
     .describe(

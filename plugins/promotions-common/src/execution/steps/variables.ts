@@ -26,6 +26,7 @@ import {
   StepPlace,
 } from './scope';
 import { secretParameters, stepSecrets } from '../../expression/stepSecrets';
+import { allowMissingDigests } from './missingDigests';
 
 /**
  * A promotion or task, with its step records and expression inputs.
@@ -140,7 +141,7 @@ export function variablesForCondition(
       );
     }
   }
-  return variablesAt(work, place, named, {});
+  return allowMissingDigests(work, '', it => variablesAt(it, place, named, {}));
 }
 
 /** @param named - Only these parameters are evaluated. */

@@ -1,3 +1,4 @@
+import { isUnlisted } from '../../rules/baseline';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { versionsHeld } from '../../rules/desired/versionsHeld';
 import {
@@ -329,7 +330,10 @@ export function freightOfUnknown(
     another !== undefined ||
     (stage.promotion.steps.length > 0 && isCommit(revision)) ||
     freight.some(
-      item => item.origin === origin && !item.createdBy.startsWith('sender:'),
+      item =>
+        item.origin === origin &&
+        !isUnlisted(item) &&
+        !item.createdBy.startsWith('sender:'),
     )
   ) {
     return undefined;

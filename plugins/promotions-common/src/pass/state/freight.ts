@@ -40,7 +40,10 @@ export function changeFreight<S extends PipelineSnapshot>(
   snapshot: S,
   id: string,
   update: Partial<
-    Pick<Freight, 'alias' | 'metadata' | 'labels' | 'artifacts' | 'madeAt'>
+    Pick<
+      Freight,
+      'alias' | 'metadata' | 'labels' | 'artifacts' | 'madeAt' | 'createdBy'
+    >
   >,
 ): S {
   return change(snapshot, id, item => ({ ...item, ...update }));

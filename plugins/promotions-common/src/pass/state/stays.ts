@@ -10,8 +10,9 @@ import {
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
 import { append } from './appended';
-import { hasReturned } from '../../rules/rollbackMarks';
-import { requireAllFreight } from '../../versions';
+import { isUnlisted } from '../../rules/baseline';
+import { hasReturned, isRollbackPromotion } from '../../rules/rollbackMarks';
+import { compareFreight, requireAllFreight } from '../../versions';
 
 /**
  * Freight that enters a stage.
@@ -97,6 +98,24 @@ class StaysInStages {
     });
     if (!older) {
       this.#current.set(key, withoutEmptyChecks(entry));
+    }
+  }
+
+  /** A listed baseline that replaces an older version is an ordinary release. */
+  release({ stage, origin, freight: id }: Entry) {
+    const freight = this.#freight.get(id);
+    const stay = this.#current.get(keyOf(stage, origin));
+    const current = stay && this.#freight.get(stay.freight);
+    if (
+      freight?.status.baselineOf &&
+      !isUnlisted(freight) &&
+      current &&
+      compareFreight(freight, current) < 0
+    ) {
+      const { [stage]: _ended, ...others } = freight.status.baselineOf;
+      this.#edit(id, status => {
+        status.baselineOf = Object.keys(others).length ? others : undefined;
+      });
     }
   }
 
@@ -221,7 +240,15 @@ export function moveFreight<S extends PipelineSnapshot>(
   }
   const stays = new StaysInStages(snapshot);
   created.forEach(item => stays.add(item));
-  entered.forEach(entry => stays.enter(entry));
+  for (const entry of entered) {
+    const promotion = snapshot.promotions.find(
+      it => it.id === entry.promotionId,
+    );
+    if (promotion && !isRollbackPromotion(promotion)) {
+      stays.release(entry);
+    }
+    stays.enter(entry);
+  }
   verified.forEach(item => stays.verify(item));
   return append({ ...snapshot, ...stays.all() }, 'stays', stays.ended);
 }

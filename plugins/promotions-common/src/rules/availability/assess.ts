@@ -11,7 +11,7 @@ import { compareInstants, toMillis } from '../../lib/time/instant';
 import { ApplyingRejection, isRejectedFor, Rejections } from './rejections';
 import { assessSoak, SoakFacts } from './soak';
 import { UpstreamProgress, upstreamsOf } from './upstreams';
-import { baselineIn } from '../baseline';
+import { baselineIn, isUnlisted } from '../baseline';
 
 export interface UpstreamFacts {
   progress: UpstreamProgress;
@@ -40,6 +40,8 @@ export interface AvailabilityFacts {
   clearing?: Clearing;
   /** Set if it is available only because the stage has had it before. */
   returning?: { since: string; isVerified: boolean };
+  /** Set if it exists only as the baseline of another stage. */
+  unlisted?: boolean;
   upstream?: UpstreamFacts;
   soak?: SoakFacts;
 }
@@ -86,6 +88,11 @@ export function assessAvailability(
     facts.available = true;
     facts.availableFrom = toMillis(since);
     facts.returning = { since, isVerified: verified !== undefined };
+  }
+  if (isUnlisted(freight) && !since && !clearing) {
+    facts.available = false;
+    facts.availableFrom = Infinity;
+    facts.unlisted = true;
   }
   const lifted = lastLifted(status.liftedRejections?.filter(isHere));
   if (lifted) {

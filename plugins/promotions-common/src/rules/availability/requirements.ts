@@ -45,7 +45,7 @@ export function availabilityRequirements(
     return [originUnmet(stage, freight)];
   }
   const requirements: Requirement[] = [
-    originMet(stage, request),
+    facts.unlisted ? UNLISTED : originMet(stage, request),
     rejection ? rejected(rejection) : notRejected(lifted),
   ];
   const soaks = !request.sources.direct && request.sources.requiredSoakTime > 0;
@@ -120,6 +120,13 @@ function originUnmet(stage: Stage, freight: FreightWithStatus): Requirement {
     details: { origin: declaredOrigin(freight), requested },
   };
 }
+
+const UNLISTED: Requirement = Object.freeze({
+  id: 'origin',
+  kind: 'origin',
+  status: 'Unmet',
+  message: 'No origin lists this version. It can only return to where it ran.',
+});
 
 const NEVER_REJECTED: Requirement = Object.freeze({
   id: 'rejected',

@@ -24,7 +24,7 @@ export class Selection {
   readonly index: SnapshotIndex;
   readonly stage: Stage;
   readonly #hidden: ReadonlySet<string> | undefined;
-  readonly #baseline: Freight | undefined;
+  readonly #compareWith: Freight | undefined;
   readonly #decide: Decider;
   readonly #mayEnter: ReturnType<typeof createEligibility>;
 
@@ -43,7 +43,7 @@ export class Selection {
     this.stage = options.stage;
     const { snapshot, now, actor, hidden } = options;
     this.#hidden = hidden;
-    this.#baseline = options.baseline;
+    this.#compareWith = options.baseline;
     this.#decide = createDecider(snapshot, now, { actor, hidden });
     this.#mayEnter = createEligibility(snapshot, now, { actor });
   }
@@ -79,12 +79,12 @@ export class Selection {
     return this.#newer(origin).filter(
       freight =>
         !isReplaced(freight) &&
-        !this.#isWayBack(freight) &&
+        !this.#isBaseline(freight) &&
         requests.some(each => isRequestOf(each, freight)),
     );
   }
 
-  #isWayBack(freight: FreightWithStatus): boolean {
+  #isBaseline(freight: FreightWithStatus): boolean {
     return isOnlyBaseline(freight) || !!baselineIn(this.stage, freight);
   }
 
@@ -101,7 +101,9 @@ export class Selection {
       this.index.snapshot,
       this.stage,
       freight,
-      this.#baseline?.origin === freight.origin ? this.#baseline : undefined,
+      this.#compareWith?.origin === freight.origin
+        ? this.#compareWith
+        : undefined,
     );
   }
 

@@ -26,14 +26,14 @@ export function changeLimit(
  * Explains why freight exceeds the stage's {@link changeLimit}, or returns
  * undefined if it does not. A change of unknown size exceeds every limit.
  *
- * @param baseline - Defaults to the stage's current freight of the same origin,
+ * @param compareWith - Defaults to the stage's current freight of the same origin,
  * or to the older one that it runs.
  */
 export function whyOverChangeLimit(
   snapshot: PipelineSnapshot,
   stage: Stage,
   freight: Freight,
-  baseline?: Freight,
+  compareWith?: Freight,
 ): string | undefined {
   const limit = changeLimit(snapshot, stage);
   if (!limit) {
@@ -53,7 +53,7 @@ export function whyOverChangeLimit(
     actual &&
     current.id !== freight.id &&
     compareFreight(current, actual) < 0;
-  const from = baseline ?? (isReverted ? actual : current);
+  const from = compareWith ?? (isReverted ? actual : current);
   const change =
     from && (from.id === freight.id ? 'none' : freightChange(from, freight));
   if (change === 'none' || change === 'patch' || change === limit.max) {

@@ -21,6 +21,7 @@ const REDACTED_MESSAGES: Record<Requirement['status'], string> = {
   NotEvaluated: 'Not evaluated yet. Depends on a stage that you cannot view.',
 };
 
+const HIDDEN_ATTEMPT = 'Rollback attempted in a stage that you cannot view.';
 const HIDDEN_ROLLBACK = 'Rolled back in a stage that you cannot view.';
 
 /**
@@ -41,7 +42,11 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
   );
   const warnings = decision.warnings?.map(warning =>
     warning.stage !== undefined && isHidden({ stage: warning.stage })
-      ? { kind: warning.kind, message: HIDDEN_ROLLBACK }
+      ? {
+          kind: warning.kind,
+          ineffective: warning.ineffective,
+          message: warning.ineffective ? HIDDEN_ATTEMPT : HIDDEN_ROLLBACK,
+        }
       : warning,
   );
   const isSame = <T>(visible: T[] = [], all: T[] = []) =>

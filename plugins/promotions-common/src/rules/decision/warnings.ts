@@ -13,6 +13,7 @@ export function warningsOf(
     .map(rollback => ({
       kind: 'rolledBack' as const,
       stage: rollback.stage,
+      ...(rollback.ineffective && { ineffective: true }),
       message: describe(rollback),
     }));
   if (freight.withdrawn) {

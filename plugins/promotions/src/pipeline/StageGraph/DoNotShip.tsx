@@ -43,7 +43,9 @@ export function DoNotShip(props: {
               freight: name,
               stages: stages.join(', '),
             })
-          : t(DO_NOT_SHIP[kind], { freight: name })}
+          : t(isAttempt ? 'doNotShip.attempted' : DO_NOT_SHIP[kind], {
+              freight: name,
+            })}
       </StatusBadge>
       {!props.isCompact && (
         <Message text={cause ? `${sentence(cause)} ${prevents}` : prevents} />

@@ -66,6 +66,21 @@ describe('approvals inbox', () => {
     expect(card.getByText('Rolled back in staging.')).toBeVisible();
   });
 
+  it('describes a version that still runs after an attempted rollback', async () => {
+    const decision = makeDecision('prod', 'calm-fox', [], {
+      warnings: [{ kind: 'rolledBack', ineffective: true, message: 'Edited.' }],
+    });
+    const entry = makeInboxItem({
+      decision,
+      replaces: undefined,
+      unchanged: true,
+    });
+    renderPage('/promotions/approvals', apiWith(entry));
+    const card = await item();
+    expect(card.getByText(/a rollback of 6.6.0 was attempted/)).toBeVisible();
+    expect(card.getAllByRole('cell', { name: '6.6.0' })).toHaveLength(2);
+  });
+
   it('explains a stale approval and approves the displayed plan', async () => {
     const stale = {
       ...makeApproval(JANE),

@@ -24,10 +24,10 @@ export function InboxChanges({ item }: { item: InboxItem }) {
       <VersionChanges
         {...where}
         freight={freight}
-        replaces={item.replaces}
+        replaces={item.unchanged ? freight : item.replaces}
         replacesValue={item.replacesValue}
       />
-      {item.with?.map(({ freight: other, replaces }) => {
+      {item.with?.map(({ freight: other, replaces, unchanged }) => {
         const title = t('inbox.shipsWith', { freight: memberName(other) });
         return (
           <div
@@ -39,7 +39,11 @@ export function InboxChanges({ item }: { item: InboxItem }) {
             <Text as="h4" variant="body-medium" weight="bold">
               {title}
             </Text>
-            <VersionChanges {...where} freight={other} replaces={replaces} />
+            <VersionChanges
+              {...where}
+              freight={other}
+              replaces={unchanged ? other : replaces}
+            />
           </div>
         );
       })}

@@ -33,9 +33,14 @@ export function DecisionWarnings(props: {
               role="status"
               status="warning"
               icon
-              title={t(DO_NOT_SHIP[warnings[0].kind], {
-                freight: props.nameOf(freight),
-              })}
+              title={t(
+                warnings.every(it => it.ineffective)
+                  ? 'doNotShip.attempted'
+                  : DO_NOT_SHIP[warnings[0].kind],
+                {
+                  freight: props.nameOf(freight),
+                },
+              )}
               description={
                 <Sentence
                   text={warnings.map(({ message }) => message).join(' ')}

@@ -46,7 +46,9 @@ export function reasonNotToShip(
     return { kind: 'withdrawn', cause: freight.withdrawn.reason };
   }
   if (warnings.length > 0) {
-    return { kind: warnings[0].kind, cause: warnings[0].message };
+    const { kind, message, ineffective } =
+      warnings.find(it => !it.ineffective) ?? warnings[0];
+    return { kind, cause: message, isAttempt: ineffective };
   }
   // The situation of the stage already reports what its own version did there.
   const isOwn =

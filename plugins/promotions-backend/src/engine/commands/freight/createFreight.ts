@@ -15,6 +15,7 @@ import {
   freightId,
   freightMadeAt,
   hasGeneratedAlias,
+  isUnlisted,
   moveFreight,
   nextFreightColor,
   originOrder,
@@ -30,7 +31,7 @@ import {
 } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
-import { findSameVersion, isDiscovered } from './sameVersion';
+import { findSameVersion, isDiscovered, missingIn } from './sameVersion';
 import { withFreightUpdate } from './updateFreight';
 
 export interface FreightDraft extends CreateFreightRequest {
@@ -94,7 +95,13 @@ export async function createAllFreight(
           createdAt: new Date(createdAtMs).toISOString(),
           createdBy: actor.ref,
         });
-        const { freight, created, isCompleted } = creation;
+        const { freight: found, created, isCompleted } = creation;
+        const isNowListed =
+          isUnlisted(found) &&
+          missingIn(found, nameArtifacts(request.artifacts)).length === 0;
+        const freight = isNowListed
+          ? { ...found, createdBy: actor.ref }
+          : found;
         if (created) {
           next = appendTimeline(
             moveFreight(next, { created: [freight] }),
@@ -107,12 +114,12 @@ export async function createAllFreight(
               message,
             })),
           );
-        } else if (isCompleted) {
+        } else if (isCompleted || isNowListed) {
           next = changeFreight(next, freight.id, freight);
         }
         const update = created
           ? undefined
-          : await missingDetails(access, next, freight, request);
+          : await missingDetails(access, next, found, request);
         const updated =
           update &&
           withFreightUpdate(next, freight, update, { at, actor: actor.ref });
@@ -203,8 +210,8 @@ async function findOrBuildFreight(
 }
 
 /**
- * Returns what a request adds to freight that a subscription found first. Nothing
- * that a caller has set is replaced.
+ * Returns what a request adds to freight that was discovered or is a baseline.
+ * Nothing that a caller has set is replaced.
  */
 async function missingDetails(
   { store }: PipelineAccess,
@@ -212,7 +219,8 @@ async function missingDetails(
   freight: Freight,
   { alias, metadata = {}, labels = {} }: FreightDraft,
 ): Promise<UpdateFreightRequest | undefined> {
-  if (!isDiscovered(freight) || !active.some(({ id }) => id === freight.id)) {
+  const isFound = isDiscovered(freight) || isUnlisted(freight);
+  if (!isFound || !active.some(({ id }) => id === freight.id)) {
     return undefined;
   }
   const isFirst = (requested: object, stored: object) =>

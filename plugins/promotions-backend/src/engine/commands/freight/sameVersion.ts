@@ -3,10 +3,10 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  ENGINE_ACTOR,
   freightId,
   freightMadeAt,
   isSameImage,
+  isUnlisted,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /*
@@ -46,8 +46,7 @@ export function findSameVersion<F extends Freight>(
     const missing = missingIn(item, artifacts);
     if (
       missing.every(isConfirmed) ||
-      ((isDiscovered(item) || item.createdBy === ENGINE_ACTOR) &&
-        !isDiscovered({ createdBy }))
+      ((isDiscovered(item) || isUnlisted(item)) && !isDiscovered({ createdBy }))
     ) {
       return withDetails(item, missing.filter(isConfirmed));
     }
@@ -101,7 +100,7 @@ function plain(artifact: Artifact): Artifact {
 }
 
 /** Returns the artifacts that the freight lacks, or has without a digest. */
-function missingIn(freight: Freight, artifacts: Artifact[]): Artifact[] {
+export function missingIn(freight: Freight, artifacts: Artifact[]): Artifact[] {
   return artifacts.filter(artifact => {
     const own = counterpart(artifact, freight.artifacts);
     return !own || (digestOf(artifact) && !digestOf(own));

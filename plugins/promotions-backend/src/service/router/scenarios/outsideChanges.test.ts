@@ -86,6 +86,7 @@ describeEachDatabase('a change outside Promotions', databases => {
     };
     expect((await act('get-status')).stages[0]).toMatchObject({
       state: 'drifted',
+      actual: { version: 'hotfix', source: 'desired' },
       desired: [{ version: 'hotfix', change: { author: 'Sam' } }],
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
       next: { summary: `2.0.0 is ready for dev. ${CHANGE}` },
