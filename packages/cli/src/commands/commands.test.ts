@@ -171,11 +171,13 @@ describe('a release', () => {
     };
     await release();
 
-    await cli.reportDeployment('targets', 'hand-built');
+    await cli.reportDeployment('targets', 'acme/shop:debug');
     await until(async () =>
       (
         await cli.run('why targets dev 1.0.0')
-      ).stdout.startsWith('dev has drifted from 1.0.0: eu reports hand-built.'),
+      ).stdout.startsWith(
+        'dev has drifted from 1.0.0: Running debug, expected 1.0.0.',
+      ),
     );
     const observed = await cli.run(
       create('targets', '1.0.0', '--wait-for dev'),

@@ -5,6 +5,7 @@ import {
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  driftedTargets,
   failedPhase,
   isOpen,
   isReleaseInProgress,
@@ -234,7 +235,8 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
-      stage.targets.some(({ state }) => state?.drift) ||
+      driftedTargets(stage).length > 0 ||
+      outsideChangeIn(stage)?.change.ineffective ||
       members.some(
         ({ id }) => outsideChangeIn(stage)?.freight.includes(id) === false,
       ) ||

@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   ExplainedCause,
+  hasDrift,
   StageExplanation,
   versionToOverwrite,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -52,7 +53,7 @@ export function hasPassed({ freight, stage }: StageView): boolean {
 export function blockingWarnings({ stage, freight, decision }: StageView) {
   const isRestore =
     stage.current.some(entry => entry.freight === freight.id) &&
-    decision.overwrites !== undefined;
+    (decision.overwrites !== undefined || hasDrift(stage));
   return (decision.warnings ?? []).filter(
     warning => !isRestore || warning.stage !== stage.name,
   );

@@ -4,6 +4,7 @@ import {
   VersionPlace,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  mayStillRun,
   OUTSIDE_ROLLBACK,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -169,6 +170,9 @@ export class VersionStore {
           of('stays')
             .select(columns)
             .unionAll(verified.select(columns))
+            .unionAll(
+              of('baselines').select(...Object.values(PLACE), 'replaced_at'),
+            )
             .as('ended'),
         )
         .groupBy(Object.values(PLACE))
@@ -213,15 +217,11 @@ function toPair({ pipelineId, freight }: FreightKey): string[] {
 }
 
 function toReported(row: Row): StoredPlace[] {
-  const {
-    stage,
-    target,
-    reports = [],
-    ...newest
-  } = TABLES.targets.fromRow(row);
+  const state = TABLES.targets.fromRow(row);
+  const { stage, target, reports = [] } = state;
   const pipelineId = String(row.pipeline_id);
-  return [newest, ...reports].flatMap(({ freight, at: since }) =>
-    freight
+  return [state, ...reports].flatMap(({ freight, at: since }) =>
+    freight && mayStillRun(state, freight)
       ? { pipelineId, freight, stage, target, state: 'reported', since }
       : [],
   );

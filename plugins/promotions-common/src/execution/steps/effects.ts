@@ -23,7 +23,7 @@ const PASSIVE_STEPS = new Set([
 ]);
 
 /** Whether a step changes the stage only through `left`, if at all. */
-export function isPassiveStep({ uses = '' }: PartialStep): boolean {
+export function isPassiveStep({ uses = '' }: { uses?: string }): boolean {
   return PASSIVE_STEPS.has(uses);
 }
 

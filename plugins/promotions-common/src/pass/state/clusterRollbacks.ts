@@ -90,7 +90,7 @@ function withRollback<S extends PipelineSnapshot>(
       at,
       by,
       promotionId: OUTSIDE_ROLLBACK,
-      reason: `Target ${target} was set back to ${value}.`,
+      reason: `Target ${target} was changed to ${value}.`,
     }),
     {
       at,

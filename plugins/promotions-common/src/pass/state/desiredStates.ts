@@ -78,7 +78,7 @@ export function withDesiredState<S extends PipelineSnapshot>(
           // One commit can change many targets.
           repeated: snapshot.desiredStates?.some(
             it =>
-              it.stage === stage.name && it.change?.commit === change.commit,
+              it.stage === stage.name && it.change?.commit === commit.commit,
           ),
         }),
       },

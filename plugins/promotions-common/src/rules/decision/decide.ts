@@ -10,7 +10,7 @@ import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { hideStages } from './hideStages';
 import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
-import { describeOutsideChange } from '../desired/outsideChanges';
+import { overwrittenChange } from '../desired/outsideChanges';
 import { warningsOf } from './warnings';
 
 /**
@@ -77,7 +77,7 @@ export function createDecider(
     );
     const requirements = evaluator.requirementsAt(at, 'full');
     const verdict = verdictOf(requirements);
-    const overwrites = describeOutsideChange(snapshot, stage);
+    const overwrites = overwrittenChange(snapshot, stage, freight);
     const decision: Decision = {
       stage: stage.name,
       freight: freight.id,

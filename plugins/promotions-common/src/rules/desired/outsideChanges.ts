@@ -3,6 +3,7 @@ import {
   CurrentFreight,
   DesiredState,
   Freight,
+  FreightWithStatus,
   HeldVersions,
   OutsideChange,
   PipelineSnapshot,
@@ -49,16 +50,29 @@ export function outsideChangeMessage(
     : `${subject} changed ${place} to ${value} outside Promotions (commit ${source}).`;
 }
 
-/**
- * Describes the outside change that a promotion to the stage would overwrite.
- */
-export function describeOutsideChange(
+/** Describes the outside change that promoting the freight would overwrite. */
+export function overwrittenChange(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  isIncluded: (change: OutsideChange) => boolean = () => true,
+  { status, id }: FreightWithStatus,
+): string | undefined {
+  // Keeping the version that the change has set overwrites nothing.
+  return describeOutsideChange(
+    snapshot,
+    stage,
+    (_, state) =>
+      Object.hasOwn(status.currentlyIn, stage.name) ||
+      !versionsInGit(snapshot, stage, state).freight.includes(id),
+  );
+}
+
+function describeOutsideChange(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  isIncluded: (change: OutsideChange, state: DesiredState) => boolean,
 ): string | undefined {
   const state = desiredStatesOf(snapshot, stage.name).find(
-    ({ change }) => change && isIncluded(change),
+    each => each.change && isIncluded(each.change, each),
   );
   return (
     state?.change &&

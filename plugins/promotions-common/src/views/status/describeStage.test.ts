@@ -133,6 +133,24 @@ const CASES: Record<SituationName, [object, string, ...string[]]> = {
     },
     'prod was rolled back to 2.0.0: HTTP 503.',
   ],
+  changeIneffective: [
+    {
+      desired: [
+        {
+          stage: 'prod',
+          freight: ['v2'],
+          change: {
+            ...change,
+            replaced: [],
+            ineffective: { tag: '1.0.0', freight: 'v2' },
+          },
+        },
+      ],
+    },
+    'prod still has 2.0.0: Sam changed the tag of prod to 1.0.0 (commit 4e1c0aa7), but the digest still selects 2.0.0.',
+    'rollBack v1',
+    'restore v2',
+  ],
   changedOutside: [
     reverted,
     'prod no longer matches 2.0.0: Sam changed prod to 1.0.0 outside Promotions (commit 4e1c0aa7).',
@@ -221,6 +239,12 @@ it('links the pull request in its advice', () => {
   expect(describeProd(CASES.waitingForMerge[0]).actions[0].advice).toBe(
     `Review and merge ${PULL_REQUEST}`,
   );
+});
+
+it('advises the merge that ends a drift, and no restore during a rollback', () => {
+  const facts = { ...CASES.drifted[0], ...CASES.waitingForMerge[0] };
+  expect(actionsOf(facts)).toEqual(['merge v3', 'restore v2']);
+  expect(actionsOf({ ...facts, promotion: rollback })).toEqual(['merge v1']);
 });
 
 it('names only the versions that an outside change has replaced', () => {

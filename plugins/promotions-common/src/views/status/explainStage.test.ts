@@ -63,6 +63,31 @@ function explain(prod: object, others: BoardStage[] = [], decision?: object) {
 }
 
 describe('explainStage', () => {
+  it('does not report a requested rollback as done', () => {
+    const queue = [
+      {
+        freight: ['v1'],
+        rollback: { from: ['v2'] },
+        message: approval.message,
+      },
+    ];
+    const failures = [{ freight: 'v2', what: 'rollback' }];
+    expect(explain({ ...eligible, ...current, queue, failures })).toMatchObject(
+      {
+        summary:
+          'The rollback of prod from 2.0.0 to 1.0.0 is waiting. Waiting for 1 approval.',
+        action: 'Wait for the rollback, or abort it.',
+      },
+    );
+  });
+
+  it('describes a failed deployment as the card does', () => {
+    const run = { freight: 'v2', state: 'Failed', deploy: 'Failed' };
+    expect(explain({ ...eligible, ...unhealthy, run }).summary).toBe(
+      '2.0.0 failed to deploy to prod.',
+    );
+  });
+
   it('names an upstream stage whose version was replaced outside Promotions', () => {
     const change = { commit: 'c', author: 'Sam', replaced: ['v2'] };
     const desired = [{ freight: [], value: '3.0.0', change }];

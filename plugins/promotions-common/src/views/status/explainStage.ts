@@ -22,6 +22,8 @@ import { promotionSituation, runningSituation } from './situationOf';
 import { SituationName } from './situations';
 import { stageState } from './stageState';
 import { outsideChangeIn, unpromotedInGit } from './unpromoted';
+import { unfinishedRollback } from './stageActions';
+import { rolledBackBy } from '../../rules/rollbackMarks';
 
 /** A root cause, with a description and its fix. */
 export interface ExplainedCause extends RootCause {
@@ -80,7 +82,7 @@ const ATTEMPT_STATUSES: Partial<
 };
 
 const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
-  unhealthy: ['unhealthy'],
+  unhealthy: ['unhealthy', 'deployFailed'],
   failed: [
     'promotionFailed',
     'failedPartway',
@@ -211,12 +213,35 @@ function explain(subject: Subject): Omit<StageExplanation, 'stage'> {
 
 type Explanation = Pick<StageExplanation, 'status' | 'summary' | 'action'>;
 
-function explainDrift({ stage, freight, version }: Subject): Explanation {
+/** A version is marked from the request on, while it still runs. */
+function explainRollback({ stage, freight, ids, version }: Subject) {
+  const rollback = unfinishedRollback(stage);
+  if (!rollback || !rolledBackBy(rollback).some(id => ids.includes(id))) {
+    return undefined;
+  }
+  const isRunning = rollback === stage.promotion;
+  const merge = describeStage(stage, freight).actions.find(
+    ({ kind }) => isRunning && kind === 'merge',
+  );
+  const to = setNameIn({ freight }, rollback.freight);
+  const state = isRunning ? 'in progress' : 'waiting';
+  return {
+    summary: joined(
+      `The rollback of ${stage.name} from ${version} to ${to} is ${state}.`,
+      rollback.message,
+    ),
+    action: merge?.advice ?? 'Wait for the rollback, or abort it.',
+  };
+}
+
+function explainDrift(subject: Subject): Explanation {
+  const { stage, freight, version } = subject;
   const { sentence, actions } = describeStage(stage, freight, runningSituation);
   return {
     status: 'Drifted',
     summary: sentence,
     action:
+      explainRollback(subject)?.action ||
       actions.map(({ advice }) => advice).join(' Or: ') ||
       promoteAction(stage, version),
   };
@@ -302,7 +327,9 @@ function explained(subject: Subject, cause: RootCause): ExplainedCause {
   const { stages, freight, ids, version } = subject;
   const stage =
     stages.find(({ name }) => name === cause.stage) ?? subject.stage;
-  const fallback = describeCause(cause, stage, version);
+  const rollback =
+    cause.kind === 'rolledBack' && explainRollback({ ...subject, stage });
+  const fallback = rollback || describeCause(cause, stage, version);
   const shown = [promotionSituation(stage), runningSituation(stage)].find(
     situation =>
       situation?.freight.some(id => ids.includes(id)) &&

@@ -6,6 +6,7 @@ import { SITUATIONS, StageActionKind } from './situations';
 import { unhealthyCondition } from './stageState';
 import { hasDrift, outsideChangeIn } from './unpromoted';
 import { driftedTargets } from './drift';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
 
 export interface StageAction {
   kind: StageActionKind;
@@ -36,6 +37,12 @@ export function stageActions(stage: BoardStage): StageAction[] {
           report.expected && report.freight === stage.rollback?.freight,
       ));
   const kinds = new Set<StageActionKind>([
+    // The merge also ends any drift.
+    ...(promotion?.name === 'waitingForMerge' &&
+    running.tone === 'warning' &&
+    !unhealthyCondition(stage)
+      ? own
+      : []),
     ...(isUntouched && needsRollback ? ['rollBack' as const] : []),
     ...(isUntouched ? SITUATIONS[running.name].actions : []),
     ...own,
@@ -69,7 +76,7 @@ function freightFor(
     case 'keep':
       return inGit && inGit.value === undefined ? inGit.freight : [];
     case 'restore':
-      return hasDrift(stage)
+      return hasDrift(stage) && !unfinishedRollback(stage)
         ? freight.filter(
             id => !overwritten.includes(id) && !inGit?.freight.includes(id),
           )
@@ -98,6 +105,11 @@ export function wayBack(stage: BoardStage): Decision | undefined {
     ![promotion, ...queue].some(it => it?.freight.includes(rollback.freight))
     ? rollback
     : undefined;
+}
+
+/** The stage's running or pending rollback. */
+export function unfinishedRollback({ promotion, queue }: BoardStage) {
+  return [promotion, ...queue].find(isRollbackPromotion);
 }
 
 /** An edit of the tag beside a digest leaves the promoted version in place. */

@@ -55,7 +55,7 @@ const reverted: Partial<BoardStage> = {
   suggestion: makeDecision('prod', 'quiet-heron', [], {
     overwrites: OVERWRITES,
   }),
-  rollback: makeDecision('prod', 'brave-otter', [], { overwrites: OVERWRITES }),
+  rollback: makeDecision('prod', 'brave-otter'),
 };
 
 const apiWith = (prod: Partial<BoardStage>) =>
@@ -127,7 +127,6 @@ describe('a stage that was changed outside Promotions', () => {
     await userEvent.click(prod.getByText('Keep 6.5.0'));
     await screen.findByText('Steps');
     expect(screen.getByRole('button', { name: 'Keep' })).toBeVisible();
-    expect(screen.queryByText(OVERWRITES)).toBeNull();
     expect(screen.getByRole('dialog')).toHaveTextContent(
       /6.5.0already in prod/,
     );

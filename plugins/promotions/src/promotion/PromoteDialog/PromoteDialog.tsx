@@ -80,10 +80,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
       it => it.kind === 'restore' && it.freight.includes(freight.id),
     ),
   });
-  // Keeping an outside change overwrites nothing.
-  const warned =
-    decision && (keep ? { ...decision, overwrites: undefined } : decision);
-  const hasWarnings = warned && needsConfirmation(warned);
+  const hasWarnings = decision && needsConfirmation(decision);
   const title = t(`dialog.${verb}Title`, names);
 
   return (
@@ -137,9 +134,9 @@ export function PromoteDialog(props: PromoteDialogProps) {
             {t('dialog.asRollback')}
           </Checkbox>
         )}
-        {warned && (
+        {decision && (
           <DecisionWarnings
-            decisions={memberDecisions(warned)}
+            decisions={memberDecisions(decision)}
             nameOf={id => version(props.freightById.get(id), id)}
           />
         )}

@@ -91,6 +91,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
       next: { summary: `2.0.0 is ready for dev. ${CHANGE}` },
     });
+    await api.freight('hotfix');
+    const keep = { stage: 'dev', freight: 'hotfix', dryRun: true };
+    expect((await act('promote', keep)).decision.overwrites).toBeUndefined();
     expect(
       await act('promote', { stage: 'dev', freight: '2.0.0' }),
     ).toMatchObject({ outcome: 'created', decision: { overwrites: CHANGE } });

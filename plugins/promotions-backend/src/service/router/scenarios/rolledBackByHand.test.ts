@@ -92,6 +92,12 @@ describeEachDatabase('a rollback in the cluster', databases => {
     expect(await places('1.2.0')).toMatchObject([{ state: 'arrives' }]);
   });
 
+  it('is not searchable as present while an unknown image runs', async () => {
+    const { report, places } = await rolledBackInStaging();
+    await report('dev', 'acme/shop:debug');
+    expect((await places('1.1.0'))[0]).toMatchObject({ state: 'ran' });
+  });
+
   it('remains the outcome after a promotion restores the version', async () => {
     const { get, report, promote, outcome, bad } = await rolledBackInStaging();
     const restore = await promote('staging', '1.1.0');
