@@ -62,3 +62,4 @@ export * from './views/status/stageState';
 export * from './views/status/unpromoted';
 export { driftedTargets } from './views/status/drift';
 export * from './windows';
+export * from './versions/isUnlisted';

@@ -1,6 +1,6 @@
 import { repositoryKey } from '../lib/forges/addresses';
 import { own } from '../lib/own';
-import { ENGINE_ACTOR, Freight, FreightWithStatus, Stage } from '../model';
+import { FreightWithStatus, Stage } from '../model';
 import { fingerprint } from './decision/fingerprint';
 import { declaredWrites } from './desired/declaredWrites';
 import { declaredSteps } from './releasePlan/definition';
@@ -41,11 +41,6 @@ export function baselineIn(stage: Stage, { status }: FreightWithStatus) {
   const baseline = status.baselineOf && own(status.baselineOf, stage.name);
   const remains = (hash: string) => destinationHashes(stage).includes(hash);
   return baseline?.destination.split(' ').every(remains) ? baseline : undefined;
-}
-
-/** Whether freight was created as a baseline, and its origin has not listed it. */
-export function isUnlisted({ createdBy }: Pick<Freight, 'createdBy'>): boolean {
-  return createdBy === ENGINE_ACTOR;
 }
 
 /** Whether freight is a baseline that nothing but a return to it has verified. */

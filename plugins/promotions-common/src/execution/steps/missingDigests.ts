@@ -1,5 +1,5 @@
 import { Freight } from '../../model';
-import { isUnlisted } from '../../rules/baseline';
+import { isUnlisted } from '../../versions/isUnlisted';
 import { imagesIn } from '../../versions';
 
 /** One character, so that no expression can turn it into a plausible value. */

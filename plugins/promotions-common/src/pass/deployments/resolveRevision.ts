@@ -1,4 +1,4 @@
-import { isUnlisted } from '../../rules/baseline';
+import { isUnlisted } from '../../versions/isUnlisted';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { versionsHeld } from '../../rules/desired/versionsHeld';
 import {

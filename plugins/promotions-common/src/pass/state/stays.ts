@@ -10,7 +10,7 @@ import {
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
 import { append } from './appended';
-import { isUnlisted } from '../../rules/baseline';
+import { isUnlisted } from '../../versions/isUnlisted';
 import { hasReturned, isRollbackPromotion } from '../../rules/rollbackMarks';
 import { compareFreight, requireAllFreight } from '../../versions';
 

@@ -11,7 +11,8 @@ import { compareInstants, toMillis } from '../../lib/time/instant';
 import { ApplyingRejection, isRejectedFor, Rejections } from './rejections';
 import { assessSoak, SoakFacts } from './soak';
 import { UpstreamProgress, upstreamsOf } from './upstreams';
-import { baselineIn, isUnlisted } from '../baseline';
+import { isUnlisted } from '../../versions/isUnlisted';
+import { baselineIn } from '../baseline';
 
 export interface UpstreamFacts {
   progress: UpstreamProgress;

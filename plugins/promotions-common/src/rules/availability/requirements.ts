@@ -17,6 +17,13 @@ function notEvaluated(id: 'upstream' | 'soak', message: string): Requirement {
   return Object.freeze({ id, kind: id, status: 'NotEvaluated', message });
 }
 
+const UNLISTED: Requirement = Object.freeze({
+  id: 'origin',
+  kind: 'origin',
+  status: 'Unmet',
+  message: 'No origin lists this version. It can only return to where it ran.',
+});
+
 const WHILE_REJECTED = {
   upstream: notEvaluated(
     'upstream',
@@ -120,13 +127,6 @@ function originUnmet(stage: Stage, freight: FreightWithStatus): Requirement {
     details: { origin: declaredOrigin(freight), requested },
   };
 }
-
-const UNLISTED: Requirement = Object.freeze({
-  id: 'origin',
-  kind: 'origin',
-  status: 'Unmet',
-  message: 'No origin lists this version. It can only return to where it ran.',
-});
 
 const NEVER_REJECTED: Requirement = Object.freeze({
   id: 'rejected',
