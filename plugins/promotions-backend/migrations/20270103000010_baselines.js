@@ -22,7 +22,7 @@ exports.up = async function up(knex) {
     table
       .text('destination')
       .notNullable()
-      .comment('Hash of the environment, branches and files of the stage');
+      .comment('Hashes of the environment, branches and files of the stage');
     table.primary(['pipeline_id', 'freight_id', 'stage'], 'baselines_pk');
     table
       .foreign(['pipeline_id', 'freight_id'])
