@@ -224,7 +224,9 @@ describe('the baseline', () => {
     expect((await pipeline.stage('dev')).rollback?.freight).toBe(later);
     expect((await pipeline.status(earlier)).verifiedIn).toEqual({});
     const { items } = await pipeline.client.findVersions({ search: '1.0.0' });
-    expect(items.find(hit => hit.pipeline.id === pipeline.id)?.freight).toMatchObject([{ places: [{ stage: 'prod', state: 'ran' }] }]);
+    expect(
+      items.find(hit => hit.pipeline.id === pipeline.id)?.freight,
+    ).toMatchObject([{ places: [{ stage: 'prod', state: 'ran' }] }]);
     await expect(pipeline.promote('prod', '1.0.5')).rejects.toThrow('dev');
     expect(await pipeline.promote('prod', '1.0.0')).toMatchObject({
       phase: 'Succeeded',

@@ -30,7 +30,7 @@ import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { stopPromotion } from './stopPromotion';
 import {
-  missedReport,
+  reportExpecting,
   targetStatesOf,
 } from '../execution/lifecycle/targetReports';
 
@@ -180,7 +180,7 @@ function isRestored(
   return (
     isPromotedAgain ||
     !targetStatesOf(index.stage(stage)!, snapshot.targets).some(it =>
-      missedReport(it, id),
+      reportExpecting(it, id),
     )
   );
 }

@@ -8,7 +8,7 @@ import {
   desiredStatesOf,
   freightMatchesRevision,
   imagesIn,
-  missedReport,
+  reportExpecting,
   PipelineSnapshot,
   ReferenceMatch,
   reportAbout,
@@ -97,7 +97,7 @@ function checkImage(
   const markedAt = status.rolledBackFrom?.[place.stage]?.at ?? '';
   const staysUndone =
     workloads?.isOutOfSync &&
-    missedReport(state, id) &&
+    reportExpecting(state, id) &&
     Date.parse(markedAt) > Date.parse(appliedAt);
   if (!other) {
     const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';

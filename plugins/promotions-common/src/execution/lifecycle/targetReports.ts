@@ -101,7 +101,7 @@ export function driftOf(target: TargetState): TargetReport | undefined {
 }
 
 /** Returns the report of a target that had received the freight, and runs something else. */
-export function missedReport(
+export function reportExpecting(
   target: TargetState | undefined,
   freight: string,
 ): TargetReport | undefined {

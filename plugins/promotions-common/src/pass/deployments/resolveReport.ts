@@ -20,7 +20,7 @@ import {
 } from './resolveRevision';
 import {
   mayStillRun,
-  missedReport,
+  reportExpecting,
   reportAbout,
   withReport,
 } from '../../execution/lifecycle/targetReports';
@@ -160,7 +160,7 @@ function withExpectedVersion(
       .filter(
         id =>
           before &&
-          (missedReport(before, id) || (hasLeft && mayStillRun(before, id))),
+          (reportExpecting(before, id) || (hasLeft && mayStillRun(before, id))),
       ),
   ].find(
     id =>

@@ -1,5 +1,5 @@
 import {
-  missedReport,
+  reportExpecting,
   targetStatesOf,
   versionReported,
 } from '../../execution/lifecycle/targetReports';
@@ -59,7 +59,7 @@ function withRollback<S extends PipelineSnapshot>(
   state: TargetState,
 ): S {
   const index = snapshotIndex(snapshot);
-  const report = missedReport(state, id);
+  const report = reportExpecting(state, id);
   const freight = index.freight(id);
   if (!freight || !report?.drift || report.phase !== 'Succeeded') {
     return snapshot;
@@ -84,6 +84,8 @@ function withRollback<S extends PipelineSnapshot>(
   const { target } = state;
   const value = heldName(snapshot, running);
   const version = freightVersion(freight);
+  const place =
+    stage.targets.length > 1 ? `${stage.name}/${target}` : stage.name;
   const by = `${TARGET_ACTOR}${target}`;
   return appendTimeline(
     withMark(snapshot, [id], stage.name, {
@@ -98,9 +100,7 @@ function withRollback<S extends PipelineSnapshot>(
       actor: ENGINE_ACTOR,
       stage: stage.name,
       freight: id,
-      message: `${
-        stage.name
-      }/${target} was rolled back outside Promotions. ${runningInstead(
+      message: `${place} was rolled back outside Promotions. ${runningInstead(
         value,
         version,
       )}.`,

@@ -1,7 +1,7 @@
 import type { BoardStage } from '../../api';
 import {
   driftOf,
-  missedReport,
+  reportExpecting,
   versionReported,
 } from '../../execution/lifecycle/targetReports';
 import { TargetReport } from '../../model';
@@ -20,7 +20,7 @@ export function driftedTargets({
 }: DriftFacts): Array<{ name: string; report: TargetReport }> {
   return targets.flatMap(({ name, state }) => {
     const missed = current
-      .flatMap(({ freight }) => missedReport(state, freight) ?? [])
+      .flatMap(({ freight }) => reportExpecting(state, freight) ?? [])
       .find(
         ({ drift, freight = '' }) =>
           drift || !promotion?.freight.includes(freight),

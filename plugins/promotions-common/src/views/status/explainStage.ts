@@ -2,7 +2,7 @@ import type { Board, BoardStage } from '../../api';
 import { memberDecisions } from '../../rules/decision';
 import {
   mayStillRun,
-  missedReport,
+  reportExpecting,
 } from '../../execution/lifecycle/targetReports';
 import {
   actualVersion,
@@ -363,7 +363,7 @@ function isReplaced({ stage, ids }: Subject): boolean {
     outside
       ? !outside.freight.includes(id) ||
         outside.change.ineffective?.freight === id
-      : stage.targets.some(({ state }) => missedReport(state, id)),
+      : stage.targets.some(({ state }) => reportExpecting(state, id)),
   );
 }
 
