@@ -112,7 +112,7 @@ describe('stageConditions', () => {
         url: 'https://x',
         status: 'True',
         reason: 'NotPromoted',
-        message: 'eu reports f1, which was not promoted to prod.',
+        message: 'eu reports f1, which is not the version promoted to prod.',
       },
     ]);
   });

@@ -84,7 +84,7 @@ export function stageConditions(options: {
             whyUnresolved(snapshot, { stage, target }, state)) ||
           `${target} reports ${
             freight ? versionIn(snapshot, freight) : revision
-          }, which was not promoted to ${stage.name}.`
+          }, which is not the version promoted to ${stage.name}.`
         : `${target} reports ${revision}.`,
     });
   }

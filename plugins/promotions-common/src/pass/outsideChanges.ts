@@ -146,7 +146,7 @@ function isBack({ snapshot, now }: PassContext, entry: CurrentFreight) {
   const mark = own(status?.rolledBackFrom ?? {}, stage);
   return (
     status !== undefined &&
-    mark?.promotionId === OUTSIDE_ROLLBACK &&
+    mark !== undefined &&
     compareInstants(now.toISOString(), mark.at) > 0 &&
     !hasReturned(status, stage) &&
     !isReplacedOutside(snapshot, entry) &&
@@ -155,7 +155,7 @@ function isBack({ snapshot, now }: PassContext, entry: CurrentFreight) {
   );
 }
 
-/** A rollback is undone where it was made: in git, or on the targets. */
+/** A rollback is undone by a promotion, or where it was made: in git or on the targets. */
 function isRestored(
   snapshot: PipelineSnapshot,
   { stage, freight: id }: CurrentFreight,
@@ -165,7 +165,8 @@ function isRestored(
   if (states.some(({ change }) => change?.ineffective?.freight === id)) {
     return false;
   }
-  if (!mark.by.startsWith(TARGET_ACTOR)) {
+  const isOnTarget = mark.by.startsWith(TARGET_ACTOR);
+  if (mark.promotionId === OUTSIDE_ROLLBACK && !isOnTarget) {
     return states.some(state => state.freight.includes(id));
   }
   const index = snapshotIndex(snapshot);
@@ -179,8 +180,9 @@ function isRestored(
     );
   return (
     isPromotedAgain ||
-    !targetStatesOf(index.stage(stage)!, snapshot.targets).some(it =>
-      reportExpecting(it, id),
-    )
+    (isOnTarget &&
+      !targetStatesOf(index.stage(stage)!, snapshot.targets).some(it =>
+        reportExpecting(it, id),
+      ))
   );
 }

@@ -1,4 +1,7 @@
-import { describeStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeStage,
+  explainStage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { ArgoCdFacts } from '@promotions/backstage-plugin-promotions-node';
 import {
   argoCdDeployment,
@@ -209,6 +212,11 @@ describeSqlite('changes in the cluster', databases => {
       ],
       UNDONE,
     ],
+    [
+      'an undo beside the pod of a still older version',
+      [{ ...changed('CronJob'), images: ['acme/shop:0.9.0', OLD] }],
+      UNDONE,
+    ],
   ])('reads %s', async (_, reports, expected) => {
     const { see, status, mark } = await setUp();
     for (const facts of reports) {
@@ -286,6 +294,22 @@ describeSqlite('changes in the cluster', databases => {
     await test.see({ ...changed(), images: [OLD] });
     await test.finish('dev', 'Failed');
     expect((await test.status()).sentence).toBe(UNDONE);
+  });
+
+  it('ends the mark of a canceled rollback when the version is promoted again', async () => {
+    const test = await setUp();
+    await test.see({});
+    const { freight } = (await boardStages(test))[0].rollback!;
+    await test.engine.createPromotion(test.id, { stage: 'dev', freight }, ADA);
+    await test.finish('dev', 'Failed');
+    const stages = await boardStages(test);
+    const board = { stages, freight: (await test.snapshot()).freight };
+    expect(explainStage({ board, stage: stages[0] }).summary).toBe(
+      'The rollback of dev from 1.1.0 to 1.0.0 did not finish.',
+    );
+
+    await test.promote('1.1.0');
+    expect(await test.mark()).toBeUndefined();
   });
 
   it('records no further deployment when old pods end', async () => {

@@ -4,14 +4,15 @@ import {
   TargetReport,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  compareFreight,
   compareReference,
   desiredStatesOf,
   freightMatchesRevision,
   imagesIn,
-  reportExpecting,
   PipelineSnapshot,
   ReferenceMatch,
   reportAbout,
+  reportExpecting,
   requireFreight,
   selectsVersion,
   splitImage,
@@ -86,11 +87,13 @@ function checkImage(
   const isListed = images.some(isOwn);
   const isApplied = applied.some(isOwn);
   // The manifests can keep another version for a second workload.
-  const other = (
+  const [other] = (
     isApplied
       ? images.filter(it => !applied.includes(it))
       : [...applied, ...images]
-  ).find(image => compare(image) === 'other');
+  )
+    .filter(image => compare(image) === 'other')
+    .sort(newestImageFirst(snapshot));
   const state = snapshot.targets.find(
     it => it.stage === place.stage && it.target === place.target,
   );
@@ -136,6 +139,18 @@ function checkImage(
   return now.getTime() < Date.parse(terminatingUntil)
     ? { kind: 'undecided' }
     : contradicted;
+}
+
+/** Of several other images, the older ones are likelier those of finished pods. */
+function newestImageFirst({ freight }: PipelineSnapshot) {
+  return (a: string, b: string) => {
+    const [first, second] = [a, b].map(image =>
+      freight.find(item => freightMatchesRevision(item, image)),
+    );
+    return first && second
+      ? compareFreight(first, second)
+      : b.localeCompare(a, 'en', { numeric: true });
+  };
 }
 
 /** Returns one function for each image of the freight. */

@@ -20,7 +20,7 @@ import { describeStage } from './describeStage';
 import { attemptIn, RootCause, rootCauses } from './rootCauses';
 import { promotionSituation, runningSituation } from './situationOf';
 import { SituationName } from './situations';
-import { stageState } from './stageState';
+import { latestPromotion, stageState } from './stageState';
 import { outsideChangeIn, unpromotedInGit } from './unpromoted';
 import { unfinishedRollback } from './stageActions';
 import { rolledBackBy } from '../../rules/rollbackMarks';
@@ -215,8 +215,12 @@ type Explanation = Pick<StageExplanation, 'status' | 'summary' | 'action'>;
 
 /** A version is marked from the request on, while it still runs. */
 function explainRollback({ stage, freight, ids, version }: Subject) {
-  const rollback = unfinishedRollback(stage);
-  if (!rollback || !rolledBackBy(rollback).some(id => ids.includes(id))) {
+  const rollback = unfinishedRollback(stage) ?? latestPromotion(stage);
+  if (
+    !rollback ||
+    rollback.phase === 'Succeeded' ||
+    !rolledBackBy(rollback).some(id => ids.includes(id))
+  ) {
     return undefined;
   }
   const isRunning = rollback === stage.promotion;
@@ -224,10 +228,16 @@ function explainRollback({ stage, freight, ids, version }: Subject) {
     ({ kind }) => isRunning && kind === 'merge',
   );
   const to = setNameIn({ freight }, rollback.freight);
-  const state = isRunning ? 'in progress' : 'waiting';
+  const subject = `The rollback of ${stage.name} from ${version} to ${to}`;
+  if (rollback === stage.lastPromotion) {
+    return {
+      summary: joined(`${subject} did not finish.`, rollback.message),
+      action: `Roll back again, or promote ${version} to ${stage.name} to keep it.`,
+    };
+  }
   return {
     summary: joined(
-      `The rollback of ${stage.name} from ${version} to ${to} is ${state}.`,
+      `${subject} is ${isRunning ? 'in progress' : 'waiting'}.`,
       rollback.message,
     ),
     action: merge?.advice ?? 'Wait for the rollback, or abort it.',

@@ -65,7 +65,8 @@ export function busyBoard(): Board {
           makeCondition('prod', 'Drifted', {
             target: 'us',
             reason: 'NotPromoted',
-            message: 'us reports 6.4.2-hotfix, which was not promoted to prod.',
+            message:
+              'us reports 6.4.2-hotfix, which is not the version promoted to prod.',
           }),
           makeCondition('prod', 'ErrorBudget', {
             status: 'Unknown',

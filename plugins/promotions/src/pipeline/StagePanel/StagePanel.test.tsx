@@ -103,7 +103,7 @@ describe('StagePanel', () => {
     });
     expect(
       panel.getByText(
-        'NotPromoted: us reports 6.4.2-hotfix, which was not promoted to prod.',
+        'NotPromoted: us reports 6.4.2-hotfix, which is not the version promoted to prod.',
       ),
     ).toBeVisible();
     expect(panel.getAllByText(/Source: probe:http/)).toHaveLength(3);
