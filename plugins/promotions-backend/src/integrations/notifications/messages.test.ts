@@ -234,7 +234,7 @@ describe('the owners', () => {
       'drift',
       entry('stage.drifted'),
       'podinfo: prod has drifted from v1.4.2.',
-      'Promote v1.4.2 to prod to restore it.',
+      'Roll back prod if that was intended, or promote v1.4.2 again.',
     ],
   ])('are notified of %s', (kind, actual, title, next) => {
     expect(notificationKind(actual)).toBe(kind);
