@@ -383,13 +383,15 @@ export interface StepRunner<
    * than once. Also called after a success, if another version supersedes it
    * before the step's health check reaches its `until`.
    *
-   * @returns the stage conditions that changed as a result, or the revisions of
-   * an effect that completed before it could be withdrawn
+   * @returns the stage conditions that changed as a result
    */
   withdraw?(
-    context: StepContext<TConfig>,
+    context: StepContext<TConfig> & {
+      /** Records an effect that completed before it could be withdrawn. */
+      recordRevisions?(revisions: OutsideRevision[]): void;
+    },
     withdrawal: Withdrawal,
-  ): Promise<StepCondition[] | { left: OutsideRevision[] } | void>;
+  ): Promise<StepCondition[] | void>;
 }
 
 /**

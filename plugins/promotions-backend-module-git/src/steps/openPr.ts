@@ -162,7 +162,7 @@ export function createOpenPrRunner(forges: Forges) {
         await cleanUpBranch(call.repository, own, context);
       }
       if (own?.state === 'merged') {
-        return { left: mergedRevisions(own, call.repository.url) };
+        input.recordRevisions?.(mergedRevisions(own, call.repository.url));
       }
       if (own?.state !== 'open' || !provider.close) {
         return [];

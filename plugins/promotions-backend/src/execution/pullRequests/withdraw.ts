@@ -1,4 +1,7 @@
-import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import {
+  OutsideRevision,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   targetPhases,
   writesOf,
@@ -106,22 +109,25 @@ async function withdrawStep(
         trace: pass.plan.trace,
         withdrawing: true,
       });
-      const result = await runner.withdraw(context, withdrawal).catch(error => {
-        throw flow.error(mask.error(error));
-      });
-      if (result && 'left' in result) {
+      const recordRevisions = (revisions: OutsideRevision[]) => {
         const known = writesOf(pass.steps)
           .filter(it => it.result === 'landed')
           .map(it => it.revision);
         const { left } = flow.redactResult({
           status: 'Succeeded',
-          left: parseRevisions(mask.json(result.left), step.uses),
+          left: parseRevisions(mask.json(revisions), step.uses),
         });
         if (left?.some(it => !known.includes(it.revision))) {
           pass.steps[index] = { ...step, left };
         }
-      } else if (result?.length) {
-        await host.report(step, flow.conditions(mask.json(result)));
+      };
+      const conditions = await runner
+        .withdraw(Object.assign(context, { recordRevisions }), withdrawal)
+        .catch(error => {
+          throw flow.error(mask.error(error));
+        });
+      if (conditions?.length) {
+        await host.report(step, flow.conditions(mask.json(conditions)));
       }
       return;
     } catch (error) {

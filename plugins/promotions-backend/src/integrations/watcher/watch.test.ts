@@ -205,7 +205,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({
       status: 'Unknown',
       reason: 'NothingDeployed',
-      message: 'Nothing is deployed to dev yet.',
+      message: 'No version has been promoted to dev yet.',
     });
 
     const item = aFreight(1);

@@ -7,6 +7,6 @@ export function nothingDeployed(stage: string): {
   return {
     status: 'Unknown',
     reason: 'NothingDeployed',
-    message: `Nothing is deployed to ${stage} yet.`,
+    message: `No version has been promoted to ${stage} yet.`,
   };
 }
