@@ -38,7 +38,7 @@ export async function checkInbox(comparison: Comparison) {
   for (const item of (await approver.listInbox({})).items) {
     const stage = comparison.knownStages.find(it => it.name === item.stage);
     const replaced = await comparison.versionsOf({
-      freight: [item.replaces?.id],
+      freight: [(item.unchanged ? item.freight : item.replaces)?.id],
       value: item.replacesValue,
     });
     comparison.equal(`inbox: ${item.stage} runs`, replaced, stage?.runs ?? '');
