@@ -151,6 +151,17 @@ export const suites = {
         ...['argocd', 'redis-server', 'ip', 'unshare', 'git', 'helm'],
       ],
     },
+    'bad-days': {
+      ...jest(
+        'bad-days',
+        {
+          PROMOTIONS_TEST_SUITE: 'integration',
+          PROMOTIONS_PROPERTY_RUNS: 'full',
+        },
+        'desiredState/badDays/properties',
+      ),
+      programs: ['git'],
+    },
     'all-faults': {
       command: typescript('tests/faults/run.ts'),
       programs: ['git'],

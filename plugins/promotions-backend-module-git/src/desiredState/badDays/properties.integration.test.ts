@@ -5,7 +5,8 @@ import { STAGES } from './__testUtils__/World';
 jest.setTimeout(120_000);
 
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
-const DAYS = 20;
+const IS_FULL = process.env.PROMOTIONS_PROPERTY_RUNS === 'full';
+const DAYS = IS_FULL ? 20 : 5;
 const EPISODES_PER_DAY = 12;
 
 /** Actions that follow each other in one stage. Repetitions are weights. */
@@ -38,11 +39,24 @@ const EPISODES: Action[][] = [
 ];
 
 /** Kinds of events without which the invariants would hold trivially. */
-const SITUATIONS = [
-  ...['verified', 'policySucceeded', 'policyAborted', 'personSucceeded'],
-  ...['policyRollbackSucceeded', 'overwrittenAfterResume', 'reverted'],
-  ...['squashed', 'edited', 'otherTeam', 'restored', 'upgraded', 'raced'],
+const COMMON = [
+  'verified',
+  'policySucceeded',
+  'personSucceeded',
+  'policyRollbackSucceeded',
 ];
+const RARE = [
+  'policyAborted',
+  'overwrittenAfterResume',
+  'reverted',
+  'squashed',
+  'edited',
+  'otherTeam',
+  'restored',
+  'upgraded',
+  'raced',
+];
+const SITUATIONS = IS_FULL ? [...COMMON, ...RARE] : COMMON;
 
 // `Referee` states the invariants.
 describeSqlite('random bad days in a real repository', databases => {
