@@ -147,9 +147,8 @@ describe('the desired state of a stage with pull requests', () => {
       const { freight } = await s.client.getBoard(pipelineId);
       const marked = freight.filter(it => it.status.rolledBackFrom);
       expect(marked.map(it => it.id).sort()).toEqual(rollback?.from.sort());
-      expect(rollback?.from).toEqual(
-        fate === 'merged' ? expect.arrayContaining([fix]) : [bad],
-      );
+      const withFix = expect.arrayContaining([fix]);
+      expect(rollback?.from).toEqual(fate === 'merged' ? withFix : [bad]);
     }),
   );
 
