@@ -253,7 +253,7 @@ export interface PromotionPlan {
   stage: Stage;
   /** Ids of the stage's freight from the same origins. Updated at the start. */
   replaces: string[];
-  /** What the stage ran at the start, if that was not `replaces`. */
+  /** The actual version at the start, if that was not `replaces`. */
   actual?: HeldVersions;
   /** In a retry, the promotions that ran its reused steps. */
   reusedFrom?: Promotion[];

@@ -14,7 +14,7 @@ export type Reference = Partial<
  */
 export type ReferenceMatch = 'same' | 'retagged' | 'other' | 'unrelated';
 
-/** What else is known about an image. */
+/** Other versions and names of an image. */
 export interface ReferenceScope {
   /** The pipeline's images. */
   known?: readonly ImageArtifact[];

@@ -21,7 +21,7 @@ import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
 export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;
 
-/** What the images of a target say about a version. */
+/** The result of comparing the images of a target with a version. */
 export type ImageVerdict =
   | { kind: 'contradicted'; image: string; freight: string }
   | { kind: 'undecided' | NonNullable<TargetReport['imageMatch']> };
@@ -141,7 +141,7 @@ function checkImage(
     : contradicted;
 }
 
-/** Of several other images, the older ones are likelier those of finished pods. */
+/** Sorts newest first, because older images more likely belong to finished pods. */
 function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>

@@ -124,7 +124,7 @@ export function resolveReport(
   };
 }
 
-/** What the commit's version fields hold, or the tag of a reported image. */
+/** Returns the value of the version fields, or the tag of a reported image. */
 function valueOf(resolved: ResolvedRevision, { revision }: RawReport) {
   const { repository, tag } = parseReference(revision);
   return (

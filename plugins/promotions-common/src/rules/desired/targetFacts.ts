@@ -53,7 +53,7 @@ export function targetFacts(
   };
 }
 
-/** What git has for a target, or for a stage without targets. */
+/** Returns the desired versions of a target, or of a stage without targets. */
 export function desiredFact(
   desired: DesiredState[],
   target?: string,

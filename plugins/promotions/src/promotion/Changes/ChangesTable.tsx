@@ -13,7 +13,7 @@ import styles from './Changes.module.css';
 /** Compares the current and target freight of a stage by artifact. */
 export function ChangesTable(props: {
   from: Freight | undefined;
-  /** What the stage has instead of `from`, if it matches no version. */
+  /** The value that the stage has instead of `from`, if it matches no version. */
   fromValue?: string;
   to: Freight;
   /** Column headings. Defaults to the current and the new version. */
