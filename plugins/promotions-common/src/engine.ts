@@ -30,6 +30,7 @@ export { ENGINE_ACTOR, isControlFlow, STAGE_STATUSES } from './model';
 export * from './model/annotations';
 export * from './model/conditionAt';
 export * from './model/entityFilter';
+export * from './model/expectedWait';
 export * from './pass';
 export * from './pass/deployments';
 export * from './pass/retry';

@@ -248,6 +248,13 @@ export type StepResult<TOutput = Record<string, unknown>> =
       /** Delay before the step is polled again. */
       retryAfterMs: number;
       /**
+       * Marks an expected wait, which is not a stall: for a `person` to approve,
+       * merge or resume, for a known `time`, or for a closed `window` of the
+       * deployment tool. A wait for a window does not count toward the default
+       * timeout. Describe the wait in `message`.
+       */
+      waitingFor?: 'person' | 'time' | 'window';
+      /**
        * Idempotency key of an earlier step whose result is stale. Before this
        * step is polled again, that step is rerun, along with the steps in
        * between that build the working directory or are `pure`. Later steps see

@@ -157,6 +157,7 @@ async function poll(
         ...(unattended && { reason: 'Merging' }),
       },
     ],
+    waitingFor: unattended ? undefined : 'person',
     retryAfterMs: retryAfterMs ?? intervalMs,
   };
 }

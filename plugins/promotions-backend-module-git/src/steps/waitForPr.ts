@@ -52,6 +52,7 @@ export function createWaitForPrRunner(forges: Forges) {
           message: `Waiting for pull request #${number} to be merged.`,
           output: outputOf(request),
           conditions: [conditionOf(request, context)],
+          waitingFor: 'person',
           retryAfterMs: interval,
         };
       });

@@ -19,6 +19,7 @@ export interface SyncBlocker {
    */
   action: 'wait' | 'refresh' | 'retry' | 'fail';
   message: string;
+  waitingFor?: 'person';
 }
 
 /** The step's settings, or those of the Application's enabled automation. */
@@ -131,6 +132,7 @@ async function inspectHydration(
     : {
         action: 'wait',
         message: `The hydrated commit ${hydratedSHA} is not merged yet.`,
+        waitingFor: 'person',
       };
 }
 

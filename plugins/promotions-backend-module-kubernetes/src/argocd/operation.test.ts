@@ -186,7 +186,8 @@ describe('a sync window', () => {
     const blocked = { ...app({}, { operationState }), operation: own };
     expect(await nextAction(blocked, step(), undefined)).toMatchObject({
       status: 'Running',
-      message: expect.stringContaining(message),
+      message: 'Waiting for the sync window of shop to open.',
+      waitingFor: 'window',
     });
     expect(cancellation(blocked, step())).toMatchObject({ operation: null });
   });

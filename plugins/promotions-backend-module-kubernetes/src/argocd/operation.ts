@@ -1,4 +1,10 @@
-import { isSyncOutage } from '@promotions/backstage-plugin-promotions-node/engine';
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { expectedWaitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  argoCdFacts,
+  argoCdState,
+  isSyncOutage,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { controllerText } from '../watch/objects';
@@ -39,7 +45,13 @@ export type Attempt = z.output<typeof attemptSchema>;
 export type Progress =
   | { status: 'Succeeded'; revisions: string[] }
   | { status: 'Failed'; message: string }
-  | { status: 'Running'; message: string; attempt: Attempt; patch?: object };
+  | {
+      status: 'Running';
+      message: string;
+      attempt: Attempt;
+      patch?: object;
+      waitingFor?: StepRecord['waitingFor'];
+    };
 
 /**
  * Decides the next action for syncing an Application once. If the revision
@@ -104,9 +116,21 @@ export async function nextAction(
     if (patch) {
       return { ...running('the sync of the replaced version to stop'), patch };
     }
-    return isRunning(state)
-      ? running(subject, state?.message)
-      : pending(subject);
+    if (!isRunning(state)) {
+      return pending(subject);
+    }
+    const { reason } = argoCdState(argoCdFacts(application));
+    const waitingFor = expectedWaitOf(reason);
+    const progress =
+      waitingFor === 'window'
+        ? running(`the sync window of ${metadata.name} to open`)
+        : running(
+            waitingFor
+              ? `the paused rollout of ${metadata.name} to be resumed`
+              : subject,
+            state?.message,
+          );
+    return { ...progress, waitingFor };
   }
   const postponed = ended && backOff(ended.message);
   if (postponed) {
@@ -134,7 +158,8 @@ export async function nextAction(
   }
   const blocker = await inspect(application, context);
   if (blocker?.action === 'wait') {
-    return running(syncing, blocker.message);
+    const { message, waitingFor } = blocker;
+    return { ...running(syncing, message), waitingFor };
   }
   if (blocker?.action === 'retry') {
     // Argo CD caches repeated errors for an hour.

@@ -21,7 +21,7 @@ import {
 } from './application';
 import { SyncContext } from './context';
 import { healthCheckOf, updateRevision } from './healthCheck';
-import { attemptSchema, cancellation, nextAction } from './operation';
+import { attemptSchema, cancellation, nextAction, Progress } from './operation';
 import { assertMatches } from './selection';
 import { isSyncingPromoted, termination } from './termination';
 import { hasUpdates, updatedSpec } from './update';
@@ -135,7 +135,7 @@ async function syncAll(
   const attempts = {
     ...syncOutput.safeParse(context.lastOutput).data?.attempts,
   };
-  const waiting: string[] = [];
+  const waiting: Array<Extract<Progress, { status: 'Running' }>> = [];
   const synced: Array<{ application: Application; revisions: string[] }> = [];
   for (const selected of applications) {
     const { name } = selected.metadata;
@@ -162,15 +162,18 @@ async function syncAll(
     }
     if (progress.status === 'Running') {
       attempts[name] = progress.attempt;
-      waiting.push(progress.message);
+      waiting.push(progress);
     } else {
       synced.push({ application, revisions: progress.revisions });
     }
   }
   if (waiting.length > 0) {
+    const waits = waiting.map(({ waitingFor }) => waitingFor);
     return {
       status: 'Running',
-      message: waiting.join(' '),
+      message: waiting.map(({ message }) => message).join(' '),
+      // One Application that is stuck must not hide behind the others.
+      waitingFor: waits.every(Boolean) ? waits[0] : undefined,
       output: { revisions: [], attempts },
       retryAfterMs: POLL_MS,
     };

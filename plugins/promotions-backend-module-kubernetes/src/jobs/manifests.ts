@@ -33,7 +33,7 @@ export function jobName({
 /** Builds a Job that meets the `restricted` Pod Security Standard. */
 export function jobManifest(
   context: Context,
-  { errorThreshold, timeout }: Required<StepLimits>,
+  { errorThreshold, timeout }: StepLimits & { timeout: number },
 ): object {
   const { config, pipeline, stage } = context;
   assertNoExposedSecret(context);

@@ -87,6 +87,18 @@ export const stepRecordFields = {
     .describe('Time of the first start, from which timeouts are measured.'),
   finishedAt: timestamp.optional(),
   message: text.optional(),
+  waitingFor: z
+    .enum(['person', 'time', 'window'])
+    .optional()
+    .describe(
+      'The expected wait that the last attempt reported: for a person, a known time, or a closed window of the deployment tool.',
+    ),
+  waitingSince: timestamp.optional().describe('Start of that wait.'),
+  resumedAt: timestamp.optional().describe('End of the last expected wait.'),
+  windowWaitMs: z
+    .number()
+    .optional()
+    .describe('Total duration of its finished waits for a window.'),
   errorCode: z
     .enum(['WorkDirLost'])
     .optional()

@@ -1,3 +1,7 @@
+import {
+  SUSPENDED,
+  SYNC_WINDOW_CLOSED,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
@@ -130,8 +134,15 @@ function operationPhase(facts: ArgoCdFacts) {
   return isReverted ? undefined : 'Failed';
 }
 
-function syncing({ phase, message }: ArgoCdFacts): Health {
+function syncing({ phase, message, health }: ArgoCdFacts): Health {
   const progress = phase === 'Running' ? message ?? '' : '';
+  // With an error appended, the window is invalid and will never open.
+  if (progress === 'Sync operation blocked by sync window') {
+    return unknown(SYNC_WINDOW_CLOSED, 'is waiting for its sync window.');
+  }
+  if (health === SUSPENDED && progress.startsWith('waiting for healthy')) {
+    return unknown(SUSPENDED, `is Suspended during a sync: ${progress}.`);
+  }
   return unknown('Syncing', `is being synced. ${progress}`.trim());
 }
 

@@ -67,8 +67,8 @@ export const safeguardScenarios: Scenario[] = [
       );
       const { phase, steps } = await shop.waitFor(async () => {
         const promotion = await shop.promotion(id);
-        const isBlocked = promotion.steps.some(({ message }) =>
-          message?.includes('blocked by sync window'),
+        const isBlocked = promotion.steps.some(
+          ({ waitingFor }) => waitingFor === 'window',
         );
         return (isBlocked || promotion.finishedAt !== undefined) && promotion;
       });

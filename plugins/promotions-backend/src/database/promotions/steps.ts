@@ -35,6 +35,10 @@ export interface StepColumns {
   started_at: Millis | null;
   finished_at: Millis | null;
   message: string | null;
+  waiting_for: NonNullable<StepRecord['waitingFor']> | null;
+  waiting_since: Millis | null;
+  resumed_at: Millis | null;
+  window_wait_ms: Millis | null;
   error_code: NonNullable<StepRecord['errorCode']> | null;
   output: string | null;
   wake_at: Millis | null;
@@ -57,6 +61,10 @@ export const COLUMNS = [
   'started_at',
   'finished_at',
   'message',
+  'waiting_for',
+  'waiting_since',
+  'resumed_at',
+  'window_wait_ms',
   'error_code',
   'output',
   'wake_at',
@@ -86,6 +94,10 @@ function toRow(work: WorkRef, step: StepRecord) {
     started_at: toOptionalMillis(step.startedAt),
     finished_at: toOptionalMillis(step.finishedAt),
     message: step.message ?? null,
+    waiting_for: step.waitingFor ?? null,
+    waiting_since: toOptionalMillis(step.waitingSince),
+    resumed_at: toOptionalMillis(step.resumedAt),
+    window_wait_ms: step.windowWaitMs ?? null,
     error_code: step.errorCode ?? null,
     output: toOptionalJson(step.output),
     wake_at: toOptionalMillis(step.wakeAt),
@@ -111,6 +123,13 @@ function toStep(row: StepColumns): StepRecord {
     startedAt: toOptionalIso(row.started_at),
     finishedAt: toOptionalIso(row.finished_at),
     message: optional(row.message),
+    // A 1.0.0 replica ends a step without clearing its wait.
+    ...(row.finished_at === null && {
+      waitingFor: optional(row.waiting_for),
+      waitingSince: toOptionalIso(row.waiting_since),
+    }),
+    resumedAt: toOptionalIso(row.resumed_at),
+    windowWaitMs: Number(row.window_wait_ms) || undefined,
     errorCode: optional(row.error_code),
     output: fromOptionalJson<Record<string, unknown>>(row.output),
     wakeAt: toOptionalIso(row.wake_at),
@@ -159,6 +178,9 @@ const NUMERIC_COLUMNS: ReadonlySet<string> = new Set<keyof StepColumns>([
   'unanswered',
   'started_at',
   'finished_at',
+  'waiting_since',
+  'resumed_at',
+  'window_wait_ms',
   'wake_at',
 ]);
 

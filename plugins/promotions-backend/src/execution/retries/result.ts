@@ -58,6 +58,7 @@ const resultSchema = z.union([
     conditions: z.unknown().optional(),
     left: z.unknown().optional(),
     retryAfterMs: z.number().nonnegative(),
+    waitingFor: z.enum(['person', 'time', 'window']).optional(),
     redoFrom: z.string().optional(),
   }),
 ]);

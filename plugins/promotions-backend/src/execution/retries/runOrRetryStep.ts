@@ -10,6 +10,7 @@ import {
   timesOutAt,
   whyAbandoned,
   whyTargetIsAwaited,
+  withWait,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { recordCommittedFiles } from '../changes/recordCommittedFiles';
@@ -117,7 +118,8 @@ async function runAndRecord(pass: WorkPass, attempt: Attempt): Promise<void> {
   await save(pass, started);
   throwIfLost(host.halt);
 
-  const deadline = timesOutAt(started, limits);
+  // An attempt that hangs must time out even while a window is closed.
+  const deadline = timesOutAt(withWait(started, undefined, host.now()), limits);
   const outcome = await runAttempt(
     signal =>
       runStep(pass, {

@@ -11,6 +11,8 @@ export interface StepLimits {
   errorThreshold: number;
   /** Milliseconds from its first attempt. Optional. Defaults to no timeout. */
   timeout?: number;
+  /** Whether the timeout excludes waits for a window, as a default one does. */
+  excludesWindows?: boolean;
 }
 
 /**
@@ -31,10 +33,12 @@ export function stepLimits(
   definition: Pick<StepDefinition, 'retry'>,
   defaults: Partial<StepLimits> = {},
 ): StepLimits {
+  const { timeout } = definition.retry;
   return {
     errorThreshold:
       definition.retry.errorThreshold ?? defaults.errorThreshold ?? 1,
-    timeout: definition.retry.timeout ?? defaults.timeout,
+    timeout: timeout ?? defaults.timeout,
+    ...(timeout === undefined && defaults.timeout && { excludesWindows: true }),
   };
 }
 
@@ -49,18 +53,22 @@ export function retryDelay(consecutiveErrors: number): number {
 }
 
 /**
- * Returns when a step times out. Undefined if it has no timeout or has not
- * started.
+ * Returns when a step times out. Undefined if it has no timeout, has not
+ * started, or a closed window has paused its timeout.
  *
  * @public
  */
 export function timesOutAt(
-  step: Pick<StepRecord, 'startedAt'>,
+  step: Pick<StepRecord, 'startedAt' | 'waitingFor' | 'windowWaitMs'>,
   limits: StepLimits,
 ): Date | undefined {
-  return step.startedAt === undefined || limits.timeout === undefined
+  const { startedAt, waitingFor, windowWaitMs = 0 } = step;
+  const { timeout, excludesWindows } = limits;
+  const isPaused = excludesWindows && waitingFor === 'window';
+  const excluded = excludesWindows ? windowWaitMs : 0;
+  return startedAt === undefined || timeout === undefined || isPaused
     ? undefined
-    : new Date(Date.parse(step.startedAt) + limits.timeout);
+    : new Date(Date.parse(startedAt) + timeout + excluded);
 }
 
 /**

@@ -41,7 +41,7 @@ describe('stepLimits', () => {
     });
     expect(
       stepLimits({ retry: {} }, { errorThreshold: 3, timeout: 5 }),
-    ).toEqual({ errorThreshold: 3, timeout: 5 });
+    ).toEqual({ errorThreshold: 3, timeout: 5, excludesWindows: true });
     expect(
       stepLimits(
         { retry: { errorThreshold: 2, timeout: 7 } },

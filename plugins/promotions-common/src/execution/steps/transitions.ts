@@ -21,6 +21,7 @@ export type AttemptResult =
       output?: Record<string, unknown>;
       /** Milliseconds. */
       retryAfterMs: number;
+      waitingFor?: StepRecord['waitingFor'];
     };
 
 /** Bounds of `retryAfterMs`. */
@@ -59,8 +60,9 @@ export function endAttempt(
   now: Date,
 ): StepRecord {
   const { unanswered: _unanswered, ...rest } = step;
+  const wait = result.status === 'Running' ? result.waitingFor : undefined;
   const updated: StepRecord = {
-    ...rest,
+    ...withWait(rest, wait, now),
     message: result.message,
     output: result.output ?? step.output,
   };
@@ -86,6 +88,28 @@ export function endAttempt(
         : waiting(failed, retryDelay(consecutiveErrors), limits, now);
     }
   }
+}
+
+/** Starts, continues or ends the expected wait of a step. */
+export function withWait(
+  step: StepRecord,
+  wait: StepRecord['waitingFor'],
+  now: Date,
+): StepRecord {
+  const at = now.toISOString();
+  const { waitingFor, waitingSince = at, ...rest } = step;
+  if (wait === waitingFor) {
+    return step;
+  }
+  const waitedMs = Math.max(0, now.getTime() - Date.parse(waitingSince));
+  return {
+    ...rest,
+    ...(waitingFor && { resumedAt: at }),
+    ...(waitingFor === 'window' && {
+      windowWaitMs: (step.windowWaitMs ?? 0) + waitedMs,
+    }),
+    ...(wait && { waitingFor: wait, waitingSince: at }),
+  };
 }
 
 /** Wakes after the delay or at the timeout, whichever is first. */
@@ -179,6 +203,6 @@ function ended(
   state: StepRecord['state'],
   now: Date,
 ): StepRecord {
-  const { wakeAt: _wakeAt, ...rest } = step;
+  const { wakeAt: _wakeAt, ...rest } = withWait(step, undefined, now);
   return { ...rest, state, finishedAt: now.toISOString() };
 }

@@ -3,6 +3,7 @@ import {
   Comparisons,
 } from '../../document/gates/condition/comparison';
 import { conditionAt } from '../../model/conditionAt';
+import { expectedWaitOf } from '../../model/expectedWait';
 import { describeStatus } from '../gates/condition/describeStatus';
 import { isAbout } from '../gates/condition/isAbout';
 import { conditionRule } from '../gates/condition/rule';
@@ -12,6 +13,7 @@ import {
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
+  StepRecord,
 } from '../../model';
 import { parenthetical } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
@@ -42,6 +44,8 @@ export interface StepConditionResult {
   until?: string;
   /** The reported condition behind the result, if any. */
   condition?: Condition;
+  /** Set if the wait is expected. */
+  waitingFor?: StepRecord['waitingFor'];
 }
 
 /**
@@ -76,13 +80,15 @@ export function evaluateStepCondition(
     availableFrom: 0,
     requestedBy: undefined,
   });
+  const condition = details?.condition as Condition | undefined;
+  const waitingFor =
+    status === 'Waiting' ? 'time' : expectedWaitOf(condition?.reason);
   return {
     status: status === 'Met' ? 'Met' : 'Waiting',
     message,
     ...(until !== undefined && { until }),
-    ...(details?.condition !== undefined && {
-      condition: details.condition as Condition,
-    }),
+    ...(condition && { condition }),
+    ...(status !== 'Met' && waitingFor && { waitingFor }),
   };
 }
 

@@ -102,6 +102,7 @@ export function waitForApprovalRunner({
           status: 'Running',
           message: 'Waiting for approval.',
           output: { asked: approvalSpec },
+          waitingFor: 'person',
           retryAfterMs: 0,
         };
       }
@@ -137,6 +138,7 @@ export function waitForApprovalRunner({
         status: 'Running',
         message: requirement.message,
         output: { asked: approvalSpec },
+        waitingFor: 'person',
         retryAfterMs: POLL_INTERVAL_MS,
       };
     },

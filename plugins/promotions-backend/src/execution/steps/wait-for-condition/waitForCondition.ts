@@ -68,16 +68,17 @@ export function waitForConditionRunner({
         freight: [freight],
       });
       const now = context.now();
-      const { status, message, until, condition } = evaluateStepCondition(
-        snapshot,
-        {
-          gate,
-          failWhen,
-          freight,
-          ...(fresh && { observedSince: startedAt }),
-        },
-        now,
-      );
+      const { status, message, until, condition, waitingFor } =
+        evaluateStepCondition(
+          snapshot,
+          {
+            gate,
+            failWhen,
+            freight,
+            ...(fresh && { observedSince: startedAt }),
+          },
+          now,
+        );
       switch (status) {
         case 'Met':
           return {
@@ -91,6 +92,7 @@ export function waitForConditionRunner({
           return {
             status: 'Running',
             message,
+            waitingFor,
             retryAfterMs: nextPollDelay(now, until),
           };
       }

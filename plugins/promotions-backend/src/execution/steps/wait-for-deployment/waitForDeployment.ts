@@ -1,9 +1,12 @@
 import {
+  Condition,
   Stage,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  conditionAt,
   evaluateTargets,
+  expectedWaitOf,
   hasArrived,
   reportAbout,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -123,30 +126,46 @@ export function waitForDeploymentRunner({
         return { status: 'Failed', message: failed.message, terminal: true };
       }
       const waiting = outcomes.find(({ state }) => state !== 'Succeeded');
+      const ids = subjectFreight(context).map(({ id }) => id);
+      const ready = targets
+        .filter(
+          state =>
+            state.stage === stage.name &&
+            selected.targets.some(({ name }) => name === state.target) &&
+            ids.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
+        )
+        .map(({ target }) => target);
       if (waiting) {
+        const cause = findExpectedWait(
+          snapshot.conditions
+            .filter(condition => condition.stage === stage.name)
+            .map(condition => conditionAt(condition, context.now().getTime())),
+          selected.targets.filter(({ name }) => !ready.includes(name)),
+        );
         return {
           status: 'Running',
-          message: waiting.message,
+          message: [waiting.message, cause?.message].join(' ').trim(),
+          waitingFor: expectedWaitOf(cause?.reason),
           retryAfterMs: POLL_INTERVAL_MS,
         };
       }
-      const ids = subjectFreight(context).map(({ id }) => id);
       return {
         status: 'Succeeded',
         message: outcomes[0]?.message,
-        output: {
-          targets: targets
-            .filter(
-              state =>
-                state.stage === stage.name &&
-                selected.targets.some(({ name }) => name === state.target) &&
-                ids.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
-            )
-            .map(({ target }) => target),
-        },
+        output: { targets: ready },
       };
     },
   });
+}
+
+/** Returns a condition that explains the wait, if every pending target has one. */
+function findExpectedWait(conditions: Condition[], pending: Stage['targets']) {
+  const causes = pending.map(({ name }) =>
+    conditions.find(
+      ({ target = name, reason }) => target === name && expectedWaitOf(reason),
+    ),
+  );
+  return causes.every(Boolean) ? causes[0] : undefined;
 }
 
 /** Returns the stage, narrowed to the selected targets. */

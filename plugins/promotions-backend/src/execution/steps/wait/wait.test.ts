@@ -19,6 +19,7 @@ describe('wait', () => {
     expect(await waitAt({ duration: '10m' }, 0)).toEqual({
       status: 'Running',
       message: 'Waiting until 2026-01-10 12:10 UTC.',
+      waitingFor: 'time',
       retryAfterMs: 600_000,
     });
     // Another worker, after a restart.

@@ -73,6 +73,7 @@ export const waitRunner = createStepRunner({
       ? {
           status: 'Running',
           message: `Waiting until ${instantName(instant)}.`,
+          waitingFor: 'time',
           retryAfterMs: remainingMs,
         }
       : {
