@@ -27,6 +27,7 @@ export * from './lib/suggest';
 export * from './lib/time';
 export type * from './model';
 export { ENGINE_ACTOR, isControlFlow, STAGE_STATUSES } from './model';
+export { permissionToLift } from './model/actors';
 export * from './model/annotations';
 export * from './model/conditionAt';
 export * from './model/entityFilter';

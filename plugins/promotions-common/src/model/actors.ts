@@ -15,3 +15,11 @@ export function policyActor(policy: string | undefined): string {
 export function isManualHold({ by }: Hold): boolean {
   return by !== ENGINE_ACTOR && !by.startsWith('policy:');
 }
+
+/**
+ * The stage permission that is enough to lift a hold: `promote` if a rollback or
+ * an outside change caused it, and otherwise `hold`, which lifts every hold.
+ */
+export function permissionToLift(hold: Hold): 'promote' | 'hold' {
+  return hold.cause === undefined && isManualHold(hold) ? 'hold' : 'promote';
+}

@@ -297,9 +297,11 @@ export const holdFields = {
   at: timestamp,
   reason: text.optional(),
   cause: z
-    .literal('outsideChange')
+    .enum(['outsideChange', 'rollback'])
     .optional()
-    .describe('Set if a change outside Promotions paused the automation.'),
+    .describe(
+      "Set if a change outside Promotions or a user's rollback paused the automation.",
+    ),
 };
 
 /**

@@ -5,6 +5,7 @@ import {
   gateOverridePermission,
   PipelinePermission,
   policyManagePermission,
+  promotionCreatePermission,
   StagePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -83,6 +84,21 @@ export const permissionChecks = {
     // An approver can only preview the set that was requested.
     const others = item.promotion?.freight.filter(id => id !== request.freight);
     return { request: { ...request, with: others } };
+  },
+
+  async orPromoteIfNotDeliberate(
+    { caller, pipeline, params }: Call<'liftHold'>,
+    permission: StagePermission,
+  ) {
+    const { summary } = pipeline;
+    const stage = pipeline.stage(params.stage);
+    const mayOnlyPromote =
+      !(await caller.mayInStage(permission, summary, stage)) &&
+      (await caller.mayInStage(promotionCreatePermission, summary, stage));
+    if (!mayOnlyPromote) {
+      await caller.assertInStage(permission, summary, stage);
+    }
+    return { mayOnlyPromote };
   },
 
   async inStageOfOverride(

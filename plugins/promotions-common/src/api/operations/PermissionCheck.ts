@@ -13,6 +13,8 @@ export type PermissionCheck =
   | 'andOverrideIfRequested'
   /** Not required if the freight is waiting for the caller's approval. */
   | 'orPendingApproval'
+  /** The permission to promote is enough unless the hold is deliberate. */
+  | 'orPromoteIfNotDeliberate'
   | 'inStageOfOverride'
   /** In the given stage, or in every stage if none is given. */
   | 'inRejectedStages'

@@ -48,7 +48,10 @@ export const stageOperations = {
     path: '/pipelines/{id}/stages/{stage}/holds/{origin}',
     tag,
     summary: 'Lift a hold',
+    description:
+      'If a rollback or an outside change caused the hold, `promotions.promotion.create` is enough.',
     permission: holdManagePermission,
+    check: 'orPromoteIfNotDeliberate',
     params: holdParams,
     success: { 204: 'The hold is lifted.' },
   }),

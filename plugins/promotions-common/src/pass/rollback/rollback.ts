@@ -1,3 +1,4 @@
+import { findHold } from '../../rules/candidate/automation';
 import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import { originName } from '../../versions';
 import { namesOfChange } from '../../versions/name';
@@ -6,6 +7,7 @@ import {
   AutoRollback,
   CurrentFreight,
   isControlFlow,
+  permissionToLift,
   policyActor,
   Promotion,
   Stage,
@@ -74,7 +76,10 @@ export function holdAfterRollback(
   const { stage, requestedBy: by, rollbackOf, reason } = promotion;
   const at = now.toISOString();
   for (const { id, origin } of snapshot.freight) {
-    if (rollbackOf !== undefined && promotion.freight.includes(id)) {
+    const existing = findHold(snapshot, stage, origin);
+    // Replacing a deliberate hold would let more users lift it.
+    const isHeld = existing && permissionToLift(existing) === 'hold';
+    if (rollbackOf !== undefined && promotion.freight.includes(id) && !isHeld) {
       const hold = { stage, origin, by, at, reason };
       changes.holdsSet.push(hold);
       changes.timeline.push({

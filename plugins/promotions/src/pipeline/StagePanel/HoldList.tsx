@@ -8,6 +8,7 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, Actor, RelativeTime, StatusBadge } from '../../ui';
+import { mayLift } from '../board/automationActions';
 import styles from './StagePanel.module.css';
 
 interface HoldListProps {
@@ -45,7 +46,7 @@ function HoldBox(props: HoldListProps & { hold: Hold }) {
       </StatusBadge>
       <p className={styles.hint}>{hold.reason ?? t('panel.holdHelp')}</p>
       <ActionError error={error} title={t('panel.failed')} />
-      {stage.permissions.hold && (
+      {mayLift(stage, hold) && (
         <Button
           size="small"
           variant="secondary"

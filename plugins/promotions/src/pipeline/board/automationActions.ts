@@ -1,14 +1,27 @@
-import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { mainOrigins } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  BoardStage,
+  Hold,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  mainOrigins,
+  permissionToLift,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+export function mayLift({ permissions }: BoardStage, hold: Hold): boolean {
+  return permissions.hold || permissions[permissionToLift(hold)];
+}
 
 /** The origins whose automatic promotion the user can pause or resume. */
 export function automationActions(stage: BoardStage) {
   const { permissions, holds, autoPromotion, requests } = stage;
   const isAutomatic = autoPromotion.enabled || autoPromotion.paused;
-  const origins = permissions.hold && isAutomatic ? mainOrigins(requests) : [];
-  const isPaused = (origin: string) => holds.some(it => it.origin === origin);
+  const origins = isAutomatic ? mainOrigins(requests) : [];
+  const holdOf = (origin: string) => holds.find(it => it.origin === origin);
   return {
-    pause: origins.filter(origin => !isPaused(origin)),
-    resume: origins.filter(isPaused),
+    pause: origins.filter(origin => permissions.hold && !holdOf(origin)),
+    resume: origins.filter(origin => {
+      const hold = holdOf(origin);
+      return hold && mayLift(stage, hold);
+    }),
   };
 }

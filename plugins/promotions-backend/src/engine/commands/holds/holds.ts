@@ -2,12 +2,15 @@ import {
   freightVersion,
   FreightWithStatus,
   Hold,
+  Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  findHold,
   hasAutoPromotion,
   originName,
+  permissionToLift,
   selectCandidates,
   whyProtected,
   withHolds,
@@ -24,6 +27,7 @@ export function holdAfter(
   snapshot: EngineSnapshot,
   stage: Stage,
   freight: FreightWithStatus,
+  { rollback }: Promotion,
   actor: Actor,
   now: Date,
 ): EngineSnapshot {
@@ -42,11 +46,15 @@ export function holdAfter(
     baseline: freight,
   }).find(c => c.origin === freight.origin);
   if (candidate?.candidate !== freight.id) {
+    const existing = findHold(snapshot, stage.name, freight.origin);
+    // A rollback must not let more users lift a deliberate hold.
+    const wasDeliberate = existing && permissionToLift(existing) === 'hold';
     return hold(snapshot, {
       ...key,
       by: actor.ref,
       at: now.toISOString(),
       reason: `${freightVersion(freight)} was promoted manually.`,
+      ...(rollback && !wasDeliberate && { cause: 'rollback' }),
     });
   }
   // An outside change stays protected until the promotion has overwritten it.

@@ -1,7 +1,9 @@
-import { NotFoundError } from '@backstage/errors';
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
+import { holdManagePermission } from '@promotions/backstage-plugin-promotions-common';
 import {
   findHold,
   originKey,
+  permissionToLift,
   withAcceptedChanges,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -12,16 +14,24 @@ import { resume } from './holds';
  * Resumes automation, which may then overwrite an outside change.
  *
  * @throws NotFoundError if the hold does not exist
+ * @throws NotAllowedError if it is deliberate, and the caller may only promote
  */
 export async function liftHold(
   access: PipelineAccess,
   pipelineId: string,
-  { stage, origin: name }: { stage: string; origin: string },
+  request: { stage: string; origin: string; mayOnlyPromote?: boolean },
   actor: Actor,
 ): Promise<void> {
+  const { stage, origin: name, mayOnlyPromote } = request;
   await changePipeline(access, pipelineId, (snapshot, now) => {
     const { origin } = originKey(snapshot.pipeline, name);
-    if (!findHold(snapshot, stage, origin)) {
+    const hold = findHold(snapshot, stage, origin);
+    if (mayOnlyPromote && (!hold || permissionToLift(hold) === 'hold')) {
+      throw new NotAllowedError(
+        `Permission denied: requires ${holdManagePermission.name} in stage ${stage}, unless a rollback or an outside change paused its automation.`,
+      );
+    }
+    if (!hold) {
       throw new NotFoundError(
         `Automation is not paused for origin ${origin} in ${stage}.`,
       );

@@ -273,7 +273,8 @@ async function create(
   });
   return {
     next: members.reduce(
-      (next, member) => holdAfter(next, stage, member, actor, now),
+      (next, member) =>
+        holdAfter(next, stage, member, created.promotion, actor, now),
       withEntry,
     ),
     result: {

@@ -7,8 +7,13 @@ export function stageHandlers({ engine, store }: HandlerSources): Handlers {
     setHold: ({ pipeline, actor, params: { stage, origin }, body }) =>
       engine.setHold(pipeline.id, { ...body, stage, origin }, actor),
 
-    liftHold: ({ pipeline, actor, params: { stage, origin } }) =>
-      engine.liftHold(pipeline.id, { stage, origin }, actor),
+    liftHold: ({
+      pipeline,
+      actor,
+      params: { stage, origin },
+      mayOnlyPromote,
+    }) =>
+      engine.liftHold(pipeline.id, { stage, origin, mayOnlyPromote }, actor),
 
     async reportCondition({ pipeline, actor, params: { stage, type }, body }) {
       const report = await withFreightIds(store, pipeline.id, body);
