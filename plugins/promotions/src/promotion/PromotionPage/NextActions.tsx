@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { useNavigate } from 'react-router-dom';
 import { Button, ButtonLink } from '@backstage/ui';
 import {
@@ -6,7 +6,10 @@ import {
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageActions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  StageAction,
+  stageActions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useActionDraft } from '../PromoteDialog/useActionDraft';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
@@ -27,7 +30,20 @@ interface NextActionsProps {
   onChanged(): void;
 }
 
-/** Recovery actions for a failed release. */
+/** The actions that open a dialog, with the texts of their buttons. */
+const DRAFTS = {
+  rollBack: 'action.rollback',
+  keep: 'action.keep',
+  restore: 'action.restore',
+  promoteAgain: 'action.again',
+} as const;
+
+type DraftAction = StageAction & { kind: keyof typeof DRAFTS };
+
+const isDraft = (action: StageAction): action is DraftAction =>
+  action.kind in DRAFTS;
+
+/** Recovery actions for a release, with the primary action of its stage's card. */
 export function NextActions(props: NextActionsProps) {
   const t = useTexts();
   const pipelineHref = usePipelineHref();
@@ -39,14 +55,34 @@ export function NextActions(props: NextActionsProps) {
   const isInStage =
     stage?.lastPromotion?.id === promotion.id ||
     stage?.current.some(({ freight }) => promotion.freight.includes(freight));
-  return (
-    <div className={styles.actions}>
+  const actions =
+    stage && isInStage
+      ? stageActions(stage).filter(({ kind }) =>
+          kind === 'rollBack' ? mayRollBack(stage) : stage.permissions.promote,
+        )
+      : [];
+  const primary = actions.at(0)?.kind;
+  const isRetryPrimary = primary
+    ? primary === 'retry'
+    : promotion.phase !== 'Aborted';
+  const buttons = [
+    <Fragment key="repeat">
       <RetryButton
         promotion={promotion}
         knownFreight={promotion.freightDetails}
+        variant={isRetryPrimary ? 'primary' : 'secondary'}
       />
-      {props.run && <RunActions run={props.run} onChanged={onChanged} />}
-      {stage && isInStage && <RollBack {...props} stage={stage} />}
+      {props.run && (
+        <RunActions run={props.run} primary={primary} onChanged={onChanged} />
+      )}
+    </Fragment>,
+    stage && (
+      <DraftButtons key="drafts" {...props} stage={stage} actions={actions} />
+    ),
+  ];
+  return (
+    <div className={styles.actions}>
+      {primary && primary in DRAFTS ? buttons.reverse() : buttons}
       {stageHref && (
         <ButtonLink size="small" variant="secondary" href={stageHref}>
           {t('release.openStage', { stage: promotion.stage })}
@@ -56,27 +92,32 @@ export function NextActions(props: NextActionsProps) {
   );
 }
 
-/** The same rollback as on the stage's card, if the card offers one. */
-function RollBack(props: NextActionsProps & { stage: BoardStage }) {
+function DraftButtons(
+  props: NextActionsProps & { stage: BoardStage; actions: StageAction[] },
+) {
   const t = useTexts();
   const navigate = useNavigate();
   const runHref = useRunHref();
-  const { stage } = props;
+  const { stage, actions } = props;
   const { freightById } = props.now;
   const nameOf = useVersionIn(stage, freightById);
   const draftOf = useActionDraft(stage, nameOf);
   const [draft, setDraft] = useState<PromotionDraft>();
-  const action = stageActions(stage).find(({ kind }) => kind === 'rollBack');
   const freight = draft && freightById.get(draft.freight);
   return (
     <>
-      {action && mayRollBack(stage) && (
-        <Button size="small" onPress={() => setDraft(draftOf(action))}>
-          {t('action.rollback', {
+      {actions.filter(isDraft).map(action => (
+        <Button
+          key={action.kind}
+          size="small"
+          variant={action === actions[0] ? 'primary' : 'secondary'}
+          onPress={() => setDraft(draftOf(action))}
+        >
+          {t(DRAFTS[action.kind], {
             freight: action.freight.map(nameOf).join(', '),
           })}
         </Button>
-      )}
+      ))}
       {draft && freight && (
         <DraftDialog
           pipelineId={props.promotion.pipeline.id}

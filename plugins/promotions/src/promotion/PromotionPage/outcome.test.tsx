@@ -7,6 +7,7 @@ import {
 import { straightBoard } from '../../__testUtils__/boards';
 import {
   ago,
+  makeCondition,
   makeDecision,
   makeDetails,
   makeRunDetails,
@@ -124,6 +125,35 @@ describe('release outcome', () => {
     expect(
       screen.getAllByRole('status').map(status => status.textContent),
     ).toContain('Verifying');
+  });
+
+  it.each<[string, Partial<BoardStage>, string[]]>([
+    [
+      'failed verification',
+      { rerunnable: ['verification'] },
+      ['Verify again', 'Roll back to 6.5.0'],
+    ],
+    [
+      'failed verification of an unhealthy version',
+      {
+        rerunnable: ['verification'],
+        conditions: [makeCondition('staging', 'Healthy', { status: 'False' })],
+      },
+      ['Roll back to 6.5.0', 'Verify again'],
+    ],
+  ])("has the card's primary action after a %s", async (_, stage, names) => {
+    open(afterBadRun, { ...withRollback, ...stage });
+    const { inside } = await findFailure('Verification failed in staging');
+    await inside.findByRole('button', { name: 'Roll back to 6.5.0' });
+    await inside.findByRole('button', { name: 'Verify again' });
+    expect(
+      inside
+        .getAllByRole('button')
+        .map(it => [it.textContent, it.dataset.variant]),
+    ).toEqual([
+      [names[0], 'primary'],
+      [names[1], 'secondary'],
+    ]);
   });
 
   it('rolls back to the last good version and navigates to that release', async () => {

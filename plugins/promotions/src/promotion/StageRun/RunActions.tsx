@@ -4,6 +4,7 @@ import {
   StageRunDetails,
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
+import { StageActionKind } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -11,12 +12,22 @@ import { useTexts } from '../../texts/useTexts';
 import { ActionError, ConfirmButton } from '../../ui';
 import shared from '../../ui/shared.module.css';
 
+const RERUNS = {
+  verification: { kind: 'verifyAgain', label: 'stageRun.rerunVerification' },
+  promotionTasks: { kind: 'rerunTasks', label: 'stageRun.rerunTasks' },
+} as const;
+
 /** Buttons to rerun a phase of a stage run or to abort it. */
-export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
+export function RunActions(props: {
+  run: StageRunDetails;
+  /** The primary action of the stage. */
+  primary?: StageActionKind;
+  onChanged(): void;
+}) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
-  const { run, onChanged } = props;
+  const { run, primary, onChanged } = props;
   const { busy, error, run: act } = useAction();
   const rerun = async (phase: TaskPhase) => {
     if (await act(() => api.rerun(run.id, { phase }))) {
@@ -30,26 +41,17 @@ export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
   return (
     <>
       <div className={shared.buttons}>
-        {rerunnablePhases.includes('verification') && (
+        {rerunnablePhases.map(phase => (
           <Button
+            key={phase}
             size="small"
-            variant="secondary"
+            variant={RERUNS[phase].kind === primary ? 'primary' : 'secondary'}
             isPending={busy}
-            onPress={() => rerun('verification')}
+            onPress={() => rerun(phase)}
           >
-            {t('stageRun.rerunVerification')}
+            {t(RERUNS[phase].label)}
           </Button>
-        )}
-        {rerunnablePhases.includes('promotionTasks') && (
-          <Button
-            size="small"
-            variant="secondary"
-            isPending={busy}
-            onPress={() => rerun('promotionTasks')}
-          >
-            {t('stageRun.rerunTasks')}
-          </Button>
-        )}
+        ))}
         {abort && (
           <ConfirmButton
             label={t('stageRun.abort')}
