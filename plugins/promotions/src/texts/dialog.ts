@@ -40,7 +40,7 @@ export const dialogTexts = {
       'Rejections always apply. Skipping upstream stages and soak time is a separate action with its own permission.',
     passOver: 'Requirements to override',
     passOverNone: 'Select at least one requirement.',
-    notAsked: 'Not evaluated yet. May also block the promotion.',
+    notAsked: 'Checked later, and may also block the promotion.',
     nothingToPass: 'No requirements to override.',
     reasonNeeded: 'Enter a reason.',
     overrideReasonHelp: 'Visible to everyone who can view this stage.',

@@ -1,7 +1,6 @@
-import { parseEntityRef } from '@backstage/catalog-model';
 import {
   EntityRefLink,
-  humanizeEntityRef,
+  useEntityPresentation,
 } from '@backstage/plugin-catalog-react';
 import { useTexts } from '../texts/useTexts';
 import { parseActor } from '../model/actors';
@@ -9,10 +8,7 @@ import { permissionText } from './permissionText';
 
 export interface ActorProps {
   actor: string;
-  /**
-   * Renders plain text without a catalog request, for long lists and for
-   * controls that cannot contain a link.
-   */
+  /** Omits the link, for long lists and for controls. */
   plain?: boolean;
 }
 
@@ -23,11 +19,7 @@ export function Actor(props: ActorProps) {
   switch (actor.kind) {
     case 'entity':
       return props.plain ? (
-        <>
-          {humanizeEntityRef(parseEntityRef(actor.entityRef), {
-            defaultKind: 'user',
-          })}
-        </>
+        <DisplayName entityRef={actor.entityRef} />
       ) : (
         <EntityRefLink entityRef={actor.entityRef} hideIcon disableTooltip />
       );
@@ -41,4 +33,9 @@ export function Actor(props: ActorProps) {
     default:
       return <>{t(`actor.${actor.kind}`, { name: actor.name })}</>;
   }
+}
+
+function DisplayName({ entityRef }: { entityRef: string }) {
+  const context = { defaultKind: 'user' };
+  return <>{useEntityPresentation(entityRef, context).primaryTitle}</>;
 }

@@ -18,7 +18,7 @@ const REDACTED_MESSAGES: Record<Requirement['status'], string> = {
   Waiting: 'Waiting for a stage that you cannot view.',
   Unmet: 'Blocked by a stage that you cannot view.',
   Overridden: 'Overridden. Depends on a stage that you cannot view.',
-  NotEvaluated: 'Not evaluated yet. Depends on a stage that you cannot view.',
+  NotEvaluated: 'Depends on a stage that you cannot view.',
 };
 
 const HIDDEN_ATTEMPT = 'Rollback attempted in a stage that you cannot view.';

@@ -52,11 +52,10 @@ describe('a freeze', () => {
     });
   });
 
-  it('waits while active, and reports who, why and until when', () => {
+  it('waits while active, and reports why and until when', () => {
     expect(evaluate('2026-12-24T18:00:00Z')).toMatchObject({
       status: 'Waiting',
-      message:
-        'Frozen by ada until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
+      message: 'Frozen until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
       until: '2027-01-04T06:00:00.000Z',
     });
   });
@@ -76,8 +75,7 @@ describe('a freeze', () => {
     });
     expect(answer).toMatchObject({
       status: 'Unmet',
-      message:
-        'Frozen by ada until freeze holidays is lifted: Nobody is on call.',
+      message: 'Frozen until freeze holidays is lifted: Nobody is on call.',
     });
     expect(answer).not.toHaveProperty('until');
   });

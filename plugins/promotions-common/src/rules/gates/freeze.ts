@@ -1,5 +1,5 @@
 import { Freeze } from '../../model';
-import { personName, sentence } from '../../lib/sentences';
+import { sentence } from '../../lib/sentences';
 import { describeWindow, evaluateWindows, WindowsState } from '../../windows';
 import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
 import { GateResult, GateRule } from './GateRule';
@@ -86,7 +86,6 @@ function messageOf(
   { open, nextChangeAt }: WindowsState,
   timeZone: string | undefined,
 ): string {
-  const { createdBy, reason } = freeze;
   const name = freezeLabel(freeze);
   const change =
     nextChangeAt === null ? undefined : describeInstant(nextChangeAt, timeZone);
@@ -95,9 +94,8 @@ function messageOf(
       ? `Freeze ${name} starts ${change}.`
       : `Freeze ${name} has ended.`;
   }
-  const by = createdBy ? ` by ${personName(createdBy)}` : '';
   const end = change ?? `freeze ${name} is lifted`;
-  return `Frozen${by} until ${end}: ${sentence(reason)}`;
+  return `Frozen until ${end}: ${sentence(freeze.reason)}`;
 }
 
 /** A freeze from the app configuration can only be ended there. */

@@ -9,7 +9,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useApproverNames } from '../../promotion/Decision/useApproverNames';
+import { RequirementMessage } from '../../promotion/Decision/RequirementMessage';
 import { useTexts } from '../../texts/useTexts';
 import { causesOf } from './rootCauses';
 import { Actors, StatusBadge } from '../../ui';
@@ -77,8 +77,7 @@ export function RequirementItem(props: RequirementItemProps) {
 function Reason(props: RequirementItemProps) {
   const t = useTexts();
   const { board, live, decision, requirement } = props;
-  const { kind, status, approval, who = [], message } = requirement;
-  const named = useApproverNames(approval);
+  const { kind, status, approval, who = [] } = requirement;
   const causes = causesOf(
     board.stages,
     live.freightById,
@@ -101,6 +100,8 @@ function Reason(props: RequirementItemProps) {
       {t('checklist.approvers')} <Actors actors={who} plain={props.isCompact} />
     </p>
   ) : (
-    <Message text={named(message)} />
+    <p className={cardStyles.message}>
+      <RequirementMessage requirement={requirement} />
+    </p>
   );
 }

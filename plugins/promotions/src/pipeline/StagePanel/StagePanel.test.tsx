@@ -37,7 +37,7 @@ describe('StagePanel', () => {
         /^Soak timeWaitingIt has been in staging for 40 of 60 minutes\.for 40 min/,
       ),
       expect.stringMatching(/^Upstream verificationMet/),
-      expect.stringMatching(/^Condition: staging-is-healthyNot evaluated/),
+      expect.stringMatching(/^Condition: staging-is-healthyChecked later/),
     ]);
   });
 

@@ -2,7 +2,6 @@ import {
   Approval,
   ApprovalProgress,
 } from '@promotions/backstage-plugin-promotions-common';
-import { useApproverNames } from './useApproverNames';
 import { useTexts } from '../../texts/useTexts';
 import { Actor, RelativeTime, StatusBadge } from '../../ui';
 import { PlanChanges } from './PlanChanges';
@@ -12,7 +11,6 @@ import styles from './Decision.module.css';
 /** Shows the progress of an approval gate and each approver's decision. */
 export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const t = useTexts();
-  const named = useApproverNames(props.progress);
   const { count, missing, approvals, rejections, ignored, unknown } =
     props.progress;
   const isEmpty = approvals.length + rejections.length + ignored.length === 0;
@@ -44,7 +42,7 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
             <ApprovalItem
               key={approval.by}
               approval={approval}
-              why={named(approval.why)}
+              why={approval.why}
             />
           ))}
         </ul>

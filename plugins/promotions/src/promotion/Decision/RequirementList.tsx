@@ -62,9 +62,11 @@ function RequirementRow(props: {
             {t(`requirement.${status}`)}
           </span>
         </div>
-        <p className={styles.message}>
-          <RequirementMessage requirement={requirement} />
-        </p>
+        {!override && (
+          <p className={styles.message}>
+            <RequirementMessage requirement={requirement} />
+          </p>
+        )}
         <RequirementTimes requirement={requirement} historical={historical} />
         {policy && (
           <p className={styles.meta}>{t('requirement.policy', { policy })}</p>

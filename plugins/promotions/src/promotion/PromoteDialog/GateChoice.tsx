@@ -2,7 +2,7 @@ import { Checkbox, CheckboxGroup } from '@backstage/ui';
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { requirementName, requirementTitle } from '../Decision/requirementName';
-import { Sentence } from '../../ui';
+import { RequirementMessage } from '../Decision/RequirementMessage';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
@@ -32,7 +32,7 @@ export function GateChoice(props: {
                 {requirement.status === 'NotEvaluated' ? (
                   t('dialog.notAsked')
                 ) : (
-                  <Sentence text={requirement.message} />
+                  <RequirementMessage requirement={requirement} />
                 )}
               </span>
             </span>

@@ -1,7 +1,7 @@
 import { Alert } from '@backstage/ui';
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
-import { Sentence } from '../../ui';
+import { RequirementMessage } from '../Decision/RequirementMessage';
 import styles from './PromoteDialog.module.css';
 
 export function NonOverridableRequirements(props: {
@@ -18,9 +18,9 @@ export function NonOverridableRequirements(props: {
         <>
           <p className={styles.hint}>{t('dialog.availability')}</p>
           <ul className={styles.waits}>
-            {props.availability.map(({ id, message }) => (
-              <li key={id}>
-                <Sentence text={message} />
+            {props.availability.map(requirement => (
+              <li key={requirement.id}>
+                <RequirementMessage requirement={requirement} />
               </li>
             ))}
           </ul>

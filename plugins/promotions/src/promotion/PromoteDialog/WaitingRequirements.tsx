@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { jointRequirements } from '../../model/freightSets';
-import { Sentence } from '../../ui';
+import { RequirementMessage } from '../Decision/RequirementMessage';
 import { DecisionTimes, WhoList } from '../Decision';
 import { requirementTitle } from '../Decision/requirementName';
 import shared from '../../ui/shared.module.css';
@@ -24,7 +24,7 @@ export function WaitingRequirements(props: { decision: Decision }) {
           <li key={requirement.id}>
             <strong>{requirementTitle(t, requirement)}</strong>
             <div>
-              <Sentence text={requirement.message} />
+              <RequirementMessage requirement={requirement} />
             </div>
             <NotifiedApprovers requirement={requirement} />
           </li>

@@ -99,7 +99,7 @@ describe('BreakGlassDialog', () => {
     });
     expect(unevaluated).not.toBeChecked();
     expect(
-      dialog.getByText('Not evaluated yet. May also block the promotion.'),
+      dialog.getByText('Checked later, and may also block the promotion.'),
     ).toBeVisible();
   });
 

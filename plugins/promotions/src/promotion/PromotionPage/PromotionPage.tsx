@@ -82,7 +82,6 @@ function Release(props: {
         promotion={data}
         run={run.data}
         now={now}
-        decision={current.data?.decision}
         isRollback={rolledBack.length > 0}
         onChanged={changed}
       />

@@ -1,6 +1,5 @@
 import { Alert } from '@backstage/ui';
 import {
-  Decision,
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -14,9 +13,7 @@ import {
 } from '../../model/release';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
 import { Sentence, useVersion } from '../../ui';
-import { RetryButton } from '../Retry';
 import { NextActions } from './NextActions';
-import { useApproverNames } from '../Decision/useApproverNames';
 import styles from './PromotionPage.module.css';
 
 /**
@@ -27,8 +24,6 @@ export function ReleaseNotice(props: {
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: CurrentStage;
-  /** The current decision, if the promotion is pending. */
-  decision: Decision | undefined;
   isRollback: boolean;
   onChanged(): void;
 }) {
@@ -36,9 +31,6 @@ export function ReleaseNotice(props: {
   const { promotion } = props;
   const { state, message } = releaseOf(promotion, promotion.run).outcome;
   const version = useVersion();
-  const named = useApproverNames(
-    ...(props.decision?.requirements ?? []).map(({ approval }) => approval),
-  );
   const tone = releaseTone(state);
   const desiredState =
     promotion.desiredState &&
@@ -57,7 +49,7 @@ export function ReleaseNotice(props: {
         role="status"
         icon
         status="info"
-        title={<Sentence text={named(message)} />}
+        title={<Sentence text={message} />}
       />
     ) : null;
   }
@@ -75,13 +67,7 @@ export function ReleaseNotice(props: {
                 <Sentence text={details} />
               </p>
             )}
-            {state === 'Aborted' && (
-              <RetryButton
-                promotion={promotion}
-                knownFreight={promotion.freightDetails}
-                variant="secondary"
-              />
-            )}
+            {state === 'Aborted' && <NextActions {...props} />}
           </div>
         }
       />

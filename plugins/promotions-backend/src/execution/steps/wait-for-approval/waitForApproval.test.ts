@@ -190,7 +190,7 @@ describeEachDatabase('wait-for-approval', databases => {
     const [freight] = promotion.freight;
     await inbox(testEngine);
     await submit(testEngine, freight, RITA);
-    await testEngine.waitForMessage(promotion, /Approved by rita/);
+    await testEngine.waitForMessage(promotion, /Waiting for 1 more approval/);
     const decision = await testEngine.engine.withdrawApproval(
       testEngine.id,
       { stage: 'dev', freight, gate: 'step:ask' },
@@ -198,7 +198,7 @@ describeEachDatabase('wait-for-approval', databases => {
     );
     expect(decision.requirements).toMatchObject([{ approval: { missing: 2 } }]);
     await submit(testEngine, freight, UMA);
-    await testEngine.waitForMessage(promotion, /^Approved by uma/);
+    await testEngine.waitForMessage(promotion, /^Waiting for 1 more/);
     await submit(testEngine, freight, RITA);
     expect(await testEngine.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',

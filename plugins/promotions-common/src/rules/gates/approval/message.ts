@@ -7,13 +7,14 @@ import {
   personName,
 } from '../../../lib/sentences';
 
-export function authorName({ by }: Pick<Approval, 'by'>): string {
+function authorName({ by }: Pick<Approval, 'by'>): string {
   return personName(by);
 }
 
 /**
- * Describes who has approved, who still has to, and why any approval is
- * ignored.
+ * Describes who has decided, or who still has to and why any approval is
+ * ignored. A waiting message names no user, because promotions store it as text,
+ * in which pages cannot show display names.
  */
 export function approvalMessage(
   gate: ApprovalGate,
@@ -24,11 +25,19 @@ export function approvalMessage(
   if (rejections.length > 0) {
     return rejected(rejections);
   }
-  const notes = [...unknownNote(gate, approvers), ...ignored.map(i => i.why)];
+  const notes = new Set([
+    ...unknownNote(gate, approvers),
+    ...ignored.map(ignoredNote),
+  ]);
   if (missing === 0) {
     return [approved(progress), ...unknownNote(gate, approvers)].join(' ');
   }
   return [waiting(gate, progress, approvers), ...notes].join(' ');
+}
+
+function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
+  const subject = decision === 'approve' ? 'An approval' : 'A rejection';
+  return `${subject} does not count. ${why}`;
 }
 
 function rejected(rejections: readonly Approval[]): string {
@@ -56,10 +65,6 @@ function waiting(
     return `No eligible approvers in ${approverNames(from)}.`;
   }
 
-  const approvedBy =
-    approvals.length === 0
-      ? ''
-      : `Approved by ${formatList(approvals.map(authorName))}. `;
   const more = approvals.length === 0 ? '' : ' more';
   const fromClause = approvers.anyone
     ? ' from anyone with permission'
@@ -68,7 +73,7 @@ function waiting(
     !approvers.anyone && approvers.users.size < count
       ? ` Too few eligible approvers (${approvers.users.size}).`
       : '';
-  return `${approvedBy}Waiting for ${missing}${more} ${
+  return `Waiting for ${missing}${more} ${
     missing === 1 ? 'approval' : 'approvals'
   }${fromClause}.${tooFew}`;
 }

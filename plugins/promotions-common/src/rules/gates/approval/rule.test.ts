@@ -65,8 +65,7 @@ describe('an approval gate', () => {
   it('is met by the required number of distinct users', () => {
     expect(evaluate({ count: 2 }, [approve('bob', 9)])).toMatchObject({
       status: 'Waiting',
-      message:
-        'Approved by bob. Waiting for 1 more approval from anyone with permission.',
+      message: 'Waiting for 1 more approval from anyone with permission.',
       approval: { missing: 1 },
     });
     expect(
@@ -154,13 +153,13 @@ describe('an approval gate', () => {
         evaluate({ from: ['group:default/release'] }, [approve('tom')]),
       ).toMatchObject({
         message:
-          'Waiting for 1 approval from release. tom is not an approver for this requirement.',
+          'Waiting for 1 approval from release. An approval does not count. Not from an approver for this requirement.',
         approval: {
           approvals: [],
           ignored: [
             {
               by: 'user:default/tom',
-              why: 'tom is not an approver for this requirement.',
+              why: 'Not from an approver for this requirement.',
             },
           ],
         },
@@ -231,7 +230,7 @@ describe('an approval gate', () => {
       ).toMatchObject({
         status: 'Waiting',
         message:
-          'Approved by tom. Waiting for 2 more approvals from team. Too few eligible approvers (2).',
+          'Waiting for 2 more approvals from team. Too few eligible approvers (2).',
       });
     });
   });
@@ -262,7 +261,7 @@ describe('an approval gate', () => {
           ignored: [
             {
               by: 'user:default/dan',
-              why: 'Cannot verify that dan is an approver.',
+              why: 'The approvers are unknown.',
             },
             { by: 'user:default/tom' },
           ],
@@ -292,7 +291,7 @@ describe('an approval gate', () => {
           missing: 1,
           ignored: [
             {
-              why: 'ada cannot approve their own promotion.',
+              why: 'Requesters cannot approve their own promotion.',
             },
           ],
         },
@@ -343,10 +342,7 @@ describe('an approval gate', () => {
         status: 'Waiting',
         approval: {
           missing: 1,
-          ignored: [
-            { why: "bob's approval expired after 1h." },
-            { by: 'user:default/cyd' },
-          ],
+          ignored: [{ why: 'Expired after 1h.' }, { by: 'user:default/cyd' }],
         },
       });
       expect(later).not.toHaveProperty('until');

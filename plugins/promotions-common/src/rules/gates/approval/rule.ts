@@ -8,7 +8,7 @@ import { changesSince, isStale } from '../../releasePlan/binding';
 import { formatRoundedDuration } from '../../../lib/sentences';
 import { toInstant } from '../../../lib/time/instant';
 import { GateResult, GateContext, GateRule } from '../GateRule';
-import { approvalMessage, authorName } from './message';
+import { approvalMessage } from './message';
 
 /** The `who` of a gate that lists no approvers. */
 const APPROVE_PERMISSION = 'permission:promotions.gate.approve';
@@ -152,7 +152,7 @@ function approversUnavailable(
       rejections: [],
       ignored: latestPerUser(context).map(entry => ({
         ...entry,
-        why: `Cannot verify that ${authorName(entry)} is an approver.`,
+        why: 'The approvers are unknown.',
       })),
       unknown: [],
     },
@@ -178,13 +178,13 @@ function progressOf(
       const age = formatRoundedDuration(gate.expiresAfter ?? 0);
       ignored.push({
         ...entry,
-        why: `${authorName(entry)}'s approval expired after ${age}.`,
+        why: `Expired after ${age}.`,
       });
     } else if (isStale(index.snapshot, entry)) {
       ignored.push({
         ...entry,
         stale: true,
-        why: `${authorName(entry)}'s approval is stale: the plan has changed.`,
+        why: 'Stale: the plan has changed.',
       });
     } else {
       approvals.push(entry);
@@ -218,10 +218,10 @@ function whyIgnored(
   { index, requestedBy }: GateContext,
 ): string | undefined {
   if (!isApprover(index.approvers(gate.from), entry.by)) {
-    return `${authorName(entry)} is not an approver for this requirement.`;
+    return 'Not from an approver for this requirement.';
   }
   return isSelfApproval(gate, entry, requestedBy)
-    ? `${authorName(entry)} cannot approve their own promotion.`
+    ? 'Requesters cannot approve their own promotion.'
     : undefined;
 }
 
