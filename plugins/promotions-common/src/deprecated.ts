@@ -344,7 +344,7 @@ export {
   /** @deprecated Internal to the Promotions packages. */
   type Pass,
   /** @deprecated Internal to the Promotions packages. */
-  type PassChanges,
+  type UntypedPassChanges as PassChanges,
   /** @deprecated Internal to the Promotions packages. */
   type PendingEvent,
   /** @deprecated Internal to the Promotions packages. */

@@ -1,3 +1,5 @@
+import type { TimelineKind } from '@promotions/backstage-plugin-promotions-common/engine';
+
 /**
  * The events service topic on which pipeline changes are published.
  *
@@ -34,4 +36,14 @@ export interface PromotionsEventPayload {
   /** ID of the freight. */
   freight?: string;
   promotionId?: string;
+}
+
+/**
+ * A change event whose `kind` is a union of the known kinds, so that a
+ * misspelled kind does not compile. Later versions can add kinds.
+ *
+ * @public
+ */
+export interface PromotionsEvent extends PromotionsEventPayload {
+  kind: TimelineKind;
 }

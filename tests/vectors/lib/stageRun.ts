@@ -11,7 +11,7 @@ import {
   isUnfinished,
   isVerifiedIn,
   noChanges,
-  PassChanges,
+  UntypedPassChanges,
   PipelineSnapshot,
   planPass,
   rerunRun,
@@ -107,7 +107,7 @@ export class StageRunSimulation {
     };
   }
 
-  #changes(event: StageEvent): Partial<PassChanges> | undefined {
+  #changes(event: StageEvent): Partial<UntypedPassChanges> | undefined {
     const snapshot = this.#snapshot;
     const now = this.#now;
     const run = this.#run();
@@ -182,8 +182,8 @@ export class StageRunSimulation {
 
   #unlessRefused(
     reason: string | undefined,
-    changes: () => Partial<PassChanges>,
-  ): Partial<PassChanges> | undefined {
+    changes: () => Partial<UntypedPassChanges>,
+  ): Partial<UntypedPassChanges> | undefined {
     if (reason === undefined) {
       return changes();
     }
@@ -223,7 +223,7 @@ export class StageRunSimulation {
 
   #apply(
     snapshot: PipelineSnapshot,
-    changes: Partial<PassChanges>,
+    changes: Partial<UntypedPassChanges>,
   ): PipelineSnapshot {
     return applyToSnapshot(snapshot, { ...noChanges(), ...changes });
   }

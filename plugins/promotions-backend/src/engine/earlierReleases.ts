@@ -1,6 +1,6 @@
 import {
   EarlierRelease,
-  PassChanges,
+  UntypedPassChanges,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../database/Store';
 import { readFacts } from './work/facts';
@@ -12,7 +12,7 @@ import { ofPromotion } from './work/work';
  */
 export async function readReleasesFor(
   store: Store,
-  { promotionsCreated }: PassChanges,
+  { promotionsCreated }: UntypedPassChanges,
 ): Promise<EarlierRelease[] | undefined> {
   const rollbacks = promotionsCreated
     .map(({ promotion }) => promotion)

@@ -16,6 +16,7 @@ export * from './rollback';
 export * from './snapshot';
 export * from './stage';
 export * from './timeline';
+export * from './timelineData';
 export * from './stepResults';
 export * from './measurements';
 export * from './documentError';

@@ -15,6 +15,7 @@ import {
   isEmpty,
   mergeChanges,
   noChanges,
+  UntypedPassChanges,
   PassChanges,
 } from './changes';
 import { emptyFreightStatus } from './state';
@@ -51,7 +52,7 @@ const snapshot = aSnapshot([aStage('dev'), aStage('prod')], {
   locks: [lock],
 });
 
-const apply = (changes: Partial<PassChanges>) =>
+const apply = (changes: Partial<UntypedPassChanges>) =>
   applyToSnapshot(snapshot, { ...noChanges(), ...changes });
 
 const statusOf = (id: string, of = snapshot) =>
@@ -85,7 +86,9 @@ describe('pass changes', () => {
     checks: [],
     promotionsCreated: [],
     promotionsUpdated: [{ id: 'promotion-dev-f2', message: 'It waits.' }],
-    timeline: [{ at, kind: 'x', actor: 'promotions', message: 'It is.' }],
+    timeline: [
+      { at, kind: 'hold.set', actor: 'promotions', message: 'It is.' },
+    ],
   };
 
   it('are empty only if every list is', () => {

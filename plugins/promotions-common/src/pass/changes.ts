@@ -10,6 +10,7 @@ import {
   StageRun,
   TargetState,
   TimelineEntry,
+  NewTimelineEntry,
 } from '../model';
 import {
   withNewPromotions,
@@ -24,7 +25,7 @@ import {
   withHolds,
   withSettledEvents,
   TaskUpdate,
-  appendTimeline,
+  append,
   withPromotionUpdates,
   withTaskUpdates,
   Verified,
@@ -36,7 +37,7 @@ import { withClusterRollbacks } from './state/clusterRollbacks';
  *
  * @public
  */
-export interface PassChanges {
+export interface UntypedPassChanges {
   freightCreated: Freight[];
   entered: Entry[];
   verified: Verified[];
@@ -53,6 +54,11 @@ export interface PassChanges {
   promotionsCreated: NewPromotion[];
   promotionsUpdated: PromotionUpdate[];
   timeline: Array<Omit<TimelineEntry, 'id'>>;
+}
+
+/** The changes of a planner, whose timeline entries are checked by kind. */
+export interface PassChanges extends UntypedPassChanges {
+  timeline: NewTimelineEntry[];
 }
 
 export function noChanges(): PassChanges {
@@ -82,7 +88,7 @@ export function mergeChanges(a: PassChanges, b: PassChanges): PassChanges {
 }
 
 /** @public */
-export function isEmpty(changes: PassChanges): boolean {
+export function isEmpty(changes: UntypedPassChanges): boolean {
   return Object.values(changes).every(list => list.length === 0);
 }
 
@@ -93,7 +99,7 @@ export function isEmpty(changes: PassChanges): boolean {
  */
 export function applyToSnapshot<S extends PipelineSnapshot>(
   snapshot: S,
-  changes: PassChanges,
+  changes: UntypedPassChanges,
 ): S {
   let next = moveFreight(snapshot, {
     created: changes.freightCreated,
@@ -114,6 +120,6 @@ export function applyToSnapshot<S extends PipelineSnapshot>(
     withNewPromotions(next, changes.promotionsCreated),
     changes.promotionsUpdated,
   );
-  next = appendTimeline(next, ...changes.timeline);
+  next = append(next, 'timeline', changes.timeline);
   return withClusterRollbacks(next, changes.targets);
 }

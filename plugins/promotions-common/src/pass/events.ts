@@ -84,7 +84,7 @@ function planEvent(context: PassContext, event: PendingEvent): PassChanges {
       ),
     receivedAt,
     now,
-  });
+  }) as PassChanges;
   changes.eventsSettled.push({
     sender,
     id: event.id,

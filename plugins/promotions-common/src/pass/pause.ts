@@ -27,7 +27,7 @@ export function planPausedTasks({ snapshot, now }: PassContext): PassChanges {
       );
       if (run.state === 'Progressing') {
         changes.runs.push({ ...aborted.runs[0], message });
-        changes.timeline.push(...aborted.timeline);
+        changes.timeline.push(...(aborted.timeline as PassChanges['timeline']));
       }
     }
   }

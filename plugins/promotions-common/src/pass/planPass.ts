@@ -10,6 +10,7 @@ import {
   mergeChanges,
   noChanges,
   PassChanges,
+  UntypedPassChanges,
 } from './changes';
 import { CheckRequest } from './checks';
 import { PassContext } from './context';
@@ -49,7 +50,7 @@ const PLANNERS = [
 /** @public */
 export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   extends Waking {
-  changes: PassChanges;
+  changes: UntypedPassChanges;
   /** The snapshot with the changes applied. */
   snapshot: S;
   /** The external things that the pipeline is waiting for. */

@@ -1,9 +1,15 @@
 import { versionIn } from '../versions';
 import { isUnfinished, rerunOf } from '../execution/lifecycle';
-import { PipelineSnapshot, StageRun, TaskPhase } from '../model';
+import {
+  PipelineSnapshot,
+  StageRun,
+  TaskPhase,
+  EntryFields,
+  NewTimelineEntry,
+} from '../model';
 import { abortedBy } from '../execution/steps';
 import { personName } from '../lib/sentences';
-import { PassChanges } from './changes';
+import { UntypedPassChanges } from './changes';
 import { endUnfinished } from './tasks';
 
 /**
@@ -12,7 +18,7 @@ import { endUnfinished } from './tasks';
  * @public
  */
 export type RunChanges = Pick<
-  PassChanges,
+  UntypedPassChanges,
   'runs' | 'tasksUpdated' | 'timeline'
 >;
 
@@ -60,7 +66,7 @@ export function rerunRun(
           run.stage
         }.`,
         data: { run: run.id, phase, round: again.round },
-      },
+      } satisfies NewTimelineEntry,
     ],
   };
 }
@@ -102,16 +108,12 @@ export function abortRun(options: RunRequest): RunChanges {
           phase === 'verification' ? 'verification' : 'promotion tasks'
         } of ${versionIn(snapshot, run.freight)} in ${run.stage}.`,
         data: { run: run.id, phase, round: run.round },
-      },
+      } satisfies NewTimelineEntry,
     ],
   };
 }
 
-function about({
-  run,
-  actor,
-  now,
-}: RunRequest): Omit<PassChanges['timeline'][number], 'kind' | 'message'> {
+function about({ run, actor, now }: RunRequest): Omit<EntryFields, 'message'> {
   return {
     at: now.toISOString(),
     actor,

@@ -18,7 +18,7 @@ import {
 } from '../execution/steps/measurements';
 import { TaskUpdate } from './state';
 import { sentence } from '../lib/sentences';
-import { noChanges, PassChanges } from './changes';
+import { noChanges, PassChanges, UntypedPassChanges } from './changes';
 import { PassContext } from './context';
 import { stepRecords } from './stepRecords';
 import { planTasks } from './taskAuthorization';
@@ -121,7 +121,7 @@ export function taskEnded(options: {
   message?: string;
   measurements?: Measurements;
   now: Date;
-}): Pick<PassChanges, 'tasksUpdated' | 'timeline'> {
+}): Pick<UntypedPassChanges, 'tasksUpdated' | 'timeline'> {
   const { snapshot, task, phase, message, measurements, now } = options;
   const state = STATE_OF[phase];
   const update: TaskUpdate = {

@@ -1,4 +1,4 @@
-import { Freight, TimelineEntry } from '../model';
+import { Freight, TimelineEntry, NewTimelineEntry } from '../model';
 import { freightVersion } from './name';
 import { originName } from './origin';
 
@@ -10,6 +10,11 @@ import { originName } from './origin';
 export function freightCreatedEntry(
   freight: Freight,
 ): Omit<TimelineEntry, 'id'> {
+  return newFreightEntry(freight);
+}
+
+/** `freightCreatedEntry` with the type that `appendTimeline` requires. */
+export function newFreightEntry(freight: Freight): NewTimelineEntry {
   const { id, origin, createdAt, createdBy } = freight;
   return {
     at: createdAt,

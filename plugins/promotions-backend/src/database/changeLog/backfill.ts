@@ -5,9 +5,9 @@ import {
   StageRun,
   StageTask,
   StepRecord,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { messageOf } from '../../lib/messageOf';
 import { Database } from '../database';
 import { TimelineRow, toEntry } from '../history/timeline';
@@ -110,8 +110,8 @@ async function backfillPipeline(
       (item, tx) => visit({ ...fromJson<T>(item.record), id: item.id }, tx),
     );
 
-  const timeline: TimelineEntry[] = [];
-  const collect = (entry: TimelineEntry) =>
+  const timeline: TypedTimelineEntry[] = [];
+  const collect = (entry: TypedTimelineEntry) =>
     KINDS.test(entry.kind) && timeline.push(entry);
   await scan<TimelineRow>(
     tx => tx('timeline'),
@@ -119,11 +119,10 @@ async function backfillPipeline(
   );
   await scanArchive('timeline', collect);
   timeline.sort((a, b) => a.at.localeCompare(b.at));
+  const renames = timeline.filter(entry => entry.kind === 'pipeline.continued');
   const namesAt = (at: string) => {
-    const rename = timeline.find(
-      entry => entry.kind === 'pipeline.continued' && entry.at > at,
-    );
-    const entityRef = String(rename?.data?.from ?? row.entity_ref);
+    const rename = renames.find(entry => entry.at > at);
+    const entityRef = rename?.data.from ?? row.entity_ref;
     return { ...namesOf(row), entityRef, at };
   };
   const all = [...new Set(environments.values())];
@@ -172,13 +171,14 @@ async function backfillPipeline(
 
 /** The timeline says that a rule or document changed, but not how. */
 function fromTimeline(
-  { id, at, kind, actor, message, data }: TimelineEntry,
+  entry: TypedTimelineEntry,
   names: ReturnType<typeof namesOf>,
   environments: string[],
 ): ChangeLogEntry[] {
-  const [subject] = kind.split('.');
-  if (subject === 'policy' || subject === 'freeze') {
-    const name = String(data?.[subject]);
+  const { id, at, kind, actor, message } = entry;
+  const rule = ruleOf(entry);
+  if (rule) {
+    const { subject, name } = rule;
     return [
       {
         id: oldRuleChangeId(subject, name, at),
@@ -205,4 +205,19 @@ function fromTimeline(
       unknown: ['author', 'commit', 'before', 'names'],
     },
   ];
+}
+
+function ruleOf({ kind, data }: TypedTimelineEntry) {
+  switch (kind) {
+    case 'policy.set':
+    case 'policy.changed':
+    case 'policy.ended':
+      return { subject: 'policy', name: data.policy } as const;
+    case 'freeze.set':
+    case 'freeze.changed':
+    case 'freeze.ended':
+      return { subject: 'freeze', name: data.freeze } as const;
+    default:
+      return undefined;
+  }
 }

@@ -2,9 +2,11 @@ import { Entity, RELATION_OWNED_BY } from '@backstage/catalog-model';
 import {
   ChangeLogEntry,
   Pipeline,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  fleetEnvironment,
+  TypedTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';
@@ -134,36 +136,32 @@ function sourceOf(
   };
 }
 
-/** The `data` of a `stage.changedOutside` timeline entry. */
-type OutsideCommit = Record<
-  'repository' | 'branch' | 'commit' | 'author' | 'value',
-  string
->;
-
 /** Records the outside commits among new timeline entries, each only once. */
 export async function recordOutsideChanges(
   tx: Knex,
   pipelineId: string,
-  timeline: TimelineEntry[],
+  timeline: TypedTimelineEntry[],
 ): Promise<void> {
-  const outside = timeline.filter(e =>
-    ['stage.changedOutside', 'stage.revertedOutside'].includes(e.kind),
+  const outside = timeline.filter(
+    e =>
+      e.kind === 'stage.changedOutside' || e.kind === 'stage.revertedOutside',
   );
   if (outside.length === 0) {
     return;
   }
   const [row] = await tx<PipelineRow>('pipelines').where({ id: pipelineId });
   const environments = stageEnvironments(row, await environmentsIn(tx));
-  for (const { at, stage = '', message, data } of outside) {
-    const { repository, branch, commit, author, value } = data as OutsideCommit;
-    const environment = environments.get(stage) ?? stage;
+  for (const { at, kind, stage = '', message, data } of outside) {
     // A rollback in the cluster has no commit.
+    const git = kind === 'stage.changedOutside' ? data : undefined;
+    const { repository, branch, commit, author } = git ?? {};
+    const environment = environments.get(stage) ?? stage;
     const logged = commit ? await entriesOfCommit(tx, commit) : [];
     // The merge of an edited pull request is also the commit of its promotion.
     const isEdited = (entry: ChangeLogEntry) =>
       entry.pipelineId === pipelineId &&
       entry.stage === stage &&
-      data?.changeRequest !== undefined;
+      git?.changeRequest !== undefined;
     // After a stage is renamed, its earlier commits look like outside changes.
     const isLogged = logged.some(
       entry =>
@@ -181,7 +179,7 @@ export async function recordOutsideChanges(
       environments: [environment],
       ...namesOf(row),
       stage,
-      versions: value ? [value] : [],
+      versions: data.value ? [data.value] : [],
       ...(commit
         ? { commits: [{ commit, repository, branch }], author }
         : { unknown: ['author'] }),

@@ -8,6 +8,7 @@ import {
   freightVersions,
   isUnfinished,
   stepChangeRequests,
+  TimelineData,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { toFreight } from '../freight/freight';
@@ -21,7 +22,6 @@ import { PipelineChanges, WorkRef } from '../types';
 import { addEntries, getEntries, updateEntry } from './entries';
 import { namesOf } from './pipelines';
 import {
-  Clearance,
   clearanceOf,
   distinct,
   interruptedCommits,
@@ -198,11 +198,7 @@ async function taskRequest(
     .where({ pipeline_id: pipelineId, stage, kind: 'run.rerun' })
     .select('actor', 'data');
   for (const row of reruns) {
-    const data = fromJson<{
-      run: string;
-      round: number;
-      allowedBy?: Clearance;
-    }>(row.data);
+    const data = fromJson<TimelineData['run.rerun']>(row.data);
     if (data.run === runId && data.round === round) {
       return {
         name,

@@ -126,7 +126,7 @@ export class ReportStore {
   async save(
     lease: LeasedStage,
     { subject, progress }: Report,
-    note?: { kind: string; message: string },
+    note?: { kind: 'forge.reported' | 'forge.unreported'; message: string },
   ): Promise<void> {
     const { pipelineId, stage } = lease;
     const hasLease = await this.database.write(async tx => {

@@ -1,13 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
-import { NewTimelineEntry } from '../Store';
+import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 
 describeEachDatabase('the timeline', databases => {
-  const entry = (
-    n: number,
-    options: Partial<NewTimelineEntry> = {},
-  ): NewTimelineEntry => ({
+  const entry = (n: number, options: Partial<TimelineEntry> = {}) => ({
     at: at(n),
     kind: 'test',
     actor: 'promotions',

@@ -3,6 +3,10 @@ import {
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import {
+  NewTimelineEntry,
+  TypedTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import { NEWEST_ID_FIRST, readPage } from '../sql/paging';
@@ -17,7 +21,6 @@ import {
   toMillis,
   toOptionalJson,
 } from '../sql/rows';
-import { NewTimelineEntry } from '../types';
 import { queueInsert } from '../sql/batchedInserts';
 
 export interface TimelineRow {
@@ -38,7 +41,7 @@ export async function appendTimeline(
   pipelineId: string,
   entries: NewTimelineEntry[],
   now: Date,
-): Promise<TimelineEntry[]> {
+): Promise<TypedTimelineEntry[]> {
   const [appended] = await appendTimelines(tx, [{ pipelineId, entries }], now);
   return appended.entries;
 }
@@ -48,7 +51,7 @@ export async function appendTimelines(
   tx: Knex,
   timelines: Array<{ pipelineId: string; entries: NewTimelineEntry[] }>,
   now: Date,
-): Promise<Array<{ pipelineId: string; entries: TimelineEntry[] }>> {
+): Promise<Array<{ pipelineId: string; entries: TypedTimelineEntry[] }>> {
   const appended = timelines.map(({ pipelineId, entries }) => ({
     pipelineId,
     entries: entries.map(entry => ({ ...entry, id: newId(now) })),
@@ -88,7 +91,7 @@ export async function listTimeline(
     stages?: string[];
     freight?: string;
   },
-): Promise<Page<TimelineEntry>> {
+): Promise<Page<TypedTimelineEntry>> {
   const select = tx<TimelineRow>('timeline')
     .where({ pipeline_id: pipelineId })
     .select('*');
@@ -121,7 +124,7 @@ export async function listTimeline(
   return readPage(select, NEWEST_ID_FIRST, query, toEntry);
 }
 
-export function toEntry(row: TimelineRow): TimelineEntry {
+export function toEntry(row: TimelineRow): TypedTimelineEntry {
   return compact({
     id: row.id,
     at: toIso(row.at),
@@ -132,5 +135,5 @@ export function toEntry(row: TimelineRow): TimelineEntry {
     promotionId: optional(row.promotion_id),
     message: row.message,
     data: fromOptionalJson<Record<string, unknown>>(row.data),
-  });
+  }) as TypedTimelineEntry;
 }

@@ -12,6 +12,7 @@ import {
   when,
   writeChanges,
 } from '@promotions/testkit/fixtures';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboxEntry, Store } from '../Store';
 import { writeOutbox } from './outbox';
 
@@ -59,7 +60,9 @@ describeEachDatabase('the outbox', databases => {
     await store.settleOutbox((await claim(store)).map(each => each.id));
     const wave = [...Array(9).fill(other.id), id].map(pipelineId => ({
       pipelineId,
-      entries: [{ id: 'e', ...entry('document.changed') }],
+      entries: [
+        { id: 'e', ...entry('document.changed') } as TypedTimelineEntry,
+      ],
       isQuiet: true,
     }));
     await store.database.write(tx => writeOutbox(tx, wave, when(0)));
@@ -98,8 +101,8 @@ describeEachDatabase('the outbox', databases => {
         message: 'Told: hold.set.',
       },
     });
-    // Consumers read the remaining data from the timeline.
-    expect(claimed[1].entry?.data).toEqual({ policy: 'fast' });
+    // Consumers read the data from the timeline.
+    expect(claimed[1].entry?.data).toBeUndefined();
   });
 
   it('stays empty if the change fails', async () => {

@@ -1,8 +1,8 @@
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
-  StageRun,
-  TimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common';
-import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
+  Wait,
+  TypedTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { leaseClock, leaseTime } from '../leases/leaseClock';
 import { isPostgres, keyIn } from '../sql/dialect';
@@ -19,6 +19,7 @@ import {
 import { OutboxEntry } from '../types';
 import { lockExclusively } from '../pipelines/pipelineLinks';
 import { queueInsert } from '../sql/batchedInserts';
+import { Alert, OutboxMessage, toMessage } from './messages';
 
 interface OutboxRow {
   id: string;
@@ -35,22 +36,17 @@ interface OutboxRow {
 
 type ClaimedRow = OutboxRow & { entity_ref: string | null };
 
-/**
- * Maximum length of a string in an entry's data. Longer strings are dropped.
- */
-const MAX_STRING_LENGTH = 200;
-
 /** The outbound effects of a pipeline change. */
 interface Outgoing {
   pipelineId: string;
   /** Entries that were appended to the timeline. */
-  entries: TimelineEntry[];
+  entries: TypedTimelineEntry[];
   /** Waits that the change started. */
   begun?: Wait[];
   /** Runs that succeeded for the first time. */
   released?: StageRun[];
   /** Notifications that are not on the timeline. */
-  alerts?: Array<Omit<TimelineEntry, 'id'>>;
+  alerts?: Alert[];
   /**
    * Low priority: sends no signal to the frontend, and other pipelines' entries
    * go first.
@@ -83,12 +79,12 @@ function rowsOf(
 ): OutboxRow[] {
   const row = (
     kind: OutboxEntry['kind'],
-    entry?: TimelineEntry,
+    entry?: OutboxMessage,
   ): OutboxRow => ({
     id: newId(now),
     pipeline_id: pipelineId,
     kind,
-    entry: entry ? toJson({ ...entry, data: trimData(entry) }) : null,
+    entry: entry ? toJson(entry) : null,
     created_at: now.getTime(),
     attempts: 0,
     lease_worker: null,
@@ -97,54 +93,27 @@ function rowsOf(
     is_quiet: isQuiet,
   });
   return [
-    ...entries.map(entry => row('timeline', entry)),
+    ...entries.map(entry => row('timeline', toMessage(entry))),
     ...[
       ...approvalRequests(startedWaits, now),
       ...releaseSuccesses(released, now),
-      ...alerts.map(alert => ({ ...alert, id: newId(now) })),
-    ].map(entry => row('notification', entry)),
+      ...alerts,
+    ].map(alert => row('notification', { ...alert, id: newId(now) })),
     ...(isQuiet ? [] : [row('signal')]),
   ];
-}
-
-/**
- * Data fields that are always copied: step payloads and lists of freight. They are
- * bounded in size, and unavailable elsewhere once the entry is archived.
- */
-const FORWARDED_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  'step.notified': ['to', 'set'],
-  'step.published': ['payload'],
-  'stage.failed': ['members'],
-  'stage.changedOutside': ['replaced'],
-  'rollback.refused': ['members'],
-};
-
-/**
- * Drops large data, such as decisions, which consumers read when they need it.
- */
-function trimData({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
-  const forwarded = Object.entries(data).filter(
-    ([key, value]) =>
-      FORWARDED_FIELDS[kind]?.includes(key) ||
-      typeof value === 'number' ||
-      typeof value === 'boolean' ||
-      (typeof value === 'string' && value.length <= MAX_STRING_LENGTH),
-  );
-  return forwarded.length > 0 ? Object.fromEntries(forwarded) : undefined;
 }
 
 /**
  * Creates one entry per freight and stage, regardless of the number of approval
  * gates.
  */
-function approvalRequests(startedWaits: Wait[], now: Date): TimelineEntry[] {
+function approvalRequests(startedWaits: Wait[], now: Date): Alert[] {
   const waits = new Map(
     startedWaits
       .filter(({ kind }) => kind === 'approval')
       .map(wait => [JSON.stringify([wait.stage, wait.freight]), wait]),
   );
   return [...waits.values()].map(({ stage, freight }) => ({
-    id: newId(now),
     at: now.toISOString(),
     kind: 'approval.asked',
     actor: 'promotions',
@@ -158,11 +127,10 @@ function approvalRequests(startedWaits: Wait[], now: Date): TimelineEntry[] {
  * Creates one entry per promotion whose release succeeded, so a set gets only
  * one.
  */
-function releaseSuccesses(runs: StageRun[], now: Date): TimelineEntry[] {
+function releaseSuccesses(runs: StageRun[], now: Date): Alert[] {
   return [...new Map(runs.map(run => [run.promotionId, run])).values()]
     .filter(({ promotionId }) => promotionId !== undefined)
     .map(({ stage, freight, promotionId, message }) => ({
-      id: newId(now),
       at: now.toISOString(),
       kind: 'release.succeeded',
       actor: 'promotions',
@@ -288,7 +256,7 @@ function toEntry(row: ClaimedRow): OutboxEntry {
     pipelineId: row.pipeline_id,
     entityRef: optional(row.entity_ref),
     kind: row.kind,
-    entry: fromOptionalJson<TimelineEntry>(row.entry),
+    entry: fromOptionalJson<OutboxMessage>(row.entry),
     createdAt: toIso(row.created_at),
     attempts: row.attempts,
     reached: fromOptionalJson<string[]>(row.reached),

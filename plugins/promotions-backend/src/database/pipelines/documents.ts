@@ -5,6 +5,11 @@ import {
 import { Knex } from 'knex';
 import { isTransientFailure } from '../../lib/isTransientFailure';
 import { isDeepStrictEqual } from 'node:util';
+import {
+  NewTimelineEntry,
+  ByKind,
+  TimelineData,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { fileOf, isTemplateRef } from '../identity/matching/locations';
 import { recordDocuments } from '../changeLog/pipelines';
 import { isPostgres, keyIn } from '../sql/dialect';
@@ -28,11 +33,7 @@ import {
 } from '../sql/rows';
 import { saveStages } from './pipelineStages';
 import { withFormerRefs } from './storedEntity';
-import {
-  DocumentReading,
-  NewTimelineEntry,
-  PipelineDocumentUpdate,
-} from '../types';
+import { DocumentReading, PipelineDocumentUpdate } from '../types';
 import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from '../history/timeline';
 
@@ -152,9 +153,7 @@ export function recordTimelineEntry(
   tx: Knex,
   pipelineId: string,
   now: Date,
-  entry: Pick<NewTimelineEntry, 'kind' | 'message' | 'data'> & {
-    actor?: string;
-  },
+  entry: ByKind<TimelineData> & { message: string; actor?: string },
 ): Promise<void> {
   const at = now.toISOString();
   return appendAndPublish(
@@ -306,15 +305,18 @@ export function entriesOf(
   now: Date,
 ): NewTimelineEntry[] {
   const entries: NewTimelineEntry[] = [];
-  const add = (kind: string, message: string, data?: TimelineData) =>
-    entries.push({ at: now.toISOString(), kind, actor: ACTOR, message, data });
+  const add = (message: string, entry: ByKind<TimelineData>) =>
+    entries.push({ at: now.toISOString(), actor: ACTOR, message, ...entry });
+  const data = { ref: after.ref };
   const wasGood = before === undefined || before.document_state === 'Good';
   const isGood = after.document_state === 'Good';
   if (before && before.archived_at !== null) {
-    add('pipeline.restored', 'The catalog declares the pipeline again.');
+    add('The catalog declares the pipeline again.', {
+      kind: 'pipeline.restored',
+    });
   }
   if (before && hasMoved(before, after)) {
-    add('document.moved', 'The document has moved.', { ref: after.ref });
+    add('The document has moved.', { kind: 'document.moved', data });
   }
   // An outage notifies no one, so an error that it was hiding is a new entry.
   const isRevealed =
@@ -322,30 +324,26 @@ export function entriesOf(
     isTransientFailure(fromJson(before.document_errors)) &&
     !isTransientFailure(update.status.errors);
   if (!isGood && (wasGood || isRevealed)) {
-    add('document.broken', brokenMessage(after), {
-      ref: after.ref,
-      // Entries are permanent and published, so they do not quote the document.
-      errors: update.status.errors.map(({ excerpt: _, ...error }) => error),
+    // Entries are permanent and published, so they do not quote the document.
+    const errors = update.status.errors.map(({ excerpt: _, ...rest }) => rest);
+    add(brokenMessage(after), {
+      kind: 'document.broken',
+      data: { ...data, errors },
     });
   }
   if (!wasGood && isGood) {
-    add('document.mended', 'The document is valid again.', {
-      ref: after.ref,
-    });
+    add('The document is valid again.', { kind: 'document.mended', data });
   }
   if (isGood && !sameJson(before?.document ?? null, after.document)) {
     add(
-      'document.changed',
       before?.document
         ? 'A changed document is in use.'
         : 'The first document is in use.',
-      { ref: after.ref },
+      { kind: 'document.changed', data },
     );
   }
   return entries;
 }
-
-type TimelineData = NewTimelineEntry['data'];
 
 function brokenMessage(after: PipelineRow): string {
   return after.document === null

@@ -1,4 +1,5 @@
 import { Knex } from 'knex';
+import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { recordOutsideChanges } from '../changeLog/pipelines';
 import { recordFinishedWork } from '../changeLog/work';
 import { recordDeployments } from '../delivery/record';
@@ -150,7 +151,9 @@ async function writeChanges(
   await saveWaits(tx, id, changes.waits ?? [], now);
   await settleEvents(tx, appended?.events ?? [], now);
   await appendTransitions(tx, id, appended?.transitions ?? [], now);
-  const entries = await appendTimeline(tx, id, appended?.timeline ?? [], now);
+  // `Appended` is a released type, so its writers check the kinds instead.
+  const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
+  const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);
   const startedWaits = (changes.waits ?? []).flatMap(
     ({ after }) => after ?? [],

@@ -1,5 +1,7 @@
-import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
-import { NewTimelineEntry } from './changes';
+import {
+  Wait,
+  NewTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** A wait, with the fields needed for permission checks. */
 export interface WaitInStage extends Wait {

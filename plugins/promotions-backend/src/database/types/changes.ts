@@ -3,7 +3,6 @@ import {
   Stage,
   StepRecord,
   StoredPlanPart,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   Appended,
@@ -13,8 +12,6 @@ import {
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
 import { ForgeReports } from '../forges/reports';
-
-export type NewTimelineEntry = Omit<TimelineEntry, 'id'>;
 
 /**
  * The difference between a pipeline as it was read and its new state; see

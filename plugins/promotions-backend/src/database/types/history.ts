@@ -1,4 +1,4 @@
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { OutboxMessage } from '../outbox/messages';
 
 /**
  * An outbound message about a change, delivered at least once after the commit.
@@ -15,8 +15,8 @@ export interface OutboxEntry {
    * be sent.
    */
   kind: 'timeline' | 'signal' | 'notification';
-  /** The timeline entry, with large values removed from its data. */
-  entry?: TimelineEntry;
+  /** Absent for a signal. */
+  entry?: OutboxMessage;
   createdAt: string;
   attempts: number;
   /** The audiences that already received the notification. */

@@ -19,31 +19,21 @@ export function ruleEntries(
   { actor, now }: ChangeContext,
 ): DescribeStage {
   return (stage, { was, is }) => {
-    const entry = {
+    const entry = (change: 'set' | 'changed' | 'ended', effect: string) => ({
       at: now.toISOString(),
       actor,
       stage,
-      data: { [label]: name },
-    };
-    const rule = `The ${label} ${freezeLabel({ name, title })}`;
+      message: `The ${label} ${freezeLabel({ name, title })} ${effect}`,
+      ...(label === 'freeze'
+        ? { kind: `freeze.${change}` as const, data: { freeze: name } }
+        : { kind: `policy.${change}` as const, data: { policy: name } }),
+    });
     if (!is) {
-      return {
-        ...entry,
-        kind: `${label}.ended`,
-        message: `${rule} no longer applies to ${stage}.`,
-      };
+      return entry('ended', `no longer applies to ${stage}.`);
     }
     return was
-      ? {
-          ...entry,
-          kind: `${label}.changed`,
-          message: `${rule} for ${stage} was changed: ${summary}`,
-        }
-      : {
-          ...entry,
-          kind: `${label}.set`,
-          message: `${rule} now applies to ${stage}: ${summary}`,
-        };
+      ? entry('changed', `for ${stage} was changed: ${summary}`)
+      : entry('set', `now applies to ${stage}: ${summary}`);
   };
 }
 

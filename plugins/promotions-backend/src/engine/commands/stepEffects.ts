@@ -8,6 +8,8 @@ import {
   changeFreight,
   ENGINE_ACTOR,
   appendTimeline,
+  ByKind,
+  TimelineData,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { WorkRef } from '../../database/Store';
@@ -39,11 +41,9 @@ export interface ActingStep {
 }
 
 /** A notification or event from a step, delivered after it is stored. */
-export interface StepMessage {
-  kind: 'step.notified' | 'step.published';
-  message: string;
-  data: Record<string, unknown>;
-}
+export type StepMessage = { message: string } & ByKind<{
+  [K in 'step.notified' | 'step.published']: Omit<TimelineData[K], 'key'>;
+}>;
 
 /** Timeline entries read per query. */
 const PAGE_SIZE = 100;
@@ -135,29 +135,31 @@ export async function changeFreightByStep(
 export async function recordStepMessage(
   access: PipelineAccess,
   step: ActingStep,
-  { kind, message, data }: StepMessage,
+  message: StepMessage,
 ): Promise<void> {
   const { pipelineId, stage, freight, promotionId, key } = step;
   const write = async (snapshot: EngineSnapshot, now: Date) => {
     step.signal?.throwIfAborted();
-    if (await isRecorded(access, step, kind)) {
+    if (await isRecorded(access, step, message.kind)) {
       return { result: undefined };
     }
     return {
       next: appendTimeline(snapshot, {
         at: now.toISOString(),
-        kind,
         actor: ENGINE_ACTOR,
         stage,
         freight,
         promotionId,
-        message,
-        data: { ...data, key },
+        ...withKey(message, key),
       }),
       result: undefined,
     };
   };
   await changePipeline(access, pipelineId, write, { holder: step.holder });
+}
+
+function withKey<M extends StepMessage>(message: M, key: string) {
+  return { ...message, data: { ...message.data, key } };
 }
 
 /** Searches the timeline, back to the step's start, for its entry. */
@@ -175,7 +177,7 @@ async function isRecorded(
       cursor,
     });
     if (
-      page.items.some(entry => entry.kind === kind && entry.data?.key === key)
+      page.items.some(entry => entry.kind === kind && entry.data.key === key)
     ) {
       return true;
     }

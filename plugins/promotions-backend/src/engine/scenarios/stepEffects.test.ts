@@ -22,7 +22,7 @@ describeEachDatabase("a step's message", databases => {
       recordStepMessage(access, step, {
         kind: 'step.published',
         message: 'Told.',
-        data: { topic: 'deployed' },
+        data: { topic: 'deployed', payload: '{}' },
       });
     const recorded = async () => {
       const { items } = await store.listTimeline(id, { limit: 1_000 });
@@ -51,7 +51,11 @@ describeEachDatabase("a step's message", databases => {
     await recordStepMessage(
       access,
       { ...step, key: 'P2/tell' },
-      { kind: 'step.published', message: 'Told.', data: {} },
+      {
+        kind: 'step.published',
+        message: 'Told.',
+        data: { topic: 'deployed', payload: '{}' },
+      },
     );
     expect(await recorded()).toBe(2);
   });
@@ -74,7 +78,7 @@ describeEachDatabase("a step's message", databases => {
     const recorded = {
       kind: 'step.notified' as const,
       message: 'Late.',
-      data: {},
+      data: { to: 'user:default/ada', severity: 'low' as const },
     };
 
     await expect(recordStepMessage(access, step, recorded)).rejects.toThrow(

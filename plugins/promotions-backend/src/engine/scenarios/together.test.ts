@@ -21,6 +21,7 @@ import { proposePromotion, proposeRollback } from '../../fleet/bulk/proposals';
 import { proposeRemoval } from '../../fleet/bulk/proposeRemoval';
 import { pendingApproval } from '../approvals/pendingApproval';
 import { readSnapshot } from '../changePipeline';
+import { toMessage } from '../../database/outbox/messages';
 
 const steps = [{ uses: 'compose-output' }];
 const SAME = 'freight.origins.app.version == freight.origins.chart.version';
@@ -286,7 +287,9 @@ describeEachDatabase('a set of freight', databases => {
     );
     const failureEntries = async () => {
       const { items } = await setup.store.listTimeline(setup.id, { limit: 50 });
-      return items.filter(entry => notificationKind(entry) === 'stage-failed');
+      return items.filter(
+        entry => notificationKind(toMessage(entry)) === 'stage-failed',
+      );
     };
 
     await setup.event('1', 'dev', '1.0.0', 'Failed');

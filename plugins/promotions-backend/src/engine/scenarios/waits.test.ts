@@ -109,7 +109,7 @@ describeEachDatabase('a waiting promotion', databases => {
     expect((await waits()).items).toEqual([]);
     const { items } = await store.listTimeline(id, { limit: 50 });
     expect(
-      items.find(({ kind }) => kind === 'promotion.started')?.data?.decision,
+      items.find(entry => entry.kind === 'promotion.started')?.data.decision,
     ).toMatchObject({
       verdict: 'Eligible',
       requirements: expect.arrayContaining([

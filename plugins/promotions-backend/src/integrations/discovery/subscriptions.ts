@@ -76,7 +76,7 @@ export async function discoverOnce(
             current,
             ...notes.map(message => ({
               at,
-              kind: 'origin.noted',
+              kind: 'origin.noted' as const,
               actor: ref,
               message,
             })),

@@ -155,7 +155,7 @@ export class ReportRound {
     }
     const note = progress.failingSince
       ? {
-          kind: 'forge.reported',
+          kind: 'forge.reported' as const,
           message: `${nameOf(report)} is up to date again.`,
         }
       : undefined;

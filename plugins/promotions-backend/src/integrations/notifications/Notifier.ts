@@ -1,13 +1,13 @@
 import {
   freightVersion,
   PipelineName,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
+import { OutboxMessage, dataOf } from '../../database/outbox/messages';
 
 export interface NotifierOptions {
   audiences: Audience[];
@@ -42,14 +42,14 @@ export class Notifier {
   }
 
   /** Whether any audience subscribes to this kind of entry. */
-  concerns(entry: TimelineEntry): boolean {
+  concerns(entry: OutboxMessage): boolean {
     const kind = notificationKind(entry);
     return kind !== undefined && this.#kinds.has(kind);
   }
 
   async notify(
     pipelineId: string,
-    entry: TimelineEntry,
+    entry: OutboxMessage,
     reached: Set<string>,
   ): Promise<void> {
     const kind = notificationKind(entry);
@@ -90,8 +90,9 @@ export class Notifier {
   async #loadSubject(
     { id }: PipelineName,
     kind: NotificationKind,
-    { kind: entryKind, stage, freight, promotionId, data }: TimelineEntry,
+    entry: OutboxMessage,
   ) {
+    const { kind: entryKind, stage, freight, promotionId } = entry;
     const { store, findPendingApproval } = this.options;
     const found = freight && (await store.getFreight(id, freight));
     const promoted =
@@ -113,11 +114,11 @@ export class Notifier {
         ? await findPendingApproval(id, stage, freight)
         : undefined;
     // The freight that fails in a stage may be only a part of its promotion.
-    const ids =
-      data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
+    const set = dataOf(entry, 'stage.failed', 'rollback.refused')?.members;
+    const ids = set ?? (kind !== 'stage-failed' && promotion?.freight);
     const members =
-      Array.isArray(ids) && ids.length > 1
-        ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
+      ids && ids.length > 1
+        ? await Promise.all(ids.map(each => store.getFreight(id, each)))
         : [found, ...(approval?.with ?? [])];
     return {
       members: members.flatMap(member => member || []),

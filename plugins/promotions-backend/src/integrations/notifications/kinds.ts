@@ -1,4 +1,4 @@
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { OutboxMessage } from '../../database/outbox/messages';
 
 /** Each kind is a notification topic that users can turn off. */
 export const NOTIFICATION_KINDS = [
@@ -15,7 +15,7 @@ export const NOTIFICATION_KINDS = [
 
 export type NotificationKind = (typeof NOTIFICATION_KINDS)[number];
 
-const KINDS: Readonly<Record<string, NotificationKind>> = {
+const KINDS: Partial<Record<OutboxMessage['kind'], NotificationKind>> = {
   'approval.asked': 'approval-wanted',
   'promotion.planChanged': 'approval-wanted',
   'promotion.succeeded': 'promotion-ended',
@@ -32,22 +32,18 @@ const KINDS: Readonly<Record<string, NotificationKind>> = {
   'stage.rolledBack': 'rolled-back',
 };
 
-/** Returns the notification kind for a timeline entry, if any. */
+/** Returns the notification kind for an outbox message, if any. */
 export function notificationKind({
   kind,
   data,
   actor,
   freight,
-}: TimelineEntry): NotificationKind | undefined {
+}: OutboxMessage): NotificationKind | undefined {
   if (kind === 'promotion.succeeded' && actor.startsWith('policy:')) {
     // No user requested this promotion.
     return undefined;
   }
-  if (
-    kind === 'stage.failed' &&
-    Array.isArray(data?.members) &&
-    data.members[0] !== freight
-  ) {
+  if (kind === 'stage.failed' && data?.members && data.members[0] !== freight) {
     // A set fails as a whole, so notify only for its first member.
     return undefined;
   }
@@ -58,5 +54,5 @@ export function notificationKind({
   if (kind === 'promotion.created' && data?.rollbackOf !== undefined) {
     return 'rolled-back';
   }
-  return Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
+  return KINDS[kind];
 }

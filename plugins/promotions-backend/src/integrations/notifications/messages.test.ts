@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor, Subject } from './messages';
+import { OutboxMessage } from '../../database/outbox/messages';
 
 const pipeline = {
   id: 'pipe',
@@ -14,19 +15,17 @@ const pipeline = {
   name: 'podinfo',
 };
 
-const entry = (
-  kind: string,
-  options: Partial<TimelineEntry> = {},
-): TimelineEntry => ({
-  id: 'entry',
-  at: '2026-11-21T00:00:00.000Z',
-  kind,
-  actor: 'promotions',
-  stage: 'prod',
-  freight: 'f1',
-  message: 'It went like this.',
-  ...options,
-});
+const entry = (kind: string, options: Partial<TimelineEntry> = {}) =>
+  ({
+    id: 'entry',
+    at: '2026-11-21T00:00:00.000Z',
+    kind,
+    actor: 'promotions',
+    stage: 'prod',
+    freight: 'f1',
+    message: 'It went like this.',
+    ...options,
+  } as OutboxMessage);
 
 const promotion = (options: Partial<Promotion> = {}): Promotion => ({
   id: 'p1',
@@ -60,7 +59,7 @@ const member = (origin: string, id = origin) =>
 
 function build(
   kind: NotificationKind,
-  actual: TimelineEntry,
+  actual: OutboxMessage,
   options: Partial<Subject> = {},
 ) {
   return messageFor({
@@ -200,7 +199,7 @@ describe('the owners', () => {
     });
   });
 
-  it.each<[NotificationKind, TimelineEntry, string, string]>([
+  it.each<[NotificationKind, OutboxMessage, string, string]>([
     [
       'stage-failed',
       entry('stage.failed', {
@@ -432,7 +431,6 @@ it('does not notify for other timeline entries', () => {
     'promotion.created',
     'promotion.started',
     'freight.created',
-    'constructor',
   ]) {
     expect(notificationKind(entry(kind))).toBeUndefined();
   }

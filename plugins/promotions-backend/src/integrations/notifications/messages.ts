@@ -5,7 +5,6 @@ import {
   PipelineName,
   Promotion,
   StageRun,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   memberName,
@@ -38,11 +37,12 @@ import {
   Text,
   unhealthyText,
 } from './texts';
+import { dataOf, OutboxMessage } from '../../database/outbox/messages';
 
 /** The data that a notification is built from. */
 export interface Subject {
   kind: NotificationKind;
-  entry: TimelineEntry;
+  entry: OutboxMessage;
   pipeline: PipelineName;
   /** The current state of the pipeline document. */
   document?: DocumentStatus;
@@ -56,8 +56,6 @@ export interface Subject {
   approval?: PendingApproval;
 }
 
-const SEVERITIES = ['critical', 'high', 'normal', 'low'] as const;
-
 interface Draft {
   to: string[];
   except?: string[];
@@ -65,7 +63,7 @@ interface Draft {
   /** The cause, shown in the description. */
   why: string;
   link: string;
-  severity: (typeof SEVERITIES)[number];
+  severity: NonNullable<NotificationSendOptions['payload']['severity']>;
   scope: string[];
 }
 
@@ -88,12 +86,17 @@ const DRAFT_BUILDERS: Record<
   'stage-failed': subject => ({
     ...toOwners(subject),
     to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
-    text: textOf(stageFailedText(subject.entry, subject.promotion), subject),
+    text: textOf(
+      stageFailedText(
+        dataOf(subject.entry, 'stage.failed')?.state,
+        subject.promotion,
+      ),
+      subject,
+    ),
     // The entry's message starts with the general title for a single member.
     why: bodyOf(
       {
-        title: stageFailedText({})(versionOf(subject), subject.entry.stage)
-          .title,
+        title: stageFailedText()(versionOf(subject), subject.entry.stage).title,
       },
       subject.entry.message,
     ),
@@ -113,7 +116,10 @@ const DRAFT_BUILDERS: Record<
   'document-broken': documentBroken,
   'changed-outside': subject => ({
     ...toOwners(subject),
-    text: changedOutsideText(subject.entry),
+    text: changedOutsideText(
+      subject.entry.stage,
+      dataOf(subject.entry, 'stage.changedOutside'),
+    ),
     severity: 'high',
     scope: [subject.pipeline.id, `${subject.entry.stage}`],
   }),
@@ -232,16 +238,13 @@ function planChanged(subject: Subject): Draft | undefined {
 /** Builds a notification that a step of the pipeline requested. */
 function stepMessage(subject: Subject): Draft {
   const { entry, pipeline } = subject;
-  const { to, key, severity, set } = entry.data ?? {};
+  const { to, key, severity, set } = dataOf(entry, 'step.notified') ?? {};
   return {
     ...toOwners(subject),
-    to: typeof to === 'string' ? to.split(' ') : [pipeline.entityRef],
-    text: stepText(
-      typeof set === 'string' ? set : versionOf(subject),
-      entry.stage,
-    ),
-    severity: SEVERITIES.find(known => known === severity) ?? 'normal',
-    scope: [pipeline.id, String(key ?? entry.id)],
+    to: to?.split(' ') ?? [pipeline.entityRef],
+    text: stepText(set ?? versionOf(subject), entry.stage),
+    severity: severity ?? 'normal',
+    scope: [pipeline.id, key ?? entry.id],
   };
 }
 

@@ -1,8 +1,7 @@
 import {
   DocumentError,
   Promotion,
-  STAGE_STATUSES,
-  TimelineEntry,
+  StageStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   fillIn,
@@ -13,6 +12,7 @@ import {
   STAGE_ACTIONS,
   supersededBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ForwardedData } from '../../database/outbox/messages';
 
 /** The text of a notification, without the cause. */
 export interface Text {
@@ -101,7 +101,7 @@ export const stepText: TextTemplate = (version, stage) =>
 
 /** @param promotion - the one that brought the version into the stage */
 export function stageFailedText(
-  { data }: Pick<TimelineEntry, 'data'>,
+  state?: StageStatus,
   promotion?: Promotion,
 ): TextTemplate {
   if (isRollbackPromotion(promotion)) {
@@ -111,7 +111,6 @@ export function stageFailedText(
     });
   }
   // Earlier versions did not record the state.
-  const state = STAGE_STATUSES.find(name => name === data?.state);
   return state
     ? situationText(state)
     : (version, stage) => ({
@@ -155,7 +154,10 @@ function situationText(name: SituationName): TextTemplate {
   });
 }
 
-export function changedOutsideText({ stage, data }: TimelineEntry): Text {
+export function changedOutsideText(
+  stage: string | undefined,
+  data: ForwardedData['stage.changedOutside'],
+): Text {
   if (data?.ineffective) {
     return {
       title: `A change to ${stage} outside Promotions had no effect.`,

@@ -1,18 +1,12 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
-import {
-  Claim,
-  Failure,
-  idsOf,
-  Settlements,
-  timelineEntryOf,
-} from './outboxParts';
+import { Claim, Failure, idsOf, Settlements, messageOf } from './outboxParts';
 import { withTimeout } from '../../lib/timeout';
+import { OutboxMessage, TimelineMessage } from '../../database/outbox/messages';
 
 /** Side effects of committed changes. Each may run more than once. */
 export interface Effects {
@@ -21,15 +15,15 @@ export interface Effects {
   /** Publishes an event for other plugins. */
   publish(
     pipelineId: string,
-    entry: TimelineEntry,
+    entry: TimelineMessage,
     entityRef: string | undefined,
   ): Promise<void>;
   /** Whether the entry may cause a notification. */
-  concernsPeople(entry: TimelineEntry): boolean;
+  concernsPeople(entry: OutboxMessage): boolean;
   /** Skips the audiences in `reached`, and adds those that it delivers to. */
   notify(
     pipelineId: string,
-    entry: TimelineEntry,
+    entry: OutboxMessage,
     reached: Set<string>,
   ): Promise<void>;
 }
@@ -207,7 +201,8 @@ export class OutboxSender {
       failed = await this.#attempt(entry, claim, effects =>
         effects.publish(
           entry.pipelineId,
-          timelineEntryOf(entry),
+          // Alerts are stored as notifications, which are never published.
+          messageOf(entry) as TimelineMessage,
           entry.entityRef,
         ),
       );
@@ -218,7 +213,7 @@ export class OutboxSender {
     }
     const { effects } = this.options;
     const notifiable = sent.filter(entry =>
-      effects.concernsPeople(timelineEntryOf(entry)),
+      effects.concernsPeople(messageOf(entry)),
     );
     await this.#startNotifications(notifiable);
     await this.#settlements.add(
@@ -251,7 +246,7 @@ export class OutboxSender {
       this.#notifications(async () => {
         const reached = new Set(entry.reached);
         const failed = await this.#attempt(entry, claim, effects =>
-          effects.notify(entry.pipelineId, timelineEntryOf(entry), reached),
+          effects.notify(entry.pipelineId, messageOf(entry), reached),
         );
         if (failed && reached.size > 0) {
           await this.options.store.saveReachedAudiences(entry.id, [...reached]);

@@ -1,9 +1,9 @@
 import { EventsService } from '@backstage/plugin-events-node';
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 import {
   PROMOTIONS_TOPIC,
-  PromotionsEventPayload,
+  PromotionsEvent,
 } from '@promotions/backstage-plugin-promotions-node';
+import { TimelineMessage } from '../../database/outbox/messages';
 
 /**
  * Publishes a timeline entry. Includes only IDs and kinds, since subscribers
@@ -12,9 +12,9 @@ import {
 export async function publishChange(
   events: Pick<EventsService, 'publish'>,
   pipeline: { id: string; entityRef: string },
-  entry: TimelineEntry,
+  entry: TimelineMessage,
 ): Promise<void> {
-  const eventPayload: PromotionsEventPayload = {
+  const eventPayload: PromotionsEvent = {
     id: entry.id,
     pipelineId: pipeline.id,
     entityRef: pipeline.entityRef,
@@ -32,19 +32,14 @@ export async function publishChange(
 export async function publishByStep(
   events: Pick<EventsService, 'publish'>,
   pipeline: { id: string; entityRef: string },
-  { id, kind, data }: TimelineEntry,
+  { id, kind, data }: TimelineMessage,
 ): Promise<void> {
-  const { topic, payload } = data ?? {};
-  if (
-    kind !== 'step.published' ||
-    typeof topic !== 'string' ||
-    typeof payload !== 'string'
-  ) {
+  if (kind !== 'step.published' || !data?.topic || !data.payload) {
     return;
   }
   await events.publish({
-    topic,
-    eventPayload: JSON.parse(payload),
+    topic: data.topic,
+    eventPayload: JSON.parse(data.payload),
     metadata: {
       id,
       'promotions-pipeline': pipeline.id,

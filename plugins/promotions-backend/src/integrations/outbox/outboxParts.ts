@@ -1,6 +1,6 @@
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
+import { OutboxMessage } from '../../database/outbox/messages';
 
 /** A failed delivery attempt. */
 export interface Failure {
@@ -50,7 +50,7 @@ export function idsOf(entries: OutboxEntry[]): string[] {
   return entries.map(({ id }) => id);
 }
 
-export function timelineEntryOf({ id, entry }: OutboxEntry): TimelineEntry {
+export function messageOf({ id, entry }: OutboxEntry): OutboxMessage {
   if (!entry) {
     throw new Error(`Outbox entry ${id} has no message.`);
   }

@@ -16,7 +16,7 @@ import {
 } from '../../model';
 import { reported, runs } from './line';
 import { aTask, Phases, stageWithTasks } from './tasks';
-import { applyToSnapshot, noChanges, PassChanges } from '../changes';
+import { applyToSnapshot, noChanges, UntypedPassChanges } from '../changes';
 import { isRunOf } from '../context';
 import { planPass } from '../planPass';
 import { abortRun, rerunRun } from '../reruns';
@@ -144,7 +144,7 @@ export function runOf({
 
 /** Applies an event, or returns the world unchanged if it does not apply. */
 function applyEvent({ snapshot, now }: World, what: ScenarioEvent): World {
-  const write = (changes: Partial<PassChanges>): World => ({
+  const write = (changes: Partial<UntypedPassChanges>): World => ({
     snapshot: applyToSnapshot(snapshot, { ...noChanges(), ...changes }),
     now,
   });

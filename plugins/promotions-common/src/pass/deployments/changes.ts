@@ -1,11 +1,11 @@
 import {
-  freightCreatedEntry,
+  newFreightEntry,
   nextFreightColor,
   originOrder,
   withMadeAt,
 } from '../../versions';
 import { Freight, IncomingDeployment, PipelineSnapshot } from '../../model';
-import { noChanges, PassChanges } from '../changes';
+import { noChanges, UntypedPassChanges } from '../changes';
 import { DeploymentOutcome, onlyImagesDiffer } from './accept';
 
 /**
@@ -26,7 +26,7 @@ export function deploymentChanges(options: {
   alias: (id: string) => string;
   receivedAt: string;
   now: Date;
-}): PassChanges {
+}): UntypedPassChanges {
   const { snapshot, event, outcome, receivedAt, now } = options;
   const changes = noChanges();
   const actor = `sender:${options.sender}`;
@@ -64,7 +64,7 @@ export function deploymentChanges(options: {
     changes.freightCreated.push(
       withMadeAt(freight, snapshot.freight, originOrder(declared)),
     );
-    changes.timeline.push({ ...freightCreatedEntry(freight), at });
+    changes.timeline.push({ ...newFreightEntry(freight), at });
     changes.entered.push({
       stage: event.stage,
       origin,

@@ -1,4 +1,4 @@
-import { Appended, PipelineSnapshot } from '../../model';
+import { Appended, PipelineSnapshot, NewTimelineEntry } from '../../model';
 
 const EMPTY: Appended = {
   timeline: [],
@@ -27,7 +27,7 @@ export function append<S extends PipelineSnapshot, K extends keyof Appended>(
 /** Appends timeline entries. */
 export function appendTimeline<S extends PipelineSnapshot>(
   snapshot: S,
-  ...entries: Appended['timeline']
+  ...entries: NewTimelineEntry[]
 ): S {
   return append(snapshot, 'timeline', entries);
 }

@@ -70,7 +70,11 @@ export function withDesiredState<S extends PipelineSnapshot>(
       freight: freight[0],
       message: outsideChangeMessage(state, { ...commit, ineffective }, value),
       data: {
-        ...{ repository, branch, target, value, ...commit },
+        repository,
+        branch,
+        target,
+        value,
+        ...commit,
         ...(replaced && {
           replaced,
           ...(ineffective && { ineffective: true }),

@@ -147,7 +147,7 @@ export function retireOrigins<S extends PipelineSnapshot>(
       const item = freightOf(entry);
       return {
         at,
-        kind: 'origin.retired',
+        kind: 'origin.retired' as const,
         actor: ENGINE_ACTOR,
         stage,
         freight,

@@ -3,8 +3,8 @@ import { Button, Link } from '@backstage/ui';
 import {
   Decision,
   Freight,
-  TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import {
@@ -31,7 +31,7 @@ import styles from './History.module.css';
 
 /** A timeline entry with a collapsible view of its recorded decision. */
 export function EventEntry(props: {
-  entry: TimelineEntry;
+  entry: TypedTimelineEntry;
   /** Whether the list contains entries of multiple stages. */
   showStage: boolean;
   freightById: ReadonlyMap<string, Freight>;
@@ -41,7 +41,6 @@ export function EventEntry(props: {
   const runHref = useRunHref();
   const { entry, freightById } = props;
   const { at, actor, stage, freight, promotionId, message } = entry;
-  const { repository, commit } = entry.data ?? {};
   const decision = decisionOf(entry);
   const reason = reasonOf(entry);
   const entryFreight = freight ? freightById.get(freight) : undefined;
@@ -68,7 +67,10 @@ export function EventEntry(props: {
           )}
           {entry.kind === 'stage.changedOutside' ? (
             <span>
-              <CommitHash repository={`${repository}`} commit={`${commit}`} />
+              <CommitHash
+                repository={entry.data.repository}
+                commit={entry.data.commit}
+              />
             </span>
           ) : (
             entryFreight && <CommitLinks freight={entryFreight} />
@@ -93,7 +95,10 @@ export function EventEntry(props: {
 }
 
 /** Collapsible view of the decision recorded with an entry. */
-function RecordedDecision(props: { entry: TimelineEntry; decision: Decision }) {
+function RecordedDecision(props: {
+  entry: TypedTimelineEntry;
+  decision: Decision;
+}) {
   const t = useTexts();
   const id = useId();
   const [open, setOpen] = useState(false);

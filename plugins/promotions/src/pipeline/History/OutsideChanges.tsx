@@ -26,14 +26,14 @@ export function OutsideChanges(props: {
         ? {
             id: String(index),
             at: change.committedAt,
-            kind: 'stage.changedOutside',
+            kind: 'stage.changedOutside' as const,
             actor: ENGINE_ACTOR,
             message: outsideChangeMessage(
               state,
               change,
               heldText(state, nameOf),
             ),
-            data: { repository: state.repository, commit: change.commit },
+            data: { ...state, ...change, value: heldText(state, nameOf) },
           }
         : [],
     );

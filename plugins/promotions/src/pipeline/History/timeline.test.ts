@@ -1,4 +1,5 @@
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { makeDecision } from '../../__testUtils__/build';
 import {
   decisionOf,
@@ -7,14 +8,15 @@ import {
   reasonOf,
 } from './timeline';
 
-const entry = (changes: Partial<TimelineEntry> = {}): TimelineEntry => ({
-  id: '01',
-  at: '2026-03-01T12:00:00.000Z',
-  kind: 'promotion.created',
-  actor: 'user:default/jane',
-  message: 'The promotion of calm-fox to prod was requested.',
-  ...changes,
-});
+const entry = (changes: Partial<TimelineEntry> = {}) =>
+  ({
+    id: '01',
+    at: '2026-03-01T12:00:00.000Z',
+    kind: 'promotion.created',
+    actor: 'user:default/jane',
+    message: 'The promotion of calm-fox to prod was requested.',
+    ...changes,
+  } as TypedTimelineEntry);
 
 describe('timeline entry', () => {
   it.each([
@@ -29,16 +31,12 @@ describe('timeline entry', () => {
     ['something.new', 'neutral'],
     ['constructor', 'neutral'],
   ])('of kind %s has the tone %s', (kind, tone) => {
-    expect(historyTone({ kind })).toBe(tone);
+    expect(historyTone(entry({ kind }))).toBe(tone);
   });
 
   it('returns the recorded decision, if any', () => {
     const decision = makeDecision('prod', 'calm-fox');
     expect(decisionOf(entry({ data: { decision } }))).toBe(decision);
-    expect(decisionOf(entry({ data: { decision: 'approve' } }))).toBe(
-      undefined,
-    );
-    expect(decisionOf(entry({ data: { decision: null } }))).toBe(undefined);
     expect(decisionOf(entry())).toBe(undefined);
   });
 

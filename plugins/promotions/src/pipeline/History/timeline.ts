@@ -1,10 +1,11 @@
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Decision,
-  TimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common';
+  TimelineKind,
+  TypedTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Tone } from '../../model/tones';
 
-const TONES: Readonly<Record<string, Tone>> = {
+const TONES: Partial<Record<TimelineKind, Tone>> = {
   'promotion.created': 'waiting',
   // The steps have finished, which says nothing about health yet.
   'promotion.succeeded': 'met',
@@ -32,28 +33,17 @@ const TONES: Readonly<Record<string, Tone>> = {
   'rollback.refused': 'danger',
 };
 
-export function historyTone({ kind }: Pick<TimelineEntry, 'kind'>): Tone {
-  return Object.hasOwn(TONES, kind) ? TONES[kind] : 'neutral';
+export function historyTone({ kind }: Pick<TypedTimelineEntry, 'kind'>): Tone {
+  return (Object.hasOwn(TONES, kind) && TONES[kind]) || 'neutral';
 }
 
-export function decisionOf({ data }: TimelineEntry): Decision | undefined {
-  const decision = data?.decision;
-  return isDecision(decision) ? decision : undefined;
-}
-
-function isDecision(value: unknown): value is Decision {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'verdict' in value &&
-    'requirements' in value &&
-    Array.isArray(value.requirements)
-  );
+export function decisionOf({ data }: TypedTimelineEntry): Decision | undefined {
+  return data && 'decision' in data ? data.decision : undefined;
 }
 
 export function decisionLabelKey({
   kind,
-}: Pick<TimelineEntry, 'kind'>): 'letThrough' | 'passedOver' | 'stood' {
+}: Pick<TypedTimelineEntry, 'kind'>): 'letThrough' | 'passedOver' | 'stood' {
   switch (kind) {
     case 'promotion.started':
     case 'stage.passed':
@@ -68,9 +58,11 @@ export function decisionLabelKey({
 /**
  * Returns the user's reason or comment, unless the message already contains it.
  */
-export function reasonOf({ data, message }: TimelineEntry): string | undefined {
-  const reason = data?.reason ?? data?.comment;
-  return typeof reason === 'string' && reason && !message.includes(reason)
-    ? reason
-    : undefined;
+export function reasonOf({
+  data,
+  message,
+}: TypedTimelineEntry): string | undefined {
+  const reason = data && 'reason' in data ? data.reason : undefined;
+  const text = data && 'comment' in data ? data.comment : reason;
+  return text && !message.includes(text) ? text : undefined;
 }

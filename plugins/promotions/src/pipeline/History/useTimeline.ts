@@ -1,5 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { Page } from '@promotions/backstage-plugin-promotions-common';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { Pages, usePages } from '../../data/usePages';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
@@ -10,11 +11,14 @@ const PAGE_SIZE = 20;
 export function useTimeline(
   pipelineId: string,
   filter: { stage?: string; freight?: string },
-): Pages<TimelineEntry> {
+): Pages<TypedTimelineEntry> {
   const api = useApi(promotionsApiRef);
   const { stage, freight } = filter;
   const pages = usePages(
-    query => api.listTimeline(pipelineId, { ...query, stage, freight }),
+    query =>
+      api.listTimeline(pipelineId, { ...query, stage, freight }) as Promise<
+        Page<TypedTimelineEntry>
+      >,
     { key: JSON.stringify([pipelineId, stage, freight]), size: PAGE_SIZE },
   );
   useSignalledRefresh(pipelineId, pages.refresh);

@@ -11,7 +11,7 @@ import {
   declaredOrigin,
   ENGINE_ACTOR,
   freeAlias,
-  freightCreatedEntry,
+  newFreightEntry,
   freightId,
   freightMadeAt,
   hasGeneratedAlias,
@@ -105,10 +105,10 @@ export async function createAllFreight(
         if (created) {
           next = appendTimeline(
             moveFreight(next, { created: [freight] }),
-            freightCreatedEntry(freight),
+            newFreightEntry(freight),
             ...(request.notes ?? []).map(message => ({
               at,
-              kind: 'origin.noted',
+              kind: 'origin.noted' as const,
               actor: `origin:${declaredOrigin(freight)}`,
               freight: freight.id,
               message,

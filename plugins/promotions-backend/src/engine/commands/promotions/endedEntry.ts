@@ -3,14 +3,14 @@ import {
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Appended,
+  NewTimelineEntry,
   PipelineSnapshot,
   promotionName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-const ENDINGS: Record<PromotionPhase, string> = {
-  Pending: 'is pending',
-  Running: 'is running',
+export type EndPhase = Exclude<PromotionPhase, 'Pending' | 'Running'>;
+
+const ENDINGS: Record<EndPhase, string> = {
   // Later entries report the outcome of the whole release.
   Succeeded: 'completed its steps',
   Failed: 'failed',
@@ -25,13 +25,13 @@ const ENDINGS: Record<PromotionPhase, string> = {
 export function endedEntry(
   snapshot: Pick<PipelineSnapshot, 'freight'>,
   promotion: Promotion,
-  end: { phase: PromotionPhase; actor: string; at: string; message?: string },
-): Appended['timeline'][number] {
+  end: { phase: EndPhase; actor: string; at: string; message?: string },
+): NewTimelineEntry {
   const { phase, actor, at, message } = end;
   const ended = `The ${promotionName(snapshot, promotion)} ${ENDINGS[phase]}.`;
   return {
     at,
-    kind: `promotion.${phase.toLowerCase()}`,
+    kind: `promotion.${phase.toLowerCase() as Lowercase<EndPhase>}`,
     actor,
     stage: promotion.stage,
     freight: promotion.freight[0],

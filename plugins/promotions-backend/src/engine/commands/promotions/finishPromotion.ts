@@ -1,7 +1,6 @@
 import {
   ConditionWatch,
   Promotion,
-  PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   authorizeTasks,
@@ -22,7 +21,7 @@ import {
 import { readFacts, withPinnedInputs } from '../../work/facts';
 import { ofPromotion } from '../../work/work';
 import { checksAfter } from '../../healthChecks';
-import { endedEntry } from './endedEntry';
+import { endedEntry, EndPhase } from './endedEntry';
 
 /**
  * Ends a promotion on behalf of its lease owner. If the steps succeeded, the
@@ -37,7 +36,7 @@ export async function finishPromotion(
   access: PipelineAccess,
   promotion: Promotion,
   fence: number,
-  phase: PromotionPhase,
+  phase: EndPhase,
   reason?: string,
   healthChecks: ConditionWatch[] = [],
   desiredState?: Promotion['desiredState'],

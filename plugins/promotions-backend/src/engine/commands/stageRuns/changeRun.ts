@@ -4,7 +4,7 @@ import {
   leadingRun,
   Possible,
   RunChanges,
-  appendTimeline,
+  append,
   withRuns,
   withTaskUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -45,7 +45,7 @@ export async function changeRun(
         timeline,
       } = changes;
       const after = withTaskUpdates(withRuns(base, runs), tasksUpdated);
-      return { next: appendTimeline(after, ...timeline), result: undefined };
+      return { next: append(after, 'timeline', timeline), result: undefined };
     },
     { freight: [stored.freight] },
   );

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   taskEnded,
-  appendTimeline,
+  append,
   withHealthChecks,
   withTaskUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -44,9 +44,10 @@ export async function finishTask(
       measurements,
       now,
     });
-    const after = appendTimeline(
+    const after = append(
       withTaskUpdates(snapshot, tasksUpdated),
-      ...timeline,
+      'timeline',
+      timeline,
     );
     return {
       next:

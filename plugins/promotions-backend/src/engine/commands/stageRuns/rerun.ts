@@ -10,6 +10,7 @@ import {
   planTasks,
   rerunRun,
   waitingFor,
+  TimelineData,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { clearanceOf } from '../../../database/changeLog/writes';
 import { NO_ENVIRONMENTS } from '../../../outbound/environments/Environments';
@@ -75,10 +76,12 @@ export async function rerun(
       );
     }
     // The change log names who allowed the writes of the tasks.
-    const allowedBy = clearanceOf(decision);
+    const added: Partial<TimelineData['run.rerun']> = {
+      allowedBy: clearanceOf(decision),
+    };
     const timeline = changes.timeline.map(entry =>
       isEligible && stage.environment !== undefined
-        ? { ...entry, data: { ...entry.data, allowedBy } }
+        ? { ...entry, data: { ...entry.data, ...added } }
         : entry,
     );
     return { ...changes, timeline, snapshot };

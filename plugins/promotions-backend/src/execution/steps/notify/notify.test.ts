@@ -93,7 +93,11 @@ describeEachDatabase('notify and publish-event', databases => {
         key: `${promotion.id}/s0`,
         startedAt: promotion.createdAt,
       },
-      { kind: 'step.notified', message: 'Again.', data: {} },
+      {
+        kind: 'step.notified',
+        message: 'Again.',
+        data: { to: 'user:default/ada', severity: 'low' },
+      },
     );
     expect(await testEngine.timelineEntries('step.notified')).toHaveLength(1);
   });

@@ -222,7 +222,7 @@ describeEachDatabase('the change log', databases => {
     const at = api.state.now.toISOString();
     const entry = {
       at,
-      kind: 'stage.changedOutside',
+      kind: 'stage.changedOutside' as const,
       actor: 'promotions',
       stage: 'prod',
       message: 'Eve changed prod.',

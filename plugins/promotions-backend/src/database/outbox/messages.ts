@@ -1,0 +1,75 @@
+import {
+  ByKind,
+  EntryFields,
+  TimelineData,
+  TimelineKind,
+  TypedTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/**
+ * The data fields that are copied from a timeline entry to its outbox message,
+ * and so the only ones that a notification or an event can read. List only
+ * fields of bounded size. During a rolling update, replicas of the previous
+ * release read these messages too.
+ */
+const FORWARDED_FIELDS = {
+  'promotion.created': ['rollbackOf'],
+  'rollback.refused': ['members'],
+  'stage.changedOutside': ['replaced', 'repeated', 'ineffective', 'paused'],
+  'stage.failed': ['members', 'state'],
+  'step.notified': ['key', 'to', 'severity', 'set'],
+  'step.published': ['topic', 'payload'],
+} as const satisfies { [K in TimelineKind]?: Array<keyof TimelineData[K]> };
+
+type Forwarded = typeof FORWARDED_FIELDS;
+
+/** Every field is optional, because an earlier release may have dropped it. */
+export type ForwardedData = {
+  [K in TimelineKind]: K extends keyof Forwarded
+    ?
+        | Partial<
+            Pick<TimelineData[K], Forwarded[K][number] & keyof TimelineData[K]>
+          >
+        | undefined
+    : undefined;
+};
+
+/** The data of each kind of message that is not on the timeline. */
+interface AlertData {
+  'approval.asked': undefined;
+  'release.succeeded': undefined;
+  'stage.drifted': undefined;
+  'stage.rolledBack': undefined;
+  'stage.unhealthy': undefined;
+}
+
+/** A message that only notifies users, and is not published as an event. */
+export type Alert = EntryFields & ByKind<AlertData>;
+
+/** A timeline entry with only its forwarded data. */
+export type TimelineMessage = { id: string } & EntryFields &
+  ByKind<ForwardedData>;
+
+export type OutboxMessage = TimelineMessage | ({ id: string } & Alert);
+
+type MessageData = ForwardedData & AlertData;
+
+/** Returns the message's data if the message has one of the kinds. */
+export function dataOf<K extends keyof MessageData>(
+  message: OutboxMessage,
+  ...kinds: K[]
+): MessageData[K] | undefined {
+  return kinds.some(kind => kind === message.kind)
+    ? (message.data as MessageData[K])
+    : undefined;
+}
+
+export function toMessage(entry: TypedTimelineEntry): TimelineMessage {
+  const table: Partial<Record<TimelineKind, readonly string[]>> =
+    FORWARDED_FIELDS;
+  const fields = Object.entries(entry.data ?? {}).filter(([field]) =>
+    table[entry.kind]?.includes(field),
+  );
+  const data = fields.length > 0 ? Object.fromEntries(fields) : undefined;
+  return { ...entry, data } as TimelineMessage;
+}

@@ -1,0 +1,24 @@
+import { PromotionsEvent, PromotionsEventPayload } from './changeEvents';
+
+const event: PromotionsEvent = {
+  id: '01',
+  pipelineId: 'p',
+  entityRef: 'component:default/shop',
+  kind: 'stage.verified',
+  at: '2026-03-01T12:00:00.000Z',
+  actor: 'promotions',
+};
+
+describe('the kind of an event', () => {
+  it('is checked in a PromotionsEvent', () => {
+    // @ts-expect-error There is no such kind.
+    expect(event.kind === 'stage.verifed').toBe(false);
+    // @ts-expect-error This kind only notifies users.
+    expect(event.kind === 'approval.asked').toBe(false);
+  });
+
+  it('is any string in a PromotionsEventPayload', () => {
+    const payloads: PromotionsEventPayload[] = [event, { ...event, kind: 'x' }];
+    expect(payloads.map(({ kind }) => kind === 'x')).toEqual([false, true]);
+  });
+});
