@@ -160,6 +160,20 @@ describe('a stage with spec.promotion', () => {
     ]);
   });
 
+  it.each(['argocd', 'flux'])('sets the timeout of the %s step', async key => {
+    const lastStep = async (more: string) => {
+      const prod = `${key}: { cluster: a, name: b${more} }`;
+      const { stages } = await pipelineOf(documentOf({ prod }));
+      return stages[2].promotion.steps.at(-1)!;
+    };
+    const plain = await lastStep('');
+    expect(plain.retry).toStrictEqual({});
+    expect(await lastStep(', timeout: 2h')).toStrictEqual({
+      ...plain,
+      retry: { timeout: 7_200_000 },
+    });
+  });
+
   it('gets no target that nothing would report for', async () => {
     const controller = `${ARGOCD}\n      healthCheck: false`;
     const { stages } = await pipelineOf(documentOf({ controller }));

@@ -37,13 +37,15 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
 
 /** The step also registers the health check that reports the deployment. */
 function syncSteps({ argocd, flux }: PromotionDocument): StepDocument[] {
+  const { timeout, ...object } = argocd ?? flux ?? {};
+  const limits = timeout !== undefined && { retry: { timeout } };
   if (argocd) {
-    const config = { namespace: 'argocd', ...argocd };
-    return [{ uses: 'argocd-sync', id: 'sync', with: config }];
+    const config = { namespace: 'argocd', ...object };
+    return [{ uses: 'argocd-sync', id: 'sync', with: config, ...limits }];
   }
-  const config = { namespace: 'flux-system', kind: 'Kustomization', ...flux };
+  const config = { namespace: 'flux-system', kind: 'Kustomization', ...object };
   return flux
-    ? [{ uses: 'flux-reconcile', id: 'reconcile', with: config }]
+    ? [{ uses: 'flux-reconcile', id: 'reconcile', with: config, ...limits }]
     : [];
 }
 

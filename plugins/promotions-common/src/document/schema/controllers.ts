@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { durationField } from './fields';
 
 const cluster = z
   .string()
@@ -17,6 +18,10 @@ export const controllerFields = {
         .string()
         .describe('Name of the Application. Required without `selector`.')
         .optional(),
+      timeout: durationField(
+        'Timeout of the step, including waits for a sync window. Default: 30m, excluding them.',
+        1000,
+      ).optional(),
     })
     .catchall(z.json())
     .describe(
@@ -35,6 +40,10 @@ export const controllerFields = {
         .describe('`Kustomization` (default) or `HelmRelease`.')
         .optional(),
       name: z.string().describe('Name of the object.'),
+      timeout: durationField(
+        'Timeout of the step. Default: 30m.',
+        1000,
+      ).optional(),
     })
     .catchall(z.json())
     .describe(
