@@ -133,8 +133,8 @@ export class LeaseRenewer {
     }
   }
 
-  halt(kind: Halt['kind']) {
-    this.#controller.abort(new Halt(kind));
+  halt(kind: Halt['kind'], failure?: Error) {
+    this.#controller.abort(new Halt(kind, failure));
   }
 
   stop() {

@@ -18,7 +18,7 @@ import { logResult } from '../logs/logResult';
 import { AttemptOutcome, hasFailed, runAttempt } from './runAttempt';
 import { RenderedConfig, renderConfig, runStep } from '../stepContext/context';
 import { RenderError } from '../stepContext/errors';
-import { throwIfLost } from '../worker/halt';
+import { haltOf, throwIfLost } from '../worker/halt';
 import { end, WorkPass, save, saveAll } from '../worker/pass';
 import { markBuilt, prepareWorkDir } from '../workDirs/rebuild';
 import { redo, revisedSteps } from '../workDirs/redo';
@@ -45,8 +45,32 @@ export async function runOrRetryStep(
   index: number,
 ): Promise<void> {
   const attempt = await prepare(pass, index);
-  if (attempt && (await prepareDirectory(pass, attempt))) {
-    await runAndRecord(pass, attempt);
+  if (!attempt) {
+    return;
+  }
+  try {
+    if (await prepareDirectory(pass, attempt)) {
+      await runAndRecord(pass, attempt);
+    }
+  } finally {
+    await recordInterruption(pass, attempt);
+  }
+}
+
+/** Shows on the step why a query ended the pass. It does not count as an error. */
+async function recordInterruption(
+  pass: WorkPass,
+  { index, mask, flow }: Attempt,
+): Promise<void> {
+  const { host } = pass;
+  const failure = haltOf(host.halt)?.failure;
+  if (failure && !pass.steps[index].finishedAt) {
+    const cause = resultOfError(flow.error(mask.error(failure))).message;
+    const message = `Interrupted by a failed backend query: ${cause}`;
+    const step = withWait(pass.steps[index], undefined, host.now());
+    host.log.loggerFor(step, host.logger).warn(message);
+    // The database may be the cause, and is then unable to store it.
+    await save(pass, { ...step, message }).catch(() => undefined);
   }
 }
 

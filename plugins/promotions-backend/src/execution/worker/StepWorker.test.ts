@@ -382,7 +382,19 @@ describeEachDatabase('a worker', databases => {
             new Error('Connection terminated unexpectedly'),
           );
         setup.worker({ leaseMs: SHORT_LEASE_MS });
-        const { promotion, steps } = await ended(setup, await setup.promote());
+        const started = await setup.promote();
+        const interrupted = await until(async () =>
+          (
+            await setup.store.getPromotion(started.id)
+          )?.steps.find(({ message }) => message),
+        );
+        expect(interrupted).toMatchObject({
+          state: 'Running',
+          attempts: 1,
+          message:
+            'Interrupted by a failed backend query: Connection terminated unexpectedly',
+        });
+        const { promotion, steps } = await ended(setup, started);
         expect(promotion.phase).toBe('Succeeded');
         expect(steps).toMatchObject([{ attempts: 2, consecutiveErrors: 0 }]);
       },

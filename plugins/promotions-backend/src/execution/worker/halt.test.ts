@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { LeaseLostError } from '../../database/Store';
 import { Bench } from './__testUtils__/bench';
 import { MemoryHost } from './__testUtils__/work';
+import { Halt } from './halt';
 
 const bench = new Bench(createMockDirectory());
 beforeEach(() => bench.clear());
@@ -177,5 +178,25 @@ describe('a worker that has to stop', () => {
     };
     await expect(host.advance()).rejects.toThrow(LeaseLostError);
     expect(bench.ran).toEqual(['succeed']);
+  });
+});
+
+it('masks secrets in the cause of an interruption', async () => {
+  const halt = new AbortController();
+  const query = bench.runner('query', () => {
+    halt.abort(new Halt('lost', new Error('Rejected very-secret-value.')));
+  });
+  const secrets = async () => ({
+    values: new Map([['token', 'very-secret-value']]),
+    refusal: () => undefined,
+  });
+  const host = bench.host(
+    [{ uses: 'query', with: { token: '${{ secrets.token }}' } }],
+    { runners: [query], host: { halt: halt.signal, secrets } },
+  );
+  await expect(host.advance()).rejects.toThrow(LeaseLostError);
+  expect(host.steps[0]).toMatchObject({
+    state: 'Running',
+    message: 'Interrupted by a failed backend query: Rejected ***.',
   });
 });

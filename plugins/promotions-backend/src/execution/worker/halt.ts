@@ -9,7 +9,11 @@ import { LeaseLostError } from '../../database/Store';
 export class Halt extends Error {
   override name = 'Halt';
 
-  constructor(readonly kind: 'abort' | 'stop' | 'lost') {
+  /** @param failure - the error of a query that made the worker give up the lease */
+  constructor(
+    readonly kind: 'abort' | 'stop' | 'lost',
+    readonly failure?: Error,
+  ) {
     super(
       {
         abort: 'It was aborted.',

@@ -110,7 +110,9 @@ export function workHost(
   const endPass = (error: Error): never => {
     if (!renewer.signal.aborted && !(error instanceof UnreadableChangeError)) {
       logger.warn(`Interrupted ${work.ref.kind} ${work.ref.id}`, error);
-      renewer.halt('lost');
+      // Storing the cause on the step must not count as a completed write.
+      attemptedOwnedWrite = false;
+      renewer.halt('lost', error);
     }
     throw error;
   };

@@ -78,10 +78,11 @@ export function timesOutAt(
  * @public
  */
 export function whyAbandoned(
-  step: Pick<StepRecord, 'unanswered'>,
+  step: Pick<StepRecord, 'unanswered' | 'message'>,
 ): string | undefined {
-  const { unanswered = 0 } = step;
+  const { unanswered = 0, message } = step;
+  const last = message ? ` Last message: ${message}` : '';
   return unanswered < MAX_LOST_ATTEMPTS
     ? undefined
-    : `The step was started ${unanswered} times, and was interrupted each time: its process exited, or the backend could not query the database or git. The step may be the cause. See the backend log.`;
+    : `The step was started ${unanswered} times, and was interrupted each time: its process exited, or the backend could not query the database or git. The step may be the cause. See the backend log.${last}`;
 }

@@ -112,6 +112,12 @@ describe('whyAbandoned', () => {
   it('reports the number of attempts', () => {
     expect(whyAbandoned({ unanswered: 12 })).toMatch(/started 12 times/);
   });
+
+  it('keeps the cause of the last interruption', () => {
+    expect(whyAbandoned({ unanswered: 10, message: 'No disk.' })).toMatch(
+      /Last message: No disk\.$/,
+    );
+  });
 });
 
 describe('endAttempt', () => {
