@@ -146,6 +146,7 @@ describe('git-wait-for-pr', () => {
   it('polls at the interval while the pull request is open', async () => {
     expect(await wait()).toMatchObject({
       status: 'Running',
+      waitingFor: 'person',
       retryAfterMs: 30_000,
       output: { number: 1, url: repo.pullUrl(1), commit: '' },
       conditions: [{ status: 'True' }],
@@ -312,9 +313,10 @@ describe('git-merge-pr', () => {
     const refusal = ({ branch }: { branch: string }) =>
       branch === 'change' ? 'It belongs to prod.' : undefined;
     const attempt = jest.spyOn(GithubPullRequests.prototype, 'merge');
-    expect((await merge({ updateBranch: false })).message).toMatch(
-      /up to date. Update the branch.$/,
-    );
+    expect(await merge({ updateBranch: false })).toMatchObject({
+      message: expect.stringMatching(/up to date. Update the branch.$/),
+      waitingFor: 'person',
+    });
     expect((await merge({}, granted({ refusal }))).message).toContain(
       'belongs to prod',
     );

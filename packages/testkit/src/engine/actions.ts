@@ -150,12 +150,17 @@ export function engineActions(parts: {
     },
 
     /** Reports a condition of `dev` as a monitoring plugin. */
-    reportCondition: async (type: string, status: string, target?: string) => {
+    reportCondition: async (
+      type: string,
+      status: string,
+      target?: string,
+      details?: { reason: string; message: string },
+    ) => {
       await engine.reportCondition(
         id,
         'dev',
         type,
-        { status, target },
+        { status, target, ...details },
         { ref: 'plugin:monitoring', kind: 'service' },
       );
     },

@@ -117,6 +117,10 @@ export class ArgoCd {
     );
   }
 
+  async patchProject(name: string, spec: object): Promise<void> {
+    await this.#cluster.patch(argoKind('AppProject'), name, { spec });
+  }
+
   /** Creates an Application. The project defaults to `default`, and the destination to a namespace of the same name. */
   async createApplication(
     metadata: KubeObject['metadata'],

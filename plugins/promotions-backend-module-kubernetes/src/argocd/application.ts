@@ -67,6 +67,8 @@ export interface OperationState {
 /** The fields used here. The API server has validated them. */
 export interface Application extends KubeObject {
   spec?: Sources & {
+    project?: string;
+    destination?: { name?: string; server?: string; namespace?: string };
     sourceHydrator?: { drySource: Source; hydrateTo?: object };
     syncPolicy?: {
       automated?: { enabled?: boolean; prune?: boolean; allowEmpty?: boolean };

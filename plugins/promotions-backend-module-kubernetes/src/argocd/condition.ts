@@ -1,3 +1,4 @@
+import { SYNC_WINDOW_CLOSED } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createConditionSource,
   isTerminal,
@@ -21,6 +22,7 @@ import {
   selectionFields,
 } from './selection';
 import { ApplicationState, applicationState } from './state';
+import { isWindowClosed } from './syncWindows';
 
 const WATCHED = { kind: APPLICATIONS, stateOf: applicationState };
 
@@ -58,11 +60,12 @@ async function probeOne(
   watches: Watches,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
-  const state = await watches.read(context, WATCHED);
-  if (!state) {
+  const seen = await watches.read(context, WATCHED);
+  if (!seen) {
     return { report: notFound('Application', context.config), origin: '' };
   }
-  await refreshIfUndecided(watches, context, state);
+  await refreshIfUndecided(watches, context, seen);
+  const state = await withSyncWindow(watches, context, seen);
   const { config, freight } = context;
   return {
     report: withBlame(applicationReport(state, config), state, config, freight),
@@ -70,6 +73,36 @@ async function probeOne(
       state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),
     ),
   };
+}
+
+/** Names a closed window that blocks the automated sync. Never hides a failure. */
+async function withSyncWindow(
+  { clusters }: Watches,
+  context: SourceContext<ReportConfig>,
+  state: ApplicationState,
+): Promise<ApplicationState> {
+  const { config, logger } = context;
+  // A step registers its check after the promoted revision has been synced.
+  if (!state.unsynced || state.status === 'False' || config.promoted) {
+    return state;
+  }
+  const cluster = await clusters.connect(context, config);
+  const isClosed = await isWindowClosed(cluster, state.unsynced).catch(
+    error => {
+      // Conditions must also work with a role that cannot read AppProjects.
+      logger.debug(`Cannot check the sync windows of ${config.name}. ${error}`);
+    },
+  );
+  const description = `is waiting for its sync window. It ${state.description}`;
+  return isClosed
+    ? {
+        ...state,
+        status: 'Unknown',
+        reason: SYNC_WINDOW_CLOSED,
+        description,
+        provisional: false,
+      }
+    : state;
 }
 
 /** Saves waiting for Argo CD's next periodic comparison, which takes minutes. */

@@ -193,6 +193,25 @@ describe('a sync window', () => {
   });
 });
 
+it.each([
+  ['Suspended', 'waiting for healthy state of argoproj.io/Rollout/a', 'person'],
+  ['Progressing', 'waiting for healthy state of apps/Deployment/a', undefined],
+  ['Suspended', 'waiting for completion of hook batch/Job/a', undefined],
+  ['Healthy', 'Sync operation blocked by sync window: invalid', undefined],
+])(
+  'a sync that is %s and "%s" waits for: %s',
+  async (status, message, wait) => {
+    const operationState = { phase: 'Running', operation: own, message };
+    const syncing = app({}, { operationState, health: { status } });
+    expect(
+      await nextAction({ ...syncing, operation: own }, step(), undefined),
+    ).toMatchObject({
+      message: expect.stringContaining(message),
+      waitingFor: wait,
+    });
+  },
+);
+
 describe('the promoted revision', () => {
   const chart = { repoURL: 'charts.example.com', chart: 'shop' };
   const hydrated = (drySHA: string, phase = 'Hydrated') =>

@@ -7,6 +7,7 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import {
   Application,
+  automationOf,
   isRefreshing,
   Revisions,
   revisionsOf,
@@ -14,6 +15,7 @@ import {
   Sources,
   sourcesOf,
 } from './application';
+import { WindowSubject } from './syncWindows';
 
 /** The part of an Application that the watch caches. */
 export interface ApplicationState extends ArgoCdState {
@@ -25,6 +27,8 @@ export interface ApplicationState extends ArgoCdState {
    * undecided, because every change of the state causes a probe.
    */
   isRefreshing?: boolean;
+  /** Set while the automated sync has not started to deploy a new revision. */
+  unsynced?: WindowSubject;
   applied?: AppliedSync;
   /** The last successful sync that differs from it. Set only while `False`. */
   previous?: AppliedSync;
@@ -57,6 +61,7 @@ export function applicationState(application: Application): ApplicationState {
     provisional: state.reason === 'Syncing' && facts.health !== 'Degraded',
     isOutOfSync: facts.sync === 'OutOfSync',
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
+    unsynced: unsyncedSubject(application, applied),
     applied,
     previous:
       state.status === 'False'
@@ -71,6 +76,17 @@ export function applicationState(application: Application): ApplicationState {
           ?.images ?? [],
     })),
   };
+}
+
+function unsyncedSubject(application: Application, applied?: AppliedSync) {
+  const { metadata, spec, operation, status } = application;
+  const { project = 'default', destination } = spec ?? {};
+  return automationOf(application) &&
+    !operation &&
+    status?.sync?.status === 'OutOfSync' &&
+    !isDeepStrictEqual(revisionsOf(status.sync), applied?.revisions)
+    ? { name: metadata.name, project, destination }
+    : undefined;
 }
 
 function lastApplied({ status = {} }: Application) {

@@ -60,7 +60,50 @@ it('explains how to continue with a Suspended Application', async () => {
   const object = { metadata, status: synced('a', 'Suspended') };
   expect(await probe(argoCdCondition, { promoted }, object)).toMatchObject({
     status: 'Unknown',
+    reason: 'Suspended',
     message: expect.stringMatching(/Resume the resource.*health\.persist/),
+  });
+});
+
+describe('a revision that the automated sync has not deployed', () => {
+  const window = { kind: 'deny', schedule: '* * * * *', duration: '1h' };
+  // The simulated cluster also returns this object as the AppProject.
+  const behind = (health: string, schedule = window.schedule) => ({
+    metadata,
+    spec: {
+      syncPolicy: { automated: {} },
+      syncWindows: [{ ...window, schedule, applications: ['shop'] }],
+    },
+    status: {
+      ...synced('a', health),
+      sync: { status: 'OutOfSync', revision: 'b' },
+      reconciledAt: '2026-01-10T13:00:00Z',
+    },
+  });
+
+  it.each([
+    [
+      'names the closed window',
+      behind('Healthy'),
+      {},
+      'Unknown SyncWindowClosed',
+    ],
+    ['does not hide a failure', behind('Degraded'), {}, 'False Degraded'],
+    [
+      'does not block the synced version',
+      behind('Healthy'),
+      { promoted },
+      'True Healthy',
+    ],
+    [
+      'ignores an unreadable window',
+      behind('Healthy', 'x'),
+      {},
+      'True Healthy',
+    ],
+  ])('%s', async (_, object, config, expected) => {
+    const { status, reason } = await probe(argoCdCondition, config, object);
+    expect(`${status} ${reason}`).toBe(expected);
   });
 });
 

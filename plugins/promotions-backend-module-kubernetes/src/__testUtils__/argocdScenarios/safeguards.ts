@@ -49,35 +49,64 @@ export const safeguardScenarios: Scenario[] = [
     },
   },
   {
-    title:
-      'allows a manual promotion, but not an automatic one, in a deny window with manualSync',
-    integrations: ['argocd-sync'],
+    title: 'waits for a sync window, unless manualSync exempts the promotion',
+    integrations: [
+      'argocd-sync-and-condition',
+      'argocd-sync-and-auto-sync',
+      'auto-sync',
+    ],
     policy: { autoPromotion: true },
     async run(shop) {
+      const { name, argoCd, integration } = shop;
       const window = { kind: 'deny', schedule: '* * * * *', duration: '1h' };
-      await shop.argoCd.createProject(shop.name, {
-        syncWindows: [{ ...window, applications: ['*'], manualSync: true }],
-      });
-      await shop.createApplication({ project: shop.name });
-
-      await shop.publish('1.0.0');
-
-      const { id } = await shop.waitFor(
-        async () => (await shop.promotions())[0],
-      );
-      const { phase, steps } = await shop.waitFor(async () => {
-        const promotion = await shop.promotion(id);
-        const isBlocked = promotion.steps.some(
-          ({ waitingFor }) => waitingFor === 'window',
+      const publishWhileClosed = async (version: string) => {
+        await argoCd.patchProject(name, {
+          syncWindows: [{ ...window, applications: ['*'], manualSync: true }],
+        });
+        await shop.publish(version);
+        const { id } = await shop.waitFor(async () =>
+          (await shop.promotions()).find(item => item.version === version),
         );
-        return (isBlocked || promotion.finishedAt !== undefined) && promotion;
-      });
-      expect([phase, steps.at(-1)?.state]).toEqual(['Running', 'Running']);
-      expect(await shop.versions()).toMatchObject({ pods: [] });
+        if (integration !== 'auto-sync') {
+          const step = await shop.waitFor(async () =>
+            (await shop.promotion(id)).steps.find(item => item.waitingFor),
+          );
+          expect(step).toMatchObject({
+            waitingFor: 'window',
+            message: `Waiting for the sync window of ${name} to open.`,
+          });
+        }
+        if (integration !== 'argocd-sync-and-auto-sync') {
+          await shop.waitFor(async () =>
+            (
+              await shop.stage()
+            ).conditions.some(
+              ({ status, reason }) =>
+                status === 'Unknown' && reason === 'SyncWindowClosed',
+            ),
+          );
+        }
+        expect((await shop.versions()).pods).not.toContain(version);
+        return id;
+      };
+      await argoCd.createProject(name);
+      await shop.createApplication({ project: name });
 
-      await shop.abort(id);
-      await shop.finished(id);
-      await shop.release('1.0.0');
+      const first = await publishWhileClosed('1.0.0');
+      await argoCd.patchProject(name, { syncWindows: null });
+      // Argo CD checks the windows when it reconciles, and caches the project.
+      await shop.waitFor(async () => {
+        await shop.reconcile();
+        return (await shop.versions()).pods.includes('1.0.0');
+      });
+      await shop.expectVerified(first, '1.0.0');
+
+      if (!shop.hasAutoSync) {
+        const second = await publishWhileClosed('2.0.0');
+        await shop.abort(second);
+        await shop.finished(second);
+        await shop.release('2.0.0');
+      }
     },
   },
   {

@@ -102,6 +102,9 @@ describeEachDatabase('wait-for-approval', databases => {
     });
     expect(await testEngine.details(promotion)).toMatchObject({
       phase: 'Running',
+      steps: expect.arrayContaining([
+        expect.objectContaining({ id: 'ask', waitingFor: 'person' }),
+      ]),
       asks: [{ requirements: [{ id: 'step:ask' }] }],
     });
     const decision = await submit(testEngine, promotion.freight[0]);

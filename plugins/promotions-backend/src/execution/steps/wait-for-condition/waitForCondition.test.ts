@@ -79,6 +79,36 @@ describeEachDatabase('wait-for-condition', databases => {
     );
   });
 
+  it('records an expected wait, and when it ended', async () => {
+    const testEngine = await waitingFor({
+      type: 'Ready',
+      equals: 'True',
+      for: '1h',
+    });
+    const promotion = await testEngine.promote('1.0.0');
+    const stepAfter = async (reason: string) => {
+      const details = { reason, message: reason };
+      await testEngine.reportCondition('Ready', 'Unknown', undefined, details);
+      return (await testEngine.waitForMessage(promotion, RegExp(reason)))
+        .steps[0];
+    };
+    const closed = await stepAfter('SyncWindowClosed');
+    expect([closed.waitingFor, closed.resumedAt]).toEqual([
+      'window',
+      undefined,
+    ]);
+    expect((await stepAfter('Suspended')).waitingFor).toBe('person');
+    const resumed = await stepAfter('Progressing');
+    expect(resumed.waitingFor).toBeUndefined();
+    expect(Date.parse(resumed.resumedAt!)).toBeGreaterThan(
+      Date.parse(closed.waitingSince!),
+    );
+    expect(resumed.windowWaitMs).toBeGreaterThan(0);
+    await testEngine.reportCondition('Ready', 'True');
+    const { steps } = await testEngine.waitForMessage(promotion, /not yet for/);
+    expect(steps[0].waitingFor).toBe('time');
+  });
+
   it('ignores earlier reports if fresh is set', async () => {
     const testEngine = await waitingFor({
       type: 'Ready',

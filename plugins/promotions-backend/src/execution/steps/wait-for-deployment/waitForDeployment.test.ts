@@ -48,6 +48,21 @@ describeEachDatabase('wait-for-deployment', databases => {
     });
   });
 
+  it('waits for a window once it blocks all remaining targets', async () => {
+    const testEngine = await waiting();
+    await testEngine.reportCondition('Healthy', 'Unknown', 'us', {
+      reason: 'SyncWindowClosed',
+      message: 'The window is closed.',
+    });
+    const promotion = await testEngine.promote('1.0.0');
+    const { steps } = await testEngine.waitForMessage(promotion, /0 of 2/);
+    expect(steps[0].waitingFor).toBeUndefined();
+    await testEngine.reportDeployment('eu', '1.0.0', 'Succeeded');
+    expect(
+      await testEngine.waitForMessage(promotion, /1 of 2.*window is closed/),
+    ).toMatchObject({ steps: [{ waitingFor: 'window' }] });
+  });
+
   it('fails terminally when too many targets fail, but ignores earlier failures', async () => {
     const testEngine = await waiting();
     const promotion = await testEngine.promote('1.0.0');
