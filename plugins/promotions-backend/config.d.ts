@@ -440,6 +440,16 @@ export interface Config {
       /** Maximum duration of an override. Default: 7 days. */
       maxDuration?: HumanDuration | string;
     };
+    /** When a release in progress is reported. A stage can set both too. */
+    releases?: {
+      /** How long a release may make no progress. Default: 15 minutes. */
+      progressDeadline?: HumanDuration | string;
+      /**
+       * How long a release may be unhealthy, in stages without automatic
+       * rollback. Default: 1 minute.
+       */
+      healthGracePeriod?: HumanDuration | string;
+    };
     /** Lookup of catalog group members for approval gates. */
     people?: {
       /** How long members are cached. Default: 30 seconds. */
@@ -549,6 +559,7 @@ export interface Config {
         | 'promotion-ended'
         | 'stage-failed'
         | 'stage-unhealthy'
+        | 'stage-stalled'
         | 'rolled-back'
         | 'pipeline-message'
         | 'document-broken'

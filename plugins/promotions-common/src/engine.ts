@@ -51,6 +51,7 @@ export * from './versions';
 export * from './versions/tags';
 export * from './views/delivery';
 export * from './views/status/awaitedStages';
+export * from './views/status/blockers';
 export * from './views/status/conditions';
 export * from './views/status/describeStage';
 export * from './views/status/explainStage';

@@ -32,15 +32,19 @@ const incident = scene(async demo => {
 });
 
 /**
- * Simulates the situations, as changes to the incident's real stages. `running`
- * is omitted to fit two pages: it is `verified` without the badges.
+ * Simulates the situations, as changes to the incident's real stages. To fit
+ * two pages, it omits those that differ from another only in their words.
  */
 function situationsOf(
   prod: BoardStage,
   failed: Promotion,
   [next, bad, good]: string[],
 ): Record<
-  Exclude<SituationName, 'running'> | 'rollbackRefused',
+  | Exclude<
+      SituationName,
+      'running' | 'rollbackStalled' | 'finishing' | 'empty'
+    >
+  | 'rollbackRefused',
   Partial<BoardStage>
 > {
   const { name: stage, conditions: unhealthy } = prod;
@@ -113,6 +117,14 @@ function situationsOf(
     committedAt: at,
     replaced: [bad],
   };
+  const stall = {
+    kind: 'stalled',
+    since: at,
+    message:
+      'No progress for over 15m. Waiting for eu to report the deployment.',
+    advice:
+      'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+  } as const;
   const automatic = { type: 'RolledBack', freight: bad };
   return {
     unhealthy: { conditions: unhealthy },
@@ -168,7 +180,31 @@ function situationsOf(
         reason: '1.2.0 is unhealthy (HTTP 503).',
       },
     },
-    promoting: { promotion: running },
+    unhealthyRollout: {
+      conditions: unhealthy,
+      promotion: {
+        ...running,
+        problem: { kind: 'unhealthy', since: at, message: 'HTTP 503' },
+      },
+    },
+    stalled: {
+      ...run({
+        state: 'Progressing',
+        deploy: 'Progressing',
+        verification: 'Pending',
+        problem: stall,
+      }),
+      ...target({ phase: 'Started', running: good }),
+    },
+    promoting: {
+      promotion: running,
+      waitingSteps: [
+        {
+          waitingFor: 'window',
+          message: 'Application lookbook-prod is waiting for its sync window.',
+        },
+      ],
+    },
     rollingBack: { promotion: { ...running, ...rollback } },
     waitingForMerge: {
       promotion: running,
@@ -199,20 +235,11 @@ function situationsOf(
       }),
       ...task('verification', 'Smoke test', 'Progressing'),
     },
-    finishing: {
-      ...run({
-        state: 'Progressing',
-        promotionTasks: 'Progressing',
-        message: 'Waiting for the promotion task Changelog.',
-      }),
-      ...task('promotionTasks', 'Changelog', 'Progressing'),
-    },
     verified: {
       ...target({ phase: 'Succeeded' }),
       actual: { freight: [bad], source: 'running', unconfirmed: true },
     },
     notPromoted: { ...empty, ...inGit({}) },
-    empty,
     passesOn: { ...empty, controlFlow: true, suggestion: undefined },
   };
 }

@@ -48,6 +48,7 @@ export function run(
       ...document.errors.map(it => `  Line ${it.line}: ${it.message}`),
       '',
       ...table([['STAGE', 'VERSION', 'STATE', 'DETAILS'], ...rows]),
+      ...otherCauses(stages),
     ].join('\n');
   });
 }
@@ -60,7 +61,7 @@ function stageSummary(board: Board, stage: BoardStage) {
   });
   const explanation = explainStage({ board, stage });
   const facts = namedFacts({ freight: boardFreight(board) }, stage);
-  const { label, tone, sentence, actions } = describeStage(
+  const { label, tone, sentence, advice } = describeStage(
     stage,
     boardFreight(board),
   );
@@ -71,7 +72,7 @@ function stageSummary(board: Board, stage: BoardStage) {
     label,
     tone,
     summary: sentence,
-    action: actions.at(0)?.advice,
+    action: advice,
     versions,
     ...facts,
     explanation,
@@ -91,6 +92,21 @@ function details({
   }
   const next = explanation.status === 'Released' ? '' : explanation.summary;
   return actual?.unconfirmed ? `${summary} ${next}` : next;
+}
+
+/** Lists each reason why nothing moves that the table does not give. */
+function otherCauses(stages: Array<ReturnType<typeof stageSummary>>): string[] {
+  const shown = stages.map(details);
+  const lines = stages.flatMap(({ explanation }) =>
+    explanation.causes.flatMap(({ stage, summary, action }) => {
+      if (shown.some(text => text.includes(summary))) {
+        return [];
+      }
+      shown.push(summary);
+      return `  ${stage}: ${summary} ${action}`;
+    }),
+  );
+  return lines.length > 0 ? ['', 'Also:', ...lines] : [];
 }
 
 function table(rows: string[][]): string[] {

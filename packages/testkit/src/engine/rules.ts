@@ -38,6 +38,8 @@ export interface RulesOptions {
   policies?: Policy[];
   freezes?: Freeze[];
   people?: Partial<PeopleDirectory>;
+  /** Without it, no release is reported as stalled or unhealthy. */
+  releases?: RulesAccess['configured']['releases'];
 }
 
 /** Stands in for the app configuration and the catalog's users and groups. */
@@ -54,6 +56,7 @@ export function createRules(
           : []),
       ],
       freezes,
+      releases: options.releases,
       overrides: { maxDurationMs: 7 * DAY },
     },
     people: {

@@ -29,7 +29,10 @@ import { readCreatedBySteps } from './createdBySteps';
 import * as outbox from './outbox/outbox';
 import { getOverride } from './gates/overrides';
 import { changePinnedInputs } from './promotions/pinnedInputs';
-import { wakePipelines } from './pipelines/pipelineLinks';
+import {
+  wakePipelines,
+  wakeReleasesInProgress,
+} from './pipelines/pipelineLinks';
 import { RuleChange } from './pipelines/pipelineStages';
 import * as pipelines from './pipelines/pipelines';
 import { listFreightWithoutPlans } from './gates/planParts';
@@ -159,6 +162,7 @@ export class Store {
   duePipelines = this.single(pipelines.duePipelines);
   nextWakeAt = this.single(pipelines.nextWakeAt);
   wakePipelines = this.writeWithRetry(wakePipelines);
+  wakeReleasesInProgress = this.writeWithRetry(wakeReleasesInProgress);
   readWatched = this.read(readWatched);
   listFreightWithoutPlans = this.single(listFreightWithoutPlans);
   listPipelinesWithUnboundTasks = this.single(listPipelinesWithUnboundTasks);

@@ -115,6 +115,12 @@ export function normalizeStage(
       ...(promotion.together && { together: true }),
     },
     ...normalizePhases(stage, context.bundles),
+    ...(stage.progressDeadline && {
+      progressDeadline: parseDuration(stage.progressDeadline),
+    }),
+    ...(stage.healthGracePeriod && {
+      healthGracePeriod: parseDuration(stage.healthGracePeriod),
+    }),
   };
 }
 

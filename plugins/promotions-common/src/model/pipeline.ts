@@ -306,6 +306,10 @@ export interface Stage {
    * phase. Defaults to false.
    */
   failFast?: boolean;
+  /** Milliseconds without progress after which a release is stalled. */
+  progressDeadline?: number;
+  /** Milliseconds for which a release may be unhealthy without an incident. */
+  healthGracePeriod?: number;
 }
 
 /**

@@ -5,6 +5,7 @@ import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 import { Freight } from './freight';
 import { madeByStepsSchema } from './stepResults';
 import { conditionWatchSchema, Stage } from './pipeline';
+import { progressFields } from './problem';
 import { releaseOutcomeSchema } from './release';
 import { retryStartSchema } from './retry';
 import { rollbackSchema } from './rollback';
@@ -224,6 +225,7 @@ export const promotionFields = {
     .describe(
       'For an unsuccessful promotion, whether its steps had already changed the desired state of the stage. Absent if they had not.',
     ),
+  ...progressFields,
   decision: decisionSchema.describe(
     'The decision that allowed the promotion. For a pending request, the decision at its creation.',
   ),

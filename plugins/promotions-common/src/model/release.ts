@@ -27,6 +27,10 @@ export const releaseOutcomeFields = {
     .optional()
     .describe('What it is waiting for, or why it failed.'),
   runId: text.optional().describe('Id of the stage run that followed, if any.'),
+  problem: z
+    .enum(['unhealthy', 'stalled'])
+    .optional()
+    .describe('Set while the release is in progress and needs a person.'),
 };
 
 /**

@@ -14,7 +14,12 @@ import { Condition } from './condition';
 import { CommitReading, StoredDesiredState } from './desiredState';
 import { FreightWithStatus } from './freight';
 import { Pipeline, Stage } from './pipeline';
-import { PromotedRevision, Promotion, PromotionFacts } from './promotion';
+import {
+  PromotedRevision,
+  Promotion,
+  PromotionFacts,
+  StepRecord,
+} from './promotion';
 import {
   CurrentFreight,
   EarlierStay,
@@ -97,6 +102,18 @@ export interface PipelineSnapshot {
    * current freight.
    */
   tasks: StageTask[];
+  /**
+   * The running steps of open promotions and tasks, and the last finished step
+   * of those that are between two steps.
+   */
+  activeSteps?: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
+  /**
+   * The defaults of the stages' settings of the same names. Without them, no
+   * release is reported as stalled or unhealthy.
+   */
+  releaseDefaults?: Required<
+    Pick<Stage, 'progressDeadline' | 'healthGracePeriod'>
+  >;
   /** Optional. Defaults to none. */
   taskAuthorizations?: TaskAuthorization[];
   /** Unprocessed deployment events, in order of arrival. */

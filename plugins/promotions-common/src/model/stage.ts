@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { Fields, flag, Schema, text, timestamp } from './fields';
 import { measurementsSchema } from './measurements';
 import { conditionWatchSchema, Repeat, Stage } from './pipeline';
+import { progressFields } from './problem';
 import { TraceContext } from './promotion';
 
 /** @public */
@@ -152,6 +153,7 @@ export const stageRunFields = {
   environment: text
     .optional()
     .describe('The environment that its tasks can access.'),
+  ...progressFields,
 };
 
 /**

@@ -20,6 +20,7 @@ import { planExpiry } from './expiry';
 import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
+import { planProblems } from './problems';
 import { planRollback } from './rollback';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
@@ -51,7 +52,7 @@ const PLANNERS = [
 export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   extends Waking {
   changes: UntypedPassChanges;
-  /** The snapshot with the changes applied. */
+  /** The snapshot with the changes, and the problems of releases, applied. */
   snapshot: S;
   /** The external things that the pipeline is waiting for. */
   waits: Wait[];
@@ -126,10 +127,13 @@ export function planPass<S extends PipelineSnapshot>(options: {
   if (snapshot !== beforeChecks) {
     watched = watchedDecisions(context());
   }
+  const problems = planProblems(snapshot, options.snapshot.runs, now);
   return {
     changes,
-    snapshot,
-    ...(more ? { wakeAt: now.toISOString() } : nextWake(context(), watched)),
+    snapshot: problems.snapshot,
+    ...(more
+      ? { wakeAt: now.toISOString() }
+      : nextWake(context(), watched, problems.recheckAt)),
     waits: waitsOf(context(), watched),
     asks: changes.checks.map(({ stage, freight, gate, askAgainAt }) => ({
       stage,

@@ -42,10 +42,13 @@ export interface Waking {
  * trigger: a watched decision changes, a condition expires, a check is due,
  * approvers need resolving again, a verification times out, a grace period
  * ends, or a commit lookup is retried.
+ *
+ * @param deadlines - further times at which a pass is due
  */
 export function nextWake(
   context: PassContext,
   watched: readonly Watched[],
+  deadlines: readonly string[] = [],
 ): Waking {
   const instants = watched.flatMap(({ stage, decision }) => {
     const { verdict, nextChangeAt } = decision;
@@ -61,6 +64,7 @@ export function nextWake(
   );
   const others = [
     ...instants,
+    ...deadlines,
     ...checkDueTimes(context, watched),
     ...peopleInstants(context, watched),
     ...timeouts(context),

@@ -22,7 +22,12 @@ export interface Release {
   endedAt?: string;
 }
 
-const TONES: Record<ReleaseState, Tone> = {
+/** The problem of a release takes the place of its state. */
+type ReleaseStatus = ReleaseState | NonNullable<ReleaseOutcome['problem']>;
+
+const TONES: Record<ReleaseStatus, Tone> = {
+  unhealthy: 'danger',
+  stalled: 'warning',
   Waiting: 'waiting',
   Promoting: 'info',
   Deploying: 'info',
@@ -35,8 +40,15 @@ const TONES: Record<ReleaseState, Tone> = {
   RolledBack: 'warning',
 };
 
-export function releaseTone(state: ReleaseState): Tone {
-  return TONES[state];
+export function releaseStatus({
+  state,
+  problem,
+}: ReleaseOutcome): ReleaseStatus {
+  return problem ?? state;
+}
+
+export function releaseTone(status: ReleaseStatus): Tone {
+  return TONES[status];
 }
 
 export { isInProgress };

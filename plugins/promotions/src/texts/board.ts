@@ -305,6 +305,14 @@ export const boardTexts = {
     promoteNothingTo: 'Promote to {{stage}}',
   },
   stageCard: {
+    blocker: {
+      syncWindow: 'Waiting for the sync window',
+      waiting: 'Waiting',
+      paused: 'Automation paused',
+      allPaused: 'All automation paused',
+      manual: 'Manual promotion required',
+      origin: 'No new versions can arrive',
+    },
     menuOf: 'Actions for {{stage}}',
     verifyAgain: 'Verify again',
     pause: 'Pause automation',

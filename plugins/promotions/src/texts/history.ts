@@ -50,6 +50,12 @@ export const historyTexts = {
     Aborted: 'Aborted',
     Superseded: 'Superseded',
     RolledBack: 'Rolled back',
+    unhealthy: 'Unhealthy',
+    stalled: 'Stalled',
+    problem: {
+      unhealthy: '{{stage}} is unhealthy',
+      stalled: 'Stalled in {{stage}}',
+    },
     failed: {
       steps: 'Promotion to {{stage}} failed',
       deploy: 'Deployment failed in {{stage}}',

@@ -12,6 +12,7 @@ export const matrixTexts = {
       farBehind: 'Far behind',
       invalidDocument: 'Invalid document',
       abortedPartway: 'Aborted partway',
+      stalled: 'Stalled',
     },
     grouping: 'Group by',
     order: { name: 'No grouping', owner: 'By owner', system: 'By system' },

@@ -6,6 +6,13 @@ import { isEnding } from '../snapshots/difference';
 import { PipelineChanges } from '../types';
 import { Alert } from '../outbox/messages';
 
+const ALERT_KINDS = {
+  unhealthy: 'stage.unhealthy',
+  drifted: 'stage.drifted',
+  releaseUnhealthy: 'stage.unhealthy',
+  releaseStalled: 'stage.stalled',
+} as const;
+
 /** Returns the notifications for the owners that no timeline entry stands for. */
 export function alertsOf(
   { finalStages = [], promotions = [] }: PipelineChanges,
@@ -16,12 +23,13 @@ export function alertsOf(
   const incidents = opened
     .filter(it => it.kind !== 'unhealthy' || finalStages.includes(it.stage))
     .map(
-      ({ kind, stage, freight, cause = '' }): Alert => ({
+      ({ kind, stage, freight, cause = '', release }): Alert => ({
         at,
-        kind: `stage.${kind}`,
+        kind: ALERT_KINDS[kind],
         actor: 'promotions',
         stage,
         freight: freight[0],
+        promotionId: release?.promotionId,
         message: cause,
       }),
     );

@@ -7,7 +7,7 @@ import { toIso, toJson, toMillis } from '../sql/rows';
 
 /**
  * Stores the start and end of incidents. Returns those that were not already
- * open for the same freight, so that each is reported once.
+ * open for the same freight or release, so that each is reported once.
  */
 export async function saveIncidents(
   tx: Knex,
@@ -27,14 +27,15 @@ export async function saveIncidents(
         pipeline_id: pipelineId,
         stage: incident.stage,
         kind: incident.kind,
-        freight: toJson([...incident.freight].sort()),
+        freight: toJson(incident.release ? [] : [...incident.freight].sort()),
+        release_key: incident.release?.key ?? '',
         started_at: now.getTime(),
         ended_at: null,
       })
       .onConflict(['pipeline_id', 'stage', 'kind'])
       .merge()
       .whereRaw(
-        'incidents.ended_at is not null or incidents.freight <> excluded.freight',
+        'incidents.ended_at is not null or incidents.freight <> excluded.freight or incidents.release_key <> excluded.release_key',
       )
       .returning('kind');
     opened.push(...written.map(() => incident));

@@ -40,6 +40,7 @@ interface AlertData {
   'release.succeeded': undefined;
   'stage.drifted': undefined;
   'stage.rolledBack': undefined;
+  'stage.stalled': undefined;
   'stage.unhealthy': undefined;
 }
 

@@ -139,6 +139,24 @@ export async function wakePipelines(
   );
 }
 
+/**
+ * Wakes the pipelines that have a release in progress. Their deadlines may have
+ * been planned with another configuration, or by a version that has none.
+ */
+export async function wakeReleasesInProgress(tx: Knex, now: Date) {
+  const rows = await tx('promotions')
+    .whereRaw("phase = 'Running'")
+    .select('pipeline_id')
+    .union(
+      tx('stage_runs').whereRaw("state = 'Progressing'").select('pipeline_id'),
+    );
+  await wakePipelines(
+    tx,
+    now,
+    rows.map(row => row.pipeline_id),
+  );
+}
+
 async function waitingFor(
   tx: Knex,
   kind: WaitRow['kind'],

@@ -3,10 +3,6 @@ import {
   OutsideRevision,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  APPROVAL_STEP,
-  ApprovalStep,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import {
   compact,
@@ -14,7 +10,6 @@ import {
   inBatches,
   Millis,
   optional,
-  toIso,
   toOptionalIso,
   toOptionalJson,
   toOptionalMillis,
@@ -110,7 +105,7 @@ function toRow(work: WorkRef, step: StepRecord) {
   return { [STEPS[work.kind].owner]: work.id, ...columns };
 }
 
-function toStep(row: StepColumns): StepRecord {
+export function toStep(row: StepColumns): StepRecord {
   return compact({
     index: row.position,
     id: row.step_id,
@@ -226,53 +221,6 @@ export async function upsertSteps(
     ],
   );
   return (Array.isArray(written) ? written : written.rows).length > 0;
-}
-
-export interface ApprovalStepRow {
-  owner: string;
-  step_id: string;
-  started_at: Millis | null;
-  output: string | null;
-}
-
-/**
- * Selects the running approval steps of open work.
- *
- * @param open - selects the IDs of the open work
- */
-export function selectApprovalSteps(
-  tx: Knex,
-  kind: WorkRef['kind'],
-  open: Knex.QueryBuilder,
-): Selection<ApprovalStepRow> {
-  const { table, owner } = STEPS[kind];
-  const approvalSteps = tx(table)
-    .whereIn(owner, open)
-    .where({ state: 'Running', uses: APPROVAL_STEP })
-    .select(`${owner} as owner`, 'step_id', 'started_at', 'output')
-    .as('asking');
-  return {
-    columns: ['owner', 'step_id', 'started_at', 'output'],
-    rows: tx.from(approvalSteps),
-  };
-}
-
-export function toApprovalSteps(
-  kind: WorkRef['kind'],
-  rows: ApprovalStepRow[],
-): ApprovalStep[] {
-  return sortedBy(rows, ['owner', 'step_id']).flatMap(row =>
-    row.started_at === null
-      ? []
-      : [
-          compact({
-            work: { kind, id: row.owner },
-            step: row.step_id,
-            since: toIso(row.started_at),
-            output: fromOptionalJson<Record<string, unknown>>(row.output),
-          }),
-        ],
-  );
 }
 
 /**

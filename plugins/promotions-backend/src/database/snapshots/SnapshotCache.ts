@@ -10,7 +10,6 @@ import { toLocks } from '../gates/locks';
 import { toOptionalIso } from '../sql/rows';
 import {
   DeclaredRow,
-  selectOpenApprovalSteps,
   readDecisionRow,
   readSnapshot,
   SnapshotOptions,
@@ -20,7 +19,7 @@ import {
   dependenciesOf,
   selectGateLocks,
 } from './snapshotDependencies';
-import { toApprovalSteps } from '../promotions/steps';
+import { selectActiveSteps, toActiveSteps } from './activeSteps';
 import { StoredSnapshot } from '../types';
 import { TABLES } from '../tables';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
@@ -43,7 +42,7 @@ interface CacheEntry {
  * only with the pipeline's revision, and are read far more often than they
  * change.
  *
- * Data that can change without a new revision is always reread: tasks, approval
+ * Data that can change without a new revision is always reread: tasks, active
  * steps, condition expiry and the state of other pipelines. Events and external
  * revisions may be stale; only passes need them, and passes bypass the cache.
  * Archiving removes nothing that decisions read.
@@ -172,7 +171,7 @@ async function readVolatile(
 ): Promise<
   Pick<
     StoredSnapshot,
-    'tasks' | 'asking' | 'conditions' | 'locks' | 'dependencies'
+    'tasks' | 'activeSteps' | 'asking' | 'conditions' | 'locks' | 'dependencies'
   >
 > {
   const { pipelineId } = lookup;
@@ -180,16 +179,13 @@ async function readVolatile(
   const inputs = { ...lookup, ...options };
   const rows = await readBatch(tx, {
     tasks: selectTasks(tx, pipelineId),
-    ...selectOpenApprovalSteps(tx, pipelineId),
+    ...selectActiveSteps(tx, pipelineId),
     conditions: conditions.of(tx, pipelineId),
     locks: selectGateLocks(tx, pipelineId, inputs),
   });
   return {
     tasks: toTasks(rows.tasks),
-    asking: [
-      ...toApprovalSteps('promotion', rows.askingPromotions),
-      ...toApprovalSteps('task', rows.askingTasks),
-    ],
+    ...toActiveSteps(rows),
     conditions: conditions.fromRows(rows.conditions),
     locks: toLocks(rows.locks),
     dependencies: await dependenciesOf(tx, inputs),

@@ -33,18 +33,17 @@ import {
   toFinished,
 } from './snapshotPromotions';
 import { StoredSnapshot, WatchedSnapshot } from '../types';
-import { selectApprovalSteps, toApprovalSteps } from '../promotions/steps';
+import { selectActiveSteps, toActiveSteps } from './activeSteps';
 import { FACT_NAMES, FactName, Facts, TABLES } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
-import { selectTasks, TASK_IS_OPEN, toTasks } from '../stageRuns/tasks';
+import { selectTasks, toTasks } from '../stageRuns/tasks';
 import { Selection, readBatch, sortedBy } from '../sql/batchedReads';
 import { WATCH_REVISION } from '../conditions/watchRevision';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins, selectUnindexed } from './recentFreight';
 import { keyIn } from '../sql/dialect';
 import { countFreight, toFreight } from '../freight/freight';
-import { openRuns } from '../stageRuns/openRuns';
 
 /**
  * The columns that decisions need. Excludes the document source, which is
@@ -164,7 +163,7 @@ export async function readSnapshot(
     freight: selectFreightRows(tx, id, freightIds),
     ...selectStatus(tx, id, freightIds),
     approvals: TABLES.approvals.of(tx, id, freightIds),
-    ...selectOpenApprovalSteps(tx, id),
+    ...selectActiveSteps(tx, id),
     runs: selectRuns(tx, id, stages, freightIds),
     tasks: selectTasks(tx, id),
     ended: selectFinished(tx, id, stages, freightIds),
@@ -218,10 +217,7 @@ export async function readSnapshot(
         .map(({ boundPlan }) => ({ plan: boundPlan })),
     ])),
     promotions: [...inFlight, ...toFinished(rows.ended)],
-    asking: [
-      ...toApprovalSteps('promotion', rows.askingPromotions),
-      ...toApprovalSteps('task', rows.askingTasks),
-    ],
+    ...toActiveSteps(rows),
     locks: toLocks(rows.locks),
     dependencies: await dependenciesOf(tx, gateInputs),
     policies,
@@ -284,28 +280,6 @@ function selectFreightRows(
   return {
     columns: [...columns, 'sort_key'],
     rows: freightIds ? rows.where(keyIn(tx, 'id', freightIds)) : rows,
-  };
-}
-
-/** Selects the steps that are waiting for approval. */
-export function selectOpenApprovalSteps(tx: Knex, id: string) {
-  return {
-    askingPromotions: selectApprovalSteps(
-      tx,
-      'promotion',
-      tx('promotions')
-        .where({ pipeline_id: id })
-        .whereRaw("phase = 'Running'")
-        .select('id'),
-    ),
-    askingTasks: selectApprovalSteps(
-      tx,
-      'task',
-      tx('tasks')
-        .whereIn('run_id', openRuns(tx, id))
-        .whereRaw(TASK_IS_OPEN)
-        .select('id'),
-    ),
   };
 }
 

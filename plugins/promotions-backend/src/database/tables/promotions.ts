@@ -29,6 +29,8 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     environment: text('environment'),
     planDigest: text('plan_digest'),
     boundPlan: text('bound_plan'),
+    progress: json('progress'),
+    problem: json('problem'),
     decision: json('decision'),
   },
 });

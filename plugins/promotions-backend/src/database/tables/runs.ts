@@ -1,5 +1,5 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
-import { instant, number, text } from './column';
+import { instant, json, number, text } from './column';
 import { Table } from './Table';
 
 export const runs = new Table<StageRun>({
@@ -22,5 +22,7 @@ export const runs = new Table<StageRun>({
     verifyingSince: instant('verifying_since'),
     abortedBy: text('aborted_by'),
     environment: text('environment'),
+    progress: json('progress'),
+    problem: json('problem'),
   },
 });

@@ -51,6 +51,7 @@ export interface ConfiguredRules {
   chat?: ReadonlyArray<{ name: string; environments?: string[] }>;
   /** Maximum duration of an override. */
   overrides: { maxDurationMs: number };
+  releases?: PipelineSnapshot['releaseDefaults'];
   /** See `PipelineSnapshot.pausedSince`. */
   pausedSince?: string;
 }
@@ -142,6 +143,7 @@ export async function withRules(
       ]),
     ),
     ...(configured.pausedSince && { pausedSince: configured.pausedSince }),
+    releaseDefaults: configured.releases,
     autoPromotion: byStage('autoPromotion'),
     autoRollback: byStage('autoRollback'),
     mandatoryGates,

@@ -79,6 +79,9 @@ export function buildStage(options: {
   });
   const [running] = promotions.filter(p => p.phase === 'Running');
   const [last] = promotions.filter(hasPromotionEnded).sort(byEnd);
+  const waitingSteps = (snapshot.activeSteps ?? [])
+    .filter(({ work, waitingFor }) => work.id === running?.id && waitingFor)
+    .map(({ waitingFor, message }) => ({ waitingFor, message }));
   const asks = inStage(options.asks);
   const queue = promotions
     .filter(p => p.phase === 'Pending')
@@ -123,6 +126,7 @@ export function buildStage(options: {
       ),
     ),
     promotion: running && withOutcome(running),
+    ...(waitingSteps.length > 0 && { waitingSteps }),
     queue: queue.map(withOutcome),
     ...(obsolete.length > 0 && { obsolete: obsolete.map(({ id }) => id) }),
     lastPromotion: last && withOutcome(last),

@@ -31,7 +31,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or `stageState` change, to rebuild all rows. */
-export const PROJECTION_VERSION = 10;
+export const PROJECTION_VERSION = 11;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';

@@ -6,6 +6,8 @@ export interface MessageContext {
   entity: Record<string, unknown>;
   environment?: string;
   formerNames?: string[];
+  /** The owners of the environment. */
+  owners?: string[];
 }
 
 /** A delivery channel for notifications. */

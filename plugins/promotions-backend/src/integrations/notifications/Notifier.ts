@@ -30,6 +30,8 @@ export interface NotifierOptions {
 const WITH_PROMOTION: NotificationKind[] = [
   'promotion-ended',
   'stage-failed',
+  'stage-unhealthy',
+  'stage-stalled',
   'rolled-back',
 ];
 
@@ -59,6 +61,10 @@ export class Notifier {
       return;
     }
     const message = messageFor({
+      environmentOwners:
+        kind === 'stage-unhealthy'
+          ? (await placeOf(pipelineId, entry.stage))?.owners
+          : undefined,
       kind,
       entry,
       pipeline,

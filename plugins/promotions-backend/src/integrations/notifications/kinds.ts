@@ -6,6 +6,7 @@ export const NOTIFICATION_KINDS = [
   'promotion-ended',
   'stage-failed',
   'stage-unhealthy',
+  'stage-stalled',
   'rolled-back',
   'pipeline-message',
   'document-broken',
@@ -29,6 +30,7 @@ const KINDS: Partial<Record<OutboxMessage['kind'], NotificationKind>> = {
   'document.broken': 'document-broken',
   'stage.drifted': 'drift',
   'stage.unhealthy': 'stage-unhealthy',
+  'stage.stalled': 'stage-stalled',
   'stage.rolledBack': 'rolled-back',
 };
 

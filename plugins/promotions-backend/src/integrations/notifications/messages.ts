@@ -32,6 +32,7 @@ import {
   promotionEndedText,
   rolledBackText,
   stageFailedText,
+  stalledText,
   stepApprovalText,
   stepText,
   Text,
@@ -54,6 +55,7 @@ export interface Subject {
   /** The stage run that followed the promotion. */
   run?: StageRun;
   approval?: PendingApproval;
+  environmentOwners?: string[];
 }
 
 interface Draft {
@@ -104,9 +106,20 @@ const DRAFT_BUILDERS: Record<
   }),
   'stage-unhealthy': subject => ({
     ...toOwners(subject),
-    text: textOf(unhealthyText, subject),
+    to: [
+      subject.pipeline.entityRef,
+      ...promoter(subject.promotion),
+      ...(subject.environmentOwners ?? []),
+    ],
+    text: textOf(unhealthyText(subject.promotion), subject),
     why: subject.entry.message && sentence(subject.entry.message),
     severity: 'high',
+  }),
+  'stage-stalled': subject => ({
+    ...toOwners(subject),
+    to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
+    text: textOf(stalledText(subject.promotion), subject),
+    severity: 'normal',
   }),
   'rolled-back': subject =>
     subject.entry.kind === 'stage.rolledBack'

@@ -10,6 +10,7 @@ import {
   SituationName,
   SITUATIONS,
   STAGE_ACTIONS,
+  stallOf,
   supersededBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForwardedData } from '../../database/outbox/messages';
@@ -31,7 +32,28 @@ export const driftText: TextTemplate = (version, stage) => ({
   ...situationText('drifted')(version, stage),
   next: `Roll back ${stage} if that was intended, or promote ${version} again.`,
 });
-export const unhealthyText = situationText('unhealthy');
+
+/** @param promotion - the one whose release is in progress, if any */
+export function unhealthyText(promotion?: Promotion): TextTemplate {
+  if (promotion?.phase === 'Running') {
+    return situationText('unhealthyRollout');
+  }
+  return promotion
+    ? (version, stage) => ({
+        title: `${stage} is unhealthy after the ${
+          isRollbackPromotion(promotion) ? 'rollback to' : 'release of'
+        } ${version}.`,
+        next: RECOVER,
+      })
+    : situationText('unhealthy');
+}
+
+/** The cause says what to check. */
+export function stalledText(promotion?: Promotion): TextTemplate {
+  return (version, stage) => ({
+    title: situationText(stallOf(promotion))(version, stage).title,
+  });
+}
 
 export function promotionEndedText(promotion: Promotion): TextTemplate {
   const { phase, freight } = promotion;

@@ -68,12 +68,15 @@ export function createOutboxSender(options: {
       const snapshot = await readSnapshotIfDeclared(access, id, {
         partial: true,
       });
-      const { name: environment, formerNames } =
-        snapshot?.memberships?.get(stage)?.environment ?? {};
+      const {
+        name: environment,
+        formerNames,
+        owners,
+      } = snapshot?.memberships?.get(stage)?.environment ?? {};
       // A pipeline whose document was never valid has no snapshot.
       const entity = (snapshot ?? (await store.getPipelineDocument(id)))
         ?.entity;
-      return entity && { entity, environment, formerNames };
+      return entity && { entity, environment, formerNames, owners };
     },
     store,
     findPendingApproval: (...args) => pendingApproval(access, ...args),

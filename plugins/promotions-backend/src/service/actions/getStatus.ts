@@ -157,7 +157,7 @@ function stageSchema(z: ActionsZod) {
 function describeStage(view: BoardView, stage: BoardStage) {
   const { current, promotion, queue, lastPromotion, rollback } = stage;
   const [state, message] = stageState(stage);
-  const { label, sentence, actions } = view.situation(stage);
+  const { label, sentence, advice } = view.situation(stage);
   const withVersion = (it: Promotion) => ({
     ...it,
     version: view.version(it.freight),
@@ -173,7 +173,7 @@ function describeStage(view: BoardView, stage: BoardStage) {
     message,
     label,
     summary: sentence,
-    action: actions[0]?.advice,
+    action: advice,
     next: view.explain(stage),
     promotions: [...(promotion ? [promotion] : []), ...queue].map(withVersion),
     lastPromotion: lastPromotion && withVersion(lastPromotion),

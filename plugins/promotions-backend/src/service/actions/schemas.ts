@@ -52,16 +52,20 @@ export function explanationSchema(z: ActionsZod) {
       ),
     summary: z.string().describe('The status and its root cause'),
     action: z.string().optional().describe('What to do first'),
-    causes: z.array(
-      z.object({
-        kind: z.string(),
-        stage: z.string().describe('The stage where the version is stuck'),
-        via: z.array(z.string()).describe('The stages in between'),
-        requirement: z.string().optional(),
-        summary: z.string(),
-        action: z.string(),
-      }),
-    ),
+    causes: z
+      .array(
+        z.object({
+          kind: z.string(),
+          stage: z.string().describe('The stage where the version is stuck'),
+          via: z.array(z.string()).describe('The stages in between'),
+          requirement: z.string().optional(),
+          summary: z.string(),
+          action: z.string(),
+        }),
+      )
+      .describe(
+        'Every reason why nothing moves: failures, requirements, pauses, sync windows and failing origins',
+      ),
   });
 }
 

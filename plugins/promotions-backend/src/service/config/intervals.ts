@@ -29,6 +29,11 @@ const OVERRIDES = {
   maxDuration: duration(7 * DAY, MINUTE, 3650 * DAY),
 } satisfies Record<string, NumberSetting>;
 
+const RELEASES = {
+  progressDeadline: duration(15 * MINUTE, SECOND, 30 * DAY),
+  healthGracePeriod: duration(MINUTE, SECOND, DAY),
+} satisfies Record<string, NumberSetting>;
+
 const PEOPLE = {
   refreshInterval: duration(30 * SECOND, 0, DAY),
 } satisfies Record<string, NumberSetting>;
@@ -38,6 +43,7 @@ export interface IntervalsConfig {
   documents: { refreshIntervalMs: number; maxBytes: number; timeoutMs: number };
   discovery: { intervalMs: number; timeoutMs: number };
   overrides: { maxDurationMs: number };
+  releases: { progressDeadline: number; healthGracePeriod: number };
   /** How long group memberships are cached. */
   people: { refreshIntervalMs: number };
 }
@@ -62,6 +68,7 @@ export function readIntervals(config: Config | undefined): IntervalsConfig {
       timeoutMs: discovery.timeout,
     },
     overrides: { maxDurationMs: overrides.maxDuration },
+    releases: readNumbers(config, 'releases', RELEASES),
     people: { refreshIntervalMs: people.refreshInterval },
   };
 }

@@ -16,6 +16,7 @@ describe('limits', () => {
           'promotion-ended',
           'stage-failed',
           'stage-unhealthy',
+          'stage-stalled',
           'rolled-back',
           'pipeline-message',
           'document-broken',

@@ -20,6 +20,7 @@ const SECTIONS: Record<string, string[]> = {
   overrides: ['maxDuration'],
   people: ['refreshInterval'],
   queue: ['schema', 'listen', 'poll'],
+  releases: ['progressDeadline', 'healthGracePeriod'],
   templates: ['documents', 'rollouts'],
 };
 

@@ -34,6 +34,7 @@ export function runInBackground(
       { ...config, ...templates.configured },
       now(),
     );
+    await store.wakeReleasesInProgress(now());
     worker.start();
     queue.start({
       due: dueWork(store),

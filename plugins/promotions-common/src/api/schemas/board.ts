@@ -17,6 +17,7 @@ import {
   stageFailureSchema,
   stageRunSchema,
   stageTaskSchema,
+  stepRecordFields,
   TargetFacts,
   targetFactsFields,
   targetFields,
@@ -227,6 +228,17 @@ export const boardStageFields = {
     .optional()
     .describe('Condition types that determine the health of the stage.'),
   promotion: promotionSchema.optional().describe('The running promotion.'),
+  waitingSteps: z
+    .array(
+      z.object({
+        waitingFor: stepRecordFields.waitingFor,
+        message: stepRecordFields.message,
+      }),
+    )
+    .optional()
+    .describe(
+      'The steps of that promotion that wait for a person, a known time or a window.',
+    ),
   queue: z
     .array(promotionSchema)
     .describe('Pending promotions, in queue order.'),

@@ -23,11 +23,12 @@ export const matrixQueryFields = {
         'farBehind',
         'invalidDocument',
         'abortedPartway',
+        'stalled',
       ],
       'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage.`,
+    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage. \`stalled\`: a release has made no progress within its deadline.`,
   ),
   name: line(apiLimits.reference)
     .optional()

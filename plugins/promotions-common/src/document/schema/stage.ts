@@ -108,6 +108,14 @@ export const stageSchema = z
     verification: verificationSchema.optional(),
     promotionTasks: promotionTasksField.optional(),
     failFast: failFastField,
+    progressDeadline: durationField(
+      'How long a release may make no progress before it is reported as stalled. Default: `promotions.releases.progressDeadline`, or 15m.',
+      MIN_INTERVAL,
+    ).optional(),
+    healthGracePeriod: durationField(
+      'How long a release may be unhealthy before it is reported as an incident. Default: the grace period of automatic rollback, `promotions.releases.healthGracePeriod`, or 1m.',
+      MIN_INTERVAL,
+    ).optional(),
   })
   .describe(
     'A stage that versions are promoted to. Without steps and targets, it is a control-flow stage, which versions only pass through.',

@@ -108,7 +108,10 @@ function severity(run: StageRun): number {
  * @public
  */
 export function releaseOutcome(options: {
-  promotion: Pick<Promotion, 'phase' | 'message' | 'abortRequestedBy'>;
+  promotion: Pick<
+    Promotion,
+    'phase' | 'message' | 'abortRequestedBy' | 'problem'
+  >;
   /** The run that decides the outcome. See `releaseRun`. */
   run?: StageRun;
   /**
@@ -121,7 +124,10 @@ export function releaseOutcome(options: {
     return outcome('Superseded', promotion.message);
   }
   if (promotion.phase !== 'Succeeded' || !run) {
-    return outcome(BEFORE_RUN[promotion.phase], promotion.message);
+    return withProblem(
+      outcome(BEFORE_RUN[promotion.phase], promotion.message),
+      promotion,
+    );
   }
   return {
     ...(rollback
@@ -129,9 +135,19 @@ export function releaseOutcome(options: {
           'RolledBack',
           rollback.reason ?? rollbackMessage(run, rollback.by),
         )
-      : outcome(stateOf(run), messageOf(run))),
+      : withProblem(outcome(stateOf(run), messageOf(run)), run)),
     runId: run.id,
   };
+}
+
+/** A replica of 1.0.0 ends a release without clearing its problem. */
+function withProblem(
+  plain: ReleaseOutcome,
+  { problem }: Pick<StageRun, 'problem'>,
+): ReleaseOutcome {
+  return problem && isReleaseInProgress(plain.state)
+    ? { ...plain, message: problem.message, problem: problem.kind }
+    : plain;
 }
 
 function stateOf(run: StageRun): ReleaseState {

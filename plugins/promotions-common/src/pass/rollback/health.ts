@@ -16,7 +16,7 @@ import {
   TargetState,
 } from '../../model';
 import { sentence } from '../../lib/sentences';
-import { compareInstants } from '../../lib/time/instant';
+import { compareInstants, toMillis } from '../../lib/time/instant';
 import { isRunOf } from '../context';
 import { interruptedPromotions, lastSuccessAt, touches } from './history';
 import type { RollbackIncident } from './incidents';
@@ -34,6 +34,37 @@ export function otherChange({ status, reason }: Condition): string | undefined {
     : undefined;
 }
 
+/** Returns the stage's health conditions that are `False`, for any version. */
+export function failingConditions(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+): Condition[] {
+  const checks = currentSets(snapshot.current, stage)
+    .flat()
+    .flatMap(({ healthChecks = [] }) => healthChecks);
+  const types = healthTypes(stage, checks);
+  const watches = [...stage.conditions, ...checks];
+  const isDeclared = ({ type, target }: Condition) =>
+    watches.some(watch => watch.type === type)
+      ? watches.some(watch => watch.type === type && watch.target === target)
+      : target === undefined || stage.targets.some(t => t.name === target);
+  return snapshot.conditions.filter(
+    condition =>
+      condition.stage === stage.name &&
+      condition.status === 'False' &&
+      types.includes(condition.type) &&
+      isDeclared(condition),
+  );
+}
+
+/** A polled condition must be observed again: one sample shows no duration. */
+export function isObservedSince(condition: Condition, atMs: number): boolean {
+  return (
+    !/^(probe|step):/.test(condition.source) ||
+    toMillis(condition.observedAt) >= atMs
+  );
+}
+
 /**
  * Finds a health condition that is `False` for freight that has arrived. Prefers
  * one that is certainly about that freight, then the one that has lasted longest.
@@ -45,21 +76,7 @@ export function healthFailure(
   const sets = currentSets(snapshot.current, stage).sort(([a], [b]) =>
     compareInstants(b.since, a.since),
   );
-  const checks = sets.flat().flatMap(({ healthChecks = [] }) => healthChecks);
-  const types = healthTypes(stage, checks);
-  const watches = [...stage.conditions, ...checks];
-  const isDeclared = ({ type, target }: Condition) =>
-    watches.some(watch => watch.type === type)
-      ? watches.some(watch => watch.type === type && watch.target === target)
-      : target === undefined || stage.targets.some(t => t.name === target);
-  const [worst] = snapshot.conditions
-    .filter(
-      condition =>
-        condition.stage === stage.name &&
-        condition.status === 'False' &&
-        types.includes(condition.type) &&
-        isDeclared(condition),
-    )
+  const [worst] = failingConditions(snapshot, stage)
     .flatMap(condition => {
       const entries = sets.find(set =>
         set.some(entry => isAbout(snapshot, stage, entry, condition)),

@@ -20,6 +20,7 @@ import { toInstant, toMillis } from '../../lib/time/instant';
 import { noChanges, PassChanges } from '../changes';
 import { PassContext } from '../context';
 import { newPromotion } from '../promotions';
+import { isObservedSince } from './health';
 import { touches } from './history';
 import { RollbackIncident, incidentsOf } from './incidents';
 import { withReleasedPlan } from './releasedPlan';
@@ -159,14 +160,9 @@ function dueAt({ policy, incident }: Case): number {
   return toMillis(incident.evidence.since) + (policy.gracePeriod ?? 0);
 }
 
-/** A polled condition must be observed again: one sample shows no duration. */
 function isConfirmed(each: Case): boolean {
   const { condition } = each.incident.evidence;
-  return (
-    condition === undefined ||
-    !/^(probe|step):/.test(condition.source) ||
-    toMillis(condition.observedAt) >= dueAt(each)
-  );
+  return condition === undefined || isObservedSince(condition, dueAt(each));
 }
 
 function rollBack(

@@ -1,6 +1,5 @@
 import { memberDecisions } from '../../rules/decision';
 import { Decision } from '../../model';
-import { RootCause } from './rootCauses';
 
 /**
  * Returns the stages that a blocked version has yet to pass, if nothing else
@@ -8,7 +7,7 @@ import { RootCause } from './rootCauses';
  */
 export function awaitedStages(
   decision: Decision,
-  causes: readonly Pick<RootCause, 'kind'>[],
+  causes: ReadonlyArray<{ kind: string }>,
 ): string[] {
   const unmet = memberDecisions(decision)
     .flatMap(({ requirements }) => requirements)

@@ -57,6 +57,8 @@ const failedTask = (title: string) => ({
   tasks: [{ ...failed, state: 'Failed', title, blocking: true, round: 1 }],
 });
 const unhealthy = { type: 'Healthy', status: 'False', message: 'HTTP 503' };
+const outage = { kind: 'unhealthy', message: 'HTTP 503' };
+const stall = { kind: 'stalled', message: 'No progress.' };
 const change = { commit: '4e1c0aa7', author: 'Sam', replaced: ['v2'] };
 const reverted = { desired: [{ stage: 'prod', freight: ['v1'], change }] };
 const waitingForMerge = {
@@ -73,6 +75,21 @@ const CASES: Record<SituationName, [object, string, ...string[]]> = {
     { conditions: [unhealthy] },
     'prod is unhealthy: HTTP 503.',
     'rollBack v1',
+  ],
+  unhealthyRollout: [
+    { promotion: { ...promotion, problem: outage }, conditions: [unhealthy] },
+    'prod is unhealthy while 3.0.0 rolls out: HTTP 503.',
+    'abort v3',
+  ],
+  stalled: [
+    run({ state: 'Progressing', deploy: 'Progressing', problem: stall }),
+    'The release of 2.0.0 in prod is stalled: No progress.',
+    'rollBack v1',
+  ],
+  rollbackStalled: [
+    { promotion: { ...rollback, problem: stall } },
+    'The rollback of prod to 1.0.0 is stalled: No progress.',
+    'abort v1',
   ],
   deployFailed: [
     {

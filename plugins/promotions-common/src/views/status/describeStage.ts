@@ -23,12 +23,14 @@ export function describeStage(
     });
   const situation = situationOf(stage, nameOf);
   const { sentence } = SITUATIONS[situation.name];
+  const actions = stageActions(stage).map(action => ({
+    ...action,
+    advice: fill(STAGE_ACTIONS[action.kind], action),
+  }));
   return {
     ...situation,
     sentence: withCause(fill(sentence, situation), situation.cause),
-    actions: stageActions(stage).map(action => ({
-      ...action,
-      advice: fill(STAGE_ACTIONS[action.kind], action),
-    })),
+    advice: situation.advice ?? actions.at(0)?.advice,
+    actions,
   };
 }

@@ -13,8 +13,8 @@ import {
 import { compareFreight, freightVersion, setNameIn } from '../../versions';
 import { Decision, FreightWithStatus } from '../../model';
 import { isOpen } from '../../pass/gates';
-import { AUTOMATION_PAUSED } from '../../lib/pause';
 import { awaitedStages } from './awaitedStages';
+import { Blocker, BlockerBoard, stageBlockers } from './blockers';
 import { describeCause, promoteAction, requirementAction } from './causeTexts';
 import { describeStage } from './describeStage';
 import { attemptIn, RootCause, rootCauses } from './rootCauses';
@@ -26,7 +26,8 @@ import { unfinishedRollback } from './stageActions';
 import { rolledBackBy } from '../../rules/rollbackMarks';
 
 /** A root cause, with a description and its fix. */
-export interface ExplainedCause extends RootCause {
+export interface ExplainedCause extends Omit<RootCause, 'kind'> {
+  kind: RootCause['kind'] | Blocker['kind'];
   /** The id of the requirement, if the cause is one of the explained stage. */
   requirement?: string;
   summary: string;
@@ -56,16 +57,16 @@ export interface StageExplanation {
   summary: string;
   /** The first action to take. Absent if none is needed. */
   action?: string;
-  /** Causes in the stage itself and upstream. The first one is the main one. */
+  /**
+   * Every reason why nothing moves, in the stage itself and upstream. The first
+   * one is the main one.
+   */
   causes: ExplainedCause[];
 }
 
 export interface ExplainStageOptions {
   /** The caller's board. */
-  board: Pick<
-    Board,
-    'stages' | 'freight' | 'namedFreight' | 'automationPaused'
-  >;
+  board: Pick<Board, 'stages' | 'freight' | 'namedFreight'> & BlockerBoard;
   stage: BoardStage;
   /** Defaults to the decision for the version that the stage suggests. */
   decision?: Decision;
@@ -82,7 +83,7 @@ const ATTEMPT_STATUSES: Partial<
 };
 
 const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
-  unhealthy: ['unhealthy', 'deployFailed'],
+  unhealthy: ['unhealthy', 'unhealthyRollout', 'deployFailed'],
   failed: [
     'promotionFailed',
     'failedPartway',
@@ -92,6 +93,10 @@ const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
     'tasksFailed',
   ],
   inProgress: [
+    'unhealthy',
+    'unhealthyRollout',
+    'stalled',
+    'rollbackStalled',
     'promoting',
     'rollingBack',
     'waitingForMerge',
@@ -106,6 +111,31 @@ const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
  * upstream with {@link rootCauses}.
  */
 export function explainStage(options: ExplainStageOptions): StageExplanation {
+  const { board, stage } = options;
+  const explanation = explainVersion(options);
+  const { causes, summary } = explanation;
+  const located = (place: BoardStage, via: string[] = []) =>
+    stageBlockers(board, place).map(it => ({ ...it, stage: place.name, via }));
+  // The release that the version waits for upstream can itself be waiting.
+  const upstream = causes
+    .filter(it => it.kind === 'inProgress' && it.stage !== stage.name)
+    .flatMap(({ stage: name, via }) =>
+      board.stages
+        .filter(it => it.name === name)
+        .flatMap(it => located(it, via)),
+    )
+    .filter(({ kind }) => kind === 'syncWindow' || kind === 'waiting');
+  const blockers = [...upstream, ...located(stage)];
+  const main = causes.length === 0 ? blockers.at(0) : undefined;
+  return {
+    ...explanation,
+    summary: joined(summary, main?.summary),
+    ...(main && explanation.status !== 'Drifted' && { action: main.action }),
+    causes: [...causes, ...blockers],
+  };
+}
+
+function explainVersion(options: ExplainStageOptions): StageExplanation {
   const { board, stage, decision = stage.suggestion } = options;
   const { name } = stage;
   const freight = [
@@ -132,7 +162,6 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     result.summary,
     !stage.promotion && result.status !== 'Drifted' && inGit,
     hasNotEntered && describeAbort(subject),
-    board.automationPaused && hasNotEntered && AUTOMATION_PAUSED,
   );
   return { ...result, summary };
 }
@@ -339,7 +368,10 @@ function explained(subject: Subject, cause: RootCause): ExplainedCause {
     stages.find(({ name }) => name === cause.stage) ?? subject.stage;
   const rollback =
     cause.kind === 'rolledBack' && explainRollback({ ...subject, stage });
-  const fallback = rollback || describeCause(cause, stage, version);
+  const pause =
+    cause.kind === 'paused' &&
+    stageBlockers({}, stage).find(({ kind }) => kind === 'paused');
+  const fallback = rollback || pause || describeCause(cause, stage, version);
   const shown = [promotionSituation(stage), runningSituation(stage)].find(
     situation =>
       situation?.freight.some(id => ids.includes(id)) &&
@@ -356,7 +388,7 @@ function explained(subject: Subject, cause: RootCause): ExplainedCause {
   return {
     ...cause,
     summary: sentence,
-    action: action?.advice ?? fallback.action,
+    action: shown.advice ?? action?.advice ?? fallback.action,
   };
 }
 

@@ -7,13 +7,15 @@ import { outsideChangeIn } from './unpromoted';
 import { driftCause, driftedTargets, isUndoneOnTarget } from './drift';
 import { versionIn } from '../../versions';
 
-/** A problem that arose in a stage on its own, outside of a release. */
+/** A problem of a stage, or of a release in progress, that users must hear of. */
 export interface Incident {
   stage: string;
-  kind: 'unhealthy' | 'drifted';
-  /** IDs of the stage's current freight. */
+  kind: 'unhealthy' | 'drifted' | 'releaseUnhealthy' | 'releaseStalled';
+  /** IDs of the release's freight, or else of the stage's current freight. */
   freight: string[];
   cause?: string;
+  /** `key` is the same for the steps of a release and for its first round. */
+  release?: { key: string; promotionId?: string };
 }
 
 export interface IncidentChanges {
@@ -31,17 +33,14 @@ export function incidentChanges(
   const changes: IncidentChanges = { started: [], ended: [] };
   for (const stage of stages) {
     const [earlier, facts] = [factsOf(before, stage), factsOf(after, stage)];
-    const known = incidentsIn(before, stage.name, earlier).map(
-      ({ kind }) => kind,
-    );
-    // A change in git is reported with its commit.
-    if (outsideChangeIn(facts)) {
-      known.push('drifted');
-    }
+    const known = incidentsIn(before, stage.name, earlier);
+    const isNew = ({ kind, release }: Incident) =>
+      !known.some(it => it.kind === kind && it.release?.key === release?.key);
     changes.started.push(
-      ...incidentsIn(after, stage.name, facts).filter(
-        it => !known.includes(it.kind),
-      ),
+      ...incidentsIn(after, stage.name, facts)
+        .filter(isNew)
+        // A change in git is reported with its commit.
+        .filter(({ kind }) => kind !== 'drifted' || !outsideChangeIn(facts)),
     );
     if (hasRecovered(earlier, facts)) {
       changes.ended.push({ stage: stage.name, kind: 'unhealthy' });
@@ -57,6 +56,46 @@ export function incidentChanges(
 }
 
 function incidentsIn(
+  snapshot: PipelineSnapshot,
+  stage: string,
+  facts: StageFacts,
+): Incident[] {
+  const own = stageIncidents(snapshot, stage, facts);
+  // An outage that is no part of the release is reported without it.
+  const isKnown = own.some(({ kind }) => kind === 'unhealthy');
+  return [
+    ...own,
+    ...releaseIncidents(snapshot, stage).filter(
+      ({ kind }) => kind !== 'releaseUnhealthy' || !isKnown,
+    ),
+  ];
+}
+
+function releaseIncidents(
+  { promotions, runs }: PipelineSnapshot,
+  stage: string,
+): Incident[] {
+  const releases = [
+    ...promotions
+      .filter(it => it.stage === stage && it.phase === 'Running')
+      .map(it => ({ ...it, promotionId: it.id, round: 1 })),
+    ...runs.filter(it => it.stage === stage && it.state === 'Progressing'),
+  ];
+  return releases.flatMap(({ id, promotionId, round, freight, problem }) =>
+    problem
+      ? {
+          stage,
+          kind:
+            problem.kind === 'stalled' ? 'releaseStalled' : 'releaseUnhealthy',
+          freight: [freight].flat(),
+          cause: [problem.message, problem.advice].filter(Boolean).join(' '),
+          release: { key: `${promotionId ?? id}/${round}`, promotionId },
+        }
+      : [],
+  );
+}
+
+function stageIncidents(
   { freight: known }: PipelineSnapshot,
   stage: string,
   facts: StageFacts,

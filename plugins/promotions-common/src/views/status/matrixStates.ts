@@ -30,7 +30,8 @@ export function matrixStatesOf(
   const states: Array<MatrixState | false> = [
     stage.state,
     stage.situation === 'abortedPartway' && 'abortedPartway',
-    stage.unhealthy === true && 'unhealthy',
+    ['stalled', 'rollbackStalled'].includes(stage.situation ?? '') && 'stalled',
+    (stage.unhealthy || stage.situation === 'unhealthyRollout') && 'unhealthy',
     stage.rolledBack === true && 'rolledBack',
     stage.waiting.length > 0 && 'waiting',
     stage.freeze !== undefined && 'frozen',

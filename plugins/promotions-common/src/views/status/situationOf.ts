@@ -29,6 +29,8 @@ export interface Situation extends SituationBadge {
   cause?: string;
   /** The pull request that the stage waits for. */
   url?: string;
+  /** What to check before taking any action. */
+  advice?: string;
 }
 
 export type SituationFacts = StageFacts & Partial<Pick<BoardStage, 'tasks'>>;
@@ -80,6 +82,8 @@ export function runningSituation(
     freight: about ? [about] : current.map(({ freight }) => freight),
     cause,
   });
+  const promotionOfRun =
+    lastPromotion?.id === run?.promotionId ? lastPromotion : undefined;
   const outside = outsideChangeIn(stage);
   switch (state) {
     case 'empty':
@@ -119,7 +123,12 @@ export function runningSituation(
     case 'deploying':
     case 'verifying':
     case 'finishing':
-      return is(state, health?.message ?? message, run?.freight);
+      return run?.problem
+        ? {
+            ...is(stallOf(promotionOfRun), run.problem.message, run.freight),
+            advice: run.problem.advice,
+          }
+        : is(state, health?.message ?? message, run?.freight);
     case 'verified':
     case 'running':
       return is(
@@ -141,14 +150,23 @@ export function promotionSituation(stage: StageFacts): Situation | undefined {
   const promotion = stage.promotion ?? latestPromotion(stage);
   const request = awaitedPullRequest(stage);
   const name = promotion && nameOfPromotion(stage, promotion, request);
+  const problem = request ? undefined : stage.promotion?.problem;
   return (
     name && {
       ...situationBadge(name, unhealthyCondition(stage) !== undefined),
       freight: promotion.freight,
-      cause: stage.promotion ? undefined : withoutStepIds(promotion.message),
+      cause: stage.promotion
+        ? problem?.message
+        : withoutStepIds(promotion.message),
+      advice: problem?.advice,
       url: request?.url,
     }
   );
+}
+
+/** Names the stall of a release, given the promotion that started it. */
+export function stallOf(promotion: Promotion | undefined) {
+  return isRollbackPromotion(promotion) ? 'rollbackStalled' : 'stalled';
 }
 
 function nameOfPromotion(
@@ -160,7 +178,14 @@ function nameOfPromotion(
   const isPartway = interruptedPromotion(stage) !== undefined;
   if (stage.promotion) {
     const progress = isRollback ? 'rollingBack' : 'promoting';
-    return request ? 'waitingForMerge' : progress;
+    const { problem } = promotion;
+    if (request) {
+      return 'waitingForMerge';
+    }
+    if (problem?.kind === 'unhealthy') {
+      return 'unhealthyRollout';
+    }
+    return problem ? stallOf(promotion) : progress;
   }
   if (failedPromotion(stage)) {
     const failure = isPartway ? 'failedPartway' : 'promotionFailed';

@@ -27,6 +27,8 @@ export const STAGE_ACTIONS = {
   retry:
     'Read the log and fix the problem. Then retry the promotion of {{freight}} to {{stage}}.',
   merge: 'Review and merge {{url}}',
+  abort:
+    'Abort the promotion of {{freight}} to {{stage}}. Then roll back, if it has changed the stage.',
 } as const;
 
 export type StageActionKind = keyof typeof STAGE_ACTIONS;
@@ -43,6 +45,12 @@ export const SITUATIONS = {
     tone: 'danger',
     sentence: '{{stage}} is unhealthy',
     actions: ['rollBack', 'restore'],
+  },
+  unhealthyRollout: {
+    label: 'Unhealthy',
+    tone: 'danger',
+    sentence: '{{stage}} is unhealthy while {{freight}} rolls out',
+    actions: ['abort'],
   },
   deployFailed: {
     label: 'Deployment failed',
@@ -79,6 +87,18 @@ export const SITUATIONS = {
     tone: 'danger',
     sentence: '{{stage}} was not rolled back to {{freight}}',
     actions: ['rollBack'],
+  },
+  stalled: {
+    label: 'Stalled',
+    tone: 'warning',
+    sentence: 'The release of {{freight}} in {{stage}} is stalled',
+    actions: ['abort', 'rollBack'],
+  },
+  rollbackStalled: {
+    label: 'Rollback stalled',
+    tone: 'warning',
+    sentence: 'The rollback of {{stage}} to {{freight}} is stalled',
+    actions: ['abort'],
   },
   abortedPartway: {
     label: 'Aborted',

@@ -22,7 +22,10 @@ export interface StageAction {
 export function stageActions(stage: BoardStage): StageAction[] {
   const promotion = promotionSituation(stage);
   const running = runningSituation(stage);
-  const own = promotion ? SITUATIONS[promotion.name].actions : [];
+  // A running promotion must end before it can be rolled back.
+  const own = (promotion ? SITUATIONS[promotion.name].actions : []).filter(
+    kind => kind !== 'rollBack' || !stage.promotion,
+  );
   // Unless the promotion has left the stage alone, the running version may
   // already be gone.
   const isUntouched =
@@ -48,7 +51,7 @@ export function stageActions(stage: BoardStage): StageAction[] {
     ...own,
   ]);
   return [...kinds].flatMap(kind => {
-    const isOwn = kind === 'retry' || kind === 'merge';
+    const isOwn = ['retry', 'merge', 'abort'].includes(kind);
     const situation = isOwn && promotion ? promotion : running;
     const freight = freightFor(kind, stage, situation);
     const isQueued = stage.queue.some(pending =>
@@ -87,6 +90,10 @@ function freightFor(
       return rerunnable.includes('promotionTasks') ? freight : [];
     case 'promoteAgain':
       return rerunnable.length === 0 ? freight : [];
+    case 'abort':
+      return stage.promotion?.problem && !stage.promotion.abortRequestedBy
+        ? freight
+        : [];
     case 'merge':
       return url ? freight : [];
     default:

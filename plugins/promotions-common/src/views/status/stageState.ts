@@ -59,7 +59,9 @@ export function stageState(stage: StageFacts): [StageStatus, string?] {
     return [failedState(run), run.message];
   }
   if (run?.state === 'Progressing' && !isUndoneOnTarget(stage)) {
-    return [IN_PROGRESS[presentPhase(run)], run.message];
+    return run.problem?.kind === 'unhealthy'
+      ? ['unhealthy', run.problem.message]
+      : [IN_PROGRESS[presentPhase(run)], run.message];
   }
   return (
     unhealthyState(stage) ??

@@ -17,6 +17,7 @@ import styles from './FleetAttention.module.css';
 
 const FAILED: StateQuery = { state: FAILED_STATES };
 const UNHEALTHY: StateQuery = { state: ['unhealthy'] };
+const STALLED: StateQuery = { state: ['stalled'] };
 const DRIFTED: StateQuery = { state: ['drifted'] };
 const ROLLED_BACK: StateQuery = { state: ['rolledBack'] };
 const INVALID: StateQuery = { state: ['invalidDocument'] };
@@ -28,12 +29,21 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
   const t = useTexts();
   const failed = useStagesInState(FAILED);
   const unhealthy = useStagesInState(UNHEALTHY);
+  const stalled = useStagesInState(STALLED);
   const drifted = useStagesInState(DRIFTED);
   const rolledBack = useStagesInState(ROLLED_BACK);
   const invalid = useStagesInState(INVALID);
   const frozen = useStagesInState(FROZEN);
   const farBehind = useStagesInState(FAR_BEHIND);
-  const stages = [failed, unhealthy, drifted, rolledBack, invalid, farBehind];
+  const stages = [
+    failed,
+    unhealthy,
+    stalled,
+    drifted,
+    rolledBack,
+    invalid,
+    farBehind,
+  ];
   const all = [...stages, inbox];
   const error = [...all, frozen].find(list => list.error)?.error;
   const isEmpty = all.every(({ data }) => !data?.items.length);
@@ -62,6 +72,12 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           query={UNHEALTHY}
           stages={unhealthy.data}
           detailOf={actualOf}
+        />
+        <StageGroup
+          title={t('stageStatus.stalled')}
+          tone={SITUATIONS.stalled.tone}
+          query={STALLED}
+          stages={stalled.data}
         />
         <StageGroup
           title={t('stageStatus.drifted')}

@@ -13,6 +13,7 @@ export const DERIVED_STATES = [
   'farBehind',
   'invalidDocument',
   'abortedPartway',
+  'stalled',
 ] as const;
 export const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
 /** States in which a release has failed or stopped partway. */

@@ -9,6 +9,7 @@ import {
   isInProgress,
   Release,
   releaseTime,
+  releaseStatus,
   releaseTone,
 } from '../../model/release';
 import { releaseOverrides } from './overrides';
@@ -82,8 +83,8 @@ export function ReleaseEntry(props: {
         )}
         {subject && <span className={styles.subject}>{subject}</span>}
         <span className={styles.outcome}>
-          <StatusBadge tone={releaseTone(outcome.state)} plain>
-            {t(`release.${outcome.state}`)}
+          <StatusBadge tone={releaseTone(releaseStatus(outcome))} plain>
+            {t(`release.${releaseStatus(outcome)}`)}
           </StatusBadge>
         </span>
       </div>

@@ -82,7 +82,8 @@ export function CurrentVersion(props: CardPartProps) {
       {hasSentence && !isExplained && (
         <Message text={textOf(state)} tone={tone} />
       )}
-      {run?.promotionId && run.state === 'Failed' && (
+      {state.advice && !isCompact && <Message text={state.advice} />}
+      {run?.promotionId && (run.state === 'Failed' || run.problem) && (
         <LogLink
           promotionId={run.promotionId}
           freight={nameOf(run.freight)}

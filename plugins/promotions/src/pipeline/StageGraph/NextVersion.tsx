@@ -6,7 +6,6 @@ import { awaitedBy } from './rootCauses';
 import { ActionButton, ActionButtonProps } from './ActionButton';
 import { EnvironmentOwners } from './EnvironmentOwners';
 import { MembersNotToShip } from './DoNotShip';
-import { Message } from './Message';
 import { NextVerdict } from './NextVerdict';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
@@ -47,7 +46,6 @@ export function NextVersion(
   if (isSecondary) {
     return <div className={styles.inline}>{button}</div>;
   }
-  const { manualReason } = stage.autoPromotion;
   const isForbidden =
     !stage.controlFlow &&
     !stage.permissions.promote &&
@@ -70,9 +68,6 @@ export function NextVersion(
         {...props}
         awaitsUpstream={awaitedBy(stages, freightById, decision).length > 0}
       />
-      {manualReason && decision.freight === stage.suggestion?.freight && (
-        <Message text={manualReason} />
-      )}
       {isForbidden && (
         <p className={styles.secondary}>
           {isReady

@@ -27,7 +27,7 @@ export function PromotionStatus(
   const isWorking = name === 'promoting' || name === 'rollingBack';
   const { data } = usePromotion(
     promotion?.id ?? '',
-    !isCompact && (isWorking || tone === 'danger'),
+    !isCompact && (isWorking || (tone === 'danger' && !stage.promotion)),
   );
   if (!situation || !promotion) {
     return null;
@@ -56,6 +56,7 @@ export function PromotionStatus(
         />
       )}
       {!isWorking && <Message text={textOf(situation)} tone={tone} />}
+      {situation.advice && !isCompact && <Message text={situation.advice} />}
       <div className={cardStyles.inline}>
         {step && (
           <span className={cardStyles.secondary}>

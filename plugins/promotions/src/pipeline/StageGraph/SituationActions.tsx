@@ -3,6 +3,7 @@ import { ButtonLink } from '@backstage/ui';
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
+  isRollbackPromotion,
   StageAction,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
@@ -16,6 +17,7 @@ import {
   needsOverride,
 } from '../../model/overrides';
 import { ActionError, StatusBadge } from '../../ui';
+import { AbortButton } from '../../promotion/PromotionPage/AbortButton';
 import { RetryButton } from '../../promotion/Retry';
 import { ActionButton } from './ActionButton';
 import { EnvironmentOwners } from './EnvironmentOwners';
@@ -49,7 +51,7 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
   const permitted = actions.filter(({ kind }) =>
     kind === 'rollBack'
       ? mayRollBack(stage)
-      : kind === 'merge' || permissions.promote,
+      : kind === 'merge' || permissions[kind === 'abort' ? kind : 'promote'],
   );
   const press = async (action: StageAction) => {
     const { kind } = action;
@@ -64,6 +66,19 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
   const button = (action: StageAction, index: number) => {
     const { kind, freight, url } = action;
     const variant = index > 0 ? 'secondary' : 'primary';
+    if (kind === 'abort') {
+      return (
+        stage.promotion && (
+          <AbortButton
+            key={kind}
+            size="small"
+            promotionId={stage.promotion.id}
+            isRollback={isRollbackPromotion(stage.promotion)}
+            onAborted={props.onChanged}
+          />
+        )
+      );
+    }
     if (kind === 'merge') {
       return (
         <ButtonLink

@@ -22,9 +22,10 @@ export function StageCard(props: StageCardProps) {
   const part = { ...props, nameOf: useVersionIn(stage, live.freightById) };
   const runsIt = stage.actual?.freight.some(id => id === selected);
   // A promotion that has changed nothing says nothing about health.
-  const situationOf = interruptedPromotion(stage)
-    ? stageSituation
-    : runningSituation;
+  const situationOf =
+    interruptedPromotion(stage) || stage.promotion?.problem
+      ? stageSituation
+      : runningSituation;
 
   return (
     <Box

@@ -2,7 +2,6 @@ import { ReactElement } from 'react';
 import AcUnitIcon from '@material-ui/icons/AcUnit';
 import FlashAutoIcon from '@material-ui/icons/FlashAuto';
 import LockOpenIcon from '@material-ui/icons/LockOpen';
-import PauseCircleOutlineIcon from '@material-ui/icons/PauseCircleOutline';
 import {
   BoardStage,
   Requirement,
@@ -13,7 +12,7 @@ import { freezeState } from '../../model/freezeState';
 import styles from './StageCard.module.css';
 
 /**
- * Flags for freezes, holds, overrides and automatic promotion. The panel has
+ * Flags for freezes, overrides and automatic promotion. The panel has
  * the details.
  */
 export function StageFlags(props: {
@@ -39,12 +38,6 @@ export function StageFlags(props: {
       <AcUnitIcon fontSize="inherit" />,
       frozen.reason,
     ],
-    (stage.autoPromotion.enabled || stage.autoPromotion.paused) &&
-      stage.holds.length > 0 && [
-        t('graph.hold'),
-        <PauseCircleOutlineIcon fontSize="inherit" />,
-        stage.holds[0].reason,
-      ],
     stage.overrides.length > 0 && [
       t('graph.overrides', { count: stage.overrides.length }),
       <LockOpenIcon fontSize="inherit" />,

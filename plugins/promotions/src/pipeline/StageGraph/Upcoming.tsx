@@ -4,6 +4,7 @@ import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor } from '../../model/freightSets';
 import { skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
+import { Blockers } from './Blockers';
 import { DoNotShip } from './DoNotShip';
 import { Message } from './Message';
 import { NextVersion } from './NextVersion';
@@ -66,6 +67,7 @@ export function Upcoming(props: CardPartProps) {
   return (
     <div className={styles.upcoming} data-testid="upcoming">
       {(stage.promotion || !isAboutSelection) && <PromotionStatus {...props} />}
+      <Blockers {...props} />
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}

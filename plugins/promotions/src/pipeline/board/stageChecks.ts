@@ -44,6 +44,8 @@ export type StageCheck = {
         | 'verified'
         | 'verificationFailed'
         | 'tasksFailed'
+        | 'stalled'
+        | 'rollbackStalled'
         | 'drifted';
     }
 );
@@ -68,6 +70,8 @@ const DERIVED_TYPES = new Set([
   'Drifted',
   'PullRequestOpen',
 ]);
+
+const STALLED = { kind: 'phase', type: 'Deployed', tone: 'warning' } as const;
 
 /** Returns health, deployment, verification and custom conditions, in order. */
 export function stageChecks(stage: BoardStage): StageCheck[] {
@@ -102,10 +106,15 @@ export function stageChecks(stage: BoardStage): StageCheck[] {
   const isHealth = ({ type }: StageCheck) =>
     (stage.healthy ?? ['Healthy']).includes(type);
   return [
+    ...(name === 'stalled' || name === 'rollbackStalled'
+      ? [{ ...STALLED, status: name }]
+      : []),
     ...reported.filter(isHealth),
     ...(run && !isUndone ? runChecks(stage, run) : []),
     // Targets run another version until a rollout reaches them.
-    ...(name === 'deploying' ? [] : driftChecks(stage)),
+    ...(run?.deploy === 'Progressing' && name !== 'drifted'
+      ? []
+      : driftChecks(stage)),
     ...reported.filter(check => !isHealth(check)),
   ];
 }
@@ -140,7 +149,10 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
 /** A version that is still being deployed may yet become healthy. */
 function toneOf(stage: BoardStage, condition: Condition): Tone {
   const tone = stageConditionTone(stage, condition);
-  return tone === 'danger' && stage.run?.deploy === 'Progressing'
+  const { deploy, problem } = stage.run ?? {};
+  return tone === 'danger' &&
+    deploy === 'Progressing' &&
+    problem?.kind !== 'unhealthy'
     ? 'warning'
     : tone;
 }
@@ -183,7 +195,8 @@ function deployChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   }
   const share = total > 0 ? { done, total } : undefined;
   if (run.deploy === 'Progressing') {
-    const { tone } = runningSituation(stage);
+    // The problem has its own badge.
+    const tone = run.problem ? 'neutral' : runningSituation(stage).tone;
     return [{ ...base, status: 'deploying', tone, share }];
   }
   // With too few targets, they have moved on to another version.

@@ -8,6 +8,7 @@ import { ConfirmButton } from '../../ui';
 export function AbortButton(props: {
   promotionId: string;
   isRollback: boolean;
+  size?: 'small';
   onAborted(): void;
 }) {
   const t = useTexts();
@@ -16,6 +17,7 @@ export function AbortButton(props: {
   const labels = props.isRollback ? 'run.rollback' : 'run';
   return (
     <ConfirmButton
+      size={props.size}
       label={t('run.abort')}
       title={t(`${labels}.abortTitle`)}
       help={t('run.abortHelp')}

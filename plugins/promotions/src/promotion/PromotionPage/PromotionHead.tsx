@@ -11,7 +11,7 @@ import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common
 import { useDocumentTitle } from './useDocumentTitle';
 import { RolledBackFreight } from './useRolledBackFreight';
 import { useTexts } from '../../texts/useTexts';
-import { releaseOf, releaseTone } from '../../model/release';
+import { releaseOf, releaseStatus, releaseTone } from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../../ui';
 import { AbortButton } from './AbortButton';
@@ -29,7 +29,7 @@ export function PromotionHead(props: {
   const version = useVersion();
   const { promotion, rolledBack } = props;
   const { pipeline, phase } = promotion;
-  const { state } = releaseOf(promotion, promotion.run).outcome;
+  const state = releaseStatus(releaseOf(promotion, promotion.run).outcome);
   const entityRoute = useRouteRef(entityRouteRef);
   const ref = parseEntityRef(pipeline.entityRef);
   const entityHref = entityRoute?.(entityRouteParams(ref));

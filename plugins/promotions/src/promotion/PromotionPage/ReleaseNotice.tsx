@@ -29,7 +29,10 @@ export function ReleaseNotice(props: {
 }) {
   const t = useTexts();
   const { promotion } = props;
-  const { state, message } = releaseOf(promotion, promotion.run).outcome;
+  const { state, message, problem } = releaseOf(
+    promotion,
+    promotion.run,
+  ).outcome;
   const version = useVersion();
   const tone = releaseTone(state);
   const desiredState =
@@ -42,6 +45,24 @@ export function ReleaseNotice(props: {
   const details = [message, desiredState].filter(Boolean).join(' ');
   if (state === 'Succeeded') {
     return null;
+  }
+  if (problem) {
+    const advice = (promotion.run ?? promotion).problem?.advice;
+    return (
+      <Alert
+        icon
+        status={problem === 'unhealthy' ? 'danger' : 'warning'}
+        title={t(`release.problem.${problem}`, { stage: promotion.stage })}
+        description={
+          <div className={styles.failure}>
+            <p>
+              <Sentence text={[message, advice].filter(Boolean).join(' ')} />
+            </p>
+            <NextActions {...props} />
+          </div>
+        }
+      />
+    );
   }
   if (isInProgress(state)) {
     return message ? (

@@ -1,0 +1,28 @@
+import { z } from 'zod';
+import { text, timestamp } from './fields';
+
+/** The fields of a promotion or stage run that follow its progress. */
+export const progressFields = {
+  progress: z
+    .object({
+      at: timestamp,
+      milestone: text.describe('Such as `verification, 2 deployed`.'),
+    })
+    .optional()
+    .describe(
+      'The last milestone after the start, apart from steps and tasks. Only set while it is in progress.',
+    ),
+  problem: z
+    .object({
+      kind: z.enum(['unhealthy', 'stalled']),
+      since: timestamp.describe(
+        'When the grace period or the progress deadline ended.',
+      ),
+      message: text.describe('The failing check, or what it waits for.'),
+      advice: text.optional().describe('What to check.'),
+    })
+    .optional()
+    .describe(
+      'Set while it is in progress and needs a person. It can still succeed.',
+    ),
+};

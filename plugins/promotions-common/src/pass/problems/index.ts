@@ -1,0 +1,1 @@
+export { planProblems } from './planProblems';

@@ -1,0 +1,162 @@
+import { own } from '../../lib/own';
+import { formatDuration } from '../../lib/time';
+import { toInstant } from '../../lib/time/instant';
+import { PipelineSnapshot, StageRun } from '../../model';
+import { isObservedSince } from '../rollback';
+import { isDeploying, OpenRelease, openReleases } from './releases';
+import { activityOf, milestoneOf } from './stalled';
+import { healthLoss } from './unhealthy';
+
+/** Steps advance without a pass, so a pass must poll for the end of their stall. */
+const STALLED_STEP_POLL_MS = 30_000;
+
+type Tracked = Pick<StageRun, 'progress' | 'problem'>;
+
+interface Assessment extends Pick<StageRun, 'problem'> {
+  /** When the problem may begin or end without any other change. */
+  recheckAtMs?: number;
+}
+
+/**
+ * Records the progress of each release in progress, and whether it is unhealthy
+ * or stalled. No other rule reads the result: it only changes what is reported.
+ *
+ * @param before - the runs at the start of the pass
+ */
+export function planProblems<S extends PipelineSnapshot>(
+  snapshot: S,
+  before: readonly StageRun[],
+  now: Date,
+): { snapshot: S; recheckAt: string[] } {
+  const { releaseDefaults, pipeline } = snapshot;
+  if (!releaseDefaults) {
+    return { snapshot, recheckAt: [] };
+  }
+  const tracked = new Map<string, Tracked>();
+  const recheckAt: string[] = [];
+  for (const stage of pipeline.stages) {
+    const deadline = stage.progressDeadline ?? releaseDefaults.progressDeadline;
+    const gracePeriod =
+      stage.healthGracePeriod ??
+      own(snapshot.autoRollback, stage.name)?.gracePeriod ??
+      releaseDefaults.healthGracePeriod;
+    const releases = openReleases(snapshot, stage);
+    for (const stored of releases) {
+      const progress = progressOf(snapshot, stored, before, now);
+      const release = { ...stored, progress };
+      // A running promotion is about to replace the version of a run.
+      const isReplaced = !release.promotion && releases[0].promotion;
+      const results = [
+        assessHealth(snapshot, release, gracePeriod, now.getTime()),
+        isReplaced
+          ? {}
+          : assessStall(snapshot, release, deadline, now.getTime()),
+      ];
+      const problem = results.find(result => result.problem)?.problem;
+      recheckAt.push(
+        ...results.flatMap(({ recheckAtMs: at }) => (at ? toInstant(at) : [])),
+      );
+      for (const { id } of release.promotion
+        ? [release.promotion]
+        : release.runs) {
+        tracked.set(id, { progress, problem });
+      }
+    }
+  }
+  const promotions = withTracked(snapshot.promotions, tracked);
+  const runs = withTracked(snapshot.runs, tracked);
+  const isSame = promotions === snapshot.promotions && runs === snapshot.runs;
+  return {
+    snapshot: isSame ? snapshot : { ...snapshot, promotions, runs },
+    recheckAt,
+  };
+}
+
+function progressOf(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+  before: readonly StageRun[],
+  now: Date,
+): StageRun['progress'] {
+  const milestone = milestoneOf(snapshot, release);
+  const hasResumed = before.some(
+    ({ id, state }) => id === release.runs[0]?.id && state !== 'Progressing',
+  );
+  return hasResumed || milestone !== (release.progress?.milestone ?? '')
+    ? { at: now.toISOString(), milestone }
+    : release.progress;
+}
+
+function assessHealth(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+  gracePeriod: number,
+  nowMs: number,
+): Assessment {
+  const loss = healthLoss(snapshot, release);
+  if (!loss) {
+    return {};
+  }
+  const { type, target, message, reason } = loss.condition;
+  const dueAt = loss.sinceMs + gracePeriod;
+  // The incident continues when another target or phase restarts the period.
+  const open = release.problem?.kind === 'unhealthy' && release.problem;
+  if (!open && (dueAt > nowMs || !isObservedSince(loss.condition, dueAt))) {
+    return dueAt > nowMs ? { recheckAtMs: dueAt } : {};
+  }
+  const detail = message ?? reason ?? `${type} is False`;
+  return {
+    problem: {
+      kind: 'unhealthy',
+      since: open ? open.since : toInstant(dueAt),
+      message: target ? `${target}: ${detail}` : detail,
+    },
+  };
+}
+
+function assessStall(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+  deadline: number,
+  nowMs: number,
+): Assessment {
+  const { advancedAtMs, wait } = activityOf(snapshot, release);
+  const dueAt = advancedAtMs + deadline;
+  if (dueAt > nowMs) {
+    return { recheckAtMs: dueAt };
+  }
+  // Fixed intervals, so that a pass without changes writes nothing.
+  const every = wait ? Math.min(deadline, STALLED_STEP_POLL_MS) : deadline;
+  const next = nowMs + every - ((nowMs - dueAt) % every);
+  return {
+    ...(!isDeploying(release) && { recheckAtMs: next }),
+    problem: wait && {
+      kind: 'stalled',
+      since: toInstant(dueAt),
+      message: `No progress for over ${formatDuration(deadline)}. ${
+        wait.message
+      }`,
+      advice: wait.advice,
+    },
+  };
+}
+
+/** Clears the fields of all other records. Returns the same list if none changes. */
+function withTracked<T extends Tracked & { id: string }>(
+  records: T[],
+  tracked: ReadonlyMap<string, Tracked>,
+): T[] {
+  const updated = records.map(record => {
+    const { progress: oldProgress, problem: oldProblem, ...rest } = record;
+    const { progress, problem } = tracked.get(record.id) ?? {};
+    return JSON.stringify([oldProgress, oldProblem]) ===
+      JSON.stringify([progress, problem])
+      ? record
+      : ({
+          ...rest,
+          ...(progress && { progress }),
+          ...(problem && { problem }),
+        } as T);
+  });
+  return updated.some((record, n) => record !== records[n]) ? updated : records;
+}

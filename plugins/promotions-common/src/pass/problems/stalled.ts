@@ -1,0 +1,149 @@
+import { isUnfinished, presentPhase, tasksOf } from '../../execution/lifecycle';
+import { nameOf } from '../../execution/lifecycle/tasks';
+import { stepName } from '../../execution/steps';
+import { formatList, parenthetical, sentence } from '../../lib/sentences';
+import { toMillis } from '../../lib/time/instant';
+import { PipelineSnapshot, StageTask } from '../../model';
+import { expectedWaitOf } from '../../model/expectedWait';
+import { arrivedTargets, isDeploying, OpenRelease } from './releases';
+
+/** What a release is doing, and when it last advanced. */
+export interface Activity {
+  /** Can be in the future, while a task waits for its next measurement. */
+  advancedAtMs: number;
+  /** Absent if it only waits for a person, a window or a known time. */
+  wait?: { message: string; advice: string };
+}
+
+type ActiveStep = NonNullable<PipelineSnapshot['activeSteps']>[number];
+
+/**
+ * Summarizes how far a release has come. Only a change of this text counts as
+ * progress, because repeated reports and changing messages can go on for ever.
+ * Empty at the start.
+ */
+export function milestoneOf(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+): string {
+  const [run] = release.runs;
+  const arrived = arrivedTargets(snapshot, release).length;
+  return [
+    run && run.round > 1 && `round ${run.round}`,
+    run && !isDeploying(release) && presentPhase(run),
+    arrived > 0 && `${arrived} deployed`,
+    isDeploymentPaused(snapshot, release) && 'paused',
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+export function activityOf(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+): Activity {
+  const { promotion, progress, runs } = release;
+  const milestoneAt = progress?.at ?? release.phaseStartedAt;
+  const [run] = runs;
+  const phase = run && presentPhase(run);
+  if (phase === 'deploy') {
+    return {
+      advancedAtMs: toMillis(milestoneAt),
+      ...(!isDeploymentPaused(snapshot, release) && {
+        wait: deploymentWait(snapshot, release),
+      }),
+    };
+  }
+  const tasks = phase ? tasksOf(snapshot.tasks, run, phase) : [];
+  const stepsOf = (id: string) =>
+    (snapshot.activeSteps ?? []).filter(({ work }) => work.id === id);
+  const open = promotion ? [promotion] : tasks.filter(isUnfinished);
+  const times = [
+    milestoneAt,
+    ...tasks.flatMap(it => [it.createdAt, it.finishedAt]),
+    ...tasks.map(it => it.measurements?.nextAt),
+    ...open
+      .flatMap(({ id }) => stepsOf(id))
+      .flatMap(it => [it.startedAt, it.finishedAt, it.resumedAt]),
+  ];
+  const waits = open.map(work =>
+    stepWait(stepsOf(work.id), 'runId' in work ? work : undefined),
+  );
+  return {
+    advancedAtMs: Math.max(...times.flatMap(at => (at ? toMillis(at) : []))),
+    // Without open tasks, the verification is paused until the version is back.
+    wait:
+      open.length > 0 ? waits.find(Boolean) : deploymentWait(snapshot, release),
+  };
+}
+
+/** Whether the deployment waits for a merge, a sync window or a paused canary. */
+function isDeploymentPaused(
+  { conditions }: PipelineSnapshot,
+  release: OpenRelease,
+): boolean {
+  return (
+    isDeploying(release) &&
+    conditions.some(
+      ({ stage, type, status, reason, freight = release.freight[0] }) =>
+        stage === release.stage.name &&
+        release.freight.includes(freight) &&
+        (type === 'PullRequestOpen'
+          ? status === 'True'
+          : expectedWaitOf(reason) !== undefined),
+    )
+  );
+}
+
+function deploymentWait(snapshot: PipelineSnapshot, release: OpenRelease) {
+  const { stage, runs } = release;
+  const arrived = arrivedTargets(snapshot, release);
+  const missing = stage.targets
+    .map(({ name }) => name)
+    .filter(name => !arrived.includes(name));
+  return missing.length > 0 && arrived.length < stage.requiredTargets
+    ? {
+        message: `Waiting for ${listOf(missing)} to report the deployment.`,
+        advice:
+          'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+      }
+    : {
+        message: runs[0].message,
+        advice: `Check the rollout and the health checks of ${stage.name}.`,
+      };
+}
+
+const MAX_LISTED = 5;
+
+function listOf(names: string[]): string {
+  const more = names.length - MAX_LISTED;
+  return formatList(
+    more > 1 ? [...names.slice(0, MAX_LISTED), `${more} more targets`] : names,
+  );
+}
+
+function stepWait(steps: ActiveStep[], task: StageTask | undefined) {
+  const running = steps.filter(({ state }) => state === 'Running');
+  if (running.length === 0) {
+    return {
+      message: `Waiting for a worker to run ${
+        task ? `the task ${nameOf(task)}` : 'the next step'
+      }.`,
+      advice: "Ask an administrator to check the backend's log and queue.",
+    };
+  }
+  const step = running.find(({ waitingFor }) => !waitingFor);
+  const subject = task
+    ? `task ${nameOf(task)}`
+    : `step ${step && stepName(step)}`;
+  return (
+    step && {
+      message: sentence(
+        `Waiting for the ${subject}${
+          step.target ? ` in ${step.target}` : ''
+        }${parenthetical(step.message)}`,
+      ),
+      advice: 'Check its log, and the system that it calls.',
+    }
+  );
+}

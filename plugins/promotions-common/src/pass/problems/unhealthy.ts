@@ -1,0 +1,66 @@
+import { runningOn, targetStatesOf } from '../../execution/lifecycle';
+import { toMillis } from '../../lib/time/instant';
+import { Condition, PipelineSnapshot } from '../../model';
+import { refersToFreight } from '../../rules/conditions';
+import { failingConditions } from '../rollback';
+import { arrivedTargets, isDeploying, OpenRelease } from './releases';
+
+/** A failing health check, and since when it counts against a release. */
+export interface HealthLoss {
+  condition: Condition;
+  sinceMs: number;
+}
+
+/** Finds the failure that has counted against the release for longest. */
+export function healthLoss(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+): HealthLoss | undefined {
+  return failingConditions(snapshot, release.stage)
+    .flatMap(condition => {
+      const sinceMs = countsSince(snapshot, release, condition);
+      return sinceMs === undefined ? [] : { condition, sinceMs };
+    })
+    .sort((a, b) => a.sinceMs - b.sinceMs)
+    .at(0);
+}
+
+/**
+ * A failure counts once the version has arrived. Before that, it counts only if
+ * a working stage broke during the release: a fix must have time to roll out.
+ */
+function countsSince(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+  condition: Condition,
+): number | undefined {
+  const { stage, progress, promotion } = release;
+  const { type, target, freight } = condition;
+  const failedAt = toMillis(condition.lastTransitionAt);
+  const isWatched = (name: string) => (target ?? name) === name;
+  const current = snapshot.current.filter(it => it.stage === stage.name);
+  // Such a check fails until the version arrives.
+  const checksVersion = stage.conditions.some(
+    it =>
+      it.type === type && it.target === target && refersToFreight(it.config),
+  );
+  const hasArrived =
+    !promotion &&
+    (!isDeploying(release) ||
+      arrivedTargets(snapshot, release).some(isWatched) ||
+      (stage.targets.length === 0 && !checksVersion));
+  if (hasArrived) {
+    const arrivedAt = toMillis(progress?.at ?? release.phaseStartedAt);
+    const isStale = !current.some(it => (freight ?? it.freight) === it.freight);
+    return isStale ? undefined : Math.max(failedAt, arrivedAt);
+  }
+  const wasServing =
+    stage.targets.length === 0
+      ? current.length > 0
+      : targetStatesOf(stage, snapshot.targets).some(
+          state => isWatched(state.target) && runningOn(state) !== undefined,
+        );
+  return wasServing && !checksVersion && failedAt > toMillis(release.startedAt)
+    ? failedAt
+    : undefined;
+}
