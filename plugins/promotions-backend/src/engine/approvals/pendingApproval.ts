@@ -7,6 +7,7 @@ import {
   evaluateStepApproval,
   decideForApprovers,
   setForApprovers,
+  stageGates,
   StepApproval,
   stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -104,12 +105,11 @@ function pendingIn(
     ({ kind, status }) => kind === 'approval' && status === 'Waiting',
   );
   const voters = votersIn(requirements);
-  const gates = [
-    ...stage.gates,
-    ...(snapshot.mandatoryGates[stageName] ?? []).map(({ gate }) => gate),
-  ];
-  const selfApproval = gates.some(
-    gate => gate.kind === 'approval' && !gate.preventSelfApproval,
+  const selfApproval = stageGates(snapshot, stage).some(
+    ({ id, gate }) =>
+      requirements.some(waiting => waiting.id === id) &&
+      gate?.kind === 'approval' &&
+      !gate.preventSelfApproval,
   );
   return {
     requirements,

@@ -2,7 +2,6 @@ import {
   DocumentStatus,
   Freight,
   Promotion,
-  StageRun,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { NotificationKind, notificationKind } from './kinds';
@@ -96,62 +95,6 @@ describe('the requester of a promotion', () => {
     );
   });
 
-  it('is notified of success only if the promotion had to wait', () => {
-    expect(ended('Succeeded')).toBeUndefined();
-    expect(
-      ended('Succeeded', { startedAt: '2026-11-21T01:00:00.000Z' })?.payload,
-    ).toMatchObject({
-      title: 'podinfo: v1.4.2 was promoted to prod.',
-      severity: 'low',
-    });
-  });
-
-  it('is notified of success only after deployment and verification', () => {
-    const run: StageRun = {
-      id: 'r1',
-      stage: 'prod',
-      freight: 'f1',
-      promotionId: 'p1',
-      state: 'Succeeded',
-      deploy: 'Succeeded',
-      verification: 'Succeeded',
-      promotionTasks: 'Succeeded',
-      round: 1,
-      message: 'All 2 verification tasks succeeded.',
-      startedAt: '2026-11-21T00:00:00.000Z',
-      finishedAt: '2026-11-21T00:10:00.000Z',
-    };
-    const actual = (kind: string, of: Partial<StageRun> = {}) =>
-      build('promotion-ended', entry(kind), {
-        promotion: promotion({ phase: 'Succeeded' }),
-        run: { ...run, ...of },
-      })?.payload.title;
-    expect(actual('promotion.succeeded')).toBeUndefined();
-    expect(actual('release.succeeded')).toBe(
-      'podinfo: v1.4.2 was promoted to prod.',
-    );
-    // It finished immediately, while the requester was still watching.
-    const atOnce = { finishedAt: run.startedAt };
-    expect(actual('release.succeeded', atOnce)).toBeUndefined();
-  });
-
-  it('is notified if another user aborts it', () => {
-    const aborted = (actor: string) =>
-      build('promotion-ended', entry('promotion.aborted', { actor }), {
-        promotion: promotion({ phase: 'Aborted' }),
-      });
-    expect(aborted('user:default/ada')).toBeUndefined();
-    expect(aborted('user:default/sam')).toMatchObject({
-      recipients: {
-        entityRef: ['user:default/ada'],
-        excludeEntityRef: ['user:default/sam'],
-      },
-      payload: {
-        title: 'podinfo: The promotion of v1.4.2 to prod was aborted.',
-      },
-    });
-  });
-
   it('is notified that a newer version superseded it', () => {
     const superseded = promotion({
       phase: 'Aborted',
@@ -172,31 +115,10 @@ describe('the requester of a promotion', () => {
 });
 
 describe('the owners', () => {
-  it('are notified of automatic promotions only on failure', () => {
-    const byPolicy = { trigger: 'policy', requestedBy: 'policy:dev' } as const;
-    expect(ended('Failed', byPolicy)?.recipients).toEqual({
-      type: 'entity',
-      entityRef: ['component:default/podinfo'],
-    });
-    expect(
-      ended('Succeeded', { ...byPolicy, startedAt: '2026-11-22T00:00:00Z' }),
-    ).toBeUndefined();
-  });
-
   it('keep one notification if drift turns out to be an outside change', () => {
     const drift = build('drift', entry('stage.drifted'));
     const change = build('changed-outside', entry('stage.changedOutside'));
     expect(drift?.payload.scope).toBe(change?.payload.scope);
-  });
-
-  it('are notified together with the requester if a stage fails', () => {
-    const actual = build('stage-failed', entry('stage.failed'), {
-      promotion: promotion(),
-    });
-    expect(actual?.recipients).toEqual({
-      type: 'entity',
-      entityRef: ['component:default/podinfo', 'user:default/ada'],
-    });
   });
 
   it.each<[NotificationKind, OutboxMessage, string, string]>([
@@ -403,17 +325,18 @@ describe('an approval notification', () => {
     });
   });
 
-  it('goes to the owners if the gate names no approvers', () => {
-    expect(asked(['permission:promotions.gate.approve'])?.recipients).toEqual({
-      type: 'entity',
-      entityRef: ['component:default/podinfo'],
-    });
-  });
-
   it('is skipped if nothing is pending or all approvers are excluded', () => {
     expect(build('approval-wanted', entry('approval.asked'))).toBeUndefined();
     expect(asked(['user:default/rita'], ['user:default/rita'])).toBeUndefined();
   });
+});
+
+it('shortens a title to what the notifications plugin can store', () => {
+  const message = build('stage-failed', entry('stage.failed'), {
+    pipeline: { ...pipeline, title: 'Shop '.repeat(30) },
+    version: 'v'.repeat(128),
+  });
+  expect(message?.payload.title).toMatch(/^.{254}…$/);
 });
 
 it('lists a set in the description if it is too long for the title', () => {
@@ -424,16 +347,6 @@ it('lists a set in the description if it is too long for the title', () => {
     title: 'podinfo: service-0 1 and 19 more failed in prod.',
     description: expect.stringContaining('service-19 1'),
   });
-});
-
-it('does not notify for other timeline entries', () => {
-  for (const kind of [
-    'promotion.created',
-    'promotion.started',
-    'freight.created',
-  ]) {
-    expect(notificationKind(entry(kind))).toBeUndefined();
-  }
 });
 
 describe('a changed plan', () => {

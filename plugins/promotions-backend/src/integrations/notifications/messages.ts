@@ -27,6 +27,7 @@ import {
   changedOutsideText,
   documentErrorsText,
   driftText,
+  fitTitle,
   MAX_NAME_LENGTH,
   notRolledBackText,
   promotionEndedText,
@@ -167,7 +168,7 @@ export function messageFor(
         },
         payload: {
           ...payload,
-          title: `${titleOf(subject.pipeline)}: ${text.title}`,
+          title: fitTitle(`${titleOf(subject.pipeline)}: ${text.title}`),
           description: withoutTags(withoutBackticks(bodyOf(text, why))),
           topic: subject.kind,
           // A notification with the same scope replaces the earlier one.
@@ -181,12 +182,12 @@ function approvalRequested(subject: Subject): Draft | undefined {
   if (!approval || approval.requirements.length === 0) {
     return undefined;
   }
-  const people = approval.requirements
-    .flatMap(({ who = [] }) => who)
-    .filter(ref => !ref.startsWith('permission:'));
   return {
-    // Users with a permission cannot be listed, so fall back to the owners.
-    to: people.length > 0 ? people : [pipeline.entityRef],
+    to: approval.requirements.flatMap(({ who = [] }) => {
+      // Users with a permission cannot be listed, so fall back to the owners.
+      const people = who.filter(ref => !ref.startsWith('permission:'));
+      return people.length > 0 ? people : [pipeline.entityRef];
+    }),
     except: approval.except,
     text: approval.step
       ? textOf(stepApprovalText(approval.promotion), subject)

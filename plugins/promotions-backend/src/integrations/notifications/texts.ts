@@ -113,6 +113,15 @@ export function stepApprovalText(
   });
 }
 
+/** On PostgreSQL, the notifications plugin rejects a longer title. */
+const MAX_TITLE_LENGTH = 255;
+
+export function fitTitle(title: string): string {
+  return title.length > MAX_TITLE_LENGTH
+    ? `${title.slice(0, MAX_TITLE_LENGTH - 1)}…`
+    : title;
+}
+
 /** Maximum length of a set's name in a title. */
 export const MAX_NAME_LENGTH = 130;
 
