@@ -155,6 +155,8 @@ export { readTemplates } from './catalog/templates/config';
 /** @internal */
 export { createTemplates } from './catalog/templates/createTemplates';
 /** @internal */
+export { createOutboxSender } from './integrations/outbox/createOutboxSender';
+/** @internal */
 export { Watcher } from './integrations/watcher/Watcher';
 /** @internal */
 export { runCheck } from './integrations/probes/checks';

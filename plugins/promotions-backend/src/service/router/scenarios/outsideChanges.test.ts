@@ -4,9 +4,9 @@ import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import { changeOutside } from '../../../engine/__testUtils__/changeOutside';
-import { notificationKind } from '../../../integrations/notifications/kinds';
-import { messageFor } from '../../../integrations/notifications/messages';
+import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
 import { registerActions } from '../../actions';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
@@ -46,11 +46,11 @@ describeEachDatabase('a change outside Promotions', databases => {
         return (body as Board).stages[0];
       },
       async notifications() {
-        const pipeline = (await api.store.getPipeline(id))!;
-        const kind = 'changed-outside';
-        return (await timeline())
-          .filter((entry: any) => notificationKind(entry) === kind)
-          .map((entry: any) => messageFor({ kind, entry, pipeline }));
+        const recorder = new OutboxRecorder(api.access);
+        await until(
+          async () => (await api.store.readLag(api.state.now)).outbox === 0,
+        ).finally(() => recorder.stop());
+        return recorder.of('changed-outside');
       },
     };
   }

@@ -1,0 +1,93 @@
+import { Case, Expected, OWNERS } from '../lib/Case';
+import { Shop } from '../lib/Shop';
+
+const AUTOMATIC = { autoRollback: true, rollbackGracePeriod: '0s' };
+
+const rolledBack = (to: string[], title: string, says?: string): Expected => ({
+  kind: 'rolled-back',
+  to,
+  title,
+  link: 'promotion',
+  says,
+});
+
+async function releaseTwo(shop: Shop) {
+  await shop.release('1.0.0');
+  await shop.release('2.0.0');
+}
+
+const FAILED: Expected = {
+  kind: 'stage-failed',
+  to: ['ada', ...OWNERS],
+  title: '2.0.0 failed to deploy to prod.',
+  link: 'promotion',
+};
+
+export const ROLLBACKS: Case[] = [
+  {
+    name: 'an owner rolls back',
+    given: releaseTwo,
+    when: shop => shop.promote('1.0.0', { by: 'olga', reason: 'Login fails.' }),
+    sends: [
+      rolledBack(['omar'], 'prod was rolled back to 1.0.0.', 'Login fails.'),
+    ],
+  },
+  {
+    name: "a user retries a policy's rollback",
+    policy: AUTOMATIC,
+    stage: {
+      promotion: {
+        steps: [
+          {
+            uses: 'wait-for-approval',
+            id: 'go',
+            with: { from: ['user:rita'] },
+          },
+        ],
+      },
+    },
+    given: async shop => {
+      for (const [version, phase] of [
+        ['1.0.0', 'Succeeded'],
+        ['2.0.0', 'Failed'],
+      ]) {
+        await shop.request(version);
+        await shop.approveStep('rita', 'go');
+        await shop.deploy(version, phase);
+      }
+      await shop.create('1.0.0');
+      await shop.as('olga').abortPromotion((await shop.promotion()).id);
+      await shop.untilEnded();
+      await shop.as('olga').retryPromotion((await shop.promotion()).id);
+      await shop.untilAsked('rita');
+    },
+    when: shop => shop.approveStep('rita', 'go'),
+    sends: [rolledBack(['omar'], 'prod was rolled back to 1.0.0.')],
+  },
+  {
+    name: 'a policy rolls back',
+    policy: AUTOMATIC,
+    given: async shop => {
+      await shop.release('1.0.0');
+      await shop.promote('2.0.0');
+    },
+    when: shop => shop.deploy('2.0.0', 'Failed'),
+    sends: [
+      { ...FAILED, link: 'previous promotion' },
+      rolledBack(OWNERS, 'An automatic rollback of prod to 1.0.0 started.'),
+    ],
+  },
+  {
+    name: 'a policy has no version to roll back to',
+    policy: AUTOMATIC,
+    given: shop => shop.promote('2.0.0'),
+    when: shop => shop.deploy('2.0.0', 'Failed'),
+    sends: [
+      FAILED,
+      {
+        ...rolledBack(OWNERS, 'prod could not be rolled back from 2.0.0.'),
+        link: 'stage',
+      },
+    ],
+  },
+];

@@ -1,0 +1,135 @@
+import { until } from '@promotions/testkit/engine';
+import { Case, Expected, OWNERS } from '../lib/Case';
+import { Shop } from '../lib/Shop';
+
+const SMOKE = { uses: 'fail', with: { message: 'It smokes.' } };
+const CHECKED = { healthy: ['Healthy'] };
+
+const failed = (title: string, says?: string): Expected => ({
+  kind: 'stage-failed',
+  to: ['ada', ...OWNERS],
+  title,
+  link: 'promotion',
+  says,
+});
+
+const toOwners = (kind: string, title: string, says?: string): Expected => ({
+  kind,
+  to: OWNERS,
+  title,
+  link: 'stage',
+  says,
+});
+
+async function releaseHealthy(shop: Shop, version: string) {
+  await shop.promote(version);
+  await shop.deploy(version);
+  await shop.reportHealth('True');
+  await shop.untilRun('Succeeded');
+}
+
+export const STAGES: Case[] = [
+  {
+    name: 'a deployment fails',
+    given: shop => shop.promote('1.0.0'),
+    when: shop => shop.deploy('1.0.0', 'Failed'),
+    sends: [failed('1.0.0 failed to deploy to prod.')],
+  },
+  {
+    name: 'a verification fails',
+    stage: { verification: { tasks: [SMOKE] } },
+    given: shop => shop.promote('1.0.0'),
+    when: shop => shop.deploy('1.0.0'),
+    sends: [failed('1.0.0 is not verified in prod.', 'It smokes.')],
+  },
+  {
+    name: 'a blocking promotion task fails',
+    stage: { promotionTasks: [SMOKE] },
+    given: shop => shop.promote('1.0.0'),
+    when: shop => shop.deploy('1.0.0'),
+    sends: [
+      failed('The release of 1.0.0 in prod is incomplete.', 'It smokes.'),
+    ],
+  },
+  {
+    name: 'a promotion task that does not block fails',
+    stage: { promotionTasks: [{ ...SMOKE, blocking: false }] },
+    policy: { autoPromotion: true },
+    when: async shop => {
+      await shop.create('1.0.0');
+      await shop.untilEnded();
+      await shop.deploy('1.0.0');
+      await until(async () => {
+        const { items } = await shop.as('ada').listTimeline(shop.id);
+        return items.some(({ kind }) => kind === 'task.failed');
+      });
+    },
+    sends: [],
+  },
+  {
+    name: 'a final stage becomes unhealthy',
+    stage: CHECKED,
+    given: shop => releaseHealthy(shop, '1.0.0'),
+    when: shop => shop.reportHealth('False', 'HTTP 503'),
+    sends: [toOwners('stage-unhealthy', 'prod is unhealthy.', 'HTTP 503')],
+  },
+  {
+    name: 'a final stage stays unhealthy',
+    stage: CHECKED,
+    given: async shop => {
+      await releaseHealthy(shop, '1.0.0');
+      await shop.reportHealth('False', 'HTTP 503');
+    },
+    when: shop => shop.reportHealth('False', 'HTTP 500'),
+    sends: [],
+  },
+  {
+    name: 'an earlier stage becomes unhealthy',
+    stage: CHECKED,
+    laterStages: [
+      { name: 'edge', promotion: { steps: [{ uses: 'compose-output' }] } },
+    ],
+    given: shop => releaseHealthy(shop, '1.0.0'),
+    when: shop => shop.reportHealth('False', 'HTTP 503'),
+    sends: [],
+  },
+  {
+    name: 'a target reports a revision that was not promoted',
+    given: async shop => {
+      await shop.create('0.9.0');
+      await shop.release('1.0.0');
+    },
+    when: shop => shop.deploy('0.9.0'),
+    sends: [toOwners('drift', 'prod has drifted from 1.0.0.', '0.9.0')],
+  },
+  {
+    name: 'a commit changes the version',
+    git: true,
+    given: shop => shop.promote('1.0.0'),
+    when: shop => shop.commit('hotfix'),
+    sends: [
+      toOwners(
+        'changed-outside',
+        'prod was changed outside Promotions.',
+        'Automation is not paused',
+      ),
+    ],
+  },
+  {
+    name: 'a commit changes the version of an automatic stage',
+    git: true,
+    policy: { autoPromotion: true },
+    given: async shop => {
+      await shop.create('1.0.0');
+      await shop.untilEnded();
+    },
+    when: shop => shop.commit('hotfix'),
+    sends: [
+      toOwners(
+        'changed-outside',
+        'prod was changed outside Promotions.',
+        'Automation is paused.',
+      ),
+    ],
+  },
+];
