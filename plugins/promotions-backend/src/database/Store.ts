@@ -8,7 +8,7 @@ import {
 import * as archive from './history/archive';
 import * as senderPolls from './events/senderPolls';
 import { recordConfiguration } from './changeLog/configuration';
-import { listChangeLog } from './changeLog/entries';
+import { listChangeLog } from './changeLog/releases';
 import { recordWork } from './changeLog/work';
 import * as changes from './snapshots/changes';
 import * as conditions from './conditions/conditions';
@@ -255,7 +255,7 @@ export class Store {
   readLag = this.read(readLag);
 
   // Change log
-  listChangeLog = this.single(listChangeLog);
+  listChangeLog = this.read(listChangeLog);
   recordWork = this.writeWithRetry(recordWork);
   recordConfiguration = this.writeWithRetry(recordConfiguration);
 

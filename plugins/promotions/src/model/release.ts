@@ -51,6 +51,13 @@ export function releaseTone(status: ReleaseStatus): Tone {
   return TONES[status];
 }
 
+/** Returns the key of a state's label. */
+export function releaseLabel(state: ReleaseState, isRollback?: boolean) {
+  return isRollback && state === 'Promoting'
+    ? 'run.rollback.running'
+    : (`release.${state}` as const);
+}
+
 export { isInProgress };
 
 /** Derives the outcome if the backend is too old to return it. */

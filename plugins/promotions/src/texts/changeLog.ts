@@ -20,6 +20,7 @@ export const changeLogTexts = {
     },
     kind: {
       promotion: '{{versions}} to {{stage}}',
+      rollback: 'Rollback of {{stage}} to {{versions}}',
       task: 'Task {{name}} for {{versions}} in {{stage}}',
       outside: 'Outside change to {{versions}} in {{stage}}',
       document: 'Document of {{pipelineName}}',
@@ -37,6 +38,11 @@ export const changeLogTexts = {
       Created: 'Created',
       Changed: 'Changed',
       Deleted: 'Deleted',
+    },
+    failed: {
+      deploy: 'Deployment failed',
+      verification: 'Verification failed',
+      promotionTasks: 'Tasks failed',
     },
     allEnvironments: 'All',
     unknownActor: 'Unknown',

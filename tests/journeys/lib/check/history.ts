@@ -53,6 +53,9 @@ export async function checkOutcomes(comparison: Comparison) {
       const promotion = items.find(({ freight }) => freight.includes(id))!;
       const { outcome } = await client.getPromotion(promotion.id);
       comparison.equal(`promotion: ${subject}`, outcome?.state, 'RolledBack');
+      const log = await client.listChangeLog!({ category: 'writes' });
+      const { release } = log.items.find(it => it.id === promotion.id) ?? {};
+      comparison.equal(`change log: ${subject}`, release?.state, 'RolledBack');
       const failed = await client.listDeployments({ pipelineId, failed: true });
       const isFailure = failed.items.some(
         it => it.promotionId === promotion.id,

@@ -2,7 +2,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { Knex } from 'knex';
 import { queriesOf } from '../__testUtils__/queries';
 import { isPostgres, rowsOf } from '../sql/dialect';
-import { addEntries, listChangeLog } from './entries';
+import { addEntries, listEntries } from './entries';
 
 const ENTRIES = 1_500;
 const LIMIT = 5;
@@ -76,7 +76,7 @@ describeEachDatabase('a page of the change log', databases => {
       await knex.raw('analyze');
     }
     const to = new Date(100_000).toISOString();
-    const { nextCursor: cursor } = await listChangeLog(knex, { to, limit: 1 });
+    const { nextCursor: cursor } = await listEntries(knex, { to, limit: 1 });
     const environments = ['environment-0'];
 
     for (const [query, count] of [
@@ -89,7 +89,7 @@ describeEachDatabase('a page of the change log', databases => {
       [{ category: 'rules' as const }, 0],
     ] as const) {
       const queries = await queriesOf(knex, async () => {
-        const page = await listChangeLog(knex, { ...query, limit: LIMIT });
+        const page = await listEntries(knex, { ...query, limit: LIMIT });
         expect(page.items).toHaveLength(count);
       });
       expect(queries.length).toBeLessThanOrEqual(2);

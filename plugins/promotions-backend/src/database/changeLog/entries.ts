@@ -148,7 +148,7 @@ export async function updateEntry(
  *
  * @param query - `environments` has all names of the requested environment
  */
-export async function listChangeLog(
+export async function listEntries(
   tx: Knex,
   query: Omit<ChangeLogQuery, 'environment'> & { environments?: string[] },
 ): Promise<Page<ChangeLogEntry>> {
@@ -180,23 +180,16 @@ export async function listChangeLog(
       : 'select found.id from ? cross join change_log as found on found.id in ?',
     [tableOfKeys(tx, 'wanted', keys), newest],
   );
-  const rows: Array<EntryRow & { failure: ChangeLogEntry['failure'] }> =
-    await tx('change_log as c')
-      .leftJoin('deployments as d', 'd.promotion_id', 'c.id')
-      .whereRaw(isPostgres(tx) ? 'c.id = any(array(?))' : 'c.id in (?)', [
-        candidates,
-      ])
-      .orderByRaw('c.at desc, c.id desc')
-      .limit(limit + 1)
-      .select('c.*', 'd.failure');
+  const rows: EntryRow[] = await tx('change_log as c')
+    .whereRaw(isPostgres(tx) ? 'c.id = any(array(?))' : 'c.id in (?)', [
+      candidates,
+    ])
+    .orderByRaw('c.at desc, c.id desc')
+    .limit(limit + 1);
   return toPage({
     rows,
     limit,
     key: row => [Number(row.at), row.id],
-    items: page =>
-      page.map(({ entry, failure }) => ({
-        ...fromJson<ChangeLogEntry>(entry),
-        ...(failure && { failure }),
-      })),
+    items: page => page.map(({ entry }) => fromJson<ChangeLogEntry>(entry)),
   });
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { planChangeSchema } from '../../model/clearance';
 import { Fields, Schema, text, timestamp } from '../../model/fields';
+import { releaseOutcomeFields } from '../../model/release';
 import {
   stepChangeRequestFields,
   stepCommitFields,
@@ -37,6 +38,10 @@ export const changeLogEntryFields = {
   stage: text.optional(),
   name: text.optional().describe('Name of the task, rule or template.'),
   versions: z.array(text).optional(),
+  rollback: z
+    .boolean()
+    .optional()
+    .describe('Set if the promotion is a rollback.'),
   commits: z
     .array(z.object(stepCommitFields))
     .optional()
@@ -66,6 +71,17 @@ export const changeLogEntryFields = {
     'Changed',
     'Deleted',
   ]),
+  release: z
+    .object({
+      ...releaseOutcomeFields,
+      failedPhase: z
+        .enum(['deploy', 'verification', 'promotionTasks'])
+        .optional(),
+    })
+    .optional()
+    .describe(
+      'For a promotion, the outcome of the whole release. `outcome` covers only its steps.',
+    ),
   failure: deploymentFields.failure.describe(
     'What went wrong after the steps of a promotion had succeeded.',
   ),

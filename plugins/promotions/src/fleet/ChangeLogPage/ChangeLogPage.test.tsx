@@ -26,6 +26,7 @@ const promotion: ChangeLogEntry = {
     { gate: 'freeze/winter', by: 'user:default/sam', reason: 'Outage' },
   ],
   outcome: 'Aborted',
+  release: { state: 'Aborted' },
 };
 
 const policy: ChangeLogEntry = {
@@ -83,6 +84,44 @@ describe('ChangeLogPage', () => {
     );
   });
 
+  it('names a rollback, and shows how each release ended', async () => {
+    const cases: Array<[Partial<ChangeLogEntry>, string, string]> = [
+      [
+        { release: { state: 'Promoting' }, rollback: true },
+        'Rolling back',
+        'info',
+      ],
+      [{ release: { state: 'Deploying' } }, 'Deploying', 'info'],
+      [
+        { release: { state: 'Failed', failedPhase: 'deploy' } },
+        'Deployment failed',
+        'danger',
+      ],
+      [
+        { release: { state: 'RolledBack', failedPhase: 'deploy' } },
+        'Rolled back',
+        'warning',
+      ],
+      [{ release: { state: 'Superseded' } }, 'Superseded', 'neutral'],
+    ];
+    const items = cases.map(([fields], index) => ({
+      ...promotion,
+      ...fields,
+      id: `P${index}`,
+      outcome: 'Succeeded' as const,
+    }));
+    renderLog('', { listChangeLog: async () => ({ items }) });
+
+    await screen.findByRole('row', { name: /Rollback of prod to 1\.4\.2/ });
+    for (const [, label, tone] of cases) {
+      expect(screen.getByText(label).closest('[data-tone]')).toHaveAttribute(
+        'data-tone',
+        tone,
+      );
+    }
+    expect(screen.queryByText('Succeeded')).toBeNull();
+  });
+
   it('requests the filters of the URL and the controls', async () => {
     const queries = renderLog(
       '?environment=staging&owner=group:default/gone&category=writes&range=custom&first=2026-07-01&last=2026-09-30',
@@ -122,6 +161,8 @@ describe('ChangeLogPage', () => {
 
     const [header, ...rows] = (await files[0].text()).trim().split('\r\n');
     expect(header).toMatch(/^at,kind,environments,/);
+    expect(header).toMatch(/,id,rollback,release\.state,/);
+    expect(rows[0]).toContain(',P1,,Aborted,');
     expect(rows).toEqual([
       expect.stringContaining(
         `"'=HYPERLINK(""https://example.com"")",user:default/ben (release),user:default/sam (freeze/winter): Outage,Aborted`,

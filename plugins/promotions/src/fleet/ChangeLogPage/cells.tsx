@@ -1,7 +1,8 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
-import { useTexts } from '../../texts/useTexts';
+import { Texts, useTexts } from '../../texts/useTexts';
 import { shortRef } from '../../model/fleetFilter';
-import { phaseTone } from '../../model/tones';
+import { releaseLabel, releaseTone } from '../../model/release';
+import { phaseTone, Tone } from '../../model/tones';
 import { ChangeRequestLink } from '../../promotion/Changes';
 import { Actor, Fold, Hint, StatusBadge } from '../../ui';
 import { PlanChanges } from '../../promotion/Decision/PlanChanges';
@@ -22,7 +23,7 @@ export function Change({ entry }: Props) {
     <div className={`${styles.lines} ${styles.change}`}>
       <span>
         {entityRef && <strong>{shortRef(entityRef)}: </strong>}
-        {t(`changeLog.kind.${kind}`, values)}
+        {t(`changeLog.kind.${entry.rollback ? 'rollback' : kind}`, values)}
       </span>
       <span className={styles.links}>
         {entry.changeRequests?.map(request => (
@@ -41,7 +42,7 @@ function Details({ entry }: Props) {
   const t = useTexts();
   const { message, document, changes = [], unknown = [] } = entry;
   const notes = [
-    message,
+    entry.release?.message ?? message,
     document?.location,
     document?.blob && `${t('changeLog.blob')}: ${document.blob}`,
     ...unknown.map(gap => t(`changeLog.unknown.${gap}`)),
@@ -101,16 +102,28 @@ export function AllowedBy({ entry }: Props) {
   );
 }
 
-export function Outcome({ entry: { outcome, failure } }: Props) {
-  const t = useTexts();
+export function Outcome({ entry }: Props) {
+  const [tone, label] = outcomeOf(useTexts(), entry);
+  return (
+    <StatusBadge plain tone={tone}>
+      {label}
+    </StatusBadge>
+  );
+}
+
+function outcomeOf(t: Texts, entry: ChangeLogEntry): [Tone, string] {
+  const { outcome, release, rollback } = entry;
+  if (release?.state === 'Failed' && release.failedPhase) {
+    return ['danger', t(`changeLog.failed.${release.failedPhase}`)];
+  }
+  if (release) {
+    return [
+      releaseTone(release.state),
+      t(releaseLabel(release.state, rollback)),
+    ];
+  }
   const isEdit =
     outcome === 'Created' || outcome === 'Changed' || outcome === 'Deleted';
   const tone = isEdit ? 'neutral' : phaseTone(outcome);
-  return (
-    <StatusBadge plain tone={failure ? 'danger' : tone}>
-      {failure
-        ? t(`delivery.outcome.${failure}`)
-        : t(`changeLog.outcome.${outcome}`)}
-    </StatusBadge>
-  );
+  return [tone, t(`changeLog.outcome.${outcome}`)];
 }

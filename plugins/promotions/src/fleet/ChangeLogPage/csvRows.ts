@@ -42,6 +42,10 @@ const COLUMNS: Record<
     document && [document.location, document.blob ?? []].flat(),
   unknown: entry => entry.unknown,
   id: entry => entry.id,
+  rollback: entry => entry.rollback?.toString(),
+  'release.state': ({ release }) => release?.state,
+  'release.failedPhase': ({ release }) => release?.failedPhase,
+  'release.message': ({ release }) => release?.message,
 };
 
 export function csvRows(entries: ChangeLogEntry[]): CsvRows {

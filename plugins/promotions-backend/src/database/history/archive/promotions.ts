@@ -1,4 +1,5 @@
 import { Knex } from 'knex';
+import { storeReleases } from '../../changeLog/releases';
 import { keyIn } from '../../sql/dialect';
 import { carries, getPromotion, IS_SET } from '../../promotions/promotions';
 import {
@@ -37,6 +38,12 @@ export async function movePromotions(
       ])
       .whereRaw(`${alias}.${FINISHED}`)
       .select(tx.raw('1'));
+  const currentStay = tx('stays as s')
+    .whereRaw(
+      's.pipeline_id = p.pipeline_id and s.stage = p.stage and s.promotion_id = p.id',
+    )
+    .whereRaw('(s.is_current or s.left_at is null)')
+    .select(tx.raw('1'));
   const old = tx('promotions as p')
     .where('p.pipeline_id', pipelineId)
     .whereRaw(`p.${FINISHED}`)
@@ -84,14 +91,7 @@ export async function movePromotions(
         )
         .select(tx.raw('1')),
     )
-    .whereNotExists(
-      tx('stays as s')
-        .whereRaw(
-          's.pipeline_id = p.pipeline_id and s.stage = p.stage and s.promotion_id = p.id',
-        )
-        .whereRaw('(s.is_current or s.left_at is null)')
-        .select(tx.raw('1')),
-    )
+    .whereNotExists(currentStay)
     .orderBy('p.id')
     .limit(limit)
     .select<Array<{ id: string; stage: string; finished_at: number }>>(
@@ -121,6 +121,19 @@ export async function movePromotions(
   }
   const rows = await lockRows(tx, old, 'p');
   const ids = rows.map(({ id }) => id);
+  if (ids.length === 0) {
+    return 0;
+  }
+  // Whether a retained release was rolled back depends on its successor.
+  const successors = other('next')
+    .where(keyIn(tx, 'next.id', ids))
+    .whereRaw('next.finished_at > p.finished_at');
+  const earlier: string[] = await tx('promotions as p')
+    .where({ pipeline_id: pipelineId, phase: 'Succeeded' })
+    .whereExists(successors)
+    .whereNotExists(currentStay)
+    .pluck('p.id');
+  await storeReleases(tx, [...ids, ...earlier]);
   for (const row of rows) {
     const { promotion, steps } = (await getPromotion(tx, row.id)) ?? {};
     const log = await allLines(tx, row.id);

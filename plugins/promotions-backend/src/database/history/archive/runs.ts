@@ -1,10 +1,18 @@
 import { Knex } from 'knex';
+import { storeReleases } from '../../changeLog/releases';
 import { keyIn } from '../../sql/dialect';
 import { getRun } from '../../stageRuns/runs';
 import { toJson } from '../../sql/rows';
 import { readSteps } from '../../promotions/steps';
 import { allLines, deleteLines } from '../../promotions/stepLogs';
 import { ArchiveOptions, insertArchiveRows, lockRows } from './records';
+
+interface RunRow {
+  id: string;
+  stage: string;
+  finished_at: number;
+  promotion_id: string | null;
+}
 
 const OF_STAGE_AND_FREIGHT =
   'o.pipeline_id = r.pipeline_id and o.stage = r.stage and o.freight_id = r.freight_id';
@@ -64,12 +72,10 @@ export async function moveRuns(
     )
     .orderBy(['r.started_at', 'r.id'])
     .limit(limit)
-    .select<Array<{ id: string; stage: string; finished_at: number }>>(
-      'r.id',
-      'r.stage',
-      'r.finished_at',
-    );
+    .select<RunRow[]>('r.id', 'r.stage', 'r.finished_at', 'r.promotion_id');
   const rows = await lockRows(tx, old, 'r');
+  const promotionIds = rows.flatMap(row => row.promotion_id ?? []);
+  await storeReleases(tx, promotionIds);
   for (const row of rows) {
     const { run, tasks = [] } = (await getRun(tx, row.id)) ?? {};
     const done = [];

@@ -24,6 +24,7 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import { service } from '../../../catalog/templates/__testUtils__/service';
 import { downTo } from '../../../database/__testUtils__/migrations';
 import { backfillChangeLog } from '../../../database/changeLog/backfill';
+import { updateEntry } from '../../../database/changeLog/entries';
 import { migrate } from '../../../database/migrations/migrate';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';
 import { changePipeline } from '../../../engine/changePipeline';
@@ -72,6 +73,12 @@ async function list(api: TestApi, query: object = {}) {
     cursor = body.nextCursor;
   } while (cursor);
   return entries;
+}
+
+function archive({ store, state }: TestApi) {
+  const [now, logger] = [() => state.now, mockServices.logger.mock()];
+  const limits = { keep: 1, for: 0, batch: 1000 };
+  return new HistoryArchiver({ store, limits, now, logger }).run();
 }
 
 describeEachDatabase('the change log', databases => {
@@ -145,11 +152,14 @@ describeEachDatabase('the change log', databases => {
       const { promotion } = await send('post', `${path}/promotions`, request);
       await run({ kind: 'promotion', id: promotion.id }, phase, commit);
     };
-    const runTask = async (commit?: string) => {
+    const runTask = async (
+      commit?: string,
+      phase: 'Succeeded' | 'Failed' = 'Succeeded',
+    ) => {
       const [{ id: runId }] = (await api.store.listRuns(id, { limit: 1 }))
         .items;
       const [task] = await api.store.listTasks(runId);
-      await run({ kind: 'task', id: task.id }, 'Succeeded', commit);
+      await run({ kind: 'task', id: task.id }, phase, commit);
       return runId;
     };
     const writes = (query = {}) => list(api, { category: 'writes', ...query });
@@ -187,6 +197,64 @@ describeEachDatabase('the change log', databases => {
         approvals: [{ gate: 'release', by: BEN, comment: 'OK' }],
       });
     }
+  });
+
+  it('shows rollbacks and how each release ended, also after archiving', async () => {
+    const { api, id, send, freight, run, promote, runTask, writes } =
+      await setUp();
+    const releases = async () =>
+      (await writes()).map(({ versions, rollback, release }) =>
+        [versions, rollback && 'rollback', release?.state, release?.failedPhase]
+          .filter(Boolean)
+          .join(' '),
+      );
+    await promote('1.0.0', 'Succeeded', hash(1));
+    expect(await releases()).toEqual(['1.0.0 Verifying']);
+    await runTask();
+    await promote('2.0.0', 'Succeeded', hash(2));
+    await runTask(undefined, 'Failed');
+    expect((await writes())[0]).toMatchObject({
+      outcome: 'Succeeded',
+      release: { state: 'Failed', failedPhase: 'verification' },
+    });
+    await promote('3.0.0', 'Succeeded', hash(3));
+    await promote('4.0.0', 'Succeeded', hash(4));
+    await runTask();
+    // Ben's approval of the first promotion also covers the rollback.
+    const back = { stage: 'prod', freight: await freight('1.0.0') };
+    const { promotion } = await send(
+      'post',
+      `/pipelines/${id}/promotions`,
+      back,
+    );
+    await run({ kind: 'promotion', id: promotion.id }, 'Succeeded', hash(5));
+    await runTask();
+    await promote('5.0.0', 'Succeeded', hash(6));
+    await runTask();
+    const expected = [
+      '5.0.0 Succeeded',
+      '1.0.0 rollback Succeeded',
+      '4.0.0 RolledBack',
+      '3.0.0 Superseded',
+      '2.0.0 Failed verification',
+      '1.0.0 Succeeded',
+    ];
+    expect(await releases()).toEqual(expected);
+
+    const before = await writes();
+    await archive(api);
+    expect(await api.store.getPromotion(before[2].id)).toBeUndefined();
+    expect(await api.store.getPromotion(before[3].id)).toBeUndefined();
+    expect(await writes()).toEqual(before);
+
+    // Version 1.0.0 archives without storing outcomes.
+    for (const { release: _release, rollback: _rollback, ...entry } of [
+      before[1],
+      before[2],
+    ]) {
+      await updateEntry(api.knex, entry);
+    }
+    expect(await releases()).toEqual(expected);
   });
 
   it('names overrides with their reasons, and the user who reran a task', async () => {
@@ -421,8 +489,7 @@ describeEachDatabase('the change log', databases => {
     const recorded = await writes();
     const { store, state } = api;
     const [now, logger] = [() => state.now, mockServices.logger.mock()];
-    const limits = { keep: 1, for: 0, batch: 1000 };
-    await new HistoryArchiver({ store, limits, now, logger }).run();
+    await archive(api);
     expect(await store.getPromotion(recorded.at(-1)!.id)).toBeUndefined();
     await downTo(api.knex, '20261231000040_change_log.js');
     await migrate(api.knex);
@@ -434,8 +501,13 @@ describeEachDatabase('the change log', databases => {
       api.pass(HOUR);
     }
 
-    expect(await writes({ environment: 'production' })).toEqual(
-      recorded.map(entry => ({ ...entry, unknown: ['names'] })),
+    // The details of an archived release's outcome are not derived.
+    const summary = ({ release, ...entry }: ChangeLogEntry) => ({
+      ...entry,
+      state: release?.state,
+    });
+    expect((await writes({ environment: 'production' })).map(summary)).toEqual(
+      recorded.map(entry => summary({ ...entry, unknown: ['names'] })),
     );
     const rules = await list(api, { category: 'rules' });
     expect(rules.map(({ kind, actor }) => [kind, actor])).toEqual([
