@@ -103,6 +103,8 @@ it.concurrent('follows production through reverts and pull requests', () =>
         ],
       },
     );
+    expect(git.pullRequest.title).toMatch(/^Roll back \S+ in prod to 1\.0\.0$/);
+    expect(git.pullRequest.body).toMatch(/^Rolls back prod to 1\.0\.0/);
     await journey.step('A reviewer merges the rollback', () => git.merge(), {
       prod: verified('1.0.0'),
       notified: [

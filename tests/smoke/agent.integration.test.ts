@@ -232,6 +232,7 @@ describe('an MCP client', () => {
     expect(await wait(rollback.promotion.id)).toMatchObject({
       state: 'Succeeded',
       version: '1.0.0',
+      rollback: true,
     });
     expect(await wait(next)).toMatchObject({ state: 'RolledBack' });
   });

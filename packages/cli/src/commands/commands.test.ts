@@ -300,7 +300,7 @@ describe('rollback', () => {
     const repeated = await cli.run('rollback undo dev 1.0.0 --wait');
     const undone = await cli.run(job);
 
-    expect(first.stdout).toBe('1.0.0 is released in dev.\n');
+    expect(first.stdout).toBe('dev was rolled back to 1.0.0.\n');
     expect(repeated.code).toBe(0);
     expect(undone.stderr).toContain('use promote --force');
     expect(undone.code).toBe(ExitCode.refused);

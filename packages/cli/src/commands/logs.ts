@@ -3,7 +3,10 @@ import {
   LogPage,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isReleaseInProgress } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isReleaseInProgress,
+  isRollbackPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io, print, printJson } from '../io';
 import { CommonOptions, findStage, runSession, Session } from './session';
@@ -57,7 +60,8 @@ export function run(
       }
       const { state = 'Waiting', message = '' } = promotion.outcome ?? {};
       if (!options.follow || !isReleaseInProgress(state)) {
-        progress.note(`Promotion ${promotionId}: ${state}. ${message}`.trim());
+        const noun = isRollbackPromotion(promotion) ? 'Rollback' : 'Promotion';
+        progress.note(`${noun} ${promotionId}: ${state}. ${message}`.trim());
         return undefined;
       }
       await io.sleep(POLL_INTERVAL_MS);

@@ -10,13 +10,14 @@ import {
   isOpen,
   isReleaseInProgress,
   outsideChangeIn,
+  promotionNoun,
   setName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { randomUUID } from 'node:crypto';
 import { Session } from '../commands/session';
 import { CliError } from '../exitCodes';
 import { RequestError } from '../server/createFetch';
-import { ENDINGS, runningStep } from './outcome';
+import { releaseText, runningStep } from './outcome';
 import {
   confirmationRequired,
   blockingWarnings,
@@ -295,7 +296,8 @@ export class StageRelease {
       const { overwrites } = created.decision;
       if (overwrites) {
         this.summary.overwrites = overwrites;
-        progress.note(`Warning: ${overwrites} This promotion overwrites it.`);
+        const noun = promotionNoun(created.promotion);
+        progress.note(`Warning: ${overwrites} This ${noun} overwrites it.`);
       }
       return created.promotion!.id;
     } catch (error) {
@@ -311,23 +313,22 @@ export class StageRelease {
     const promotion = await client.getPromotion(promotionId);
     const { state = 'Waiting', message = '' } = promotion.outcome ?? {};
     this.summary.state = state;
-    const { stage } = promotion;
-    const ending = `${this.#version} ${ENDINGS[state]} ${stage}.`;
+    const text = releaseText(promotion, this.#version);
     if (state === 'Succeeded') {
-      return { text: ending, done: true };
+      return { text, done: true };
     }
     if (!isReleaseInProgress(state)) {
       const outcome = state === 'Superseded' ? 'superseded' : 'failed';
-      throw new CliError(outcome, `${ending} ${message}`.trim());
+      throw new CliError(outcome, `${text} ${message}`.trim());
     }
     if (promotion.planChange) {
-      throw confirmationRequired(stage, promotion.planChange);
+      throw confirmationRequired(promotion.stage, promotion.planChange);
     }
     const detail =
       state === 'Waiting'
         ? await this.#whyPending(promotion)
         : runningStep(promotion) ?? message;
-    return { text: `${this.#version} in ${stage}: ${state}. ${detail}`.trim() };
+    return { text: `${text} ${detail}`.trim() };
   }
 
   async #whyPending({ id, message = '' }: Promotion): Promise<string> {
@@ -362,7 +363,8 @@ export class StageRelease {
     }
     if (promotionId) {
       const verb = state === 'Waiting' ? 'is still pending' : 'keeps running';
-      error.message += ` Promotion ${promotionId} ${verb} on the server.`;
+      const noun = this.#options.mode === 'rollback' ? 'Rollback' : 'Promotion';
+      error.message += ` ${noun} ${promotionId} ${verb} on the server.`;
     } else if (error.outcome === 'interrupted') {
       error.message += ' Promotions that have started keep running.';
     }

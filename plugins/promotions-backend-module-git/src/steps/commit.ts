@@ -24,7 +24,7 @@ const config = z.strictObject({
     .string()
     .optional()
     .describe(
-      'Commit message. Default: `Promote <component> <version> to <stage>`',
+      'Commit message. Default: `Promote <component> <version> to <stage>`, or `Roll back <component> in <stage> to <version>`',
     ),
   path: z.string().default('.').describe('Directory of the clone'),
   author: z

@@ -2,6 +2,7 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightName,
   freightVersion,
+  isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   StepContext,
@@ -10,7 +11,10 @@ import {
 
 type Context = StepContext<unknown>;
 
-/** The freight and its destination: `1.2.0 (calm-otter) to prod (eu)`. */
+/**
+ * The freight and its destination: `1.2.0 (calm-otter) to prod (eu)`, or
+ * `prod (eu) to 1.1.0 (bold-heron)` for a rollback.
+ */
 export function describePromoted(
   context: Context,
   nameOf: (freight: Freight) => string = freightName,
@@ -19,7 +23,9 @@ export function describePromoted(
   const { freight: ids } = stepOwner(context);
   const names = freight.filter(({ id }) => ids.includes(id)).map(nameOf);
   const place = target ? `${stage.name} (${target.name})` : stage.name;
-  return `${names.join(', ')} to ${place}`;
+  return isRollbackPromotion(context.promotion)
+    ? `${place} to ${names.join(', ')}`
+    : `${names.join(', ')} to ${place}`;
 }
 
 /**
@@ -30,7 +36,10 @@ export function defaultSubject(context: Context): string {
   const { entityRef, name } = context.pipeline;
   const component = entityRef.slice(entityRef.indexOf('/') + 1);
   const subject = component === name ? name : `${component}/${name}`;
-  return `Promote ${subject} ${describePromoted(context, freightVersion)}`;
+  const change = describePromoted(context, freightVersion);
+  return isRollbackPromotion(context.promotion)
+    ? `Roll back ${subject} in ${change}`
+    : `Promote ${subject} ${change}`;
 }
 
 /** A branch name that is unique to the promotion or task, and its target. */

@@ -39,7 +39,7 @@ import {
 } from './pullRequestMarkers';
 import {
   commitList,
-  promoted,
+  describeEffect,
   defaultBody,
   shorten,
   withdrawalComment,
@@ -71,7 +71,7 @@ const config = z.strictObject({
     .max(MAX_TITLE_LENGTH)
     .optional()
     .describe(
-      'Title of the pull request. Default: `Promote <component> <version> to <stage>`',
+      'Title of the pull request. Default: `Promote <component> <version> to <stage>`, or `Roll back <component> in <stage> to <version>`',
     ),
   body: z
     .string()
@@ -303,7 +303,7 @@ async function closeSuperseded(
       hasSameDestination(request, context) &&
       !hasSameOwner(request, context),
   );
-  const comment = `Superseded by [#${number}](${url}), which promotes ${promoted(
+  const comment = `Superseded by [#${number}](${url}), which ${describeEffect(
     context,
   )}.`;
   for (const request of earlier) {

@@ -3,7 +3,10 @@ import {
   ChangedCommit,
   repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
-import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  escapeForgeText,
+  isRollbackPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   StepContext,
   Withdrawal,
@@ -15,9 +18,12 @@ const MAX_COMMIT_TEXT_LENGTH = 120;
 
 const asText = (value: string) => escapeForgeText(value, 'markdown');
 
-/** The freight and its destination, as Markdown. */
-export function promoted(context: StepContext<unknown>): string {
-  return asText(describePromoted(context));
+/** What the pull request does, as Markdown: `promotes 1.2.0 to prod`. */
+export function describeEffect(context: StepContext<unknown>): string {
+  const verb = isRollbackPromotion(context.promotion)
+    ? 'rolls back'
+    : 'promotes';
+  return `${verb} ${asText(describePromoted(context))}`;
 }
 
 /** The comment on a pull request that is closed because it was withdrawn. */
@@ -27,8 +33,9 @@ export function withdrawalComment({ message, url }: Withdrawal): string {
 
 export function defaultBody(context: StepContext<unknown>): string {
   const { pipeline, promotion, uiBaseUrl } = context;
+  const effect = describeEffect(context).replace(/^./, it => it.toUpperCase());
   return [
-    `Promotes ${promoted(context)} of ${asText(pipeline.entityRef)}.`,
+    `${effect} of ${asText(pipeline.entityRef)}.`,
     ...(promotion
       ? [
           `Requested by ${asText(

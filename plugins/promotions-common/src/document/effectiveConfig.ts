@@ -13,6 +13,12 @@ export function storedTitle(perTarget: boolean | undefined): string {
   return `\${{ stage.name }}${target}: \${{ freight.alias }}`;
 }
 
+/** The message that `notification` stores if the document has none. */
+export const STORED_NOTIFICATION =
+  '${{ freight.version }} will be deployed to ${{ stage.name }}.';
+const ROLLBACK_NOTIFICATION =
+  '${{ stage.name }} will be rolled back to ${{ freight.version }}.';
+
 /**
  * Returns the configuration that a step runs with. Approvals are bound to the
  * stored steps, so a strategy must keep generating the steps of earlier
@@ -21,6 +27,7 @@ export function storedTitle(perTarget: boolean | undefined): string {
 export function effectiveConfig(
   steps: readonly StepDefinition[],
   step: StepDefinition,
+  isRollback = false,
 ): StepDefinition['with'] {
   const suffix = step.target === undefined ? '' : `@${step.target}`;
   const find: FindStep = id => steps.find(other => other.id === id + suffix);
@@ -31,6 +38,10 @@ export function effectiveConfig(
       return withDefaultTitle(step, 'message', find);
     case `git-open-pr open-pr${suffix}`:
       return withDefaultTitle(step, 'title', find);
+    case `notify notify${suffix}`:
+      return isRollback && step.with.message === STORED_NOTIFICATION
+        ? { ...step.with, message: ROLLBACK_NOTIFICATION }
+        : step.with;
     default:
       return step.with;
   }

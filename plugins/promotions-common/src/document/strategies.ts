@@ -1,4 +1,4 @@
-import { storedTitle } from './effectiveConfig';
+import { STORED_NOTIFICATION, storedTitle } from './effectiveConfig';
 import { Path } from './path';
 import { RENDERED, renderSteps } from './renderSteps';
 import { PromotionDocument } from './schema/promotion';
@@ -183,9 +183,7 @@ function notifyStep({ message, to }: PromotionDocument): StepDocument {
     uses: 'notify',
     id: 'notify',
     with: {
-      message:
-        message ??
-        '${{ freight.version }} will be deployed to ${{ stage.name }}.',
+      message: message ?? STORED_NOTIFICATION,
       ...(to !== undefined && { to: [to].flat() }),
     },
   };

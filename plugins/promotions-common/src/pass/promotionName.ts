@@ -1,6 +1,6 @@
 import { setNameIn } from '../versions/name';
 import { PipelineSnapshot, Promotion } from '../model';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { promotionPhrase } from '../rules/rollbackMarks';
 
 /**
  * Names a promotion in a sentence: "promotion of 1.2.0 to prod", or "rollback
@@ -12,19 +12,4 @@ export function promotionName(
 ): string {
   const versions = setNameIn(snapshot, promotion.freight);
   return promotionPhrase(promotion, versions, promotion.stage);
-}
-
-/**
- * Like {@link promotionName}, for callers that format the names themselves.
- *
- * @param promotion - Undefined if none has been requested yet.
- */
-export function promotionPhrase(
-  promotion: Promotion | undefined,
-  versions: string,
-  stage: string | undefined,
-): string {
-  return isRollbackPromotion(promotion)
-    ? `rollback of ${stage} to ${versions}`
-    : `promotion of ${versions} to ${stage}`;
 }

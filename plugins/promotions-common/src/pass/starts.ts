@@ -18,6 +18,7 @@ import {
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
+import { promotionNoun, promotionPhrase } from '../rules/rollbackMarks';
 import { promotionName } from './promotionName';
 import { comparePending } from './promotions';
 import { holdAfterRollback } from './rollback';
@@ -165,11 +166,12 @@ function whyObsolete(
   plan: PlanToRun | undefined,
 ): string | undefined {
   const { stage } = promotion;
+  const since = `since the ${promotionNoun(promotion)} was requested`;
   if (hasStageMoved(snapshot, promotion)) {
-    return `${stage} has moved to another environment since the promotion was requested. Abort it, and promote again.`;
+    return `${stage} has moved to another environment ${since}. Abort it, and request it again.`;
   }
   return plan === 'none'
-    ? `The plan of ${stage} has changed since the promotion was requested. Review the changes and confirm them, or abort it.`
+    ? `The plan of ${stage} has changed ${since}. Review the changes and confirm them, or abort it.`
     : undefined;
 }
 
@@ -203,6 +205,7 @@ function supersede(
     running.freight,
     newer.freight,
   );
+  const name = promotionPhrase(running, before, running.stage);
   const message = `Superseded by ${after}.`;
   changes.promotionsUpdated.push({
     id: running.id,
@@ -216,7 +219,7 @@ function supersede(
     stage: running.stage,
     freight: running.freight[0],
     promotionId: running.id,
-    message: `The promotion of ${before} to ${running.stage} was superseded by ${after} while its pull request was open.`,
+    message: `The ${name} was superseded by ${after} while its pull request was open.`,
   });
 }
 

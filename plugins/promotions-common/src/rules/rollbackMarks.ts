@@ -6,24 +6,15 @@ import {
 } from '../model';
 import { own } from '../lib/own';
 import { compareInstants } from '../lib/time/instant';
+import { rolledBackBy } from '../versions/rollbackPromotion';
+
+export * from '../versions/rollbackPromotion';
 
 /** The `promotionId` of a rollback mark that no promotion caused. */
 export const OUTSIDE_ROLLBACK = '';
 
 /** The prefix of a mark's `by` if it was a target that reported the rollback. */
 export const TARGET_ACTOR = 'target:';
-
-/**
- * Returns the ids of the freight that a promotion rolls back; none if it is not
- * a rollback. Earlier releases stored only `rollbackOf`.
- */
-export function rolledBackBy({ rollback, rollbackOf }: Promotion): string[] {
-  return rollback?.from ?? (rollbackOf === undefined ? [] : [rollbackOf]);
-}
-
-export function isRollbackPromotion(promotion: Promotion | undefined): boolean {
-  return promotion !== undefined && rolledBackBy(promotion).length > 0;
-}
 
 /** Returns the mark that a rollback leaves on the freight. */
 export function markOf(promotion: Promotion): RollbackMark {

@@ -51,11 +51,11 @@ export function releaseTone(status: ReleaseStatus): Tone {
   return TONES[status];
 }
 
-/** Returns the key of a state's label. */
-export function releaseLabel(state: ReleaseState, isRollback?: boolean) {
-  return isRollback && state === 'Promoting'
+/** Returns the key of a status's label. */
+export function releaseLabel(status: ReleaseStatus, isRollback?: boolean) {
+  return isRollback && status === 'Promoting'
     ? 'run.rollback.running'
-    : (`release.${state}` as const);
+    : (`release.${status}` as const);
 }
 
 export { isInProgress };

@@ -74,6 +74,14 @@ export const boardTexts = {
     promotedExisting:
       'A promotion of {{freight}} to {{stage}} is already in progress.',
     followRun: 'View promotion',
+    rollback: {
+      promoted: 'Rolling back {{stage}} to {{freight}}.',
+      requested:
+        'Rollback of {{stage}} to {{freight}} requested. It starts when all requirements are met.',
+      promotedExisting:
+        'A rollback of {{stage}} to {{freight}} is already in progress.',
+      followRun: 'View rollback',
+    },
     dismiss: 'Dismiss',
   },
   freight: {

@@ -79,9 +79,7 @@ function refusal(
     }`;
   }
   return isSelfApproval(gate, vote, requestedBy)
-    ? `You requested the promotion of ${freightVersion(
-        freight,
-      )} to ${stage}, and ${lowerFirst(
+    ? `You requested ${freightVersion(freight)} for ${stage}, and ${lowerFirst(
         subject,
       )} does not allow self-approval. Another user must approve it.`
     : undefined;

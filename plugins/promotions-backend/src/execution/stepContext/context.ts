@@ -5,6 +5,7 @@ import {
 import {
   allowMissingDigests,
   effectiveConfig,
+  isRollbackPromotion,
   ExpressionError,
   readsOutput,
   renderForgeText,
@@ -62,7 +63,12 @@ export async function renderConfig(
   const secrets = await secretsOf(pass, index, runner);
   const { mask, sealer } = secrets;
   const { steps } = pass.plan.stage.promotion;
-  const declared = effectiveConfig(steps, definitionOf(pass, index));
+  const isRollback = isRollbackPromotion(pass.promotion);
+  const declared = effectiveConfig(
+    steps,
+    definitionOf(pass, index),
+    isRollback,
+  );
   const render = (work: StepWork) => {
     const variables = stepVariables(work, index, secrets.values);
     const { with: rendered } = renderTemplate(

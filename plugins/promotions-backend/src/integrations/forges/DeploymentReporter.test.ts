@@ -24,7 +24,7 @@ describeEachDatabase('forge deployments', databases => {
     expect(forge.shown).toEqual([
       'v1 was replaced: running success inactive',
       'v2 was rolled back: running success inactive',
-      'v1 was promoted: running success',
+      'Rollback to v1 succeeded: running success',
     ]);
     expect(await report()).toBe(false);
     expect(
@@ -56,7 +56,7 @@ describeEachDatabase('forge deployments', databases => {
     expect(forge.shown).toEqual([
       'v1 was replaced: success inactive',
       'v2 was rolled back: success inactive',
-      'v1 was promoted: success',
+      'Rollback to v1 succeeded: success',
     ]);
     expect(await notes()).toEqual(['forge.unreported', 'forge.reported']);
   });
@@ -115,7 +115,7 @@ describeSqlite('a forge deployment', databases => {
     expect(forge.shown).toEqual([
       'v1 was superseded: canceled',
       'v2 failed: failure',
-      'v1 was promoted: success',
+      'Rollback to v1 succeeded: success',
       'v3 failed: failure',
     ]);
   });

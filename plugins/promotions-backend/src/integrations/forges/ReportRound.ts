@@ -11,6 +11,7 @@ import {
 import {
   backoffDelay,
   escapeForgeText,
+  isRollbackPromotion,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionLink } from '../notifications/links';
@@ -227,14 +228,16 @@ export class ReportRound {
   }
 
   #deploymentOf(
-    { subject }: Report,
-    { state, suffix }: DesiredState,
+    { subject, promotion }: Report,
+    { state, suffix, rollbackSuffix = suffix }: DesiredState,
   ): ForgeDeployment {
-    const version = escapeForgeText(subject.version, 'plain');
+    const version = escapeForgeText(subject.version, 'plain').slice(0, 100);
     return {
       ...subject.deployment,
       state,
-      description: `${version.slice(0, 100)} ${suffix}`,
+      description: isRollbackPromotion(promotion)
+        ? `Rollback to ${version} ${rollbackSuffix}`
+        : `${version} ${suffix}`,
       url:
         this.options.uiBaseUrl.replace(/\/+$/, '') +
         promotionLink(subject.promotionId),

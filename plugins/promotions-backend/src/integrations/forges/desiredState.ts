@@ -8,12 +8,19 @@ export interface DesiredState {
   state: ForgeDeploymentState;
   /** Text that follows the version in the description. */
   suffix: string;
+  /** Replaces `suffix` after "Rollback to <version>". */
+  rollbackSuffix?: string;
 }
 
-const RUNNING: DesiredState = { state: 'running', suffix: 'is being promoted' };
+const RUNNING: DesiredState = {
+  state: 'running',
+  suffix: 'is being promoted',
+  rollbackSuffix: 'is in progress',
+};
 export const SUCCESS: DesiredState = {
   state: 'success',
   suffix: 'was promoted',
+  rollbackSuffix: 'succeeded',
 };
 
 const DESIRED_STATES: Record<ReleaseState, DesiredState> = {

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   AUTOMATION_PAUSED,
+  isRollbackPromotion,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { BoardView, freightOf } from './BoardView';
@@ -80,6 +81,7 @@ function stageSchema(z: ActionsZod) {
   const promotion = z.object({
     id: z.string(),
     version: z.string(),
+    rollback: z.boolean(),
     phase: z.string().describe('Covers only its steps'),
     message: text,
     requestedBy: z.string(),
@@ -161,6 +163,7 @@ function describeStage(view: BoardView, stage: BoardStage) {
   const withVersion = (it: Promotion) => ({
     ...it,
     version: view.version(it.freight),
+    rollback: isRollbackPromotion(it),
   });
   return {
     ...stage,

@@ -1,6 +1,7 @@
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import {
   isReleaseInProgress,
+  isRollbackPromotion,
   setNameIn,
   stepName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -12,6 +13,7 @@ export function releaseSchema(z: ActionsZod) {
     promotion: z.string(),
     stage: z.string(),
     version: z.string(),
+    rollback: z.boolean().describe('Whether the promotion is a rollback'),
     done: z.boolean().describe('False while the release is in progress'),
     state: z
       .string()
@@ -44,6 +46,7 @@ export function describeRelease(details: PromotionDetails) {
     promotion: details.id,
     stage: details.stage,
     version: setNameIn({ freight: details.freightDetails }, details.freight),
+    rollback: isRollbackPromotion(details),
     done: !isReleaseInProgress(state),
     state,
     message,

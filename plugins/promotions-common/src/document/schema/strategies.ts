@@ -53,7 +53,7 @@ export const strategyFields = {
   message: z
     .string()
     .describe(
-      'Message of the commit or notification, and title of the pull request. Default for git: `Promote <component> <version> to <stage>`.',
+      'Message of the commit or notification, and title of the pull request. Default for git: `Promote <component> <version> to <stage>`, or `Roll back <component> in <stage> to <version>`.',
     )
     .optional(),
   merge: z

@@ -165,6 +165,7 @@ export function pipelineShapes(spec: Cursor): Record<string, Shape> {
       'trigger',
       'requestedBy',
       'createdAt',
+      'rollback',
     ]),
     upstream: {
       rest: shapeOf(['verified', 'verifiedAt', 'since'], {

@@ -18,6 +18,7 @@ import {
   StepDefinition,
   StepRecord,
 } from '../../model';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
 import { outputsAt } from './outputs';
 import {
   enclosingBundles,
@@ -49,7 +50,7 @@ export function definitionsOf(work: StepWork): StepDefinition[] {
 /**
  * Returns the variables available in `vars`: `freight` (with `origins.<name>`
  * for each origin), `stage`, `pipeline`, `entity`, `promotion` (`id`, `stage`,
- * `reason`, `trigger`, `requestedBy`, `createdAt`), and `target` if the steps
+ * `reason`, `trigger`, `requestedBy`, `createdAt`, `rollback`), and `target` if the steps
  * run for each target.
  *
  * @public
@@ -73,7 +74,16 @@ export function promotionVariables(
 
 function promotionContext(promotion: Promotion) {
   const { id, stage, reason, trigger, requestedBy, createdAt } = promotion;
-  return { id, stage, reason: reason ?? '', trigger, requestedBy, createdAt };
+  const rollback = isRollbackPromotion(promotion);
+  return {
+    id,
+    stage,
+    reason: reason ?? '',
+    trigger,
+    requestedBy,
+    createdAt,
+    rollback,
+  };
 }
 
 function targetContext(stage: Stage, name: string) {

@@ -353,6 +353,16 @@ describe('a candidate is skipped', () => {
     ).toMatchObject({ promote: null, reason: 'inFlight', message });
   });
 
+  it.each<['Pending' | 'Running', string]>([
+    ['Pending', 'A rollback of prod to alias-f1 is pending.'],
+    ['Running', 'prod is rolling back to alias-f1.'],
+  ])('while a rollback is %s', (phase, message) => {
+    const rollback = { ...aPromotion('prod', 'f1', phase), rollbackOf: 'f2' };
+    expect(
+      select([ready(old), ready(mid)], { promotions: [rollback] }),
+    ).toMatchObject({ message });
+  });
+
   it('while a set that includes the origin is being promoted', () => {
     const both = { freight: ['c1', 'f1'] };
     expect(

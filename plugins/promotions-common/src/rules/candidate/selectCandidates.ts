@@ -1,3 +1,4 @@
+import { isRollbackPromotion, promotionPhrase } from '../rollbackMarks';
 import { decideTogether } from '../decision/together';
 import { whyBehindGit, whyProtected } from '../desired';
 import { freightVersion, versionsIn, mainOrigins } from '../../versions';
@@ -212,12 +213,17 @@ function inFlight(
   }
   const names = formatList(versionsIn(index.snapshot, promotion.freight));
   const are = promotion.freight.length === 1 ? 'is' : 'are';
+  const running = isRollbackPromotion(promotion)
+    ? `${stage.name} is rolling back to ${names}.`
+    : `${names} ${are} being promoted to ${stage.name}.`;
+  const pending = `A ${promotionPhrase(
+    promotion,
+    names,
+    stage.name,
+  )} is pending.`;
   return {
     reason: 'inFlight',
-    message:
-      promotion.phase === 'Running'
-        ? `${names} ${are} being promoted to ${stage.name}.`
-        : `A promotion of ${names} to ${stage.name} is pending.`,
+    message: promotion.phase === 'Running' ? running : pending,
   };
 }
 
@@ -247,9 +253,10 @@ function currentOrFailed(
   const version = freightVersion(freight);
   const attempt = selection.newestAttempt(freight.id);
   if (attempt && attempt.phase !== 'Succeeded' && !wasStopped(attempt)) {
+    const name = promotionPhrase(attempt, version, stage.name);
     return {
       reason: 'failed',
-      message: `The last promotion of ${version} to ${stage.name} ended as ${attempt.phase} and is not retried automatically.`,
+      message: `The last ${name} ended as ${attempt.phase} and is not retried automatically.`,
     };
   }
   const run = index.newestRun(stage.name, freight.id);

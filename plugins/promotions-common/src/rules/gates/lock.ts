@@ -1,3 +1,4 @@
+import { promotionPhrase } from '../rollbackMarks';
 import { freightVersion } from '../../versions';
 import { HeldLock, LockGate } from '../../model';
 import { yieldsTo } from '../../execution/steps/superseding';
@@ -53,11 +54,11 @@ function holderName(holder: HeldLock, { index }: GateContext): string {
   if (holder.pipelineId !== snapshot.pipelineId) {
     return `a promotion of ${entityName(holder.entityRef)} to ${holder.stage}`;
   }
-  const freight = index
+  const promotion = index
     .promotions(holder.stage)
-    .find(({ id }) => id === holder.promotionId)?.freight[0];
-  const found = freight && index.freight(freight);
+    .find(({ id }) => id === holder.promotionId);
+  const found = promotion && index.freight(promotion.freight[0]);
   return found
-    ? `the promotion of ${freightVersion(found)} to ${holder.stage}`
+    ? `the ${promotionPhrase(promotion, freightVersion(found), holder.stage)}`
     : `a promotion to ${holder.stage}`;
 }

@@ -38,6 +38,7 @@ const EDITS: Record<string, (edited: PromotionFacts) => void> = {
 describe('the plan of a release', () => {
   it.each<[string, string[]]>([
     ['freight.version + promotion.id', []],
+    ["promotion.rollback ? 'Roll back' : 'Promote'", []],
     ['freight.metadata.build', ['build']],
     ["freight['metadata']['build']", ['build']],
     ['has(freight.metadata.added)', ['added']],

@@ -102,6 +102,16 @@ describe('ChangeLogPage', () => {
         'Rolled back',
         'warning',
       ],
+      [
+        { release: { state: 'Deploying', problem: 'unhealthy' } },
+        'Unhealthy',
+        'danger',
+      ],
+      [
+        { release: { state: 'Verifying', problem: 'stalled' } },
+        'Stalled',
+        'warning',
+      ],
       [{ release: { state: 'Superseded' } }, 'Superseded', 'neutral'],
     ];
     const items = cases.map(([fields], index) => ({

@@ -1,7 +1,7 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { shortRef } from '../../model/fleetFilter';
-import { releaseLabel, releaseTone } from '../../model/release';
+import { releaseLabel, releaseStatus, releaseTone } from '../../model/release';
 import { phaseTone, Tone } from '../../model/tones';
 import { ChangeRequestLink } from '../../promotion/Changes';
 import { Actor, Fold, Hint, StatusBadge } from '../../ui';
@@ -117,10 +117,8 @@ function outcomeOf(t: Texts, entry: ChangeLogEntry): [Tone, string] {
     return ['danger', t(`changeLog.failed.${release.failedPhase}`)];
   }
   if (release) {
-    return [
-      releaseTone(release.state),
-      t(releaseLabel(release.state, rollback)),
-    ];
+    const status = releaseStatus(release);
+    return [releaseTone(status), t(releaseLabel(status, rollback))];
   }
   const isEdit =
     outcome === 'Created' || outcome === 'Changed' || outcome === 'Deleted';

@@ -44,6 +44,7 @@ const COLUMNS: Record<
   id: entry => entry.id,
   rollback: entry => entry.rollback?.toString(),
   'release.state': ({ release }) => release?.state,
+  'release.problem': ({ release }) => release?.problem,
   'release.failedPhase': ({ release }) => release?.failedPhase,
   'release.message': ({ release }) => release?.message,
 };

@@ -9,6 +9,7 @@ import {
   isInProgress,
   Release,
   releaseTime,
+  releaseLabel,
   releaseStatus,
   releaseTone,
 } from '../../model/release';
@@ -84,7 +85,7 @@ export function ReleaseEntry(props: {
         {subject && <span className={styles.subject}>{subject}</span>}
         <span className={styles.outcome}>
           <StatusBadge tone={releaseTone(releaseStatus(outcome))} plain>
-            {t(`release.${releaseStatus(outcome)}`)}
+            {t(releaseLabel(releaseStatus(outcome), from !== undefined))}
           </StatusBadge>
         </span>
       </div>

@@ -1,5 +1,6 @@
 import { Alert, Button, ButtonLink } from '@backstage/ui';
 import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
+import { isRollbackPromotion } from '../../model/rollback';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 
@@ -36,7 +37,7 @@ export function PromotedAlert(props: {
         <>
           {href && (
             <ButtonLink size="small" variant="secondary" href={href}>
-              {t('tab.followRun')}
+              {t(`${textsOf(response)}.followRun`)}
             </ButtonLink>
           )}
           <Button size="small" variant="tertiary" onPress={props.onDismiss}>
@@ -46,6 +47,10 @@ export function PromotedAlert(props: {
       }
     />
   );
+}
+
+function textsOf(response: CreatePromotionResponse | undefined) {
+  return isRollbackPromotion(response?.promotion) ? 'tab.rollback' : 'tab';
 }
 
 /** Whether the same promotion had already succeeded before the request. */
@@ -66,14 +71,15 @@ export function promotedTextOf(
   if (wasAlreadyPromoted(response)) {
     return 'tab.promotedBefore';
   }
+  const texts = textsOf(response);
   if (response?.outcome === 'existing' && !isOverridden) {
-    return 'tab.promotedExisting';
+    return `${texts}.promotedExisting` as const;
   }
   if (!response) {
     return 'tab.passedOver';
   }
   // The verdict distinguishes a waiting request from a started promotion.
   return response.decision.verdict === 'Waiting'
-    ? 'tab.requested'
-    : 'tab.promoted';
+    ? (`${texts}.requested` as const)
+    : (`${texts}.promoted` as const);
 }

@@ -107,4 +107,5 @@ it('sends an older version as a rollback', async () => {
   );
   await userEvent.click(screen.getByText('Roll back'));
   expect(create.mock.lastCall?.[1]).toMatchObject({ rollback: true });
+  await screen.findByText('Rolling back prod to 6.5.0.');
 });

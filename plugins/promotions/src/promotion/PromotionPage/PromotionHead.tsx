@@ -11,7 +11,12 @@ import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common
 import { useDocumentTitle } from './useDocumentTitle';
 import { RolledBackFreight } from './useRolledBackFreight';
 import { useTexts } from '../../texts/useTexts';
-import { releaseOf, releaseStatus, releaseTone } from '../../model/release';
+import {
+  releaseLabel,
+  releaseOf,
+  releaseStatus,
+  releaseTone,
+} from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../../ui';
 import { AbortButton } from './AbortButton';
@@ -70,9 +75,7 @@ export function PromotionHead(props: {
         </Text>
         <span role="status">
           <StatusBadge tone={releaseTone(state)}>
-            {isRollback && state === 'Promoting'
-              ? t('run.rollback.running')
-              : t(`release.${state}`)}
+            {t(releaseLabel(state, isRollback))}
           </StatusBadge>
         </span>
         {isRollback && (

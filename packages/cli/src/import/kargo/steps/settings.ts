@@ -2,6 +2,8 @@ import { findArtifact, ArtifactQuery } from '../expressions/artifacts';
 import { member } from '../expressions/translate';
 import {
   concat,
+  conditional,
+  path,
   literal,
   object,
   textPath,
@@ -49,12 +51,14 @@ export function single(
   return { steps: [{ uses, with: settings }] };
 }
 
+const STAGE = textPath('stage', 'name');
+const VERSION = textPath('freight', 'version');
+
 /** Replaces the `commitMessage` that Kargo's file steps generate. */
-export const GENERATED_MESSAGE = concat(
-  'Promote ',
-  textPath('freight', 'version'),
-  ' to ',
-  textPath('stage', 'name'),
+export const GENERATED_MESSAGE = conditional(
+  path('promotion', 'rollback'),
+  concat('Roll back ', STAGE, ' to ', VERSION),
+  concat('Promote ', VERSION, ' to ', STAGE),
 );
 
 export function reportGeneratedMessage({ node }: Config): void {

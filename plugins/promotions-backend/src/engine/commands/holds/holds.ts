@@ -53,7 +53,9 @@ export function holdAfter(
       ...key,
       by: actor.ref,
       at: now.toISOString(),
-      reason: `${freightVersion(freight)} was promoted manually.`,
+      reason: rollback
+        ? `A rollback to ${freightVersion(freight)} was requested.`
+        : `${freightVersion(freight)} was promoted manually.`,
       ...(rollback && !wasDeliberate && { cause: 'rollback' }),
     });
   }

@@ -102,6 +102,26 @@ describeEachDatabase('notify and publish-event', databases => {
     expect(await testEngine.timelineEntries('step.notified')).toHaveLength(1);
   });
 
+  it.each([
+    [
+      undefined,
+      '2.0.0 will be deployed to dev.',
+      'dev will be rolled back to 1.0.0.',
+    ],
+    ["${{ promotion.rollback ? 'Undo' : 'Ship' }} it", 'Ship it', 'Undo it'],
+  ])('names a rollback with the message %s', async (message, forward, back) => {
+    setup = await startStage(databases, {
+      stage: { promotion: { strategy: 'notification', message } },
+    });
+    for (const version of ['1.0.0', '2.0.0', '1.0.0']) {
+      await setup.waitForEnd(await setup.promote(version));
+    }
+    const entries = await setup.timelineEntries('step.notified');
+    expect(entries.map(entry => entry.message)).toEqual(
+      expect.arrayContaining([forward, back]),
+    );
+  });
+
   it('notifies each approver of the stage once', async () => {
     const { here: testEngine, messages } = await setUp(
       [
