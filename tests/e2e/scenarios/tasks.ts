@@ -59,7 +59,7 @@ export const tasks: Scenario[] = [
       const smoke = run.getByTestId('task-smoke-us');
       expectMatch(
         await smoke.textContent(),
-        /Smoke test in us.*Failed.*The server responded that "failed" is true/,
+        /Smoke test in us.*Failed.*The server reported "failed"/,
       );
       expectMatch(
         await run.getByTestId('task-smoke-eu').textContent(),

@@ -59,6 +59,20 @@ export function describeResponse(
   }`;
 }
 
+/** Like {@link describeResponse}, but names a flag without its value: `reported "failed"`. */
+export function describeFailure(
+  expression: string,
+  response: OutboundResponse,
+): string {
+  const parsed = responseVariables(response).response;
+  const flag = pathsOf(expression, 'response').find(
+    path => path.reduce(memberOf, parsed) === true,
+  );
+  const name =
+    flag && responseFacts(expression, response).length === 1 && nameOf(flag);
+  return name ? `reported ${name}` : describeResponse(expression, response);
+}
+
 function responseFacts(
   expression: string,
   response: OutboundResponse,

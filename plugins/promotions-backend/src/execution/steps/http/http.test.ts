@@ -143,6 +143,12 @@ describe('http', () => {
       terminal: true,
       message: 'The server responded that "state" is "broken".',
     });
+    expect(
+      await run(
+        { ...config, failureExpression: 'response.body.failed' },
+        json({ failed: true }),
+      ),
+    ).toMatchObject({ message: 'The server reported "failed".' });
     expect(await run(config, json({ state: 'going on' }))).toMatchObject({
       status: 'Running',
       retryAfterMs: 3000,

@@ -19,6 +19,7 @@ import {
 } from '../../../lib/httpResponse';
 import {
   describeUnexpectedStatus,
+  describeFailure,
   describeResponse,
   describeExpectation,
 } from '../../../lib/httpMessages';
@@ -192,7 +193,7 @@ function resultOf(
     ...measuredValue(options, context),
   });
   if (failureExpression && evaluateBoolean(failureExpression, context)) {
-    const message = `The server ${describeResponse(
+    const message = `The server ${describeFailure(
       failureExpression,
       response,
     )}.`;
