@@ -11,7 +11,7 @@ const PICTURES = path.resolve(__dirname, '../../../.test-results/e2e');
 
 export const accessible: Scenario[] = [
   {
-    name: 'every screen passes axe in light, fits 360 px, and honors reduced motion',
+    name: 'every screen passes axe in light, fits 360 px, breaks no word, and honors reduced motion',
     run: context => check(context, screens, 'light'),
   },
   {

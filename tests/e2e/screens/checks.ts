@@ -1,6 +1,7 @@
 import type Axe from 'axe-core';
 import fs from 'node:fs/promises';
 import { Page } from 'playwright-core';
+import { brokenWords } from './brokenWords';
 import { DIALOG } from './Screen';
 import { resize, Scheme, WIDTHS } from './visit';
 
@@ -19,7 +20,7 @@ function pluginRoot(page: Page) {
   return page.locator(`main, ${card}, ${DIALOG}`).last();
 }
 
-/** Returns the accessibility problems of the open screen. */
+/** Returns the accessibility and layout problems of the open screen. */
 export async function findProblems(
   page: Page,
   scheme: Scheme,
@@ -28,6 +29,9 @@ export async function findProblems(
   // These checks do not depend on the color scheme.
   if (scheme === 'light') {
     problems.push(...(await motion(page)));
+    problems.push(...(await wordBreaks(page)));
+    await resize(page, WIDTHS.laptop);
+    problems.push(...(await wordBreaks(page)));
     await resize(page, WIDTHS.phone);
     problems.push(...(await lastingOverflow(page)));
     // Menus only run out of space at this width.
@@ -57,6 +61,13 @@ async function violations(page: Page): Promise<string[]> {
       ),
     );
   });
+}
+
+async function wordBreaks(page: Page): Promise<string[]> {
+  const words = await brokenWords(pluginRoot(page));
+  return words.map(
+    word => `breaks at ${page.viewportSize()!.width} px: ${word}`,
+  );
 }
 
 /** Finds elements that animate despite prefers-reduced-motion. */

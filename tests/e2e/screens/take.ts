@@ -1,5 +1,5 @@
 /*
- * Takes screenshots of the screens, in light and dark and at three widths.
+ * Takes screenshots of the screens, in light and dark and at four widths.
  *
  * - `yarn screenshots:all`: all screens
  * - `yarn screenshots:all dialog`: the screens whose name contains that word

@@ -6,7 +6,7 @@ import { Screen } from './Screen';
 const SCHEMES = ['light', 'dark'] as const;
 export type Scheme = (typeof SCHEMES)[number];
 
-export const WIDTHS = { desk: 1440, tablet: 768, phone: 360 };
+export const WIDTHS = { desk: 1440, laptop: 1024, tablet: 768, phone: 360 };
 
 const API = '**/api/promotions/**';
 

@@ -1,6 +1,7 @@
 import { ReactNode } from 'react';
 import { Card, CardBody } from '@backstage/ui';
 import { TableHead } from '../ui';
+import tables from '../ui/table.module.css';
 import styles from './Delivery.module.css';
 
 /** A table that uses its first column as row headers. */
@@ -14,7 +15,7 @@ export function Rows<T>(props: {
     <Card>
       <CardBody>
         <div className={styles.tableFrame}>
-          <table className={styles.table}>
+          <table className={`${styles.table} ${tables.wholeWords}`}>
             <TableHead headings={props.columns.map(({ heading }) => heading)} />
             <tbody>
               {props.rows.map(row => (
