@@ -1,5 +1,6 @@
 import { Entity } from '@backstage/catalog-model';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { PipelineRow } from '../pipelines/pipelines';
@@ -89,13 +90,13 @@ export async function readSources(
     const reported = source.targets
       .flatMap(state => [state, ...(state.reports ?? [])])
       .flatMap(report => report.running ?? report.freight ?? []);
+    const replaced = source.ended.flatMap(rolledBackBy);
     const wanted = extra.flatMap(([id, item]) =>
       id === source.id ? item : [],
     );
-    return [...new Set([...all, ...reported, ...wanted])].map(id => [
-      source.id,
-      id,
-    ]);
+    return [...new Set([...all, ...reported, ...replaced, ...wanted])].map(
+      id => [source.id, id],
+    );
   });
   const found = byPipeline(await readFreight(tx, named));
   return sources.map(source => ({

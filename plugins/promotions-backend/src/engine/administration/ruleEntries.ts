@@ -46,7 +46,7 @@ export function summarizePolicy(policy: Policy): string {
       : []),
     ...describeSwitch('automatic rollback', policy.autoRollback),
     ...describeSwitch(
-      'overwriting outside changes',
+      'overwriting changes made outside Promotions',
       policy.overwriteOutsideChanges,
     ),
     ...(policy.gates.length > 0

@@ -10,6 +10,7 @@ import {
   dateIn,
   daysOfMonth,
   matchingStages,
+  RuledStage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   parseFreezeScope,
@@ -21,6 +22,7 @@ import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Caller } from '../../permissions/Caller';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { Fleet } from '../scope';
+import { environmentStageNames } from '../scope/environmentStageNames';
 import { MonthReleases } from './MonthReleases';
 import { MonthRules } from './MonthRules';
 import { Reach } from './Reach';
@@ -87,7 +89,11 @@ export class FleetCalendar {
     request: Omit<FreezeScopeRequest, 'selection'>,
   ): Promise<RuleReach> {
     const scope = orThrow(parsePolicyScope(request));
-    const { missed: _missed, ...reach } = await this.#preview(caller, scope);
+    const {
+      missed: _missed,
+      skipped: _skipped,
+      ...reach
+    } = await this.#preview(caller, scope);
     return reach;
   }
 
@@ -97,22 +103,45 @@ export class FleetCalendar {
       parsed,
     );
     const { entityRefs, owners } = rule.selection ?? {};
+    const environments = rule.environments ?? rule.selection?.environments;
+    const anywhere = {
+      ...rule,
+      environments: undefined,
+      selection: { entityRefs, owners },
+    };
     // The filter is only an optimization. It cannot express "these entities or
-    // those owners".
+    // those owners", and the stage names of an environment need all pipelines.
     const filter =
-      entityRefs && owners ? {} : { entityRef: entityRefs, owner: owners };
+      environments || (entityRefs && owners)
+        ? {}
+        : { entityRef: entityRefs, owner: owners };
     const scope = await this.fleet.scope(caller, filter);
     const reach = new Reach(MAX_PREVIEW_PIPELINES);
     const unmatched = new Set(entityRefs);
+    const all: RuledStage[] = [];
+    const skipped: FreezePreview['skipped'] = [];
     for await (const batch of this.#pipelines.within(scope)) {
       for (const pipeline of batch) {
         const stages = matchingStages(rule, pipeline.entity, pipeline.stages);
         reach.add(pipeline, stages);
+        all.push(...pipeline.stages);
+        matchingStages(anywhere, pipeline.entity, pipeline.stages)
+          .filter(stage => !stage.environment && !stages.includes(stage))
+          .forEach(({ name }) =>
+            skipped.push({ entityRef: pipeline.entityRef, stage: name }),
+          );
         if (stages.length > 0) {
           unmatched.delete(pipeline.entityRef);
         }
       }
     }
-    return { ...reach.result(), missed: [...unmatched] };
+    const ambiguous = environmentStageNames(environments ?? [], all);
+    return {
+      ...reach.result(),
+      missed: [...unmatched],
+      skipped: skipped
+        .filter(({ stage }) => ambiguous.has(stage))
+        .slice(0, MAX_PREVIEW_PIPELINES),
+    };
   }
 }

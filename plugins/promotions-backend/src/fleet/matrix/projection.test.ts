@@ -214,13 +214,17 @@ describeEachDatabase('matrix rows', databases => {
   });
 
   it("list a user's rollback until the next promotion", async () => {
-    const { id, promote, names } = await setUp(await databases.create());
+    const { id, promote, names, matrix } = await setUp(
+      await databases.create(),
+    );
     const troubled = () => names('state=rolledBack,invalidDocument');
     await promote(id, 'prod', '1.0');
     await promote(id, 'prod', '2.0');
     expect(await troubled()).toEqual([]);
     await promote(id, 'prod', '1.0');
     expect(await troubled()).toHaveLength(1);
+    const [{ cells }] = (await matrix()).items;
+    expect(cells.at(-1)?.stages).toMatchObject([{ rolledBackFrom: '2.0' }]);
     await promote(id, 'prod', '3.0');
     expect(await troubled()).toEqual([]);
   });

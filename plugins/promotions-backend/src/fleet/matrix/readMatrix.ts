@@ -16,6 +16,7 @@ import { fromCursor, SortKey, toPage } from '../../database/sql/paging';
 import { Fleet, ScopedPipeline } from '../scope';
 import { cellValue, freezeValue, normalizeText } from '../scope/facets';
 import { ActiveFreezes, activeFreezes } from './activeFreezes';
+import { environmentStageNames } from '../scope/environmentStageNames';
 import { columnsOf } from './columns';
 import { toRow } from './rows';
 
@@ -73,6 +74,21 @@ export async function readMatrix(
       break;
     }
   }
+  const environments = await fleet.environments.current();
+  const ambiguous = environmentStageNames(
+    environments.all.map(environment => environment.name),
+    found.flatMap(({ pipeline }) => pipeline.stages),
+  );
+  for (const { pipeline, row } of found) {
+    for (const stage of row.cells.flatMap(cell => cell.stages)) {
+      if (
+        ambiguous.has(stage.name) &&
+        pipeline.stages.some(it => it.name === stage.name && !it.environment)
+      ) {
+        stage.noEnvironment = true;
+      }
+    }
+  }
   return {
     ...toPage({
       rows: found,
@@ -82,7 +98,7 @@ export async function readMatrix(
     }),
     columns: columnsOf(
       found.slice(0, limit).map(({ pipeline }) => pipeline),
-      await fleet.environments.current(),
+      environments,
     ),
     ...(!isComplete && { catchingUp: true }),
   };

@@ -10,9 +10,9 @@ import {
   heldName,
   holdsExactly,
   isControlFlow,
-  isRollbackPromotion,
   latestPromotion,
   overwrittenFreight,
+  rolledBackBy,
   rulesForEntity,
   stageSituation,
   stageState,
@@ -137,6 +137,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
   const [state] = stageState(facts);
   const situation = stageSituation(facts).name;
   const last = promotion ? undefined : latestPromotion(facts);
+  const replaced = last?.phase === 'Succeeded' ? rolledBackBy(last) : [];
   const inGit = unpromotedInGit(facts);
   const actual = actualVersionIn(source, stage);
   const promoted = current.map(({ freight }) => freight);
@@ -150,8 +151,11 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     environment,
     state,
     ...(situation !== state && { situation }),
-    rolledBack:
-      (last?.phase === 'Succeeded' && isRollbackPromotion(last)) || undefined,
+    rolledBack: replaced.length > 0 || undefined,
+    rolledBackFrom:
+      named(replaced)
+        .map(({ version }) => version)
+        .join(', ') || undefined,
     unhealthy: hidesFailingHealth || undefined,
     current: current.flatMap(({ freight, origin, since }) =>
       source.freight

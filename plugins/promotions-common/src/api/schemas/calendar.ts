@@ -36,6 +36,12 @@ export const freezePreviewFields = {
   missed: z
     .array(text)
     .describe('Selected entities in which no stage would be frozen.'),
+  skipped: z
+    .array(z.object({ entityRef: text, stage: text }))
+    .optional()
+    .describe(
+      'Stages that are not frozen because they have no environment, although they are named like a selected environment or like a stage in one. At most 100.',
+    ),
 };
 
 /**

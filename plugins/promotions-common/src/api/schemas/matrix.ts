@@ -105,6 +105,14 @@ export const matrixStageFields = {
   rolledBack: flag
     .optional()
     .describe('Set if the last promotion rolled the stage back.'),
+  rolledBackFrom: text
+    .optional()
+    .describe('The versions that this rollback replaced.'),
+  noEnvironment: flag
+    .optional()
+    .describe(
+      'Set if the stage has no environment, although it is named like an environment or like a stage in one. The freezes and policies of that environment can miss it.',
+    ),
   current: z.array(current).describe('Current freight, one per origin.'),
   actual: z
     .object({ version: text, behind: matrixCurrentFields.behind })

@@ -1,10 +1,11 @@
 import {
   Board,
   FreezePreview,
+  MatrixPage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { BEN } from '@promotions/testkit/api';
+import { BEN, component, declared } from '@promotions/testkit/api';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
@@ -88,6 +89,41 @@ describeEachDatabase('a freeze with a selection', databases => {
       expect(text).not.toContain('entityRefs');
     }
     expect(frozen).toEqual(hit);
+  });
+
+  it('names a stage that it skips for lack of an environment, as does the matrix', async () => {
+    const { api } = await setUp();
+    const stages = ['dev', 'prod'].map(name => ({
+      ...declared(name, []),
+      targets: [],
+    }));
+    const entity = component('cart', 'group:default/web');
+    await api.declare('cart', entity, { stages });
+    await api
+      .call('post', '/environments')
+      .send({ name: 'live', owns: { targets: ['prod'] } })
+      .expect(201);
+    await api.settle();
+
+    for (const scope of [
+      { environments: ['live'] },
+      { selection: { environments: ['live'], entityRefs: ['component:cart'] } },
+    ]) {
+      const { body } = await api.call('post', PREVIEW).send(scope);
+      expect(body.skipped).toEqual([
+        { entityRef: 'component:default/cart', stage: 'prod' },
+      ]);
+    }
+    const { items }: MatrixPage = (await api.call('get', '/fleet/matrix')).body;
+    expect(
+      items.flatMap(({ name, cells }) =>
+        cells
+          .flatMap(cell => cell.stages)
+          .flatMap(stage =>
+            stage.noEnvironment ? `${name} ${stage.name}` : [],
+          ),
+      ),
+    ).toEqual(['cart prod']);
   });
 
   it('previews hidden entities like unknown ones', async () => {
