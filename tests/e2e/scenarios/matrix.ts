@@ -36,8 +36,7 @@ export const matrix: Scenario = {
     }
     await link('Billing').waitFor({ state: 'detached' });
 
-    await pia.press(pia.button('Views'));
-    await page.getByRole('menuitem', { name: 'Save view' }).click();
+    await pia.press(pia.button('Save view'));
     await pia.type(page.getByRole('textbox', { name: 'Name' }), 'Shop');
     await pia.press(pia.button('Save'));
     await pia.button('Shop').waitFor();

@@ -24,7 +24,7 @@ export const entityScreens: Screen[] = [
   { name: 'tab', path: billing, ready: STAGE },
   {
     name: 'tab with the menu of a stage',
-    path: billing,
+    path: allStates(({ component }) => tabOf(component)),
     act: press('Actions for prod'),
     ready: '[role=menu]',
   },

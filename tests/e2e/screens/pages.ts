@@ -44,10 +44,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'dialog save view',
     path: '/promotions',
-    async act(page) {
-      await press('Views')(page);
-      await page.getByRole('menuitem', { name: 'Save view' }).click();
-    },
+    act: press('Save view'),
     ready: 'text=Saves the current filters',
   },
   {

@@ -1,4 +1,5 @@
 import { act, renderHook } from '@testing-library/react';
+import { useIsPageStale } from './staleness';
 import { usePolling } from './usePolling';
 
 let visibility: DocumentVisibilityState;
@@ -58,19 +59,19 @@ describe('polling', () => {
     expect(load).toHaveBeenCalledTimes(2);
   });
 
-  it('retains the last data while requests fail and clears the error on success', async () => {
+  it('retains the last data and marks the page while requests fail', async () => {
     const load = jest.fn().mockResolvedValueOnce('one');
     const { result } = poll(load);
     await advance(0);
     load.mockRejectedValueOnce(new Error('gone'));
     await advance(3000);
-    expect(result.current).toMatchObject({
-      data: 'one',
-      error: expect.objectContaining({ message: 'gone' }),
-    });
+    const isStale = renderHook(useIsPageStale).result;
+    expect(result.current).toMatchObject({ data: 'one', error: undefined });
+    expect(isStale.current).toBe(true);
     load.mockResolvedValue('two');
     await advance(6000);
-    expect(result.current).toMatchObject({ data: 'two', error: undefined });
+    expect(result.current.data).toBe('two');
+    expect(isStale.current).toBe(false);
   });
 
   it('backs off while requests fail', async () => {

@@ -1,13 +1,20 @@
 import { toError } from '@backstage/errors';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { useReportStale } from './staleness';
 
 const MAX_BACKOFF_MS = 30_000;
+const REFRESH_TIMEOUT_MS = 15_000;
+/** First requests and retries wait longer, so that a slow query can succeed. */
+const LOAD_TIMEOUT_MS = 60_000;
 
 export interface Polled<T> {
   /** The latest response. Retained while later requests fail. */
   data?: T;
-  /** Error of the latest request. Cleared on success. */
+  /**
+   * Error of the latest request. A poll that has data marks the page as out of
+   * date instead.
+   */
   error?: Error;
   /** Whether the first request is still pending. */
   loading: boolean;
@@ -42,7 +49,7 @@ interface State<T> {
 
 /**
  * Polls while the page is visible. Pauses in a hidden tab, resumes immediately
- * when it is shown, and backs off on errors.
+ * when it is shown, and backs off on errors and timeouts.
  */
 export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
   const { key, revision, enabled = true } = options;
@@ -87,13 +94,14 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       }
       inFlight = true;
       try {
-        const data = await latest.current.load();
+        const { load, interval } = latest.current;
+        const isRefresh = lastData !== undefined && failures === 0;
+        const timeoutMs = isRefresh ? REFRESH_TIMEOUT_MS : LOAD_TIMEOUT_MS;
+        const data = await (interval ? withTimeout(load(), timeoutMs) : load());
         // Compare outside of `setState`: React retains a no-op update, with its
         // response, until the next render, which may be hours away.
         const isUnchanged =
-          failures === 0 &&
-          lastData !== undefined &&
-          (latest.current.same ?? sameJson)(lastData, data);
+          isRefresh && (latest.current.same ?? sameJson)(lastData!, data);
         failures = 0;
         lastData = data;
         if (!stopped && !isUnchanged) {
@@ -140,12 +148,23 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
 
   const refresh = useCallback(() => pollNow.current(), []);
   const current = state.key === key ? state : { key };
+  const isStale =
+    Boolean(enabled && options.interval && current.error) &&
+    current.data !== undefined;
+  useReportStale(isStale);
   return {
     data: current.data,
-    error: current.error,
+    error: isStale ? undefined : current.error,
     loading: enabled && current.data === undefined && !current.error,
     refresh,
   };
+}
+
+function withTimeout<T>(request: Promise<T>, ms: number): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('Request timed out.')), ms);
+    request.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }
 
 function sameJson(a: unknown, b: unknown): boolean {

@@ -12,14 +12,7 @@ import { useLanguage } from '../texts/useLanguage';
 import { usePages } from '../data/usePages';
 import { useTexts } from '../texts/useTexts';
 import { durationText } from '../model/time';
-import {
-  ExactTime,
-  Hint,
-  LoadMore,
-  LoadState,
-  Problem,
-  StatusBadge,
-} from '../ui';
+import { ExactTime, Hint, LoadMore, LoadState, StatusBadge } from '../ui';
 import { Rows } from './Rows';
 import { Metric, NO_VALUE } from './useMetricFormatter';
 import styles from './Delivery.module.css';
@@ -48,7 +41,7 @@ export function DeploymentList(props: {
     key: JSON.stringify(query),
     size: 20,
   });
-  const { data, error, refresh, loadMore } = pages;
+  const { data, loadMore } = pages;
   if (!data) {
     return <LoadState of={pages} heights={[320]} />;
   }
@@ -103,7 +96,6 @@ export function DeploymentList(props: {
           },
         ]}
       />
-      {error && <Problem error={error} onRetry={refresh} />}
       <LoadMore label={t('delivery.list.more')} onPress={loadMore} />
     </>
   );

@@ -19,7 +19,7 @@ import { Polled } from '../data/usePolling';
 import { useTexts } from '../texts/useTexts';
 import { errorMessage } from '../data/errorKind';
 import { metricsRouteRef } from '../routes';
-import { CardSection, Hint, Loading } from '../ui';
+import { CardSection, Hint, Loading, StaleAlert } from '../ui';
 import { Choice } from './Choice';
 import { Figure } from './Figure';
 import { useMetrics } from './useMetrics';
@@ -109,6 +109,7 @@ export function GroupDeliveryCard() {
         <Hint>{t('delivery.summary')}</Hint>
       </CardHeader>
       <CardBody>
+        <StaleAlert />
         <Figures metrics={metrics} empty={t('delivery.noneLately')} />
       </CardBody>
       <CardFooter>

@@ -20,6 +20,9 @@ export const calendarTexts = {
     hits: 'Affected stages',
     nothing: 'No matching stages',
     missed: 'No matching stage in {{names}}',
+    skipped: 'Not frozen: {{names}}',
+    skippedHelp:
+      'These stages have no environment. Set it in their pipeline documents, or freeze them by stage name.',
     alsoHits:
       'Also applies to matching stages that are added later or hidden from you.',
   },

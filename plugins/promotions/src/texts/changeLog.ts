@@ -22,7 +22,7 @@ export const changeLogTexts = {
       promotion: '{{versions}} to {{stage}}',
       rollback: 'Rollback of {{stage}} to {{versions}}',
       task: 'Task {{name}} for {{versions}} in {{stage}}',
-      outside: 'Outside change to {{versions}} in {{stage}}',
+      outside: '{{stage}} changed outside Promotions to {{versions}}',
       document: 'Document of {{pipelineName}}',
       policy: 'Policy {{name}}',
       freeze: 'Freeze {{name}}',

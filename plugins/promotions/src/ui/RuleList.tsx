@@ -7,7 +7,6 @@ import { Empty } from './Empty';
 import { Hint } from './Hint';
 import { Section } from './Section';
 import { LoadState } from './LoadState';
-import { StaleAlert } from './StaleAlert';
 import styles from './rules.module.css';
 
 /** List of administrator rules with loading, error and empty states. */
@@ -23,11 +22,10 @@ export function RuleList<T extends { id: string }>(props: {
 }) {
   const t = useTexts();
   const { texts, create } = props;
-  const { data, error } = props.pages;
+  const { data } = props.pages;
   const List = props.isOrdered ? 'ol' : 'ul';
   return (
     <>
-      {data && error && <StaleAlert />}
       <LoadState of={props.pages} heights={[120, 120]} />
       {data && (
         <Section

@@ -1,8 +1,18 @@
 import { Alert } from '@backstage/ui';
+import { useIsPageStale } from '../data/staleness';
 import { useTexts } from '../texts/useTexts';
+import styles from './common.module.css';
 
-/** Warns that a refresh failed, so the page may be outdated. */
+/** Warns while any poll fails or hangs. Each page or card renders it once. */
 export function StaleAlert() {
   const t = useTexts();
-  return <Alert role="status" status="warning" icon title={t('tab.stale')} />;
+  return useIsPageStale() ? (
+    <Alert
+      role="status"
+      status="warning"
+      icon
+      className={styles.stale}
+      title={t('tab.stale')}
+    />
+  ) : null;
 }

@@ -45,6 +45,7 @@ const fleet = {
     environments: selection?.environments ?? [],
     items: [],
     missed: [],
+    skipped: [{ entityRef: 'component:default/cart', stage: 'prod' }],
   }),
 } satisfies Partial<FleetApi>;
 
@@ -367,4 +368,9 @@ describe('NewFreezeDialog', () => {
     await userEvent.click(await screen.findByText('Create freeze'));
     expect(screen.getByText(/^Too many components/)).toBeVisible();
   });
+});
+
+it('warns about stages that a freeze skips for lack of an environment', async () => {
+  await openForm(new FakePromotionsApi());
+  expect(await screen.findByText('Not frozen: cart prod')).toBeVisible();
 });

@@ -61,7 +61,10 @@ function AffectedStages(props: {
   if (loading || !data) {
     return <Loading heights={[24, 48]} />;
   }
-  if (data.stages === 0) {
+  const skipped = short(
+    (data.skipped ?? []).map(it => `${shortRef(it.entityRef)} ${it.stage}`),
+  );
+  if (data.stages === 0 && !skipped) {
     return <Alert status="warning" icon title={t('freezeScope.nothing')} />;
   }
   const names = short((data.missed ?? []).map(shortRef));
@@ -74,7 +77,15 @@ function AffectedStages(props: {
           title={t('freezeScope.missed', { names })}
         />
       )}
-      <ReachFold reach={data} inForm />
+      {skipped && (
+        <Alert
+          status="warning"
+          icon
+          title={t('freezeScope.skipped', { names: skipped })}
+          description={t('freezeScope.skippedHelp')}
+        />
+      )}
+      {data.stages > 0 && <ReachFold reach={data} inForm />}
     </>
   );
 }

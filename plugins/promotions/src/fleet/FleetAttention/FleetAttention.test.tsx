@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { guardedBoard } from '../../__testUtils__/boards';
 import { makeInboxItem } from '../../__testUtils__/build';
@@ -35,9 +35,17 @@ describe('FleetAttention', () => {
           makeMatrixStage('live', {
             state: 'drifted',
             situation: 'changedOutside',
+            inGit: '0.9.0',
           }),
         ),
-        rowWith('yb', makeMatrixStage('live', { rolledBack: true })),
+        rowWith('yc', makeMatrixStage('live', { state: 'drifted' })),
+        rowWith(
+          'yb',
+          makeMatrixStage('live', {
+            rolledBack: true,
+            rolledBackFrom: '1.1.0',
+          }),
+        ),
         rowWith('z', makeMatrixStage('live', {}, 5)),
         rowWith('zz', makeMatrixStage('live', {}, 4)),
       ]),
@@ -45,8 +53,9 @@ describe('FleetAttention', () => {
     for (const [title, row, detail, state] of [
       ['Failed', 'w', 'Promotion failed', 'deployFailed,'],
       ['Unhealthy', 'x', '1.0.0', 'unhealthy'],
-      ['Drifted', 'ya', 'Changed outside Promotions', 'drifted'],
-      ['Rolled back', 'yb', '1.0.0', 'rolledBack'],
+      ['Changed outside Promotions', 'ya', '1.0.0', 'drifted'],
+      ['Drifted', 'yc', '1.0.0', 'drifted'],
+      ['Rolled back', 'yb', 'From 1.1.0 to 1.0.0', 'rolledBack'],
       ['Far behind', 'z', '5 versions behind', 'farBehind'],
     ]) {
       const list = await group(`${title} 1`);
@@ -113,6 +122,22 @@ describe('FleetAttention', () => {
     open(Object.assign(new FakeMatrix(manyRows(1)), state));
     await screen.findByText(text);
     expect(screen.queryByText(NONE)).toBeNull();
+  });
+
+  it('says once that the page is out of date while requests hang', async () => {
+    const fleet = new FakeMatrix(manyRows(1));
+    open(fleet);
+    await screen.findByText(NONE);
+    jest.spyOn(fleet, 'getMatrix').mockReturnValue(new Promise(() => {}));
+    await act(() => jest.advanceTimersByTimeAsync(35_000));
+    expect(screen.getAllByText(/out of date/)).toHaveLength(1);
+    expect(screen.queryByRole('alert')).toBeNull();
+  });
+
+  it('names a stage that has no environment', async () => {
+    const stage = makeMatrixStage('live', { noEnvironment: true });
+    open(new FakeMatrix([rowWith('cart', stage)]));
+    expect(await screen.findByText('live (no environment)')).toBeVisible();
   });
 
   it('leads an approver to the change instead of approving', async () => {

@@ -79,18 +79,37 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           query={STALLED}
           stages={stalled.data}
         />
-        <StageGroup
-          title={t('stageStatus.drifted')}
-          tone={SITUATIONS.drifted.tone}
-          query={DRIFTED}
-          stages={drifted.data}
-        />
+        {(['changedOutside', 'drifted'] as const).map(name => (
+          <StageGroup
+            key={name}
+            title={t(`stageStatus.${name}`)}
+            tone={SITUATIONS[name].tone}
+            query={DRIFTED}
+            detailOf={actualOf}
+            stages={
+              drifted.data && {
+                ...drifted.data,
+                items: drifted.data.items.filter(
+                  ({ stage }) =>
+                    (stage?.inGit ? 'changedOutside' : 'drifted') === name,
+                ),
+              }
+            }
+          />
+        ))}
         <StageGroup
           title={t('stageStatus.rolledBack')}
           tone={SITUATIONS.rolledBack.tone}
           query={ROLLED_BACK}
           stages={rolledBack.data}
-          detailOf={actualOf}
+          detailOf={stage =>
+            stage.rolledBackFrom
+              ? t('fleetAttention.rolledBackFrom', {
+                  from: stage.rolledBackFrom,
+                  freight: actualOf(stage),
+                })
+              : actualOf(stage)
+          }
         />
         <StageGroup
           title={t('matrix.states.invalidDocument')}

@@ -3,7 +3,7 @@ import { Container } from '@backstage/ui';
 import { useAutomationPaused } from './useAutomationPaused';
 import { useFocusRecovery } from '../../navigation/useFocusRecovery';
 import { useInbox } from '../../promotion/ApprovalsPage/useInbox';
-import { AutomationPausedAlert } from '../../ui';
+import { AutomationPausedAlert, StaleAlert } from '../../ui';
 import { FleetNav } from './FleetNav';
 import styles from './FleetPage.module.css';
 
@@ -16,6 +16,7 @@ export function FleetPage() {
     <Container>
       <div className={styles.page} {...focusRecovery}>
         <FleetNav inbox={inbox.data} />
+        <StaleAlert />
         {isPaused && <AutomationPausedAlert />}
         <Outlet context={inbox} />
       </div>

@@ -6,7 +6,7 @@ import {
 } from '../FleetAttention/useStagesInState';
 import { useTexts } from '../../texts/useTexts';
 import { FAILED_STATES } from '../MatrixPage/query';
-import { ActionError, Loading } from '../../ui';
+import { ActionError, Loading, StaleAlert } from '../../ui';
 import { ApprovalGroup, StageGroup } from '../FleetAttention';
 
 const MY_TROUBLE: StateQuery = {
@@ -29,6 +29,7 @@ export function HomeWidget() {
   const isIndexing = data?.catchingUp && data.items.length === 0;
   return (
     <Flex direction="column" gap="4">
+      <StaleAlert />
       <ActionError
         error={inbox.error ?? trouble.error}
         title={t('fleetAttention.loadFailed')}

@@ -32,7 +32,7 @@ export function MatrixPage() {
   const query = matrixQueryIn(params);
   const { order, ...filter } = query;
   const matrix = useMatrix(query);
-  const { data, error, loading, refresh, loadAll } = matrix;
+  const { data, loading, refresh, loadAll } = matrix;
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
   const [promoting, setPromoting] = useState<{
@@ -82,7 +82,6 @@ export function MatrixPage() {
     >
       <MatrixFilters state={query.state} />
       <LoadState of={matrix} heights={[40, 64, 64, 64]} />
-      <ActionError error={data && error} title={t('matrix.stale')} />
       <ActionError error={selecting.error} title={t('matrix.selectFailed')} />
       {data?.catchingUp && (
         <Notice tone="info">{t('matrix.catchingUp')}</Notice>

@@ -63,6 +63,8 @@ export const PipelineCells = memo(function Cells(props: {
         const { folded, folding } = column;
         const isOwn = row.cells.some(own => own.environment === column.name);
         const cell = cellIn(row, column);
+        const isNamed =
+          (folding && !isOwn) || cell?.stages.some(it => it.noEnvironment);
         const promotable = cell?.stages.find(stage => stage.promotable);
         return (
           <div
@@ -77,8 +79,15 @@ export const PipelineCells = memo(function Cells(props: {
                 cell={cell}
                 environment={isPhone ? column : undefined}
                 foldedName={
-                  folding && !isOwn
-                    ? stage => foldedStageName(row, folding.environments, stage)
+                  isNamed
+                    ? stage =>
+                        stage.noEnvironment
+                          ? t('matrix.noEnvironment', { stage: stage.name })
+                          : foldedStageName(
+                              row,
+                              folding?.environments ?? [],
+                              stage,
+                            )
                     : undefined
                 }
                 tabIndex={tabIndex(index + 2)}

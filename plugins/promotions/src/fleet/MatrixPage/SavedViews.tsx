@@ -32,28 +32,38 @@ export function SavedViews() {
   const activeView = views.find(view => view.query === query);
   return (
     <>
-      <MenuTrigger>
-        <Button variant="tertiary" iconStart={<BookmarkBorderIcon />}>
-          {activeView?.name ?? t('savedViews.title')}
+      {views.length === 0 ? (
+        <Button
+          variant="tertiary"
+          iconStart={<BookmarkBorderIcon />}
+          onPress={() => setNaming(true)}
+        >
+          {t('savedViews.saveThis')}
         </Button>
-        <Menu className={menuClassName}>
-          {views.map(view => (
-            <MenuItem key={view.name} onAction={() => setParams(view.query)}>
-              {view.name}
-            </MenuItem>
-          ))}
-          {views.length > 0 && <MenuSeparator />}
-          {activeView ? (
-            <MenuItem onAction={() => run(() => remove(activeView.name))}>
-              {t('savedViews.remove')}
-            </MenuItem>
-          ) : (
-            <MenuItem onAction={() => setNaming(true)}>
-              {t('savedViews.saveThis')}
-            </MenuItem>
-          )}
-        </Menu>
-      </MenuTrigger>
+      ) : (
+        <MenuTrigger>
+          <Button variant="tertiary" iconStart={<BookmarkBorderIcon />}>
+            {activeView?.name ?? t('savedViews.title')}
+          </Button>
+          <Menu className={menuClassName}>
+            {views.map(view => (
+              <MenuItem key={view.name} onAction={() => setParams(view.query)}>
+                {view.name}
+              </MenuItem>
+            ))}
+            <MenuSeparator />
+            {activeView ? (
+              <MenuItem onAction={() => run(() => remove(activeView.name))}>
+                {t('savedViews.remove')}
+              </MenuItem>
+            ) : (
+              <MenuItem onAction={() => setNaming(true)}>
+                {t('savedViews.saveThis')}
+              </MenuItem>
+            )}
+          </Menu>
+        </MenuTrigger>
+      )}
       <ActionError error={error} title={t('savedViews.failed')} />
       {naming && (
         <NameDialog

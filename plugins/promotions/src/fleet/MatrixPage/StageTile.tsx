@@ -37,7 +37,7 @@ export function StageTile(props: {
   cell: MatrixCell;
   /** Set if no column header shows the environment. */
   environment?: MatrixColumn;
-  /** Names a stage with its environment. Set if the column combines several. */
+  /** Names a stage with its environment. Set if the column does not tell it. */
   foldedName?(stage: MatrixStage): string;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
@@ -62,6 +62,7 @@ export function StageTile(props: {
   const scope = scopeOf(t, cell, stage, foldedName);
   // A tile has room for three lines. The tooltip has the rest.
   const isFull = headline && (note || scope);
+  const sharesLine = note && foldedName && (headline || versionLabel);
   const summaryOf = (each: MatrixStage) =>
     [
       foldedName?.(each) ?? each.name,
@@ -131,11 +132,13 @@ export function StageTile(props: {
       )}
       {note && (
         <div className={styles.statusMessage}>
-          {foldedName && `${foldedName(stage)} · `}
+          {sharesLine && `${foldedName(stage)} · `}
           {note}
         </div>
       )}
-      {!note && scope && <small>{scope}</small>}
+      {(!note || (foldedName && !sharesLine)) && scope && (
+        <small>{scope}</small>
+      )}
     </Link>
   );
 }

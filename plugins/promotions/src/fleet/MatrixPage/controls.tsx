@@ -25,7 +25,12 @@ export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
             id,
             label: t(`matrix.states.${id}`),
           })),
-          ...STAGE_STATUSES.map(id => ({ id, label: t(`stageStatus.${id}`) })),
+          ...STAGE_STATUSES.map(id => ({
+            id,
+            label: t(
+              id === 'drifted' ? 'matrix.states.drifted' : `stageStatus.${id}`,
+            ),
+          })),
         ]}
         value={props.state ?? []}
         onChange={state => change({ state })}

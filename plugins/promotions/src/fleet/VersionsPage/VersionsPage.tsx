@@ -12,15 +12,7 @@ import { Pages, usePages } from '../../data/usePages';
 import { useTexts } from '../../texts/useTexts';
 import { BulkAction } from '../Bulk/bulk';
 import { BulkDialog } from '../Bulk';
-import {
-  Empty,
-  Hint,
-  LoadMore,
-  LoadState,
-  Loading,
-  Problem,
-  Section,
-} from '../../ui';
+import { Empty, Hint, LoadMore, LoadState, Section } from '../../ui';
 import { CommitTable } from './CommitTable';
 import { HitTable } from './HitTable';
 import styles from './VersionsPage.module.css';
@@ -88,15 +80,14 @@ function SearchResults({ search }: { search: string }) {
   );
 }
 
-function CommitResults({ data, error, refresh, loadMore }: Pages<CommitHit>) {
+function CommitResults(commits: Pages<CommitHit>) {
+  const { data, loadMore } = commits;
   const t = useTexts();
-  const problem = error && <Problem error={error} onRetry={refresh} />;
   if (!data) {
-    return problem ?? <Loading heights={[48]} />;
+    return <LoadState of={commits} heights={[48]} />;
   }
   return data.items.length === 0 ? null : (
     <Section title={t('commitSearch.title')}>
-      {problem}
       <CommitTable hits={data.items} />
       <Hint>{t('commitSearch.reverts')}</Hint>
       <LoadMore label={t('commitSearch.more')} onPress={loadMore} />
@@ -110,7 +101,7 @@ function VersionResults(
 ) {
   const t = useTexts();
   const [action, setAction] = useState<BulkAction>();
-  const { search, data, error, refresh, loadMore } = props;
+  const { search, data, refresh, loadMore } = props;
   const count = data.items.length;
   const isCommit = data.items
     .flatMap(hit => hit.freight.flatMap(({ artifacts }) => artifacts))
@@ -136,7 +127,6 @@ function VersionResults(
         </div>
       }
     >
-      {error && <Problem error={error} onRetry={refresh} />}
       {isCommit && <Hint>{t('versions.laterCommits')}</Hint>}
       <HitTable hits={data.items} />
       <LoadMore label={t('versions.more')} onPress={loadMore} />

@@ -11,7 +11,7 @@ import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { LiveBoard } from '../board/useBoard';
 import { useFreightSearch } from './useFreightSearch';
 import { useTexts } from '../../texts/useTexts';
-import { matchesFreight } from './freightSearch';
+import { exactFirst, matchesFreight } from './freightSearch';
 import { Hint, Section } from '../../ui';
 import { SelectedFreight } from './SelectedFreight';
 import { ExcludedVersions } from './ExcludedVersions';
@@ -40,8 +40,11 @@ export function FreightStrip(props: FreightStripProps) {
   const [origin, setOrigin] = useState<string>(ALL);
   const visible = useMemo(
     () =>
-      live.freight.filter(freight =>
-        matchesFreight(freight, query, origin === ALL ? undefined : origin),
+      exactFirst(
+        live.freight.filter(freight =>
+          matchesFreight(freight, query, origin === ALL ? undefined : origin),
+        ),
+        query,
       ),
     [live.freight, query, origin],
   );

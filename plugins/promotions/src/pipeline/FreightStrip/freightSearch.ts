@@ -3,6 +3,7 @@ import {
   artifactVersion,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
+import { plainVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Whether every word of the query occurs in the freight's alias, versions,
@@ -22,6 +23,14 @@ export function matchesFreight(
   }
   const text = searchableText(freight);
   return words.every(word => text.includes(word));
+}
+
+/** Moves exact versions first, so that `1.1.1` precedes `1.1.100`. */
+export function exactFirst<T extends Freight>(found: T[], query: string): T[] {
+  const wanted = plainVersion(query.trim());
+  const isExact = ({ artifacts }: T) =>
+    artifacts.some(it => plainVersion(artifactVersion(it)) === wanted);
+  return [...found.filter(isExact), ...found.filter(it => !isExact(it))];
 }
 
 function searchableText(freight: Freight): string {

@@ -65,6 +65,13 @@ describe('a withdrawn version', () => {
     expect(card.getByText('Do not ship: 6.5.1 was withdrawn')).toBeVisible();
     expect(card.getByText(/was deleted.*not suggested/)).toBeVisible();
   });
+
+  it('has only a short mark on the card of an upstream stage', async () => {
+    render('id-of-calm-fox');
+    const staging = await screen.findByRole('article', { name: 'staging' });
+    expect(staging).toHaveTextContent('Withdrawn');
+    expect(staging).not.toHaveTextContent('Do not ship');
+  });
 });
 
 it('explains what the subscriptions leave out or wait for', async () => {

@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { useTimeline } from './useTimeline';
 import { useTexts } from '../../texts/useTexts';
-import { Hint, LoadMore, LoadState, StaleAlert } from '../../ui';
+import { Hint, LoadMore, LoadState } from '../../ui';
 import { EventEntry } from './EventEntry';
 import styles from './History.module.css';
 
@@ -15,7 +15,7 @@ export function EventList(props: {
   const t = useTexts();
   const { pipelineId, stage, freightById } = props;
   const timeline = useTimeline(pipelineId, { stage });
-  const { data, error, loadMore } = timeline;
+  const { data, loadMore } = timeline;
   if (!data) {
     return <LoadState of={timeline} heights={[44, 44, 44]} />;
   }
@@ -24,7 +24,6 @@ export function EventList(props: {
   }
   return (
     <>
-      {error && <StaleAlert />}
       <ol
         className={styles.list}
         aria-label={

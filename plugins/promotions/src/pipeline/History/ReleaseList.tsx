@@ -10,7 +10,7 @@ import {
   rolledBackFrom,
 } from '../../model/release';
 import { matchesRelease, ReleaseFilter } from './releaseFilter';
-import { Hint, LoadMore, LoadState, StaleAlert } from '../../ui';
+import { Hint, LoadMore, LoadState } from '../../ui';
 import { OutsideChanges } from './OutsideChanges';
 import { ReleaseEntry } from './ReleaseEntry';
 import shared from '../../ui/shared.module.css';
@@ -31,7 +31,7 @@ export function ReleaseList(props: {
   const { freightById } = live;
   const searching = filter.outcome !== undefined || filter.text.trim() !== '';
   const releases = useReleases(pipelineId, { stage, searching });
-  const { data, error, loadMore } = releases;
+  const { data, loadMore } = releases;
   const stages = (live.board?.stages ?? []).filter(
     ({ name }) => stage === undefined || name === stage,
   );
@@ -51,7 +51,6 @@ export function ReleaseList(props: {
   );
   return (
     <>
-      {error && <StaleAlert />}
       {!searching && (
         <OutsideChanges stages={stages} freightById={freightById} />
       )}

@@ -23,7 +23,7 @@ import { usePipelines } from '../board/usePipelines';
 import { useTexts } from '../../texts/useTexts';
 import { pipelineTitle } from '../../model/pipelineTitle';
 import { ENTITY_TAB_PATH } from '../../routes';
-import { Hint, LoadState } from '../../ui';
+import { Hint, LoadState, StaleAlert } from '../../ui';
 import { AttentionLine } from './AttentionLine';
 import { StageLine } from './StageLine';
 import shared from '../../ui/shared.module.css';
@@ -50,7 +50,8 @@ export function OverviewCard() {
           {t('card.title')}
         </Text>
       </CardHeader>
-      <CardBody>
+      <CardBody className={shared.stack}>
+        <StaleAlert />
         <LoadState of={pipelines} heights={[56, 20]} />
         {data?.length === 0 && <Hint>{t('tab.noPipelineTitle')}</Hint>}
         <div className={styles.pipelines}>

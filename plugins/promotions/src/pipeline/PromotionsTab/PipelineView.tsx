@@ -12,13 +12,7 @@ import { usePanelDecision } from './usePanelDecision';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
 import { StageSnapshot } from '../../model/stageSnapshot';
-import {
-  AutomationPausedAlert,
-  Loading,
-  Problem,
-  StaleAlert,
-  useVersion,
-} from '../../ui';
+import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
 import { EntityDelivery } from '../../metrics/Summary';
 import { FreightStrip } from '../FreightStrip';
 import { NewFreightDialog } from '../NewFreightDialog';
@@ -113,7 +107,6 @@ export function PipelineView(props: PipelineViewProps) {
           live.refresh();
         }}
       />
-      {board && error && <StaleAlert />}
       {board?.automationPaused && <AutomationPausedAlert />}
       <DocumentErrors pipeline={pipeline} />
       <DocumentWarnings pipeline={pipeline} />
@@ -139,7 +132,7 @@ export function PipelineView(props: PipelineViewProps) {
           />
         )}
       {live.loading && <Loading heights={[200, 320]} />}
-      {!board && error && <Problem error={error} onRetry={live.refresh} />}
+      {error && <Problem error={error} onRetry={live.refresh} />}
       {board && board.stages.length > 0 && (
         <>
           {decisions.error && selected && <Problem error={decisions.error} />}

@@ -27,10 +27,9 @@ const stage = (name: string) => screen.findByRole('article', { name });
 describe('PromotionsTab', () => {
   it('shows the stages in order with their current versions', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
-    expect(
-      await screen.findByRole('heading', { name: 'podinfo' }),
-    ).toBeVisible();
     const staging = within(await stage('staging'));
+    // The entity's page already has this title.
+    expect(screen.queryByRole('heading', { name: 'podinfo' })).toBeNull();
     expect(staging.getByText('6.5.1')).toBeVisible();
     expect(staging.getByText('Verified')).toBeVisible();
     expect(staging.getByText('after dev')).toBeInTheDocument();

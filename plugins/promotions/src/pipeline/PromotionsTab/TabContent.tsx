@@ -26,7 +26,7 @@ export function TabContent(props: TabContentProps) {
   const t = useTexts();
   const focusRecovery = useFocusRecovery();
   const { entity, pipeline, live, state, change } = props;
-  const { data, error, refresh } = props.pipelines;
+  const { data, refresh } = props.pipelines;
 
   if (!data) {
     return <LoadState of={props.pipelines} heights={[56, 200, 320]} />;
@@ -41,7 +41,7 @@ export function TabContent(props: TabContentProps) {
 
   return (
     <div className={styles.tab} {...focusRecovery}>
-      {error && <StaleAlert />}
+      <StaleAlert />
       <PipelineView
         key={pipeline.id}
         pipelines={data}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Button, ButtonLink, Select, Text } from '@backstage/ui';
 import { errorApiRef, useApi } from '@backstage/core-plugin-api';
 import { toError } from '@backstage/errors';
+import { useEntity } from '@backstage/plugin-catalog-react';
 import OpenInNewIcon from '@material-ui/icons/OpenInNew';
 import RefreshIcon from '@material-ui/icons/Refresh';
 import {
@@ -29,6 +30,10 @@ export function TabHead(props: TabHeadProps) {
   const { pipelines, pipeline, board } = props;
   const { document } = pipeline;
   const title = pipelineTitle(pipeline);
+  const { metadata } = useEntity().entity;
+  const repeatsEntity = [metadata.name, metadata.title].some(
+    name => name?.toLowerCase() === title.toLowerCase(),
+  );
   return (
     <div className={styles.head}>
       <div className={styles.headText}>
@@ -45,9 +50,11 @@ export function TabHead(props: TabHeadProps) {
               }))}
             />
           ) : (
-            <Text as="h2" variant="title-x-small" weight="bold">
-              {title}
-            </Text>
+            !repeatsEntity && (
+              <Text as="h2" variant="title-x-small" weight="bold">
+                {title}
+              </Text>
+            )
           )}
           {document.ref.startsWith(TEMPLATE_REF_PREFIX) && (
             <StatusBadge tone="neutral">

@@ -8,6 +8,7 @@ import {
   makeRequirement,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from './PromotionsTab';
 
@@ -172,6 +173,27 @@ describe('FreightStrip', () => {
       search: '1.0.0',
       limit: 100,
     });
+  });
+
+  it('lists the exact version first, even if it is beyond the first page', async () => {
+    const api = new FakePromotionsApi(straightBoard());
+    jest.spyOn(api, 'listFreight').mockResolvedValue({
+      items: [makeFreight('young-badger', '1.1.100', { age: 1 })],
+      nextCursor: 'more',
+    });
+    jest
+      .spyOn(api, 'getFreight')
+      .mockResolvedValue(makeFreight('aged-badger', '1.1.1', { age: 900 }));
+    renderOnEntity(<PromotionsTab />, api);
+    await fill(
+      await screen.findByRole('searchbox', { name: 'Search versions' }),
+      '1.1.1',
+    );
+    await screen.findByRole('option', { name: /^1\.1\.1(?!00)/ });
+    const strip = screen.getByRole('listbox', { name: /^Versions/ });
+    expect(within(strip).getAllByRole('option')[1]).toHaveAccessibleName(
+      /^1\.1\.100/,
+    );
   });
 
   it('loads an old version that is selected in the URL', async () => {

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { straightBoard } from '../../__testUtils__/boards';
 import { makePromotion } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -26,6 +26,20 @@ describe('PromotionsTab polling', () => {
         { name: 'Promote 6.6.0 to staging' },
       ),
     ).not.toBeInTheDocument();
+  });
+
+  it('warns once while the backend hangs, and then recovers', async () => {
+    const api = new FakePromotionsApi(straightBoard());
+    renderOnEntity(<PromotionsTab />, api);
+    await screen.findByRole('region', { name: 'History' });
+    const hanging = (['getBoard', 'listPipelines'] as const).map(method =>
+      jest.spyOn(api, method).mockReturnValue(new Promise<never>(() => {})),
+    );
+    await act(() => jest.advanceTimersByTimeAsync(60_000));
+    expect(screen.getAllByText(/out of date/)).toHaveLength(1);
+    hanging.forEach(spy => spy.mockRestore());
+    await act(() => jest.advanceTimersByTimeAsync(90_000));
+    expect(screen.queryByText(/out of date/)).toBeNull();
   });
 
   it('retains its data and warns when a poll fails', async () => {

@@ -15,6 +15,7 @@ const ARIA_LABEL_KEYS = {
   promote: 'promoteTo',
   request: 'requestTo',
   rollback: 'rollbackIn',
+  downgrade: 'downgradeIn',
   restore: 'restoreIn',
   keep: 'keepIn',
   again: 'againIn',

@@ -2,7 +2,8 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { StageCheck } from '../board/stageChecks';
 import { otherFreightOf } from '../../model/tones';
-import { StatusBadge } from '../../ui';
+import { Since, StatusBadge } from '../../ui';
+import { useShortList } from '../../ui/useShortList';
 import styles from './StageCard.module.css';
 
 interface ConditionListProps {
@@ -15,12 +16,18 @@ interface ConditionListProps {
 /** The conditions of the current version. Each opens its reason and history. */
 export function ConditionList(props: ConditionListProps) {
   const t = useTexts();
+  const short = useShortList(2);
   return (
     <ul className={styles.checks} aria-label={t('graph.conditions')}>
       {props.checks.map(check => {
         const { type, tone, share, message } = check;
         const label = labelOf(t, check, props);
         const isFine = tone === 'success' || tone === 'neutral';
+        const failing =
+          check.kind === 'condition' &&
+          !isFine &&
+          check.condition.status === 'False' &&
+          check;
         return (
           <li key={check.kind === 'task' ? check.task.id : type}>
             <button
@@ -30,7 +37,7 @@ export function ConditionList(props: ConditionListProps) {
               onClick={() => props.onOpen(check)}
             >
               <StatusBadge tone={tone} plain={isFine}>
-                {share
+                {share && !failing
                   ? t('stageCard.share', {
                       label,
                       done: String(share.done),
@@ -39,6 +46,16 @@ export function ConditionList(props: ConditionListProps) {
                   : label}
               </StatusBadge>
             </button>
+            {failing && (
+              <span className={styles.secondary}>
+                {share &&
+                  failing.targets.length > 0 &&
+                  t('stageCard.onTargets', {
+                    names: short(failing.targets),
+                  })}{' '}
+                <Since at={failing.condition.lastTransitionAt} />
+              </span>
+            )}
           </li>
         );
       })}

@@ -99,6 +99,9 @@ export function CurrentVersion(props: CardPartProps) {
           {...props}
           freight={live.freightById.get(freight)}
           name={nameOf(freight)}
+          isUpstream={props.board.stages.some(it =>
+            it.upstreams.includes(stage.name),
+          )}
         />
       ))}
       {rollbackOutcomes(stage.conditions)

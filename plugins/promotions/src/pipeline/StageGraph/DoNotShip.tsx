@@ -25,6 +25,8 @@ export function DoNotShip(props: {
   decision?: MemberDecision;
   /** Whether the stage passes the version over, which needs no action. */
   isSkipped?: boolean;
+  /** Whether the stage runs it and feeds others, whose cards have the warning. */
+  isUpstream?: boolean;
   isCompact?: boolean;
 }) {
   const t = useTexts();
@@ -34,6 +36,13 @@ export function DoNotShip(props: {
     return null;
   }
   const { kind, cause, stages, isAttempt } = reason;
+  if (props.isUpstream) {
+    return kind === 'rejected' || kind === 'withdrawn' ? (
+      <StatusBadge tone="warning" plain>
+        {t(`freight.${kind}`)}
+      </StatusBadge>
+    ) : null;
+  }
   const prevents = t(`doNotShip.prevents.${kind}`);
   return (
     <>

@@ -1,6 +1,7 @@
 import { ReactNode } from 'react';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds, membersWithWarnings } from '../../model/freightSets';
+import { moveOf } from '../../model/rollback';
 import { NextOffer } from '../board/nextOffer';
 import { awaitedBy } from './rootCauses';
 import { ActionButton, ActionButtonProps } from './ActionButton';
@@ -13,6 +14,12 @@ import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
 import { promotionDraft } from '../../promotion/PromoteDialog';
 import styles from './StageCard.module.css';
+
+const ACTIONS = {
+  forward: 'promote',
+  return: 'rollback',
+  down: 'downgrade',
+} as const;
 
 /** Shows the suggested or selected version, its requirements and its action. */
 export function NextVersion(
@@ -29,17 +36,18 @@ export function NextVersion(
   const hasFailed = stage.failures?.some(it => it.freight === decision.freight);
   const hasWarnings = membersWithWarnings(decision).length > 0;
   const isReady = decision.verdict === 'Eligible';
-  const kind = actionOf(state, hasFailed);
   const { stages } = props.board;
   const { freightById } = props.live;
+  const move = moveOf(stage, decision.freight, freightById);
+  const isOlder = move !== 'forward';
+  const kind = actionOf(state, move, hasFailed);
+  const label = selected ? 'stageCard.selected' : 'stageCard.next';
   const button = kind && (
     <ActionButton
       kind={kind}
       freight={freight}
       stage={stage.name}
-      isSecondary={
-        isSecondary || hasFailed || hasWarnings || kind === 'rollback'
-      }
+      isSecondary={isSecondary || hasFailed || hasWarnings || isOlder}
       onPress={() => props.onDraft(promotionDraft(stage, decision.freight))}
     />
   );
@@ -54,7 +62,7 @@ export function NextVersion(
     <div className={styles.part}>
       <VersionHeading
         {...props}
-        label={t(selected ? 'stageCard.selected' : 'stageCard.next')}
+        label={t(isOlder ? 'stageCard.older' : label)}
         ids={ids}
       >
         <NextVerdict
@@ -90,13 +98,11 @@ export function NextVersion(
 
 function actionOf(
   state: NextOffer['state'],
+  move: keyof typeof ACTIONS,
   hasFailed = false,
 ): ActionButtonProps['kind'] | undefined {
   if (state.kind !== 'eligible') {
     return state.kind === 'requestable' ? 'request' : undefined;
   }
-  if (hasFailed) {
-    return 'again';
-  }
-  return state.rollback ? 'rollback' : 'promote';
+  return hasFailed ? 'again' : ACTIONS[move];
 }

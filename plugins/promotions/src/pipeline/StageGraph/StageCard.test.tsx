@@ -70,7 +70,7 @@ describe('running version', () => {
       }),
     );
     expect(rows(prod, 'Conditions')).toEqual([
-      'Unhealthy 1/2',
+      expect.stringMatching(/^Unhealthy\s*on us for \d+ \w+$/),
       'Deployed 1/1',
       'Smoke test',
       'Verified',
@@ -480,8 +480,9 @@ describe('menu', () => {
       { tasks: [makeTask('smoke')], rerunnable: ['promotionTasks' as const] },
     ],
     ['in a manual stage', { permissions: permissions('promote', 'hold') }],
-  ])('has only the details %s', async (_, changes) => {
-    expect(await menuOf(await card(apiWith(changes)))).toEqual(['Details']);
+  ])('is omitted %s', async (_, changes) => {
+    const prod = await card(apiWith(changes));
+    expect(prod.queryByLabelText('Actions for prod')).toBeNull();
   });
 
   it('confirms the rollback of a healthy version', async () => {

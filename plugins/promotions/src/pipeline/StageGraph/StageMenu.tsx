@@ -25,6 +25,10 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
     stage.permissions.promote &&
     stage.rerunnable?.includes('verification') &&
     stage.run;
+  // The stage's name also opens its details.
+  if (!rollback && !verifyAgain && pause.length + resume.length === 0) {
+    return null;
+  }
   const run = async (request: () => Promise<unknown>) => {
     await action.run(request);
     props.onChanged();

@@ -85,9 +85,8 @@ describe('a stage that was changed outside Promotions', () => {
     );
     expect(buttons).toEqual(['Keep 6.5.0', 'Restore 6.5.1']);
 
-    await userEvent.click(prod.getByLabelText('Actions for prod'));
-    await screen.findByRole('menuitem', { name: 'Details' });
-    expect(screen.queryByRole('menuitem', { name: /Roll back/ })).toBeNull();
+    // Roll back would be the menu's only action.
+    expect(prod.queryByLabelText('Actions for prod')).toBeNull();
   });
 
   it('warns before it is overwritten', async () => {

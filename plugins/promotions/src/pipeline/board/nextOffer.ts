@@ -46,7 +46,6 @@ export function nextOffer(options: {
     stage,
     decision,
     checking: selection?.checking,
-    freightById,
   });
   const { kind } = state;
   const failed = failedPromotion(stage)?.freight ?? [];

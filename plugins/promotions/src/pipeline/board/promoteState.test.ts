@@ -1,7 +1,6 @@
 import {
   ago,
   makeDecision,
-  makeFreight,
   makePromotion,
   makeRequirement,
   makeRun,
@@ -10,14 +9,10 @@ import {
 } from '../../__testUtils__/build';
 import { promoteState } from './promoteState';
 
-const young = makeFreight('calm-fox', '2', { age: 5 });
-const old = makeFreight('brave-otter', '1', { age: 60 });
-const byId = (...all: Array<typeof old>) => new Map(all.map(it => [it.id, it]));
 const stage = makeStage('prod', 'brave-otter');
 const offer = {
   stage,
   decision: makeDecision('prod', 'calm-fox'),
-  freightById: byId(young, old),
 };
 const locked = {
   ...stage,
@@ -26,40 +21,7 @@ const locked = {
 
 describe('promoteState', () => {
   it('is eligible when the decision is Eligible', () => {
-    expect(promoteState(offer)).toEqual({ kind: 'eligible', rollback: false });
-  });
-
-  it.each([
-    ['prod', true],
-    ['dev', false],
-  ])(
-    'marks older freight that ran in %s as a rollback: %s',
-    (ran, rollback) => {
-      const verifiedIn = { [ran]: { verifiedAt: ago(50), longestSoakMs: 0 } };
-      expect(
-        promoteState({
-          stage: makeStage('prod', 'calm-fox'),
-          decision: makeDecision('prod', 'brave-otter'),
-          freightById: byId(
-            { ...old, status: { ...old.status, verifiedIn } },
-            young,
-          ),
-        }),
-      ).toEqual({ kind: 'eligible', rollback });
-    },
-  );
-
-  it('marks older freight that ran without being verified as a rollback', () => {
-    expect(
-      promoteState({
-        stage: { ...makeStage('prod', 'calm-fox'), unverified: [old.id] },
-        decision: makeDecision('prod', 'brave-otter'),
-        freightById: byId(
-          { ...old, status: { ...old.status, verifiedIn: {} } },
-          young,
-        ),
-      }),
-    ).toEqual({ kind: 'eligible', rollback: true });
+    expect(promoteState(offer)).toEqual({ kind: 'eligible' });
   });
 
   it('is forbidden without the promote permission', () => {
@@ -95,7 +57,6 @@ describe('promoteState', () => {
       promoteState({
         stage,
         decision: makeDecision('prod', 'brave-otter'),
-        freightById: byId(old, old),
       }),
     ).toEqual({ kind: 'current' });
   });
@@ -107,9 +68,8 @@ describe('promoteState', () => {
           run: makeRun('prod', 'brave-otter', { state: 'Failed' }),
         }),
         decision: makeDecision('prod', 'brave-otter'),
-        freightById: byId(old, old),
       }),
-    ).toEqual({ kind: 'eligible', rollback: false });
+    ).toEqual({ kind: 'eligible' });
   });
 
   it.each(['running', 'queued'])(

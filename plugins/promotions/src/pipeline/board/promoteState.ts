@@ -1,11 +1,9 @@
 import {
   BoardStage,
   Decision,
-  FreightWithStatus,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine';
-import { moveOf } from '../../model/rollback';
 
 /**
  * State of a stage's promote button. Only `eligible` and `requestable` show a
@@ -17,7 +15,7 @@ export type PromoteState =
   | { kind: 'nothing' }
   | { kind: 'current' }
   | { kind: 'underWay'; promotion: Promotion }
-  | { kind: 'eligible'; rollback: boolean }
+  | { kind: 'eligible' }
   | { kind: 'forbidden' }
   | { kind: 'requestable' }
   | { kind: 'refused' };
@@ -28,9 +26,8 @@ export function promoteState(options: {
   decision: Decision | undefined;
   /** Whether the decision is loading. */
   checking?: boolean;
-  freightById?: ReadonlyMap<string, FreightWithStatus>;
 }): PromoteState {
-  const { stage, decision, checking, freightById = new Map() } = options;
+  const { stage, decision, checking } = options;
   if (stage.controlFlow) {
     return { kind: 'passesOn' };
   }
@@ -51,13 +48,7 @@ export function promoteState(options: {
       decision.verdict === 'Waiting' && stage.permissions.promote;
     return { kind: requestable ? 'requestable' : 'refused' };
   }
-  if (!stage.permissions.promote) {
-    return { kind: 'forbidden' };
-  }
-  return {
-    kind: 'eligible',
-    rollback: moveOf(stage, decision.freight, freightById) === 'return',
-  };
+  return { kind: stage.permissions.promote ? 'eligible' : 'forbidden' };
 }
 
 /** Current freight can be promoted again after a failed run or drift. */

@@ -31,7 +31,12 @@ export type StageCheck = {
   /** The targets that have this result, if the check counts targets. */
   share?: { done: number; total: number };
 } & (
-  | { kind: 'condition'; condition: Condition }
+  | {
+      kind: 'condition';
+      condition: Condition;
+      /** The targets that have this result. */
+      targets: string[];
+    }
   | { kind: 'task'; task: StageTask }
   | { kind: 'outside'; status: 'changedOutside' | 'changeIneffective' }
   | {
@@ -129,19 +134,23 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
       .filter(({ condition }) => condition.type === type)
       .sort((a, b) => severity(a.tone) - severity(b.tone));
     const [{ condition, tone }] = results;
-    const done = results.filter(
+    const alike = results.filter(
       other =>
         other.condition.status === condition.status &&
         otherFreightOf(stage, other.condition) ===
           otherFreightOf(stage, condition),
-    ).length;
+    );
     return {
       kind: 'condition',
       type,
       condition,
+      targets: alike.flatMap(other => other.condition.target ?? []),
       tone,
       message: condition.message ?? condition.reason,
-      share: results.length > 1 ? { done, total: results.length } : undefined,
+      share:
+        results.length > 1
+          ? { done: alike.length, total: results.length }
+          : undefined,
     };
   });
 }

@@ -139,11 +139,16 @@ export function useBoard(
   const find = useCallback(
     async (text: string) => {
       if (pipelineId) {
-        const { items } = await api.listFreight(pipelineId, {
+        const { items, nextCursor } = await api.listFreight(pipelineId, {
           search: text,
           limit: OLDER_PAGE_SIZE,
         });
         add(pipelineId, items);
+        // The exact version may be older than a whole page of other matches.
+        const exact = nextCursor && (await api.getFreight?.(pipelineId, text));
+        if (exact) {
+          add(pipelineId, [exact]);
+        }
       }
     },
     [api, add, pipelineId],

@@ -6,7 +6,7 @@ import { useInbox } from './useInbox';
 import { useCurrentUser } from '../../data/useCurrentUser';
 import { useTexts } from '../../texts/useTexts';
 import { inboxKey } from './inbox';
-import { Empty, Loading, Problem, Section, StaleAlert } from '../../ui';
+import { Empty, Loading, Problem, Section } from '../../ui';
 import { Decided, DecidedLine } from './DecidedLine';
 import { InboxCard } from './InboxCard';
 import { NotWaiting } from './NotWaiting';
@@ -30,7 +30,6 @@ export function ApprovalsPage() {
   );
   return (
     <>
-      {data && error && <StaleAlert />}
       {decided && (
         <DecidedLine
           key={inboxKey(decided.item)}
@@ -40,7 +39,7 @@ export function ApprovalsPage() {
         />
       )}
       {loading && <Loading heights={[160, 160]} />}
-      {!data && error && <Problem error={error} onRetry={refresh} />}
+      {error && <Problem error={error} onRetry={refresh} />}
       {data?.items.length === 0 && linked && !decided && (
         <NotWaiting {...linked} />
       )}

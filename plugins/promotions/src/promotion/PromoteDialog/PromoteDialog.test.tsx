@@ -214,8 +214,12 @@ describe('PromoteDialog', () => {
       const create = jest.spyOn(api, 'createPromotion');
       const { dialog } = await openDialog(api, {
         search: '?freight=id-of-brave-otter',
-        button: 'Promote 6.5.0 to staging',
+        button: 'Downgrade to 6.5.0 in staging',
       });
+      expect(screen.getByText('Downgrade to 6.5.0')).toHaveAttribute(
+        'data-variant',
+        'secondary',
+      );
       expect(
         dialog.getByText('This replaces the newer version 6.5.1 in staging.'),
       ).toBeVisible();

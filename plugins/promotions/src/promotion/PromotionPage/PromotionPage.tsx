@@ -35,26 +35,19 @@ import styles from './PromotionPage.module.css';
 export function PromotionPage() {
   const { id = '' } = useParams();
   const promotion = usePromotion(id);
-  const { data, error, refresh } = promotion;
+  const { data, refresh } = promotion;
   return (
     <Container>
       <LoadState of={promotion} heights={[72, 240, 160]} />
-      {data && (
-        <Release key={id} promotion={data} error={error} refresh={refresh} />
-      )}
+      {data && <Release key={id} promotion={data} refresh={refresh} />}
     </Container>
   );
 }
 
-function Release(props: {
-  promotion: PromotionDetails;
-  /** Set if the last refresh failed, so the data may be stale. */
-  error: Error | undefined;
-  refresh(): void;
-}) {
+function Release(props: { promotion: PromotionDetails; refresh(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { promotion: data, error, refresh } = props;
+  const { promotion: data, refresh } = props;
   const { asks: stepApprovals = [] } = data;
   const focusRecovery = useFocusRecovery();
   const now = useCurrentStage(data.pipeline.id, data.stage);
@@ -75,7 +68,7 @@ function Release(props: {
         rolledBack={rolledBack}
         onChanged={refresh}
       />
-      {error && <StaleAlert />}
+      <StaleAlert />
       <RollbackNotice promotion={data} from={rolledBack} />
       <RetryNotice promotion={data} />
       <ReleaseNotice
