@@ -3,6 +3,7 @@ import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { LatestReport } from '../../database/Store';
 import { ObservedDeployments, withReporters } from './ObservedDeployments';
+import { RevisionMatcher } from './RevisionMatcher';
 
 const watch = {
   type: 'Healthy',
@@ -150,6 +151,29 @@ describe('a condition without a target', () => {
       async () => seen(['a'], [image]),
     );
     expect(answer.outcome).toMatchObject({ report: expected });
+  });
+
+  it('checks the same images again once the version has changed', async () => {
+    const query = jest.fn();
+    const matcher = new RevisionMatcher({
+      query,
+      pipelines: { find: jest.fn() },
+      searchHistory: jest.fn(),
+      now: () => new Date(0),
+    });
+    const deployments = new ObservedDeployments(
+      { readTargetReports: jest.fn() },
+      { observe: jest.fn() },
+      matcher,
+    );
+    for (const version of ['old', 'old', 'new']) {
+      await deployments.observe(
+        { ...baseProbe, pipelineId: 'shop' },
+        async () => seen(['a'], ['shop:new']),
+        version,
+      );
+    }
+    expect(query).toHaveBeenCalledTimes(2);
   });
 });
 

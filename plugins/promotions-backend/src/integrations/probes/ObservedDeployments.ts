@@ -135,7 +135,7 @@ export class ObservedDeployments {
     const reported = await this.#report(probe, runProbe);
     const result = await this.#ifCurrent(
       probe,
-      await this.#ifSameImages(probe, reported),
+      await this.#ifSameImages(probe, reported, version),
     );
     if ('error' in result.outcome) {
       return result;
@@ -158,6 +158,7 @@ export class ObservedDeployments {
   async #ifSameImages(
     { pipelineId, stage, reportsFor }: Probe,
     probeResult: ProbeResult,
+    version: string | undefined,
   ): Promise<ProbeResult> {
     const { outcome } = probeResult;
     if ('error' in outcome) {
@@ -166,7 +167,11 @@ export class ObservedDeployments {
     const { status, deployment } = outcome.report;
     const verdict =
       !reportsFor && status === 'True' && deployment?.images
-        ? await this.matcher.checkImages({ pipelineId, stage }, deployment)
+        ? await this.matcher.checkImages(
+            { pipelineId, stage },
+            deployment,
+            version,
+          )
         : undefined;
     if (verdict?.kind !== 'contradicted' && verdict?.kind !== 'undecided') {
       return probeResult;

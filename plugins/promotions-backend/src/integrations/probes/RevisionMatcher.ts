@@ -94,12 +94,17 @@ export class RevisionMatcher {
     return selected;
   }
 
-  /** Checks the images of a stage without targets against what it should run. */
+  /**
+   * Checks the images of a stage without targets against what it should run.
+   *
+   * @param version - changes when the stage should run something else
+   */
   checkImages(
     place: Place,
     listed: ListedImages,
+    version?: string,
   ): Promise<ImageVerdict | null | undefined> {
-    return this.#cached([place, listed], CURRENT_TTL_MS, () =>
+    return this.#cached([place, listed, version], CURRENT_TTL_MS, () =>
       this.#query(place, null, (snapshot, { stage }) => {
         const observed = { snapshot, place, listed, now: this.options.now() };
         return checkImages(observed, promotedTo(snapshot, stage)) ?? null;
