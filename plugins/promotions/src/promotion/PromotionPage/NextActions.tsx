@@ -22,7 +22,7 @@ import { RetryButton } from '../Retry';
 import { RunActions } from '../StageRun';
 import styles from './PromotionPage.module.css';
 
-interface NextActionsProps {
+export interface NextActionsProps {
   promotion: PromotionDetails;
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;

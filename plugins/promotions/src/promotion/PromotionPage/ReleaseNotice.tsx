@@ -3,6 +3,7 @@ import {
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
+import { stageActions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
 import {
@@ -14,6 +15,7 @@ import {
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
 import { Sentence, useVersion } from '../../ui';
 import { NextActions } from './NextActions';
+import { StageNotice } from './StageNotice';
 import styles from './PromotionPage.module.css';
 
 /**
@@ -29,6 +31,7 @@ export function ReleaseNotice(props: {
 }) {
   const t = useTexts();
   const { promotion } = props;
+  const { stage } = props.now;
   const { state, message, problem } = releaseOf(
     promotion,
     promotion.run,
@@ -43,9 +46,6 @@ export function ReleaseNotice(props: {
         .join(', '),
     });
   const details = [message, desiredState].filter(Boolean).join(' ');
-  if (state === 'Succeeded') {
-    return null;
-  }
   if (problem) {
     const advice = (promotion.run ?? promotion).problem?.advice;
     return (
@@ -63,6 +63,17 @@ export function ReleaseNotice(props: {
         }
       />
     );
+  }
+  // The stage can break after the release, or before that counts as its problem.
+  if (
+    (state === 'Succeeded' || isInProgress(state)) &&
+    stage?.lastPromotion?.id === promotion.id &&
+    stageActions(stage).some(({ kind }) => kind === 'rollBack')
+  ) {
+    return <StageNotice {...props} stage={stage} />;
+  }
+  if (state === 'Succeeded') {
+    return null;
   }
   if (isInProgress(state)) {
     return message ? (

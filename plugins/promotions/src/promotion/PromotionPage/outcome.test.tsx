@@ -156,6 +156,22 @@ describe('release outcome', () => {
     ]);
   });
 
+  it('offers the rollback if the stage breaks after the release', async () => {
+    const health = { status: 'False', message: 'HTTP 503' };
+    open(
+      {},
+      {
+        lastPromotion: makeDetails({ id: 'one', phase: 'Succeeded' }),
+        conditions: [makeCondition('staging', 'Healthy', health)],
+        rollback: withRollback.rollback,
+      },
+    );
+    const { inside } = await findFailure('staging is unhealthy: HTTP 503.');
+    expect(
+      inside.getByRole('button', { name: 'Roll back to 6.5.0' }),
+    ).toBeVisible();
+  });
+
   it('rolls back to the last good version and navigates to that release', async () => {
     const api = open(afterBadRun, withRollback);
     const promote = jest.spyOn(api, 'createPromotion');
