@@ -144,9 +144,7 @@ export type ByKind<Data> = {
 export type EntryFields = Omit<TimelineEntry, 'id' | 'kind' | 'data'>;
 
 /** An entry that has not been stored yet. */
-export type NewTimelineEntry<K extends TimelineKind = TimelineKind> =
-  EntryFields & ByKind<Pick<TimelineData, K>>;
+export type NewTimelineEntry = EntryFields & ByKind<TimelineData>;
 
 /** A stored entry, whose `data` narrows by `kind`. */
-export type TypedTimelineEntry<K extends TimelineKind = TimelineKind> =
-  NewTimelineEntry<K> & { id: string };
+export type TypedTimelineEntry = NewTimelineEntry & { id: string };
