@@ -77,6 +77,10 @@ promotions:
       secrets:
         - ${PROMOTIONS_DEMO_SENDER_SECRET}
       entities: { kind: Component }
+  # These groups have the permissions in the demo's policy.
+  contacts:
+    promote: [group:release-managers, group:sre]
+    override: [group:sre]
   # A stage belongs to the environment whose directories it writes to,
   # regardless of its name.
   environments:

@@ -435,6 +435,22 @@ export interface Config {
        */
       allowServiceWrites?: boolean;
     };
+    /**
+     * Groups and users to whom blocked users are referred. List only those who
+     * have the permission, because the permission policy is not checked.
+     */
+    contacts?: {
+      /**
+       * Named to users who may not promote. Default: with the recommended
+       * permission policy, its `releaseManagers` and the environment's owners.
+       */
+      promote?: string[];
+      /**
+       * Notified of requests for an override. Default: the `admins` of the
+       * recommended permission policy.
+       */
+      override?: string[];
+    };
     /** Overrides of gates and freezes. */
     overrides?: {
       /** Maximum duration of an override. Default: 7 days. */

@@ -93,6 +93,24 @@ describe("the policy module, with Backstage's permission plugin", () => {
     ).toEqual(expected);
   });
 
+  it('refers blocked users only to groups that can help', async () => {
+    const { id } = await backend.pipeline();
+    const liveFor = async (user: string) =>
+      (await backend.as(user).getBoard(id)).stages[1];
+    const { contacts } = await liveFor('team');
+
+    expect(contacts).toEqual({
+      promote: ['group:default/sre', 'group:default/release'],
+      override: ['group:default/platform'],
+    });
+    for (const permission of ['promote', 'override'] as const) {
+      for (const group of contacts![permission]) {
+        const { permissions } = await liveFor(group.split('/')[1]);
+        expect(permissions[permission]).toBe(true);
+      }
+    }
+  });
+
   it('lets only owners and release managers create a version', async () => {
     const { id } = await backend.pipeline();
     const create = (user: string) =>

@@ -161,7 +161,7 @@ export const approving: Story = {
 };
 
 /** Waits for the approval notification and returns its link. */
-function linkSentTo(
+export function linkSentTo(
   demo: Demo,
   user: string,
   freight: string,

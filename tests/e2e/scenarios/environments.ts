@@ -25,7 +25,7 @@ export const environments: Scenario[] = [
       await ada.openPromotions('podinfo');
       const card = ada.stage('live');
       await card.getByText('Production', { exact: true }).waitFor();
-      await card.getByText(/Owners of Production:/).waitFor();
+      await card.getByText(/Contact:/).waitFor();
       const refused = await demo.api('ada', `/pipelines/${id}/promotions`, {
         body: { stage: 'live', freight },
       });

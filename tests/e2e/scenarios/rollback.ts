@@ -10,6 +10,7 @@ import { createIncident } from '../incident';
 import { TestPipeline, stageAfter } from '../TestPipeline';
 import { Scenario, Story } from '../Scenario';
 import { Versions } from '../Versions';
+import { linkSentTo } from './approving';
 
 export const rollback: Story = {
   name: 'a release fails in production and is rolled back from its card',
@@ -77,14 +78,20 @@ export const losingHealth: Scenario = {
 };
 
 export const duringFreeze: Scenario = {
-  name: 'an unhealthy production is rolled back during a freeze in two clicks',
+  name: "an unhealthy production is rolled back during a freeze at a release manager's request",
   releaseOnly: true,
   async run({ demo, person }) {
     const { good } = await createIncident(demo, 'compare');
+    const rita = await person('rita');
+    await rita.openPromotions('compare');
+    await rita.stage('prod').getByText('Frozen: Year end').waitFor();
+    await rita.press(rita.button('Roll back to 1.0.0 in prod'));
+    await rita.page.getByRole('dialog').getByText('Notifies:').waitFor();
+    await rita.press(rita.button('Request rollback'));
+    await rita.stage('prod').getByText('Override requested.').waitFor();
+
     const sam = await person('sam');
-    await sam.openPromotions('compare');
-    await sam.stage('prod').getByText('Frozen: Year end').waitFor();
-    await sam.press(sam.button('Roll back to 1.0.0 in prod'));
+    await sam.open(await linkSentTo(demo, 'sam', good));
     await sam.press(sam.button('Override and roll back'));
     await until('prod runs 1.0.0', async () => {
       const { current } = await demo.stage('compare', 'prod');

@@ -310,7 +310,7 @@ export const situationScreens: Screen[] = [
     name: 'situations requested rollback',
     path: incident(TAB),
     act: press('Roll back to 1.0.0 in prod'),
-    ready: `${DIALOG} >> text=Starts automatically`,
+    ready: `${DIALOG} >> text=Needs an override`,
   },
   {
     name: 'situations override',

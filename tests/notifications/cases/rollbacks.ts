@@ -16,6 +16,16 @@ async function releaseTwo(shop: Shop) {
   await shop.release('2.0.0');
 }
 
+async function releaseTwoAndFreeze(shop: Shop) {
+  await releaseTwo(shop);
+  await shop.as('ada').createFreeze({
+    name: shop.name,
+    reason: 'The database is being restored.',
+    windows: [{ from: '2020-01-01T00:00:00Z' }],
+    entities: { 'metadata.name': shop.name },
+  });
+}
+
 const FAILED: Expected = {
   kind: 'stage-failed',
   to: ['ada', ...OWNERS],
@@ -24,6 +34,47 @@ const FAILED: Expected = {
 };
 
 export const ROLLBACKS: Case[] = [
+  {
+    name: 'a rollback is requested during a freeze',
+    given: releaseTwoAndFreeze,
+    when: shop => shop.request('1.0.0', { by: 'rita', reason: 'Login fails.' }),
+    sends: [
+      {
+        kind: 'approval-wanted',
+        to: ['uma'],
+        title: 'The rollback of prod to 1.0.0 needs an override.',
+        link: 'decision',
+        says: 'Login fails.',
+      },
+    ],
+  },
+  {
+    name: 'a requested override is granted',
+    given: async shop => {
+      await releaseTwoAndFreeze(shop);
+      await shop.request('1.0.0', { by: 'rita' });
+    },
+    when: async shop => {
+      const { overridable = [], promotion } = await shop.untilAsked('uma');
+      await shop.as('uma').overrideGates(shop.id, {
+        stage: 'prod',
+        freight: shop.freight,
+        gates: overridable,
+        reason: 'Agreed.',
+        promotionId: promotion?.id,
+        expiresAt: '2099-01-01T00:00:00Z',
+      });
+      await shop.untilEnded();
+      await shop.deploy('1.0.0');
+    },
+    sends: [
+      rolledBack(OWNERS, 'prod was rolled back to 1.0.0.'),
+      {
+        ...rolledBack(['rita'], 'prod was rolled back to 1.0.0.'),
+        kind: 'promotion-ended',
+      },
+    ],
+  },
   {
     name: 'an owner rolls back',
     given: releaseTwo,

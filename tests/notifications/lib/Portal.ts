@@ -69,6 +69,7 @@ export class Portal {
           senders: [{ name: SENDER.name, secrets: [SENDER.secret] }],
           grants: [{ name: 'all', repositories }],
           environments: [{ name: 'production' }],
+          contacts: { override: ['user:uma'] },
           policies: cases.flatMap(({ policy }, index) =>
             policy
               ? {

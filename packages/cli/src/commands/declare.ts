@@ -100,7 +100,10 @@ function withWaitOptions(command: Command): Command {
       '--wait',
       'wait for requirements, deployment, verification and tasks',
     )
-    .option('--request', 'leave a request if it needs an approval or time');
+    .option(
+      '--request',
+      'leave a request if it needs an approval, time or an override',
+    );
 }
 
 function withReleaseOptions(command: Command): Command {

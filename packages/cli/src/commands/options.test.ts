@@ -13,7 +13,13 @@ const create = (pipeline: string, version: string, more = '') =>
 
 describe('options', () => {
   beforeAll(async () => {
-    cli = await startCliBackend(['request', 'edited', 'frozen', 'set']);
+    cli = await startCliBackend([
+      'request',
+      'edited',
+      'frozen',
+      'incident',
+      'set',
+    ]);
   });
   afterAll(() => cli.backend.stop());
 
@@ -56,6 +62,25 @@ describe('options', () => {
     await cli.approve('edited prod 1.0.0');
     const [{ phase }] = await cli.promotions('edited', 'prod');
     expect(phase).not.toBe('Pending');
+  });
+
+  it('rollback --request asks for an override of a freeze', async () => {
+    for (const version of ['1.0.0', '1.1.0']) {
+      await create('incident', version);
+      await cli.run(`promote incident dev ${version} --wait`);
+    }
+    await cli.backend.client.createFreeze({
+      name: 'restoring',
+      reason: 'The database is being restored.',
+      windows: [{ from: '2020-01-01T00:00:00Z' }],
+      entities: { 'metadata.name': 'incident' },
+    });
+
+    const refused = await cli.run('rollback incident dev');
+    expect(refused.stderr).toContain('To request an override, add --request');
+    const { stdout, stderr } = await cli.run('rollback incident dev --request');
+    expect(stdout + stderr).toContain('Override requested');
+    expect(stdout).toContain('1.0.0 in dev: Waiting');
   });
 
   it('--wait waits for the window of a freeze to end', async () => {

@@ -6,9 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   driftedTargets,
+  entityName,
   failedPhase,
   isOpen,
   isReleaseInProgress,
+  needsOverride,
   outsideChangeIn,
   promotionNoun,
   setName,
@@ -121,7 +123,7 @@ export class StageRelease {
         !stage.obsolete?.includes(existing);
       if (isWaiting && !wait && !request) {
         this.summary.promotionId = existing;
-        throw refusal(view, decision, explanation.summary);
+        throw refusal(view, decision, explanation.summary, mode === 'rollback');
       }
       return this.#follow(existing);
     }
@@ -147,7 +149,7 @@ export class StageRelease {
     );
     const obstacle =
       superseded ||
-      views.map(finalRefusal).find(Boolean) ||
+      this.#finalRefusal(views) ||
       (wait && needsUpstream && upstreamDeadEnd(view, mode === 'observe'));
     if (obstacle) {
       throw obstacle;
@@ -299,10 +301,18 @@ export class StageRelease {
         const noun = promotionNoun(created.promotion);
         progress.note(`Warning: ${overwrites} This ${noun} overwrites it.`);
       }
+      if (created.overriders) {
+        const names = created.overriders.map(entityName).join(', ');
+        progress.note(
+          names
+            ? `Override requested from ${names}.`
+            : 'Override requested. No contact is configured, so no notification is sent.',
+        );
+      }
       return created.promotion!.id;
     } catch (error) {
       throw error instanceof PromotionRefusedError
-        ? refusal(view, error.decision, error.message)
+        ? refusal(view, error.decision, error.message, mode === 'rollback')
         : error;
     }
   }
@@ -339,12 +349,21 @@ export class StageRelease {
     }
     const obstacle = stage.obsolete?.includes(id)
       ? new CliError('refused', `The request can no longer start. ${message}`)
-      : views.map(finalRefusal).find(Boolean);
+      : this.#finalRefusal(views);
     if (obstacle) {
       throw obstacle;
     }
     const open = views.flatMap(it => it.decision.requirements).filter(isOpen);
     return open.map(requirement => requirement.message).join(' ') || message;
+  }
+
+  /** A rollback can request an override of a rejection at an approval gate. */
+  #finalRefusal(views: StageView[]): CliError | undefined {
+    const isRollback = this.#options.mode === 'rollback';
+    return views
+      .filter(({ decision }) => !isRollback || !needsOverride(decision))
+      .map(finalRefusal)
+      .find(Boolean);
   }
 
   /** Reads the situation of each member. */

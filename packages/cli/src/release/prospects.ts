@@ -8,6 +8,7 @@ import {
 import {
   ExplainedCause,
   hasDrift,
+  needsOverride,
   StageExplanation,
   versionToOverwrite,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -64,7 +65,12 @@ export function refusal(
   { explanation }: StageView,
   decision: Decision,
   message: string,
+  isRollback: boolean,
 ): CliError {
+  if (isRollback && needsOverride(decision)) {
+    const text = `${message} To request an override, add --request or --wait.`;
+    return new CliError('refused', text, { decision, explanation });
+  }
   const text = ['Waiting', 'Blocked'].includes(explanation.status)
     ? explanationText(explanation)
     : message;

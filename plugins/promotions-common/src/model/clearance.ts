@@ -246,12 +246,12 @@ export interface PeopleDirectory {
 export interface Wait {
   kind: 'approval' | 'lock' | 'dependency';
   /**
-   * The lock name, `<entityRef>/<stage>` for a dependency, or the plan digest
-   * for stale approvals. Otherwise empty.
+   * The lock name, `<entityRef>/<stage>` for a dependency, the plan digest for
+   * stale approvals, or the promotion's ID for an override. Otherwise empty.
    */
   key: string;
   stage: string;
   freight: string;
-  /** Id of the requirement. */
+  /** Id of the requirement. Empty for an override. */
   gate: string;
 }

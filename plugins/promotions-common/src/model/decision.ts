@@ -77,6 +77,12 @@ export const approvalProgressFields = {
   unknown: z
     .array(text)
     .describe('Groups and users in `from` that are not in the catalog.'),
+  unattainable: z
+    .boolean()
+    .optional()
+    .describe(
+      'Set if fewer than `count` users can give an approval that counts.',
+    ),
 };
 
 /**

@@ -3,6 +3,7 @@ export * from './checks';
 export * from './context';
 export * from './events';
 export * from './gates';
+export * from './overrideRequests';
 export * from './planPass';
 export * from './promotionName';
 export * from './promotions';

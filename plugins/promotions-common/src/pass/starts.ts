@@ -45,7 +45,7 @@ export function planStarts(context: PassContext): PassChanges {
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
-      const decision = decisionOf(context, stage, promotion);
+      const decision = pendingDecision(context, stage, promotion);
       const plan =
         declared &&
         decision &&
@@ -152,7 +152,7 @@ export function isObsolete(
     stage &&
     (promotion.planDigest !== planDefinition(stage).digest ||
       hasPlanChanged(snapshot, promotion))
-      ? decisionOf({ snapshot, now }, stage.name, promotion)
+      ? pendingDecision({ snapshot, now }, stage.name, promotion)
       : undefined;
   const plan =
     stage && decision && planToRun(snapshot, stage, promotion, decision);
@@ -237,7 +237,7 @@ export function hasStageMoved(
 }
 
 /** Undefined if the stage was removed or is now a control-flow stage. */
-function decisionOf(
+export function pendingDecision(
   { snapshot, now }: Pick<PassContext, 'snapshot' | 'now'>,
   stageName: string,
   promotion: Promotion,

@@ -3,6 +3,7 @@ import { Requirement, Stage, Wait } from '../model';
 import { currentPlan } from '../rules/releasePlan/releasePlan';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
+import { OVERRIDE_WAIT, requestedOverrides } from './overrideRequests';
 import { Watched } from './watched';
 
 /**
@@ -48,7 +49,24 @@ export function waitsOf(
       }
     }
   }
-  return [...waits.values(), ...stepApprovalWaits(context)];
+  return [
+    ...waits.values(),
+    ...stepApprovalWaits(context),
+    ...overrideWaits(context),
+  ];
+}
+
+/** Overrides that pending promotions request. They use the approvers' inbox. */
+function overrideWaits({ snapshot, now }: PassContext): Wait[] {
+  return snapshot.promotions
+    .filter(it => requestedOverrides(snapshot, it, now).length > 0)
+    .map(({ id, stage, freight: [freight] }) => ({
+      kind: 'approval',
+      key: id,
+      stage,
+      freight,
+      gate: OVERRIDE_WAIT,
+    }));
 }
 
 /** Approvals that running steps wait for. */

@@ -16,6 +16,7 @@ import {
   ReportConditionRequest,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
+import { needsOverride } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   makeCondition,
   makeDetails,
@@ -92,10 +93,20 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
   ): Promise<CreatePromotionResponse> {
     const freight = this.freight(id, request.freight);
     const decision = this.decisionWith(id, request);
+    const stage = this.board(id).stages.find(it => it.name === request.stage);
+    const isRecovery =
+      request.rollback ||
+      stage?.current.some(it => it.freight === freight.id) ||
+      stage?.desired?.some(it => it.freight.includes(freight.id));
+    const overriders =
+      isRecovery && !request.override && needsOverride(decision)
+        ? stage?.contacts?.override ?? []
+        : undefined;
     if (request.dryRun) {
-      return { outcome: 'dryRun', decision, steps: STEPS };
+      return { outcome: 'dryRun', decision, overriders, steps: STEPS };
     }
-    const waits = decision.verdict === 'Waiting' && request.request;
+    const waits =
+      (decision.verdict === 'Waiting' || overriders) && request.request;
     if (decision.verdict !== 'Eligible' && !waits) {
       throw new PromotionRefusedError('It may not go.', decision);
     }
@@ -115,7 +126,13 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
     this.changeStage(id, request.stage, ({ queue }) =>
       waits ? { queue: [...queue, promotion] } : { promotion },
     );
-    return { outcome: 'created', promotion, decision, steps: STEPS };
+    return {
+      outcome: 'created',
+      promotion,
+      decision,
+      overriders,
+      steps: STEPS,
+    };
   }
 
   async listPromotions(

@@ -5,6 +5,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isOpen,
   jointDecision,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -92,4 +93,13 @@ export function isDecisionFor(decision: Decision, ids: string[]): boolean {
     members.length === ids.length &&
     members.every(({ freight }) => ids.includes(freight))
   );
+}
+
+/** Omits the requirements that do not block, such as future freezes. */
+export function withOpenRequirements(decision: Decision): Decision {
+  return {
+    ...decision,
+    requirements: decision.requirements.filter(isOpen),
+    with: decision.with?.map(withOpenRequirements),
+  };
 }

@@ -1,17 +1,15 @@
 import {
   BoardStage,
   Decision,
+  Promotion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  AVAILABILITY_KINDS,
+  isOpen,
+  needsOverride,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { jointRequirements } from './freightSets';
-
-const AVAILABILITY: ReadonlySet<Requirement['kind']> = new Set([
-  'origin',
-  'rejected',
-  'upstream',
-  'soak',
-]);
 
 /**
  * The requirements of a decision that are not met, split by whether they can be
@@ -29,8 +27,8 @@ export function overrideOptions(decision: Decision): OverrideOptions {
     ({ status }) => status !== 'Met' && status !== 'Overridden',
   );
   return {
-    choices: open.filter(({ kind }) => !AVAILABILITY.has(kind)),
-    availability: open.filter(({ kind }) => AVAILABILITY.has(kind)),
+    choices: open.filter(({ kind }) => !AVAILABILITY_KINDS.includes(kind)),
+    availability: open.filter(({ kind }) => AVAILABILITY_KINDS.includes(kind)),
   };
 }
 
@@ -75,17 +73,9 @@ export function requiresAction(decision: Decision): boolean {
     );
 }
 
-/** Whether only an override lets the freight in soon. An approver cannot. */
-export function needsOverride(decision: Decision): boolean {
-  return (
-    canBreakGlass(decision) &&
-    jointRequirements(decision)
-      .filter(isOpen)
-      .some(
-        ({ kind, status }) =>
-          status === 'Unmet' || kind === 'freeze' || kind === 'window',
-      )
-  );
+/** Whether a recovery can be neither started nor requested. */
+export function isDeadEnd(decision: Decision): boolean {
+  return decision.verdict === 'Blocked' && !needsOverride(decision);
 }
 
 /** Whether the user can start a rollback, or at least clear its way. */
@@ -94,4 +84,12 @@ export function mayRollBack({ permissions, rollback }: BoardStage): boolean {
     permissions.promote ||
     (permissions.override && rollback !== undefined && canBreakGlass(rollback))
   );
+}
+
+const REQUEST_OVERRIDE_MS = 24 * 60 * 60_000;
+
+/** Limits an override to a request, which may still wait for approvals. */
+export function scopeOfRequest({ id }: Promotion) {
+  const expiresAt = new Date(Date.now() + REQUEST_OVERRIDE_MS).toISOString();
+  return { promotionId: id, expiresAt };
 }

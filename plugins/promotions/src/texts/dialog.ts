@@ -27,6 +27,12 @@ export const dialogTexts = {
     decision: 'Requirements',
     requestTitle: 'Request promotion of {{freight}} to {{stage}}',
     requestNotice: 'Starts automatically once all requirements are met.',
+    overrideNotice:
+      'Needs an override. Starts once a user with that permission grants it, or all requirements are met.',
+    noOverriders:
+      'No contact is configured, so no notification is sent. Users who can override see the request under Needs my approval.',
+    unattainableNotice:
+      'An approval requirement cannot be met. This request will not start without an override.',
     waitsFor: 'Waiting for',
     told: 'Notifies:',
     request: 'Request promotion',
@@ -82,6 +88,7 @@ export const dialogTexts = {
       keep: 'Keep anyway',
       requestApproval: 'Request approval anyway',
       requestRollback: 'Request rollback anyway',
+      requestOverride: 'Request override anyway',
     },
     cancel: 'Cancel',
     close: 'Close',
@@ -95,6 +102,8 @@ export const dialogTexts = {
     requestApproval: 'Request approval',
     requestRollbackTitle: 'Request rollback of {{stage}} to {{freight}}',
     requestRollback: 'Request rollback',
+    requestOverrideTitle: 'Request override for {{freight}} in {{stage}}',
+    requestOverride: 'Request override',
     passAndRollBack: 'Override and roll back',
   },
 } as const;

@@ -12,7 +12,6 @@ export const retryTexts = {
     unavailable: 'Retry unavailable. {{cause}}',
     cancel: 'Cancel',
     close: 'Close',
-    waiting: 'Waiting. The retry starts when these requirements are met.',
     blockedHelp: 'Blocked. Resolve these requirements, then retry.',
     retryOf: 'Retry of an earlier promotion',
     viewEarlier: 'View earlier promotion',

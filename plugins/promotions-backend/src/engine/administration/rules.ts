@@ -52,8 +52,16 @@ export interface ConfiguredRules {
   /** Maximum duration of an override. */
   overrides: { maxDurationMs: number };
   releases?: PipelineSnapshot['releaseDefaults'];
+  contacts?: Contacts;
   /** See `PipelineSnapshot.pausedSince`. */
   pausedSince?: string;
+}
+
+/** Entity refs of the groups and users who are known to have a permission. */
+export interface Contacts {
+  promote: string[];
+  override: string[];
+  environmentOwnersPromote?: boolean;
 }
 
 /** Resolves entity owners and group members. */

@@ -1,6 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   Board,
+  BoardStage,
   Decision,
   FreightWithStatus,
   PipelineSummary,
@@ -19,6 +20,7 @@ import {
   PipelineAccess,
   queryPipeline,
 } from '../changePipeline';
+import { Contacts } from '../administration/rules';
 import { BoardPermissions, Viewer } from '../callers';
 import { withApprovals } from './freightApprovals';
 import { DiscoveryNotes, readDiscoveryNotes } from './discoveryNotes';
@@ -43,6 +45,7 @@ export async function readBoard(
         discovery: await readDiscoveryNotes(store, snapshot),
         asks: await readAsks(store, snapshot, now()),
         permissions,
+        contacts: access.configured.contacts,
         now: now(),
         viewer,
       }),
@@ -101,12 +104,13 @@ export function* buildBoard(options: {
   discovery?: DiscoveryNotes;
   asks: Decision[];
   permissions: BoardPermissions;
+  contacts?: Contacts;
   now: Date;
   viewer: Pick<Viewer, 'ref' | 'hidden'>;
 }): Generator<void, Board> {
   const { snapshot, freight, discovery, permissions, now } = options;
   const stages = yield* mapInSlices(snapshot.pipeline.stages, stage =>
-    buildStage({ ...options, stage }),
+    withContacts(buildStage({ ...options, stage }), options.contacts),
   );
   const approvals = yield* mapInSlices(snapshot.approvals, approval =>
     isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
@@ -125,6 +129,16 @@ export function* buildBoard(options: {
     freightTotal: freight.total,
     nextFreightCursor: freight.nextCursor,
   };
+}
+
+function withContacts(stage: BoardStage, contacts?: Contacts): BoardStage {
+  if (!contacts) {
+    return stage;
+  }
+  const { override, environmentOwnersPromote } = contacts;
+  const owners = environmentOwnersPromote ? stage.environment?.owners : [];
+  const promote = [...new Set([...(owners ?? []), ...contacts.promote])];
+  return { ...stage, contacts: { promote, override } };
 }
 
 /** The board of a pipeline whose document has never been valid. */

@@ -9,6 +9,7 @@ import {
   actualVersionIn,
   decideStepApproval,
   replacedVersion,
+  requestedOverrides,
   setForApprovers,
   stageGates,
   StepApproval,
@@ -23,7 +24,7 @@ import {
 import { Actor } from '../callers';
 import { approvalDecision } from './approvalDecision';
 import { pipelineName } from './getRun';
-import { otherMembers, withoutStatus } from '../lookup';
+import { findFreight, findStage, otherMembers, withoutStatus } from '../lookup';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 
 /**
@@ -31,18 +32,25 @@ import { withRunningPlan } from '../approvals/reviewedPlans';
  * promotions, candidates for automatic promotion, and running steps.
  *
  * @param stages - the stages in which the actor may approve
+ * @param overrideIn - the stages whose requests for an override are included
  */
 export async function inboxOf(
   access: PipelineAccess,
   pipelineId: string,
   stages: string[],
   actor: Actor,
+  overrideIn: string[] = [],
 ): Promise<InboxItem[]> {
   const items = await queryPipeline(access, pipelineId, snapshot =>
     snapshot.summary.state === 'Archived'
       ? []
       : Promise.all(
-          inboxIn(snapshot, stages, actor, access.now()).map(async item => ({
+          withOverrideRequests(
+            inboxIn(snapshot, stages, actor, access.now()),
+            snapshot,
+            overrideIn,
+            access.now(),
+          ).map(async item => ({
             ...item,
             decision: await withRunningPlan(
               access.store,
@@ -67,6 +75,42 @@ export function inboxIn(
     ...gateItems(snapshot, stages, actor, now),
     ...stepItems(snapshot, stages, actor, now),
   ];
+}
+
+/** A promotion that also needs the actor's approval stays one item. */
+function withOverrideRequests(
+  approvals: InboxItem[],
+  snapshot: EngineSnapshot,
+  stages: string[],
+  now: Date,
+): InboxItem[] {
+  const items = [...approvals];
+  for (const promotion of snapshot.promotions) {
+    const requested = stages.includes(promotion.stage)
+      ? requestedOverrides(snapshot, promotion, now)
+      : [];
+    if (requested.length === 0) {
+      continue;
+    }
+    const stage = findStage(snapshot, promotion.stage);
+    const freight = findFreight(snapshot, promotion.freight[0]);
+    const overridable = requested.map(({ id }) => id);
+    const index = items.findIndex(it => it.promotion?.id === promotion.id);
+    if (index >= 0) {
+      items[index] = { ...items[index], overridable };
+    } else {
+      items.push({
+        pipeline: pipelineName(snapshot.summary),
+        stage: stage.name,
+        ...releaseContents(snapshot, stage, freight, promotion.freight),
+        promotion,
+        gates: [],
+        overridable,
+        decision: approvalDecision(snapshot, stage, freight, now, undefined),
+      });
+    }
+  }
+  return items;
 }
 
 function gateItems(

@@ -30,6 +30,7 @@ import {
   fitTitle,
   MAX_NAME_LENGTH,
   notRolledBackText,
+  overrideText,
   promotionEndedText,
   rolledBackText,
   stageFailedText,
@@ -84,7 +85,7 @@ const DRAFT_BUILDERS: Record<
   'approval-wanted': subject =>
     subject.entry.kind === 'promotion.planChanged'
       ? planChanged(subject)
-      : approvalRequested(subject),
+      : overrideRequested(subject) ?? approvalRequested(subject),
   'promotion-ended': promotionEnded,
   'stage-failed': subject => ({
     ...toOwners(subject),
@@ -206,6 +207,34 @@ function approvalRequested(subject: Subject): Draft | undefined {
       .join(' '),
     link: decisionLink(pipeline.id, entry.stage, entry.freight),
     severity: 'normal',
+    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
+  };
+}
+
+/** Also goes to the approvers, if the promotion needs them as well. */
+function overrideRequested(subject: Subject): Draft | undefined {
+  const { approval, entry, pipeline } = subject;
+  if (!approval?.override || !approval.promotion) {
+    return undefined;
+  }
+  const { promotion, override } = approval;
+  const requirements = approval.requirements.filter(
+    it => !it.approval?.unattainable,
+  );
+  const toApprovers = approvalRequested({
+    ...subject,
+    approval: { ...approval, requirements },
+  });
+  return {
+    to: [...override.contacts, ...(toApprovers?.to ?? [])],
+    except: users([promotion.requestedBy]),
+    text: textOf(overrideText(promotion, requirements.length > 0), subject),
+    why: [
+      requested(promotion),
+      ...[...override.requirements, ...requirements].map(it => it.message),
+    ].join(' '),
+    link: decisionLink(pipeline.id, entry.stage, promotion.freight[0]),
+    severity: 'high',
     scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
   };
 }

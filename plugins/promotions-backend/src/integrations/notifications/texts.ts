@@ -90,6 +90,17 @@ export function approvalText(promotion: Promotion | undefined): TextTemplate {
   });
 }
 
+export function overrideText(
+  promotion: Promotion,
+  needsApproval: boolean,
+): TextTemplate {
+  const needs = needsApproval ? 'an override and approval' : 'an override';
+  return (version, stage) => ({
+    title: `The ${promotionPhrase(promotion, version, stage)} needs ${needs}.`,
+    next: 'Review the request.',
+  });
+}
+
 export function confirmationText(promotion: Promotion): TextTemplate {
   return (version, stage) => ({
     title: `The ${promotionPhrase(

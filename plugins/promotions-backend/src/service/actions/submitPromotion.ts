@@ -4,7 +4,10 @@ import {
 } from '@backstage/backend-plugin-api';
 import { ConflictError } from '@backstage/errors';
 import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  needsOverride,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { BoardView } from './BoardView';
 import { Invocation } from './Invocation';
 import { ActionsZod, decisionSchema } from './schemas';
@@ -20,7 +23,9 @@ export function submitFields(z: ActionsZod) {
     request: z
       .boolean()
       .optional()
-      .describe('Creates a pending promotion if the version has to wait'),
+      .describe(
+        'Creates a pending promotion if the version has to wait. A blocked rollback requests an override',
+      ),
     idempotencyKey: z
       .string()
       .optional()
@@ -46,6 +51,12 @@ export function submittedSchema(z: ActionsZod) {
       })
       .optional(),
     decision: decisionSchema(z),
+    overriders: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'Present if it needs an override: who is notified of the request',
+      ),
   });
 }
 
@@ -65,14 +76,19 @@ export async function submitPromotion(
       if (!(error instanceof PromotionRefusedError)) {
         throw error;
       }
-      const message = await explainRefusal(api, id, error);
+      const message = await explainRefusal(
+        api,
+        id,
+        error,
+        body.rollback === true,
+      );
       // Backstage's MCP server passes on the message of an error only if the
       // error has one of Backstage's own names. Other callers rely on ours.
       throw isFromMcp(api.credentials)
         ? new ConflictError(message)
         : new PromotionRefusedError(message, error.decision);
     });
-  const { outcome, promotion, decision } = response.body;
+  const { outcome, promotion, decision, overriders } = response.body;
   const view = await BoardView.load(api, id, [decision]);
   return {
     outcome,
@@ -80,6 +96,7 @@ export async function submitPromotion(
       promotion: { ...promotion, version: view.version(promotion.freight) },
     }),
     decision: view.describe(decision),
+    ...(overriders && { overriders }),
   };
 }
 
@@ -95,7 +112,11 @@ async function explainRefusal(
   api: Invocation,
   pipeline: string,
   { message, decision }: PromotionRefusedError,
+  isRollback: boolean,
 ): Promise<string> {
+  if (isRollback && needsOverride(decision)) {
+    return `${message} Set request to true to request an override.`;
+  }
   const view = await BoardView.load(api, pipeline, [decision]);
   const { explanation } = view.describe(decision);
   const upstream = explanation?.causes.find(

@@ -12,9 +12,11 @@ import {
 import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { PUSH_TOPICS } from '../../catalog/RepositoryPushes';
+import { Contacts } from '../../engine/administration/rules';
 import { check, entities, host } from '../../engine/administration/schemas';
 import { ChatChannelConfig } from '../../integrations/notifications/ChatChannel';
 import { chatChannels } from './chat';
+import { readContacts } from './contacts';
 import { LimitsConfig, readLimits } from './limits';
 import { QueueConfig, readQueue } from './queue';
 import { IntervalsConfig, readIntervals } from './intervals';
@@ -60,6 +62,7 @@ export interface PromotionsConfig
   senders: SenderConfig[];
   events: EventsConfig;
   chat: ChatChannelConfig[];
+  contacts: Contacts;
   /** Ordered from least to most strict. */
   environments: Environment[];
   policies: Policy[];
@@ -188,6 +191,7 @@ export function readConfig(
     })),
     events: readEvents(config, eventTopics),
     chat: unique('chat', read('chat', chatChannels, [])),
+    contacts: readContacts(rootConfig),
     environments: withOwnedSecrets(
       unique(
         'environments',

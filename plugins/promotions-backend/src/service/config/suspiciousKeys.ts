@@ -8,6 +8,7 @@ import { EVENTS } from './senders';
 
 /** The keys of each section that is an object with fixed keys. */
 const SECTIONS: Record<string, string[]> = {
+  contacts: ['promote', 'override'],
   discovery: ['interval', 'timeout'],
   documents: ['refreshInterval', 'maxBytes', 'pushTopics', 'timeout'],
   events: ['topics', ...Object.keys(EVENTS)],

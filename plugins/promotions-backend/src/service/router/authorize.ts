@@ -1,6 +1,7 @@
 import { ConflictError } from '@backstage/errors';
 import { isResourcePermission } from '@backstage/plugin-permission-common';
 import {
+  gateOverridePermission,
   pipelineReadPermission,
   promotionAbortPermission,
   promotionCreatePermission,
@@ -35,6 +36,7 @@ type CheckResult<Name> = [Name] extends [undefined]
 /** Permissions that a response reports, to enable buttons. */
 const REPORTED_PERMISSIONS: Record<string, PromotionsPermission[]> = {
   getBoard: boardPermissions,
+  listInbox: [gateOverridePermission],
   getRun: [promotionCreatePermission, promotionAbortPermission],
 };
 

@@ -192,7 +192,11 @@ export const permissionChecks = {
 
   /** Refuses nothing: the handler omits the items that lack the permission. */
   async perItem({ caller }: Call<'listInbox'>, permission: StagePermission) {
-    return { isAllowedAnywhere: await caller.mayAnywhere(permission) };
+    return {
+      isAllowedAnywhere:
+        (await caller.mayAnywhere(permission)) ||
+        (await caller.mayAnywhere(gateOverridePermission)),
+    };
   },
 } satisfies Record<
   PermissionCheck,

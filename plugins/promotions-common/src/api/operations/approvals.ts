@@ -25,7 +25,7 @@ export const approvalOperations = {
     tag,
     summary: 'List the requests that are waiting for your approval',
     description:
-      'Lists requested promotions and freight that a policy would promote, oldest first. A page can have fewer items than `limit`, or none. Continue until `nextCursor` is absent.',
+      'Lists requested promotions and freight that a policy would promote, oldest first. With `promotions.gate.override`, it also lists promotions that request an override. A page can have fewer items than `limit`, or none. Continue until `nextCursor` is absent.',
     permission: gateApprovePermission,
     check: 'perItem',
     query: z.strictObject({

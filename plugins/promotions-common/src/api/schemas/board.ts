@@ -278,6 +278,10 @@ export const boardStageFields = {
       'Freight whose latest attempt in the stage failed, newest first. Absent if there is none.',
     ),
   permissions: stagePermissions,
+  contacts: z
+    .object({ promote: z.array(text), override: z.array(text) })
+    .optional()
+    .describe('Groups and users who are known to have these permissions.'),
 };
 
 /** @public */

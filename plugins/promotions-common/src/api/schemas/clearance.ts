@@ -55,6 +55,13 @@ export const overrideRequestFields = {
   expiresAt: instant.describe(
     'Expiry time, within the configured maximum duration.',
   ),
+  promotionId: text
+    .min(1)
+    .max(100)
+    .optional()
+    .describe(
+      'Limits the override to this pending promotion of the freight. It ends with the promotion, and a later `expiresAt` than the maximum is shortened.',
+    ),
   plan: reviewedPlan,
 };
 
@@ -100,6 +107,12 @@ export const inboxItemFields = {
     .array(text)
     .describe(
       'Ids of the requirements that the caller can approve or reject now.',
+    ),
+  overridable: z
+    .array(text)
+    .optional()
+    .describe(
+      'Ids of the requirements that the promotion asks the caller to override. `gates` can then be empty.',
     ),
   decision: decisionSchema,
 };

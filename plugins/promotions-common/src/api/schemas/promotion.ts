@@ -50,7 +50,7 @@ export const createPromotionFields = {
   request: flag
     .optional()
     .describe(
-      'If the freight has to wait and no requirement is Unmet, creates a Pending promotion instead of failing.',
+      'If the freight has to wait and no requirement is Unmet, creates a Pending promotion instead of failing. A rollback, retry or restore is also created if only an override can start it, and requests that override.',
     ),
   override: z
     .array(gateId)
@@ -79,6 +79,12 @@ export const createPromotionResponseFields = {
     ),
   promotion: promotionSchema.optional(),
   decision: decisionSchema,
+  overriders: z
+    .array(text)
+    .optional()
+    .describe(
+      'Present if the promotion requests an override, or would with `request`: the groups and users who are notified.',
+    ),
   steps: z
     .array(
       z.object({

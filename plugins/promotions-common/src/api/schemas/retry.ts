@@ -37,7 +37,13 @@ export const retryPreviewFields = {
     .describe('Absent with `existing` or `conflict`.'),
   start: retryStartSchema
     .optional()
-    .describe('Present if the decision is Eligible or Waiting.'),
+    .describe('Present if the retry can be started or requested.'),
+  overriders: z
+    .array(text)
+    .optional()
+    .describe(
+      'Present if the retry would request an override: the groups and users who are notified.',
+    ),
 };
 
 /** The effect of retrying a promotion now. @public */

@@ -4,6 +4,7 @@ export * from './decide';
 export * from './fingerprint';
 export * from './gateDecisions';
 export * from './hideStages';
+export * from './overridable';
 export * from './overrides';
 export * from './redactedMessage';
 export * from './returning';

@@ -172,7 +172,7 @@ describe('probing an approval gate', () => {
       'Waiting for 2 approvals from dan or bob.',
     );
     expect(message(3, [], two)).toBe(
-      'Waiting for 3 approvals from dan or bob. Too few eligible approvers (2).',
+      'Waiting for 3 approvals from dan or bob. Cannot be met: too few eligible approvers (2).',
     );
     expect(message(1, [], ['owner', 'user:default/dan'])).toContain(
       ' The entity has no owner.',

@@ -1,5 +1,5 @@
 import type { BoardStage } from '../../api';
-import { memberDecisions } from '../../rules/decision';
+import { memberDecisions, needsOverride } from '../../rules/decision';
 import { Decision } from '../../model';
 import { promotionSituation, runningSituation, Situation } from './situationOf';
 import { SITUATIONS, StageActionKind } from './situations';
@@ -54,9 +54,11 @@ export function stageActions(stage: BoardStage): StageAction[] {
     const isOwn = ['retry', 'merge', 'abort'].includes(kind);
     const situation = isOwn && promotion ? promotion : running;
     const freight = freightFor(kind, stage, situation);
-    const isQueued = stage.queue.some(pending =>
-      pending.freight.some(id => freight.includes(id)),
-    );
+    const isQueued =
+      kind !== 'rollBack' &&
+      stage.queue.some(pending =>
+        pending.freight.some(id => freight.includes(id)),
+      );
     return freight.length > 0 && !isQueued
       ? { kind, freight, url: situation.url }
       : [];
@@ -104,12 +106,14 @@ function freightFor(
 /**
  * The decision for the version that Roll back returns to. There is none after
  * an outside change, which Restore undoes, or while that version is on its way.
+ * A request that needs an override is not on its way.
  */
 export function wayBack(stage: BoardStage): Decision | undefined {
   const { rollback, promotion, queue } = stage;
+  const pending = rollback && needsOverride(rollback) ? [] : queue;
   return rollback &&
     !replacementInGit(stage) &&
-    ![promotion, ...queue].some(it => it?.freight.includes(rollback.freight))
+    ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))
     ? rollback
     : undefined;
 }

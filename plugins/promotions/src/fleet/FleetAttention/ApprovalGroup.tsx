@@ -1,6 +1,7 @@
 import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { ButtonLink } from '@backstage/ui';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { useInboxItem } from '../../promotion/ApprovalsPage/useInboxItem';
 import { Polled } from '../../data/usePolling';
@@ -34,15 +35,23 @@ export function ApprovalGroup(props: { inbox: Polled<Inbox>; empty?: string }) {
 
 function ApprovalItem({ item }: { item: InboxItem }) {
   const t = useTexts();
-  const { pipeline, stage, freight, gates } = item;
+  const { pipeline, stage, freight, gates, overridable = [] } = item;
   const { component, version, subject } = useInboxItem(item);
   const href = useReviewHref()(pipeline.id, stage, freight.id);
-  const names = { freight: subject, stage, gate: gates.join(', ') };
+  const names = {
+    freight: subject,
+    stage,
+    gate: [...gates, ...overridable].join(', '),
+  };
   return (
     <Item
       component={component}
       stage={stage}
-      detail={version}
+      detail={
+        isRollbackPromotion(item.promotion)
+          ? t('action.rollback', { freight: version })
+          : version
+      }
       href={href}
       action={
         <ButtonLink

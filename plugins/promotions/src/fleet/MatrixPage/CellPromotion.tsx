@@ -43,12 +43,19 @@ export function CellPromotion(props: {
     setDraft(promotionDraft(stage, stage.suggestion.freight));
   }
   const freight = draft && freightById.get(draft.freight);
+  const pipeline = { id: row.pipelineId, entityRef: row.entityRef };
+  const openStage = (
+    <ButtonLink href={hrefOf(pipeline, { stage: props.stage })}>
+      {t('matrix.openStage')}
+    </ButtonLink>
+  );
 
   if (stage && draft && freight) {
     return (
       <DraftDialog
         pipelineId={row.pipelineId}
         component={component}
+        blockedAction={openStage}
         stage={stage}
         freight={freight}
         freightById={freightById}
@@ -70,18 +77,13 @@ export function CellPromotion(props: {
       />
     );
   }
-  const pipeline = { id: row.pipelineId, entityRef: row.entityRef };
   return (
     <Dialog
       title={t('matrix.promote', { component, stage: props.stage })}
       width={680}
       onClose={onClose}
       closeLabel={t('matrix.close')}
-      actions={
-        <ButtonLink href={hrefOf(pipeline, { stage: props.stage })}>
-          {t('matrix.openStage')}
-        </ButtonLink>
-      }
+      actions={openStage}
     >
       {loading && <Loading heights={[24, 24]} />}
       {!board && error && <Problem error={error} onRetry={refresh} />}

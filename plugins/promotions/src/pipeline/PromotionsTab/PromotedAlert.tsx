@@ -71,6 +71,9 @@ export function promotedTextOf(
   if (wasAlreadyPromoted(response)) {
     return 'tab.promotedBefore';
   }
+  if (response?.overriders) {
+    return 'tab.overrideRequested';
+  }
   const texts = textsOf(response);
   if (response?.outcome === 'existing' && !isOverridden) {
     return `${texts}.promotedExisting` as const;

@@ -5,7 +5,7 @@ import { moveOf } from '../../model/rollback';
 import { NextOffer } from '../board/nextOffer';
 import { awaitedBy } from './rootCauses';
 import { ActionButton, ActionButtonProps } from './ActionButton';
-import { EnvironmentOwners } from './EnvironmentOwners';
+import { Contacts } from './Contacts';
 import { MembersNotToShip } from './DoNotShip';
 import { NextVerdict } from './NextVerdict';
 import { CardPartProps } from './props';
@@ -81,7 +81,7 @@ export function NextVersion(
           {isReady
             ? t('action.forbidden', { freight })
             : t('action.forbiddenRequest')}
-          <EnvironmentOwners stage={stage} plain={props.isCompact} />
+          <Contacts who={stage.contacts?.promote} plain={props.isCompact} />
         </p>
       )}
       {stage.controlFlow && isReady && (

@@ -79,6 +79,9 @@ export function RequirementProgress(props: {
     // The title already has the status for screen readers.
     return <span aria-hidden>{t(`requirement.${status}`)}</span>;
   }
+  if (approval?.unattainable) {
+    return <>{t('checklist.unattainable')}</>;
+  }
   if (approval) {
     return share(approval.count - approval.missing, approval.count);
   }

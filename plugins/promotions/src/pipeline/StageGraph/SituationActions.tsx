@@ -1,33 +1,35 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { ButtonLink } from '@backstage/ui';
-import { Decision } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BoardStage,
+  Decision,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
   isRollbackPromotion,
+  needsOverride,
+  unfinishedRollback,
   StageAction,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionDraft } from '../../promotion/PromoteDialog/useActionDraft';
+import { usePermittedActions } from '../../promotion/PromoteDialog/usePermittedActions';
 import { useTexts } from '../../texts/useTexts';
 import { jointRequirements } from '../../model/freightSets';
-import {
-  canBreakGlass,
-  mayRollBack,
-  needsOverride,
-} from '../../model/overrides';
+import { canBreakGlass } from '../../model/overrides';
 import { ActionError, StatusBadge } from '../../ui';
 import { AbortButton } from '../../promotion/PromotionPage/AbortButton';
 import { RetryButton } from '../../promotion/Retry';
 import { ActionButton } from './ActionButton';
-import { EnvironmentOwners } from './EnvironmentOwners';
+import { Contacts } from './Contacts';
 import { CardPartProps } from './props';
 import { RequirementProgress, RequirementTitle } from './RequirementLabels';
 import styles from './StageCard.module.css';
 
 type Props = Pick<
   CardPartProps,
-  'stage' | 'live' | 'nameOf' | 'onDraft' | 'onChanged'
+  'board' | 'stage' | 'live' | 'nameOf' | 'onDraft' | 'onChanged'
 > & { isCompact?: boolean };
 
 const BUTTONS = {
@@ -44,14 +46,14 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { stage, nameOf, actions, isCompact } = props;
-  const { run, lastPromotion, rollback, permissions } = stage;
+  const { run, lastPromotion, rollback } = stage;
   const draftOf = useActionDraft(stage, nameOf);
   const rerun = useAction();
 
-  const permitted = actions.filter(({ kind }) =>
-    kind === 'rollBack'
-      ? mayRollBack(stage)
-      : kind === 'merge' || permissions[kind === 'abort' ? kind : 'promote'],
+  const { permitted, primary, deadEnd } = usePermittedActions(
+    props.board.pipeline.id,
+    stage,
+    actions,
   );
   const press = async (action: StageAction) => {
     const { kind } = action;
@@ -63,9 +65,9 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
       props.onDraft(draftOf(action));
     }
   };
-  const button = (action: StageAction, index: number) => {
+  const button = (action: StageAction) => {
     const { kind, freight, url } = action;
-    const variant = index > 0 ? 'secondary' : 'primary';
+    const variant = action === primary ? 'primary' : 'secondary';
     if (kind === 'abort') {
       return (
         stage.promotion && (
@@ -109,23 +111,21 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
         kind={BUTTONS[kind]}
         freight={freight.map(nameOf).join(', ')}
         stage={stage.name}
-        isSecondary={index > 0}
+        isSecondary={action !== primary}
         onPress={() => press(action)}
       />
     );
   };
   const blocked =
-    actions.some(({ kind }) => kind === 'rollBack') &&
-    rollback?.verdict !== 'Eligible' &&
-    rollback;
+    deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
   return actions.length > 0 ? (
     <div className={styles.part} data-testid="situation-actions">
       <div className={styles.actions}>{permitted.map(button)}</div>
-      {blocked && <RollbackObstacle {...props} decision={blocked} />}
-      {permitted.length === 0 && (
+      {blocked && <Obstacle {...props} decision={blocked} />}
+      {permitted.length === 0 && !unfinishedRollback(stage) && (
         <p className={styles.secondary}>
           {t('action.needsPermission', { stage: stage.name })}
-          <EnvironmentOwners stage={stage} plain={isCompact} />
+          <Contacts who={stage.contacts?.promote} plain={isCompact} />
         </p>
       )}
       <ActionError error={rerun.error} title={t('stageCard.actionFailed')} />
@@ -133,28 +133,41 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
   ) : null;
 }
 
-/** Names the rule that a rollback does not meet, and who can override it. */
-function RollbackObstacle(props: Props & { decision: Decision }) {
+/** Names the requirement that blocks an action, and how to override it. */
+function Obstacle(props: Props & { decision: Decision }) {
   const t = useTexts();
   const { stage, decision } = props;
   const open = jointRequirements(decision).filter(isOpen);
   const requirement = open.find(({ kind }) => kind !== 'approval') ?? open[0];
-  const { promote, override } = stage.permissions;
-  const needsHelp = promote && !override && needsOverride(decision);
+  const advice = overrideAdvice(stage, decision);
   return requirement ? (
     <p className={styles.secondary}>
       <StatusBadge tone="waiting" plain>
         <RequirementTitle decision={decision} requirement={requirement} />{' '}
         <RequirementProgress decision={decision} requirement={requirement} />
       </StatusBadge>
-      {(needsHelp || (override && canBreakGlass(decision))) && (
+      {advice && (
         <span className={styles.block}>
-          {t(override ? 'action.mayOverride' : 'action.needsOverride')}
-          {needsHelp && (
-            <EnvironmentOwners stage={stage} plain={props.isCompact} />
+          {t(`action.${advice}`)}
+          {advice === 'overrideRequested' && (
+            <Contacts who={stage.contacts?.override} plain={props.isCompact} />
           )}
         </span>
       )}
     </p>
   ) : null;
+}
+
+function overrideAdvice(stage: BoardStage, decision: Decision) {
+  const { promote, override } = stage.permissions;
+  if (override && canBreakGlass(decision)) {
+    return 'mayOverride';
+  }
+  if (!needsOverride(decision)) {
+    return undefined;
+  }
+  if (unfinishedRollback(stage)) {
+    return 'overrideRequested';
+  }
+  return promote ? 'needsOverride' : undefined;
 }

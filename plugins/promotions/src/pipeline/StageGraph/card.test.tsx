@@ -44,7 +44,7 @@ describe('StageCard', () => {
     expect(prod.getByText(manualReason)).toBeVisible();
   });
 
-  it('shows the environment, and its owners if the user cannot promote', async () => {
+  it('shows the environment, and who can promote if the user cannot', async () => {
     const prod = await card({
       environment: {
         name: 'production',
@@ -52,12 +52,13 @@ describe('StageCard', () => {
         owners: ['group:default/release'],
         reason: 'It works on prod, which belongs to Production.',
       },
+      contacts: { promote: ['group:default/sre'], override: [] },
       permissions: permissions(),
       suggestion: makeDecision('prod', 'calm-fox'),
     });
     expect(prod.getByText('Production')).toBeVisible();
     expect(prod.getByText(/You do not have permission/)).toHaveTextContent(
-      /Owners of Production: .*release\./,
+      /Contact: \S*sre\.$/,
     );
   });
 });

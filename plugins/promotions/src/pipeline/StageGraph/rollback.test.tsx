@@ -10,6 +10,7 @@ import {
   makeApprovalRequirement,
   makeCondition,
   makeDecision,
+  makePromotion,
   makeRequirement,
   permissions,
 } from '../../__testUtils__/build';
@@ -27,6 +28,11 @@ const freeze = makeRequirement('freeze/end', {
   until: ago(-60),
   details: { freeze: { title: 'Year end' } },
 });
+
+const contacts = {
+  promote: ['group:default/sre'],
+  override: ['group:default/admins'],
+};
 
 /** 6.5.1 is unhealthy in production, where 6.5.0 was good. */
 function unhealthy(prod: Partial<BoardStage> = {}, blockers?: Requirement[]) {
@@ -99,16 +105,57 @@ describe('an unhealthy stage', () => {
     expect(screen.getByRole('textbox', { name: /Reason/ })).toHaveValue(REASON);
   });
 
-  it('keeps the button during a freeze, and says who can help', async () => {
-    const prod = await card(
-      unhealthy({ permissions: permissions('promote') }, [freeze]),
+  it('requests an override from those who can grant it', async () => {
+    const api = unhealthy({ permissions: permissions('promote'), contacts }, [
+      makeRequirement('upstream', { message: 'Verified in staging.' }),
+      makeRequirement('freeze/later', { kind: 'freeze', message: 'In June.' }),
+      { ...freeze, status: 'Unmet', until: undefined },
+    ]);
+    const create = jest.spyOn(api, 'createPromotion');
+    const prod = await card(api);
+    expect(prod.getByText('You can request an override.')).toBeVisible();
+    await userEvent.click(prod.getByRole('button', ROLL_BACK));
+    expect(
+      (await screen.findByText('Notifies:')).parentElement,
+    ).toHaveTextContent(/admins$/);
+    const dialog = screen.getByRole('dialog');
+    expect(dialog).toHaveTextContent('Year end');
+    expect(dialog).not.toHaveTextContent(/Verified in staging|In June/);
+
+    await confirm('Request rollback');
+
+    expect(create.mock.lastCall?.[1]).toMatchObject({ request: true });
+    expect(await prod.findByText(/^Override requested/)).toHaveTextContent(
+      /admins\.$/,
     );
-    expect(prod.getByRole('button', ROLL_BACK)).toBeVisible();
-    expect(prod.getByText(/ask a user who can override/)).toHaveTextContent(
-      /Owners of production: .*release/,
+  });
+
+  it('lets an administrator finish a requested rollback', async () => {
+    const request = makePromotion('prod', 'brave-otter', {
+      phase: 'Pending',
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    const api = unhealthy(
+      { permissions: permissions('override'), queue: [request] },
+      [freeze],
     );
-    await userEvent.click(prod.getByLabelText('Actions for prod'));
-    expect(screen.getByRole('menuitem', { name: /^Roll back/ })).toBeVisible();
+    const override = jest.spyOn(api, 'overrideGates');
+    await userEvent.click((await card(api)).getByRole('button', ROLL_BACK));
+    await confirm('Override and roll back');
+    expect(override.mock.lastCall?.[1]).toMatchObject({
+      promotionId: request.id,
+    });
+  });
+
+  it('says that an approval cannot be met', async () => {
+    const approval = makeApprovalRequirement({ unattainable: true });
+    const prod = await card(unhealthy({ contacts }, [approval]));
+    expect(prod.getByTestId('situation-actions')).toHaveTextContent(
+      'cannot be met',
+    );
+    await userEvent.click(prod.getByRole('button', ROLL_BACK));
+    expect(await screen.findByText(/^Needs an override/)).toBeVisible();
+    expect(screen.queryByText(/Starts automatically/)).toBeNull();
   });
 
   it('leads to the request if the rollback needs approval', async () => {
@@ -118,8 +165,12 @@ describe('an unhealthy stage', () => {
   });
 
   it('says who can help if the user may not promote', async () => {
-    const prod = await card(unhealthy({ permissions: permissions() }));
+    const prod = await card(
+      unhealthy({ permissions: permissions(), contacts }),
+    );
     expect(prod.queryByRole('button', ROLL_BACK)).toBeNull();
-    expect(prod.getByText(/^Ask a user who can promote to prod/)).toBeVisible();
+    expect(
+      prod.getByText(/^Ask a user who can promote to prod/),
+    ).toHaveTextContent(/sre\.$/);
   });
 });

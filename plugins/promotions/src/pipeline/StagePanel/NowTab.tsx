@@ -20,7 +20,10 @@ import styles from './Now.module.css';
 
 /** Shows the situation and the actions of the card, and the facts behind them. */
 export function NowTab(
-  props: Pick<StageCardProps, 'stage' | 'live' | 'onDraft' | 'onChanged'> & {
+  props: Pick<
+    StageCardProps,
+    'board' | 'stage' | 'live' | 'onDraft' | 'onChanged'
+  > & {
     onConditions(): void;
   },
 ) {

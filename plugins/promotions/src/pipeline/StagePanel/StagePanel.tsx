@@ -161,6 +161,7 @@ function PanelBody(
         </TabList>
         <TabPanel id="now" className={styles.panel}>
           <NowTab
+            board={props.board}
             stage={stage}
             live={live}
             onDraft={props.onDraft}

@@ -11,6 +11,7 @@ import {
   makeDecision,
   makeFreight,
   makeInboxItem,
+  makePromotion,
   makeRequirement,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -52,6 +53,57 @@ describe('approval request link', () => {
       expect.stringContaining('stage=prod&freight=id-of-calm-fox'),
     );
     expect(screen.getByText('Your approval is not needed')).toBeVisible();
+  });
+});
+
+describe('a requested rollback', () => {
+  const promotion = makePromotion('prod', 'calm-fox', {
+    phase: 'Pending',
+    reason: 'HTTP 503',
+    rollback: { from: ['id-of-quiet-heron'] },
+  });
+  const rollback = async () =>
+    within(
+      await screen.findByRole('article', {
+        name: 'Roll back podinfo in prod to 6.6.0',
+      }),
+    );
+
+  it("is overridden with one click and the requester's reason", async () => {
+    const id = 'freeze/incident';
+    const freeze = makeRequirement(id, { kind: 'freeze', status: 'Unmet' });
+    const decision = makeDecision('prod', 'calm-fox', [freeze], { plan: 'p1' });
+    const api = apiWith(
+      makeInboxItem({ promotion, decision, gates: [], overridable: [id] }),
+    );
+    const override = jest.spyOn(api, 'overrideGates');
+    renderPage('/promotions/approvals', api);
+
+    await userEvent.click(
+      (await rollback()).getByText('Override and roll back'),
+    );
+
+    expect(await screen.findByText(/^Requirements overridden/)).toBeVisible();
+    expect(override.mock.lastCall?.[1]).toMatchObject({
+      promotionId: promotion.id,
+      gates: [id],
+      reason: 'HTTP 503',
+      plan: 'p1',
+    });
+  });
+
+  it('can be approved again after the approval has expired', async () => {
+    const ignored = [{ ...makeApproval(JANE), why: 'It expired after 7d.' }];
+    const decision = makeDecision('prod', 'calm-fox', [
+      makeApprovalRequirement({ approvals: [], ignored }),
+    ]);
+    renderPage(
+      '/promotions/approvals',
+      apiWith(makeInboxItem({ promotion, decision })),
+    );
+    expect(
+      (await rollback()).getByRole('button', { name: APPROVE }),
+    ).toBeVisible();
   });
 });
 

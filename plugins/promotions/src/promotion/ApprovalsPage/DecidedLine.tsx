@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Alert, Button } from '@backstage/ui';
+import { Alert, Button, ButtonLink } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import {
   Approval,
@@ -9,19 +9,26 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useInboxItem } from './useInboxItem';
+import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import { missingApprovals } from '../../model/approvals';
 import { ActionError } from '../../ui';
 
-/** The user's latest approval or rejection, with the resulting decision. */
+/** The user's latest approval, rejection or override, with the resulting decision. */
 export interface Decided {
   item: InboxItem;
   gate: string;
-  choice: Approval['decision'];
+  choice: Approval['decision'] | 'override';
   decision: Decision;
 }
 
-/** Confirms an approval or rejection and offers to withdraw it. */
+const TITLES = {
+  approve: 'inbox.approved',
+  reject: 'inbox.rejected',
+  override: 'tab.passedOver',
+} as const;
+
+/** Confirms a decision, and offers to withdraw an approval or rejection. */
 export function DecidedLine(props: {
   decided: Decided;
   onChanged(): void;
@@ -45,14 +52,14 @@ export function DecidedLine(props: {
     setWithdrawn(done);
     props.onChanged();
   };
-  const titleKey = choice === 'approve' ? 'inbox.approved' : 'inbox.rejected';
+  const href = useRunHref()(item.promotion?.id ?? '');
   return (
     <>
       <Alert
         role="status"
         status="info"
         icon
-        title={t(withdrawn ? 'inbox.takenBack' : titleKey, names)}
+        title={t(withdrawn ? 'inbox.takenBack' : TITLES[choice], names)}
         description={
           !withdrawn && choice === 'approve' && missing > 0
             ? t('inbox.waitsFor', { count: missing })
@@ -60,7 +67,12 @@ export function DecidedLine(props: {
         }
         customActions={
           <>
-            {!withdrawn && (
+            {choice === 'override' && href && (
+              <ButtonLink size="small" variant="secondary" href={href}>
+                {t('tab.followRun')}
+              </ButtonLink>
+            )}
+            {choice !== 'override' && !withdrawn && (
               <Button
                 size="small"
                 variant="secondary"

@@ -5,6 +5,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
+  isRollbackPromotion,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
@@ -33,6 +34,7 @@ import {
 } from '../Decision';
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
+import { OverrideForm } from './OverrideForm';
 import styles from './ApprovalsPage.module.css';
 
 export interface InboxCardProps {
@@ -62,7 +64,13 @@ export function InboxCard(props: InboxCardProps) {
     <RuleCard aria-labelledby={id}>
       <div className={styles.head}>
         <Text as="h3" id={id} variant="body-large" weight="bold">
-          {t('inbox.heading', { freight: names.subject, stage })}
+          {isRollbackPromotion(promotion)
+            ? t('inbox.rollbackHeading', {
+                component: names.component,
+                freight: names.version,
+                stage,
+              })
+            : t('inbox.heading', { freight: names.subject, stage })}
         </Text>
         <Verdict verdict={decision.verdict} />
       </div>
@@ -102,6 +110,19 @@ export function InboxCard(props: InboxCardProps) {
       {item.gates.map(gate => (
         <InboxGate key={gate} {...props} gate={gate} />
       ))}
+      {promotion && item.overridable && (
+        <OverrideForm
+          item={item}
+          promotion={promotion}
+          gates={item.overridable}
+          onSettled={isOverridden => {
+            if (isOverridden) {
+              props.onDecided({ item, gate: '', choice: 'override', decision });
+            }
+            props.onChanged();
+          }}
+        />
+      )}
       <OtherUnmetRequirements item={item} />
       <DecisionTimes decision={decision} />
       <Fold title={t('inbox.decision')}>
@@ -111,12 +132,13 @@ export function InboxCard(props: InboxCardProps) {
   );
 }
 
-/** Lists the unmet requirements other than the user's approval. */
+/** Lists the unmet requirements other than those that the user decides. */
 function OtherUnmetRequirements(props: { item: InboxItem }) {
   const t = useTexts();
-  const { gates, decision } = props.item;
+  const { gates, overridable = [], decision } = props.item;
   const open = decision.requirements.filter(
-    ({ id, status }) => !gates.includes(id) && isOpen({ status }),
+    ({ id, status }) =>
+      ![...gates, ...overridable].includes(id) && isOpen({ status }),
   );
   return open.length === 0 ? null : (
     <div>
@@ -154,7 +176,7 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
       <ApprovalForm
         plan={decision.plan}
         names={{ freight: version, stage, gate: name }}
-        approve={mine?.decision !== 'approve' || mine.stale === true}
+        approve={!mine || !requirement?.approval?.approvals.includes(mine)}
         reject={mine?.decision !== 'reject'}
         mine={mine}
         onDecide={async (choice, comment, plan) => {

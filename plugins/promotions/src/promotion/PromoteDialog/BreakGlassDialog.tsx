@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBreakGlass } from './useBreakGlass';
 import { useTexts } from '../../texts/useTexts';
-import { overrideOptions } from '../../model/overrides';
+import { overrideOptions, scopeOfRequest } from '../../model/overrides';
 import { moveOf, rollbackIntent } from '../../model/rollback';
 import { ActionError, Dialog, Loading, Problem, useVersion } from '../../ui';
 import { DecisionWarnings } from '../Decision';
@@ -42,6 +42,11 @@ export function BreakGlassDialog(props: DraftDialogProps) {
   const { pipelineId, stage, freight, onClose } = props;
   // Freight passes through a control flow stage automatically.
   const promote = stage.permissions.promote && !stage.controlFlow;
+  const ids = [freight.id, ...(props.with ?? [])];
+  const request = promote
+    ? undefined
+    : stage.queue.find(it => ids.every(id => it.freight.includes(id)));
+  const needsExpiry = !promote && !request;
   const [chosen, setChosen] = useState<ReadonlySet<string>>();
   const [reason, setReason] = useState(props.reason ?? '');
   const [expiry, setExpiry] = useState<Expiry>({ hours: 1 });
@@ -54,13 +59,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     mayPromote: promote,
     suggestion: stage.suggestion,
     seen: props.seen,
-    rollback:
-      props.isRollback ||
-      rollbackIntent(
-        stage,
-        [freight.id, ...(props.with ?? [])],
-        props.freightById,
-      ),
+    rollback: props.isRollback || rollbackIntent(stage, ids, props.freightById),
     onDone: props.onDone,
   });
   const { decision, busy } = breakGlass;
@@ -97,15 +96,19 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     ? 'dialog.passAndRollBack'
     : 'dialog.passAndPromote';
   const promoteText = willWait ? 'dialog.passAndRequest' : startText;
+  const starts = promote || (request && remaining.length === 0);
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const expiresAt = promote ? undefined : expiryAt(expiry, new Date());
-    if (gates.length === 0 || unmet.length > 0 || (!promote && !expiresAt)) {
+    const expiresAt = needsExpiry ? expiryAt(expiry, new Date()) : undefined;
+    if (gates.length === 0 || unmet.length > 0 || (needsExpiry && !expiresAt)) {
       setMissing(true);
       return;
     }
-    breakGlass.submit({ gates, reason: reason.trim(), expiresAt });
+    const scope = expiresAt
+      ? { expiresAt }
+      : request && scopeOfRequest(request);
+    breakGlass.submit({ gates, reason: reason.trim(), scope });
   };
 
   return (
@@ -130,7 +133,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
             isPending={busy}
             isDisabled={gates.length > 0 && unmet.length > 0}
           >
-            {t(promote ? promoteText : 'dialog.passOnly')}
+            {t(starts ? promoteText : 'dialog.passOnly')}
           </Button>
         )
       }
@@ -169,7 +172,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
               chosen={gates}
               missing={missing && gates.length === 0}
               unmet={gates.length > 0 ? unmet : []}
-              onChange={ids => setChosen(new Set(ids))}
+              onChange={selected => setChosen(new Set(selected))}
             />
             <TextAreaField
               label={t('dialog.reason')}
@@ -183,7 +186,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
               onChange={setReason}
               isDisabled={busy}
             />
-            {!promote && (
+            {needsExpiry && (
               <>
                 <ExpiryField
                   value={expiry}

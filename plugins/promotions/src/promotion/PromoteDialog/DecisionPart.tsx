@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Promote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
+import { withOpenRequirements } from '../../model/freightSets';
 import { isListed } from '../Decision/checklist';
 import { Fold } from '../../ui';
 import { MemberRequirements, Verdict } from '../Decision';
@@ -12,15 +13,15 @@ import { WaitingRequirements } from './WaitingRequirements';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
-/** Shows the decision, expanded if the promotion is blocked. */
+/** Shows what blocks a promotion, or a summary if nothing does. */
 export function DecisionPart(props: {
-  promote: Pick<Promote, 'offer' | 'changed'>;
+  promote: Pick<Promote, 'offer' | 'overriders' | 'changed'>;
   decision: Decision;
   knownFreight: readonly Freight[];
 }) {
   const t = useTexts();
   const { decision } = props;
-  const { offer, changed } = props.promote;
+  const { offer, overriders, changed } = props.promote;
   return (
     <section aria-label={t('dialog.decision')} className={shared.tightStack}>
       {(offer === 'refused' || changed) && (
@@ -36,33 +37,38 @@ export function DecisionPart(props: {
         />
       )}
       {offer === 'request' && (
-        <>
-          <Alert status="info" icon title={t('dialog.requestNotice')} />
-          <WaitingRequirements decision={decision} />
-        </>
+        <WaitingRequirements decision={decision} overriders={overriders} />
       )}
-      <Fold
-        open={offer === 'refused'}
-        title={t('dialog.decision')}
-        note={
-          <>
-            <Verdict verdict={decision.verdict} />
-            {decision.requirements.every(({ status }) => status === 'Met') &&
-              offer === 'go' && (
+      {offer === 'refused' && (
+        <MemberRequirements
+          knownFreight={props.knownFreight}
+          decision={withOpenRequirements(decision)}
+        />
+      )}
+      {offer === 'go' && (
+        <Fold
+          title={t('dialog.decision')}
+          note={
+            <>
+              <Verdict verdict={decision.verdict} />
+              {decision.requirements.every(
+                ({ status }) => status === 'Met',
+              ) && (
                 <span className={styles.hint}>
                   {t('dialog.requirementsMet', {
                     count: decision.requirements.filter(isListed).length,
                   })}
                 </span>
               )}
-          </>
-        }
-      >
-        <MemberRequirements
-          knownFreight={props.knownFreight}
-          decision={decision}
-        />
-      </Fold>
+            </>
+          }
+        >
+          <MemberRequirements
+            knownFreight={props.knownFreight}
+            decision={decision}
+          />
+        </Fold>
+      )}
     </section>
   );
 }

@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import {
   BoardStage,
   CreatePromotionResponse,
@@ -44,6 +45,8 @@ export function DraftDialog(props: {
   pipelineId: string;
   /** Named in the title, on pages that show several components. */
   component?: string;
+  /** Replaces the submit button if the version is blocked. */
+  blockedAction?: ReactNode;
   stage: BoardStage;
   freight: FreightWithStatus;
   freightById: ReadonlyMap<string, FreightWithStatus>;
@@ -53,7 +56,7 @@ export function DraftDialog(props: {
   /** `response` is undefined if gates were overridden without promoting. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }) {
-  const { draft, onChange, component, ...given } = props;
+  const { draft, onChange, component, blockedAction, ...given } = props;
   const dialog = {
     ...given,
     with: draft.with,
@@ -67,6 +70,7 @@ export function DraftDialog(props: {
     <PromoteDialog
       {...dialog}
       component={component}
+      blockedAction={blockedAction}
       onWith={ids => onChange({ ...draft, with: ids })}
       onBreakGlass={reason => onChange({ ...draft, breakGlass: true, reason })}
     />

@@ -1,5 +1,5 @@
 import { Alert, Button, Checkbox, TextAreaField } from '@backstage/ui';
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import {
   memberDecisions,
   outsideChangeIn,
@@ -25,6 +25,9 @@ import styles from './PromoteDialog.module.css';
 export interface PromoteDialogProps extends DraftDialogProps {
   /** Named in the title, on pages that show several components. */
   component?: string;
+
+  /** Replaces the submit button if the version is blocked. */
+  blockedAction?: ReactNode;
 
   onWith(ids: string[] | undefined): void;
 
@@ -72,6 +75,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     stage.permissions.override && decision && canBreakGlass(decision);
   const verb = verbOf({
     requestRollback: request && rollback,
+    requestOverride: promote.overriders !== undefined,
     requestApproval: request && !!decision && needsApproval(decision),
     request,
     rollback,
@@ -102,7 +106,9 @@ export function PromoteDialog(props: PromoteDialogProps) {
         )
       }
       actions={
-        !refused && (
+        refused ? (
+          props.blockedAction
+        ) : (
           <Button
             isPending={busy}
             // Disabled until the dry run returns a decision.
@@ -179,6 +185,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
 /** In order of precedence. */
 const VERBS = [
   'requestRollback',
+  'requestOverride',
   'requestApproval',
   'request',
   'rollback',

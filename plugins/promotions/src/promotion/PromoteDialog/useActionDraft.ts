@@ -3,11 +3,11 @@ import {
   BoardStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  needsOverride,
   StageAction,
   stageSituation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { PromotionDraft } from '.';
-import { needsOverride } from '../../model/overrides';
 import { snapshotOf } from '../../model/stageSnapshot';
 import { useSituationText } from '../../ui/useSituationText';
 import { isProblemTone } from '../../model/tones';

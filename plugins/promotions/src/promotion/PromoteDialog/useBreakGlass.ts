@@ -31,10 +31,9 @@ export interface OverrideInput {
   gates: string[];
   reason: string;
   /**
-   * If set, creates an override that others can use until then. Otherwise
-   * promotes immediately.
+   * If set, creates an override for others to use. Otherwise promotes immediately.
    */
-  expiresAt?: string;
+  scope?: { expiresAt: string; promotionId?: string };
 }
 
 /**
@@ -97,14 +96,14 @@ export function useBreakGlass(options: {
   }
   const plan = (hadConflict ? latestPlan : firstPlan) || undefined;
 
-  const submit: BreakGlass['submit'] = async ({ gates, reason, expiresAt }) => {
+  const submit: BreakGlass['submit'] = async ({ gates, reason, scope }) => {
     const target = { stage, freight, with: others, reason, plan };
     setBusy(true);
     setError(undefined);
     setRefusal(undefined);
     try {
-      if (expiresAt) {
-        await api.overrideGates(pipelineId, { ...target, gates, expiresAt });
+      if (scope) {
+        await api.overrideGates(pipelineId, { ...target, gates, ...scope });
         onDone(undefined);
       } else {
         onDone(

@@ -20,6 +20,8 @@ export interface Promote {
    * is blocked. Undefined while loading.
    */
   offer?: 'go' | 'request' | 'refused';
+  /** Present if the request asks for an override: who is notified. */
+  overriders?: string[];
   /** Whether the submission was refused because the decision changed. */
   changed: boolean;
   error?: Error;
@@ -49,19 +51,22 @@ export function usePromote(options: {
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
+  const { rollback } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [decision, setDecision] = useState<Decision>();
   const [steps, setSteps] = useState<CreatePromotionResponse['steps']>();
+  const [overriders, setOverriders] = useState<string[]>();
   const [changed, setChanged] = useState(false);
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
-  const offer = decision && OFFERS[decision.verdict];
+  const offer = decision && (overriders ? 'request' : OFFERS[decision.verdict]);
 
   useEffect(() => {
     let cancelled = false;
     setDecision(undefined);
+    setOverriders(undefined);
     setError(undefined);
     setChanged(false);
     api
@@ -69,6 +74,7 @@ export function usePromote(options: {
         stage,
         freight,
         with: others,
+        rollback: rollback || undefined,
         dryRun: true,
         request: true,
       })
@@ -76,6 +82,7 @@ export function usePromote(options: {
         preview => {
           if (!cancelled) {
             setDecision(preview.decision);
+            setOverriders(preview.overriders);
             setSteps(preview.steps);
           }
         },
@@ -93,7 +100,7 @@ export function usePromote(options: {
     return () => {
       cancelled = true;
     };
-  }, [api, pipelineId, stage, freight, others]);
+  }, [api, pipelineId, stage, freight, others, rollback]);
 
   const submit = async (reason: string) => {
     setBusy(true);
@@ -108,7 +115,7 @@ export function usePromote(options: {
             freight,
             with: others,
             seen,
-            rollback: options.rollback,
+            rollback,
             reason: reason.trim() || undefined,
             // An immediate promotion that is no longer eligible must fail, not
             // queue.
@@ -118,10 +125,11 @@ export function usePromote(options: {
         ),
       );
       const action = offer === 'request' ? 'request' : 'promote';
-      track(options.rollback ? 'roll-back' : action, { pipelineId, stage });
+      track(rollback ? 'roll-back' : action, { pipelineId, stage });
     } catch (e) {
       if (isRefusal(e)) {
         setDecision(e.decision);
+        setOverriders(undefined);
         setChanged(true);
       } else {
         setError(toError(e));
@@ -130,5 +138,5 @@ export function usePromote(options: {
     }
   };
 
-  return { decision, steps, offer, changed, error, busy, submit };
+  return { decision, steps, offer, overriders, changed, error, busy, submit };
 }

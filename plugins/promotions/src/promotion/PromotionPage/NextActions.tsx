@@ -11,11 +11,11 @@ import {
   stageActions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useActionDraft } from '../PromoteDialog/useActionDraft';
+import { usePermittedActions } from '../PromoteDialog/usePermittedActions';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
-import { mayRollBack } from '../../model/overrides';
 import { useVersionIn } from '../../ui';
 import { DraftDialog, PromotionDraft } from '../PromoteDialog';
 import { RetryButton } from '../Retry';
@@ -55,13 +55,13 @@ export function NextActions(props: NextActionsProps) {
   const isInStage =
     stage?.lastPromotion?.id === promotion.id ||
     stage?.current.some(({ freight }) => promotion.freight.includes(freight));
-  const actions =
-    stage && isInStage
-      ? stageActions(stage).filter(({ kind }) =>
-          kind === 'rollBack' ? mayRollBack(stage) : stage.permissions.promote,
-        )
-      : [];
-  const primary = actions.at(0)?.kind;
+  const offered = usePermittedActions(
+    promotion.pipeline.id,
+    stage,
+    stage && isInStage ? stageActions(stage) : [],
+  );
+  const actions = offered.permitted;
+  const primary = offered.primary?.kind;
   const isRetryPrimary = primary
     ? primary === 'retry'
     : promotion.phase !== 'Aborted';
@@ -77,7 +77,13 @@ export function NextActions(props: NextActionsProps) {
       )}
     </Fragment>,
     stage && (
-      <DraftButtons key="drafts" {...props} stage={stage} actions={actions} />
+      <DraftButtons
+        key="drafts"
+        {...props}
+        stage={stage}
+        actions={actions}
+        primary={offered.primary}
+      />
     ),
   ];
   return (
@@ -93,7 +99,11 @@ export function NextActions(props: NextActionsProps) {
 }
 
 function DraftButtons(
-  props: NextActionsProps & { stage: BoardStage; actions: StageAction[] },
+  props: NextActionsProps & {
+    stage: BoardStage;
+    actions: StageAction[];
+    primary?: StageAction;
+  },
 ) {
   const t = useTexts();
   const navigate = useNavigate();
@@ -110,7 +120,7 @@ function DraftButtons(
         <Button
           key={action.kind}
           size="small"
-          variant={action === actions[0] ? 'primary' : 'secondary'}
+          variant={action === props.primary ? 'primary' : 'secondary'}
           onPress={() => setDraft(draftOf(action))}
         >
           {t(DRAFTS[action.kind], {

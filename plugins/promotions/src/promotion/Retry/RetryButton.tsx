@@ -24,7 +24,7 @@ export interface RetryButtonProps {
   /** Names the versions in the dialog. */
   knownFreight?: readonly Freight[];
   variant?: 'primary' | 'secondary';
-  /** Makes no request until it is pressed, and then always opens the dialog. */
+  /** Makes no request until it is pressed, and then opens the dialog unless it is blocked. */
   isLazy?: boolean;
 }
 
@@ -39,7 +39,7 @@ export function RetryButton(props: RetryButtonProps) {
   const startText = useStartText();
   const navigate = useNavigate();
   const runHref = useRunHref();
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState<boolean>();
   const [wasPressed, setPressed] = useState(false);
   const { isSupported, preview, previewError, busy, error, retry } = useRetry(
     promotion,
@@ -59,10 +59,7 @@ export function RetryButton(props: RetryButtonProps) {
           variant={variant}
           aria-label={titleOf(t(readyKey))}
           isPending={wasPressed}
-          onPress={() => {
-            setPressed(true);
-            setOpen(true);
-          }}
+          onPress={() => setPressed(true)}
         >
           {t(readyKey)}
         </Button>
@@ -86,8 +83,9 @@ export function RetryButton(props: RetryButtonProps) {
     return cause ? <Hint>{t('retry.unavailable', { cause })}</Hint> : null;
   }
 
-  const { decision, start } = preview;
-  const isBlocked = decision.verdict === 'Blocked';
+  const { decision, start, overriders } = preview;
+  const verdict = overriders ? 'Waiting' : decision.verdict;
+  const isBlocked = verdict === 'Blocked';
   const action = t(
     (
       {
@@ -95,7 +93,7 @@ export function RetryButton(props: RetryButtonProps) {
         Waiting: 'retry.request',
         Blocked: 'retry.blocked',
       } as const
-    )[decision.verdict],
+    )[verdict],
   );
   const title = titleOf(action);
   const submit = async () => {
@@ -125,11 +123,12 @@ export function RetryButton(props: RetryButtonProps) {
         {action}
       </Button>
       {start && !props.isLazy && <Hint>{startText(start)}</Hint>}
-      {isOpen ? (
+      {isOpen ?? (wasPressed && !isBlocked) ? (
         <RetryDialog
           title={title}
           action={action}
           decision={decision}
+          overriders={overriders}
           start={start}
           knownFreight={knownFreight}
           busy={busy}

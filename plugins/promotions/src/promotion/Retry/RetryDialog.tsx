@@ -6,9 +6,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
-import { needsConfirmation } from '../../model/freightSets';
+import {
+  needsConfirmation,
+  withOpenRequirements,
+} from '../../model/freightSets';
 import { ActionError, Dialog, Hint, useVersion } from '../../ui';
 import { DecisionWarnings, MemberRequirements } from '../Decision';
+import { WaitingRequirements } from '../PromoteDialog/WaitingRequirements';
 import { useStartText } from './useStartText';
 
 /** Shows where a retry starts, with its warnings and unmet requirements. */
@@ -16,6 +20,8 @@ export function RetryDialog(props: {
   title: string;
   action: string;
   decision: Decision;
+  /** Present if the retry requests an override. */
+  overriders: string[] | undefined;
   start: RetryStart | undefined;
   knownFreight: readonly Freight[];
   busy: boolean;
@@ -26,8 +32,8 @@ export function RetryDialog(props: {
   const t = useTexts();
   const version = useVersion();
   const startText = useStartText();
-  const { decision, knownFreight, busy, onClose } = props;
-  const isBlocked = decision.verdict === 'Blocked';
+  const { decision, overriders, knownFreight, busy, onClose } = props;
+  const isBlocked = decision.verdict === 'Blocked' && !overriders;
   const isReady = decision.verdict === 'Eligible';
   const nameOf = (id: string) =>
     version(
@@ -56,13 +62,14 @@ export function RetryDialog(props: {
           decisions={memberDecisions(decision)}
           nameOf={nameOf}
         />
-        {!isReady && (
+        {!isReady && !isBlocked && (
+          <WaitingRequirements decision={decision} overriders={overriders} />
+        )}
+        {isBlocked && (
           <>
-            <Text as="p">
-              {t(isBlocked ? 'retry.blockedHelp' : 'retry.waiting')}
-            </Text>
+            <Text as="p">{t('retry.blockedHelp')}</Text>
             <MemberRequirements
-              decision={decision}
+              decision={withOpenRequirements(decision)}
               knownFreight={knownFreight}
             />
           </>

@@ -35,7 +35,7 @@ export function useRetry(promotion: Promotion, isPolling = true) {
     let created: Promotion | undefined;
     await run(async () => {
       // A retry that is no longer eligible must fail, not queue.
-      const request = preview?.decision?.verdict === 'Waiting';
+      const request = preview?.decision?.verdict !== 'Eligible';
       created = (await api.retryPromotion?.(id, { request }))?.promotion;
       track('retry', { pipelineId, stage });
     });

@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import {
   formatDuration,
   freightVersion,
@@ -36,6 +36,7 @@ import {
   assertPlanUnchanged,
   AVAILABILITY,
 } from '../../approvals/reviewedPlans';
+import { openPromotion } from '../promotions/existingPromotion';
 import { gateName } from './gateName';
 
 /**
@@ -44,7 +45,8 @@ import { gateName } from './gateName';
  *
  * @throws InputError for an unknown stage, freight or gate, an availability
  * requirement, or an invalid reason or expiry
- * @throws ConflictError if the plan has changed since the caller reviewed it
+ * @throws ConflictError if the plan has changed since the caller reviewed it,
+ * or the promotion is not pending
  */
 export async function overrideGates(
   access: PipelineAccess,
@@ -57,6 +59,7 @@ export async function overrideGates(
     pipelineId,
     (snapshot, now) => {
       assertPlanUnchanged(snapshot, request);
+      assertPending(snapshot, request);
       return withGatesOverridden(snapshot, {
         request,
         actor,
@@ -68,6 +71,18 @@ export async function overrideGates(
   );
 }
 
+/** @throws ConflictError */
+function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
+  const { stage, promotionId } = request;
+  const freight = [request.freight, ...(request.with ?? [])];
+  const open = openPromotion(snapshot, { stage, freight });
+  if (promotionId && (open?.id !== promotionId || open.phase !== 'Pending')) {
+    throw new ConflictError(
+      `Promotion ${promotionId} is not pending for this version in ${stage}. It may have started or ended.`,
+    );
+  }
+}
+
 interface OverrideOptions {
   request: OverrideRequest;
   actor: Actor;
@@ -75,8 +90,6 @@ interface OverrideOptions {
   maxDurationMs: number;
   /** Name of the request field that lists the gates, for error messages. */
   field?: string;
-  /** Limits the override to this promotion. */
-  promotionId?: string;
 }
 
 /**
@@ -112,15 +125,15 @@ function overrideMember(
   options: OverrideOptions,
 ): Change<Override[]> {
   const { stage, freight, together } = member;
-  const { request, actor, now, maxDurationMs, promotionId } = options;
-  const { field = 'gates' } = options;
+  const { request, actor, now, maxDurationMs, field = 'gates' } = options;
+  const { promotionId } = request;
   const reason = request.reason.trim();
   if (reason === '') {
     throw new InputError(
       'reason: required. Explain why the requirements are overridden.',
     );
   }
-  const expiresAt = expiryOf(request.expiresAt, maxDurationMs, now);
+  const expiresAt = expiryOf(request, maxDurationMs, now);
   const fingerprints = fingerprintsOf(snapshot, stage, request.gates, field);
   assertActive(snapshot);
   assertRequested(stage, freight);
@@ -203,8 +216,13 @@ function fingerprintsOf(
 }
 
 /** @throws InputError */
-function expiryOf(text: string, maxDurationMs: number, now: Date): string {
-  const at = Date.parse(text);
+function expiryOf(
+  { expiresAt, promotionId }: OverrideRequest,
+  maxDurationMs: number,
+  now: Date,
+): string {
+  const latest = promotionId ? now.getTime() + maxDurationMs : Infinity;
+  const at = Math.min(Date.parse(expiresAt), latest);
   if (!(at > now.getTime())) {
     throw new InputError('expiresAt: must be a time in the future.');
   }

@@ -28,12 +28,19 @@ export function breakGlass(
   const expiresAt = new Date(now.getTime() + maxDurationMs).toISOString();
   return (
     withGatesOverridden(snapshot, {
-      request: { stage, freight, with: request.with, gates, reason, expiresAt },
+      request: {
+        stage,
+        freight,
+        with: request.with,
+        gates,
+        reason,
+        expiresAt,
+        promotionId,
+      },
       actor,
       now,
       maxDurationMs,
       field: 'override',
-      promotionId,
     }).next ?? snapshot
   );
 }

@@ -10,10 +10,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideTogether,
+  isRecovery,
   isRetryable,
   mayNotEnter,
   memberDecisions,
   memberName,
+  needsOverride,
   newPromotion,
   promotionName,
   promotionSteps,
@@ -56,7 +58,7 @@ import { rollbackIntent } from './rollbackIntent';
  * caller.
  *
  * @throws PromotionRefusedError if the verdict is not Eligible, or with
- * `request`, if it is Blocked
+ * `request`, if it is Blocked and no override can be requested
  * @throws InputError for an unknown stage or freight
  * @throws ConflictError if the idempotency key was used for a different
  * request, the stage does not run the freight to be replaced, or the pipeline
@@ -158,11 +160,29 @@ export async function decidePromotion(
     name: step.name,
     target: step.target,
   }));
+  const requestsOverride =
+    needsOverride(decision) &&
+    (existing?.phase ?? 'Pending') === 'Pending' &&
+    isRecovery(
+      snapshot,
+      existing ?? {
+        ...target,
+        // With `false`, it would throw before the verdict is reported.
+        rollback: rollbackIntent(snapshot, members, {
+          ...request,
+          rollback: request.rollback || undefined,
+        }),
+      },
+    );
+  const overriders = requestsOverride
+    ? access.configured.contacts?.override ?? []
+    : undefined;
   if (request.dryRun) {
     return {
       result: {
         outcome: 'dryRun',
         decision: withPlanDigest(snapshot, decision),
+        overriders,
         steps,
       },
     };
@@ -178,7 +198,13 @@ export async function decidePromotion(
       next: repeated
         ? next
         : confirmPlan(next, existing, { stage, plan, actor, now }),
-      result: { outcome: 'existing', promotion: existing, decision, steps },
+      result: {
+        outcome: 'existing',
+        promotion: existing,
+        decision,
+        overriders,
+        steps,
+      },
     };
   }
   assertActive(snapshot);
@@ -189,13 +215,17 @@ export async function decidePromotion(
     members,
     request,
   );
-  assertAccepted(members, decision, request);
+  // An override that leaves the promotion blocked is refused, not recorded.
+  if (!(requestsOverride && request.request && !request.override)) {
+    assertAccepted(members, decision, request);
+  }
   return create(access, {
     id: promotionId,
     snapshot,
     stage,
     members,
     decision,
+    overriders,
     steps,
     request,
     actor,
@@ -217,6 +247,7 @@ async function create(
     stage: Stage;
     members: FreightWithStatus[];
     decision: Decision;
+    overriders?: string[];
     steps: CreatePromotionResponse['steps'];
     request: CreatePromotionRequest;
     actor: Actor;
@@ -281,6 +312,7 @@ async function create(
       outcome: 'created',
       promotion: created.promotion,
       decision,
+      overriders: options.overriders,
       steps: options.steps,
     },
   };

@@ -56,10 +56,10 @@ export async function previewRetry(
       { request, actor, failed },
       access.now(),
     );
-    const { outcome, promotion, decision } = result;
+    const { outcome, promotion, decision, overriders } = result;
     return outcome === 'existing'
       ? { existing: promotion?.id }
-      : { decision, start: promotion?.retryStart };
+      : { decision, start: promotion?.retryStart, overriders };
   } catch (error) {
     if (error instanceof PromotionRefusedError) {
       return { decision: error.decision };

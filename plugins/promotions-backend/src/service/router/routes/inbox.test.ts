@@ -1,6 +1,7 @@
 import { isPermission } from '@backstage/plugin-permission-common';
 import {
   gateApprovePermission,
+  gateOverridePermission,
   pipelineReadPermission,
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
@@ -201,11 +202,14 @@ describeEachDatabase('inbox', databases => {
     });
   });
 
-  it('is empty, without a query, for a caller who may not approve anywhere', async () => {
+  it('is empty, without a query, for a caller who may not approve or override anywhere', async () => {
     const { walk, state, store } = await setUp();
     const listWaits = jest.spyOn(store, 'listWaits');
     state.policy = permission =>
-      isPermission(permission, gateApprovePermission) ? DENY : ALLOW;
+      isPermission(permission, gateApprovePermission) ||
+      isPermission(permission, gateOverridePermission)
+        ? DENY
+        : ALLOW;
 
     expect(await walk(100)).toEqual([]);
     expect(listWaits).not.toHaveBeenCalled();

@@ -1,9 +1,12 @@
 import {
   gateApprovePermission,
+  gateOverridePermission,
   InboxItem,
   Page,
+  StagePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { OVERRIDE_WAIT } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Engine } from '../../../engine/createEngine';
 import { Caller } from '../../../permissions/Caller';
 import { WaitInStage } from '../../../database/Store';
@@ -27,7 +30,7 @@ function keyOf(wait: {
 }
 
 /**
- * Filters waits to stages that the caller may see and approve in, preserving
+ * Filters waits to stages that the caller may see and act in, preserving
  * order. Opens no pipelines, and loads owners in one batch.
  */
 async function approvable(
@@ -43,16 +46,18 @@ async function approvable(
   );
   const environmentOf = await environmentsOf({ caller, store }, readableById);
   const allowed = await Promise.all(
-    waits.map(async ({ pipelineId, stage: name, labels }) => {
+    waits.map(async ({ pipelineId, stage: name, labels, gate }) => {
       const pipeline = readableById.get(pipelineId);
       if (!pipeline || !labels) {
         return false;
       }
       const environment = environmentOf(pipelineId, name);
       const stage = { name, labels, environment };
+      const needed =
+        gate === OVERRIDE_WAIT ? gateOverridePermission : gateApprovePermission;
       return (
         (await caller.mayInStage(stageReadPermission, pipeline, stage)) &&
-        caller.mayInStage(gateApprovePermission, pipeline, stage)
+        caller.mayInStage(needed, pipeline, stage)
       );
     }),
   );
@@ -110,8 +115,9 @@ class OpenPipelines {
     for (const [pipelineId, names] of stages) {
       for (const item of await this.#loadItems(pipelineId, [...names])) {
         const { stage, freight, gates } = item;
+        const [gate = OVERRIDE_WAIT] = gates;
         items.set(
-          keyOf({ pipelineId, stage, freight: freight.id, gate: gates[0] }),
+          keyOf({ pipelineId, stage, freight: freight.id, gate }),
           item,
         );
       }
@@ -122,11 +128,24 @@ class OpenPipelines {
   async #loadItems(pipelineId: string, stages: string[]): Promise<InboxItem[]> {
     const { engine, caller } = this.sources;
     const pipeline = this.#opened.get(pipelineId);
-    const seen = stages.filter(stage => pipeline?.view.sees(stage));
+    const seen = stages.filter(stage => pipeline?.findStage(stage));
     if (!pipeline || seen.length === 0) {
       return [];
     }
-    const items = await engine.inboxOf(pipelineId, seen, caller.actor);
+    const stagesWith = async (permission: StagePermission) => {
+      const may = await Promise.all(
+        seen.map(name =>
+          caller.mayInStage(permission, pipeline.summary, pipeline.stage(name)),
+        ),
+      );
+      return seen.filter((_, index) => may[index]);
+    };
+    const items = await engine.inboxOf(
+      pipelineId,
+      await stagesWith(gateApprovePermission),
+      caller.actor,
+      await stagesWith(gateOverridePermission),
+    );
     const narrow = await pipeline.narrowing(items);
     return items.map(item => narrow.inboxItem(item));
   }
@@ -152,8 +171,8 @@ class OpenPipelines {
 }
 
 /**
- * Lists the pending approvals that the caller may give. Reads waits from the
- * store, filters them by permission, and gets the details from the engine.
+ * Lists the approvals and overrides that the caller may give. Reads waits from
+ * the store, filters them by permission, and gets the details from the engine.
  */
 export async function listInbox(
   sources: { engine: Engine; store: RouterStore; caller: Caller },

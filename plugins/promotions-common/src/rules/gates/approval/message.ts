@@ -15,11 +15,14 @@ function authorName({ by }: Pick<Approval, 'by'>): string {
  * Describes who has decided, or who still has to and why any approval is
  * ignored. A waiting message names no user, because promotions store it as text,
  * in which pages cannot show display names.
+ *
+ * @param needsRequester - whether there are too few approvers without the requester
  */
 export function approvalMessage(
   gate: ApprovalGate,
   progress: ApprovalProgress,
   approvers: Approvers,
+  needsRequester: boolean,
 ): string {
   const { rejections, missing, ignored } = progress;
   if (rejections.length > 0) {
@@ -32,7 +35,13 @@ export function approvalMessage(
   if (missing === 0) {
     return [approved(progress), ...unknownNote(gate, approvers)].join(' ');
   }
-  return [waiting(gate, progress, approvers), ...notes].join(' ');
+  const status = needsRequester
+    ? `Cannot be met: all approvers (${approverNames(
+        gate.from,
+        approvers,
+      )}) must approve, but one is the requester and self-approval is not allowed.`
+    : waiting(gate, progress, approvers);
+  return [status, ...notes].join(' ');
 }
 
 function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
@@ -71,7 +80,7 @@ function waiting(
     : ` from ${approverNames(from, approvers)}`;
   const tooFew =
     !approvers.anyone && approvers.users.size < count
-      ? ` Too few eligible approvers (${approvers.users.size}).`
+      ? ` Cannot be met: too few eligible approvers (${approvers.users.size}).`
       : '';
   return `Waiting for ${missing}${more} ${
     missing === 1 ? 'approval' : 'approvals'

@@ -230,7 +230,7 @@ describe('an approval gate', () => {
       ).toMatchObject({
         status: 'Waiting',
         message:
-          'Waiting for 2 more approvals from team. Too few eligible approvers (2).',
+          'Waiting for 2 more approvals from team. Cannot be met: too few eligible approvers (2).',
       });
     });
   });

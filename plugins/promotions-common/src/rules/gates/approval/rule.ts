@@ -29,7 +29,8 @@ export const approvalRule: GateRule<ApprovalGate> = {
       return approversUnavailable(gate, context, unavailable);
     }
     const { index, stage, freight } = context;
-    return index.approvals(stage.name, freight.id).length === 0
+    return index.approvals(stage.name, freight.id).length === 0 &&
+      !needsRequester(gate, context)
       ? evaluateUndecided(gate, context)
       : evaluateDecisions(gate, context);
   },
@@ -84,18 +85,40 @@ function evaluateDecisions(
 ): GateResult {
   const approvers = context.index.approvers(gate.from);
   const progress = progressOf(gate, context);
-  const { approvals, rejections } = progress;
+  const { approvals, rejections, missing } = progress;
+  const excluded = needsRequester(gate, context);
+  const unattainable =
+    missing > 0 &&
+    !approvers.anyone &&
+    (approvers.users.size < gate.count || excluded);
   const status = statusOf(gate, progress, approvers);
   // Undefined if there are too few approvals.
   const last = approvals[Math.max(0, gate.count - 1)];
   const since = (rejections[0] ?? last)?.at;
   return {
     ...status,
-    message: approvalMessage(gate, progress, approvers),
+    message: approvalMessage(gate, progress, approvers, excluded),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
-    approval: { ...progress, ignored: withChanges(progress, context) },
+    approval: {
+      ...progress,
+      ignored: withChanges(progress, context),
+      ...(unattainable && { unattainable }),
+    },
   };
+}
+
+/** Whether the gate needs the requester's approval, which it does not accept. */
+function needsRequester(
+  gate: ApprovalGate,
+  { index, requestedBy }: GateContext,
+): boolean {
+  const { users } = index.approvers(gate.from);
+  return (
+    gate.preventSelfApproval &&
+    users.size === gate.count &&
+    users.has(normalizeRef(requestedBy ?? ''))
+  );
 }
 
 function withChanges(
