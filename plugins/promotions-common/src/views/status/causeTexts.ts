@@ -67,9 +67,12 @@ export function promoteAction(stage: BoardStage, version: string): string {
 
 /** The fix for an open requirement that has no cause in another stage. */
 export function requirementAction(
-  { id, kind, status, until }: Requirement,
+  { id, kind, status, until, approval }: Requirement,
   stage: string,
 ): string {
+  if (approval?.unattainable) {
+    return `The requirement ${id} of ${stage} needs more approvers, a requester who is not one of them, or an override.`;
+  }
   if (kind === 'approval') {
     return status === 'Unmet'
       ? `Resolve the rejection under the requirement ${id} of ${stage}.`

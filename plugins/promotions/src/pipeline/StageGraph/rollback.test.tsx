@@ -174,3 +174,26 @@ describe('an unhealthy stage', () => {
     ).toHaveTextContent(/sre\.$/);
   });
 });
+
+describe('a user who may only promote', () => {
+  it.each([
+    ['can', { cause: 'rollback' as const }, 1],
+    ['cannot', {}, 0],
+  ])('%s resume automation after the pause %j', async (_, cause, count) => {
+    const hold = {
+      stage: 'prod',
+      origin: 'app',
+      by: 'user:default/bob',
+      at: ago(1),
+    };
+    const prod = await card(
+      unhealthy({
+        permissions: permissions('promote'),
+        autoPromotion: { enabled: true, message: '' },
+        holds: [{ ...hold, ...cause }],
+      }),
+    );
+    await userEvent.click(prod.getByLabelText('Actions for prod'));
+    expect(screen.queryAllByText('Resume automation')).toHaveLength(count);
+  });
+});
