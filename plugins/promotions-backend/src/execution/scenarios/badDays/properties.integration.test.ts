@@ -19,6 +19,10 @@ const SITUATIONS = [
   ...['syncFailed', 'failsVerification', 'healthFalse', 'healthTrue'],
   ...['unreachable', 'drift', 'freeze', 'personPending', 'policySucceeded'],
   ...['insertStage', 'setGates', 'renameTarget', 'reject', 'wayBack'],
+  'hangsAfterPush',
+  'hangsInVerification',
+  'controllerLost',
+  'onlyStalled',
 ];
 
 // `Referee` states the invariants.

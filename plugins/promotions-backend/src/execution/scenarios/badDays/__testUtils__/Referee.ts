@@ -24,6 +24,7 @@ const RESPONSE_TIME = GRACE_PERIOD + 3 * POLL_INTERVAL;
  * - A version is verified only while enough targets are known to run it.
  * - A policy does not promote a version that was rolled back.
  * - A lasting failure ends in a rollback or a refusal.
+ * - No stage stays unsettled in silence: see `checkNoSilence`.
  * - A stage may return to a version that it has verified: see `checkWayBack`.
  */
 export class Referee {

@@ -19,7 +19,7 @@ import { Cluster } from './Cluster';
 import { pipelineOf } from './document';
 import { Referee } from './Referee';
 import { simulatedSteps } from './steps';
-import { GRACE_PERIOD, SECOND, Setup, Site } from './world';
+import { GRACE_PERIOD, PROGRESS_DEADLINE, SECOND, Setup, Site } from './world';
 
 const START = Date.parse('2026-01-10T12:00:00.000Z');
 const MAX_ROUNDS = 30;
@@ -152,6 +152,10 @@ export class Simulation {
       pipeline: this.pipeline,
       now,
       automatic,
+      releases: {
+        progressDeadline: PROGRESS_DEADLINE,
+        healthGracePeriod: GRACE_PERIOD,
+      },
       policies: [
         aPolicy('safe', {
           autoRollback: true,

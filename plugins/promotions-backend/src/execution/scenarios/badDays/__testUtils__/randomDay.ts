@@ -1,6 +1,7 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { Random } from '../../../steps/__testUtils__/random';
 import * as act from './actions';
+import { checkNoSilence } from './liveness';
 import type { Simulation } from './Simulation';
 import { Defect, SECOND, Setup, Site, Target } from './world';
 
@@ -134,6 +135,25 @@ const editPipeline: Action = (simulation, place) => {
     : act.setGates(simulation, sites.at(-1)!, [random.pick(GATES)]);
 };
 
+/** The last release meets a fault that reports nothing and never ends. */
+async function releaseIntoSilence(simulation: Simulation) {
+  const { random, sites, freight } = simulation;
+  const [site] = sites;
+  const fault = random.pick([
+    'hangsAfterPush',
+    'hangsInVerification',
+    'controllerLost',
+  ] as const);
+  simulation.note(fault, site.name);
+  if (fault === 'controllerLost') {
+    site.targets.forEach(target => (target.pausedUntil = Infinity));
+  } else {
+    site.defects.set(freight.length + 1, fault);
+  }
+  await act.liftHolds(simulation);
+  await act.build(simulation);
+}
+
 /** An action that is listed twice is twice as likely. */
 const ACTIONS = [
   ...[release, release, release, release, promoteNewest, promoteNewest],
@@ -158,7 +178,11 @@ export async function playRandomDay(simulation: Simulation, actions: number) {
       await act.checkWayBack(simulation, site);
     }
   }
-  await simulation.wait(240);
+  await simulation.wait(60);
+  if (random.once(2)) {
+    await releaseIntoSilence(simulation);
+  }
+  await simulation.wait(180);
   await act.checkWayBack(simulation, simulation.site('prod'));
-  await simulation.wait(0);
+  await checkNoSilence(simulation);
 }

@@ -19,12 +19,15 @@ export function simulatedSteps(simulation: Simulation): StepRunner[] {
   });
 
   const failsOn =
-    (defect: Defect) =>
+    (defect: Defect, hang?: Defect) =>
     (context: StepContext<unknown>): StepResult => {
       if (simulation.now < Date.parse(context.startedAt) + STEP_DURATION) {
         return { status: 'Running', retryAfterMs: STEP_DURATION };
       }
       const { site, version: promoted } = subjectOf(context);
+      if (hang && site.defects.get(promoted) === hang) {
+        return { status: 'Running', retryAfterMs: 60 * SECOND };
+      }
       const isTest = defect === 'failsVerification';
       const version = isTest ? testedVersion(site, promoted) : promoted;
       if (site.defects.get(version) !== defect) {
@@ -48,7 +51,7 @@ export function simulatedSteps(simulation: Simulation): StepRunner[] {
       const hash = createHash('sha1')
         .update(`${site.name} ${site.commits.length}`)
         .digest('hex');
-      site.commits.push({ hash, version });
+      site.commits.push({ hash, version, at: simulation.now });
       simulation.note('push', `${site.name} v${version}`);
       site.targets.forEach(target => simulation.cluster.syncSoon(site, target));
     }
@@ -64,8 +67,8 @@ export function simulatedSteps(simulation: Simulation): StepRunner[] {
   return [
     runnerOf('render', failsOn('failsBeforePush'), { pure: true }),
     runnerOf('push', push),
-    runnerOf('announce', failsOn('failsAfterPush')),
-    runnerOf('smoke-test', failsOn('failsVerification')),
+    runnerOf('announce', failsOn('failsAfterPush', 'hangsAfterPush')),
+    runnerOf('smoke-test', failsOn('failsVerification', 'hangsInVerification')),
   ];
 }
 

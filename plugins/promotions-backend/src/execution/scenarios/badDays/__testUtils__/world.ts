@@ -5,6 +5,7 @@
 
 export const SECOND = 1_000;
 export const GRACE_PERIOD = 60 * SECOND;
+export const PROGRESS_DEADLINE = 120 * SECOND;
 export const POLL_INTERVAL = 25 * SECOND;
 export const MAX_REPORT_DELAY = 8 * SECOND;
 
@@ -14,7 +15,9 @@ export type Defect =
   | 'failsAfterPush'
   | 'failsToSync'
   | 'failsVerification'
-  | 'unhealthy';
+  | 'unhealthy'
+  | 'hangsAfterPush'
+  | 'hangsInVerification';
 
 /** How health reaches the engine. `labeled` is pushed with `freight`. */
 export type Monitoring = 'pushed' | 'labeled' | 'polled';
@@ -32,6 +35,7 @@ export interface Setup {
 export interface Commit {
   hash: string;
   version: number;
+  at: number;
 }
 
 /** A result of the health monitor, with the version that really ran. */
