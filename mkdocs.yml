@@ -130,6 +130,7 @@ nav:
           - reference/step-execution.md
           - reference/conditions.md
           - reference/verification.md
+          - reference/release-problems.md
           - reference/rollbacks.md
           - reference/desired-state.md
           - reference/fleet.md

@@ -67,7 +67,12 @@ export type CliBackend = Awaited<ReturnType<typeof startCliBackend>>;
  */
 export async function startCliBackend(
   names: string[],
-  { features, config }: BackendOptions = {},
+  {
+    features,
+    config,
+  }: Pick<BackendOptions, 'features'> & {
+    config?: Record<string, object>;
+  } = {},
 ) {
   const policies = names
     .filter(name => name.startsWith('auto'))
@@ -84,7 +89,10 @@ export async function startCliBackend(
   const backend: RunningBackend = await startBackend({
     documents,
     features,
-    config: { ...config, promotions: { policies, senders } },
+    config: {
+      ...config,
+      promotions: { policies, senders, ...config?.promotions },
+    },
   });
 
   /** Starts a command line whose arguments contain no spaces. */

@@ -8,7 +8,7 @@ import { Polled } from '../../data/usePolling';
 import { StateQuery, useStagesInState } from './useStagesInState';
 import { useTexts } from '../../texts/useTexts';
 import { FAILED_STATES } from '../MatrixPage/query';
-import { actualOf } from '../MatrixPage/rows';
+import { actualOf, versionsOf } from '../MatrixPage/rows';
 import { ActionError, Loading, Section, StatusBadge } from '../../ui';
 import { ApprovalGroup } from './ApprovalGroup';
 import { FreezeLines } from './FreezeLines';
@@ -78,6 +78,7 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           tone={SITUATIONS.stalled.tone}
           query={STALLED}
           stages={stalled.data}
+          detailOf={stage => versionsOf(stage.incoming) || versionsOf(stage.current)}
         />
         {(['changedOutside', 'drifted'] as const).map(name => (
           <StageGroup

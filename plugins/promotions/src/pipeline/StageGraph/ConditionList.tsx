@@ -29,7 +29,7 @@ export function ConditionList(props: ConditionListProps) {
           check.condition.status === 'False' &&
           check;
         return (
-          <li key={check.kind === 'task' ? check.task.id : type}>
+          <li key={check.kind === 'task' ? check.task.id : `${type} ${label}`}>
             <button
               type="button"
               className={styles.plainButton}

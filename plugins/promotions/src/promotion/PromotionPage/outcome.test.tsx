@@ -85,6 +85,32 @@ async function findFailure(title: string) {
 }
 
 describe('release outcome', () => {
+  it.each([
+    ['unhealthy', 'Unhealthy', 'staging is unhealthy', 'danger'],
+    ['stalled', 'Stalled', 'Stalled in staging', 'warning'],
+  ] as const)(
+    'is %s with its cause and the way back',
+    async (kind, label, title, status) => {
+      const problem = { kind, since: ago(1), message: 'Why.', advice: 'How.' };
+      const run = makeRunDetails({
+        id: 'run-of-staging',
+        stage: 'staging',
+        freight: 'id-of-quiet-heron',
+        state: 'Progressing',
+        deploy: 'Progressing',
+        problem,
+      });
+      open({ run }, { ...withRollback, run });
+      const { alert, inside } = await findFailure(title);
+      expect(alert).toHaveAttribute('data-status', status);
+      expect(alert).toHaveTextContent('Why. How.');
+      expect(screen.getByText(label)).toBeVisible();
+      expect(
+        await inside.findByRole('button', { name: 'Roll back to 6.5.0' }),
+      ).toBeVisible();
+    },
+  );
+
   it('is a failure when verification fails after successful steps', async () => {
     const api = open(afterBadRun);
     const { alert, inside } = await findFailure(

@@ -181,7 +181,10 @@ export class Referee {
         site,
         `an old request for v${version} replaces v${released}.`,
       );
-      this.#markRolledBack(site, released);
+      // A downgrade to a version that the stage never had is no rollback.
+      if (site.commits.some(commit => commit.version === version)) {
+        this.#markRolledBack(site, released);
+      }
     }
   }
 

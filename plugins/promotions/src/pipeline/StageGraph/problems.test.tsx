@@ -1,0 +1,105 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  Board,
+  BoardStage,
+} from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard } from '../../__testUtils__/boards';
+import {
+  ago,
+  makeDecision,
+  makePromotion,
+  makeRun,
+  permissions,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+const UNHEALTHY = {
+  kind: 'unhealthy',
+  since: ago(1),
+  message: 'HTTP 503',
+} as const;
+const STALLED = {
+  kind: 'stalled',
+  since: ago(1),
+  message: 'Waiting for eu to report the deployment.',
+  advice: 'Check the deployment tool.',
+} as const;
+
+/** prod runs 6.5.1. */
+async function open(prod: Partial<BoardStage>, board: Partial<Board> = {}) {
+  const api = new FakePromotionsApi({ ...guardedBoard(prod), ...board });
+  renderOnEntity(<PromotionsTab />, api);
+  return { api, card: await screen.findByRole('article', { name: 'prod' }) };
+}
+
+const deploying = (problem: typeof UNHEALTHY | typeof STALLED) => ({
+  run: makeRun('prod', 'quiet-heron', {
+    state: 'Progressing',
+    deploy: 'Progressing',
+    verification: 'Pending',
+    problem,
+  }),
+  rollback: makeDecision('prod', 'brave-otter'),
+});
+
+describe('the card of a release in progress', () => {
+  it('is red and offers the rollback if the release is unhealthy', async () => {
+    const { card } = await open(deploying(UNHEALTHY));
+    expect(card).toHaveAttribute('data-health', 'danger');
+    expect(card).toHaveTextContent('prod is unhealthy: HTTP 503.');
+    expect(
+      within(card).getByRole('button', { name: /^Roll back to 6.5.0/ }),
+    ).toBeVisible();
+  });
+
+  it('says what a stalled release waits for, and what to check', async () => {
+    const { card } = await open(deploying(STALLED));
+    expect(card).toHaveAttribute('data-health', 'warning');
+    expect(within(card).getByText('Stalled')).toBeVisible();
+    expect(card).toHaveTextContent(
+      `6.5.1 in prod is stalled: ${STALLED.message}${STALLED.advice}`,
+    );
+  });
+
+  it('offers to abort a promotion that has a problem', async () => {
+    const promotion = makePromotion('prod', 'calm-fox', {
+      phase: 'Running',
+      problem: UNHEALTHY,
+    });
+    const { api, card } = await open({
+      promotion,
+      permissions: permissions('abort'),
+    });
+    const abort = jest.spyOn(api, 'abortPromotion');
+    expect(card).toHaveAttribute('data-health', 'danger');
+    await userEvent.click(within(card).getByRole('button', { name: 'Abort' }));
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'Abort promotion' }),
+    );
+    expect(abort).toHaveBeenCalledWith(promotion.id);
+  });
+
+  it('names a closed sync window', async () => {
+    const message = 'Application shop is waiting for its sync window.';
+    const { card } = await open({
+      promotion: makePromotion('prod', 'calm-fox', { phase: 'Running' }),
+      waitingSteps: [{ waitingFor: 'window', message }],
+    });
+    expect(card).toHaveTextContent(`Waiting for the sync window${message}`);
+  });
+});
+
+it('flags a failing origin on the stage that takes its versions', async () => {
+  const [first] = guardedBoard().stages;
+  const { origin } = first.requests[0];
+  const originNotes = [{ origin, message: 'HTTP 401.', failed: true }];
+  const { card } = await open({}, { originNotes });
+  const flag = 'No new versions can arrive';
+  expect(screen.getByRole('article', { name: first.name })).toHaveTextContent(
+    flag,
+  );
+  expect(card).not.toHaveTextContent(flag);
+});
