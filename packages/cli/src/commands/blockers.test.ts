@@ -13,7 +13,9 @@ beforeAll(async () => {
     config: {
       promotions: {
         releases: { progressDeadline: '1s' },
-        grants: [{ name: 'all', entities: { kind: 'Component' }, repositories }],
+        grants: [
+          { name: 'all', entities: { kind: 'Component' }, repositories },
+        ],
       },
     },
   });
@@ -45,8 +47,14 @@ describe('status and why', () => {
   });
 
   it('say that no version can arrive, and why', async () => {
-    await cli.run('create-version expired --artifact app=1.0.0 --promote-to dev,staging');
-    await cli.edit('expired', /^spec:/m, `spec:\n  image: ${registry.url}/shop`);
+    await cli.run(
+      'create-version expired --artifact app=1.0.0 --promote-to dev,staging',
+    );
+    await cli.edit(
+      'expired',
+      /^spec:/m,
+      `spec:\n  image: ${registry.url}/shop`,
+    );
 
     const status = await printed('status expired', 'No new version can arrive');
     expect(status.match(/No new version can arrive.*401/g)).toHaveLength(1);
@@ -59,7 +67,8 @@ describe('status and why', () => {
     await cli.run('create-version targets --artifact app=1.0.0');
     await cli.run('promote targets dev 1.0.0');
 
-    const stall = /stalled: .* Waiting for eu to report .*\s+(Next: )?Check that/;
+    const stall =
+      /stalled: .* Waiting for eu to report .*\s+(Next: )?Check that/;
     expect(await printed('status targets', 'Stalled')).toMatch(stall);
     expect((await cli.run('why targets')).stdout).toMatch(stall);
     const { client } = cli.backend;

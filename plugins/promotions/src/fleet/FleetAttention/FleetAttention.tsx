@@ -78,7 +78,9 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
           tone={SITUATIONS.stalled.tone}
           query={STALLED}
           stages={stalled.data}
-          detailOf={stage => versionsOf(stage.incoming) || versionsOf(stage.current)}
+          detailOf={stage =>
+            versionsOf(stage.incoming) || versionsOf(stage.current)
+          }
         />
         {(['changedOutside', 'drifted'] as const).map(name => (
           <StageGroup
