@@ -1,5 +1,5 @@
 import { until } from '@promotions/testkit/engine';
-import { Case, Expected, OWNERS } from '../lib/Case';
+import { Case, Expected, GROUPS, OWNERS } from '../lib/Case';
 import { Shop } from '../lib/Shop';
 
 const SMOKE = { uses: 'fail', with: { message: 'It smokes.' } };
@@ -92,6 +92,38 @@ export const STAGES: Case[] = [
     given: shop => releaseHealthy(shop, '1.0.0'),
     when: shop => shop.reportHealth('False', 'HTTP 503'),
     sends: [],
+  },
+  {
+    name: 'a release stays unhealthy in an environment that has owners',
+    stage: { ...CHECKED, environment: 'owned', healthGracePeriod: '1s' },
+    given: async shop => {
+      await shop.promote('1.0.0');
+      await shop.deploy('1.0.0');
+    },
+    when: shop => shop.reportHealth('False', 'HTTP 503'),
+    sends: [
+      {
+        kind: 'stage-unhealthy',
+        to: ['ada', ...OWNERS, ...GROUPS.release],
+        title: 'prod is unhealthy after the release of 1.0.0.',
+        link: 'promotion',
+        says: 'HTTP 503',
+      },
+    ],
+  },
+  {
+    name: 'no target reports a release',
+    stage: { progressDeadline: '3s' },
+    when: shop => shop.promote('1.0.0'),
+    sends: [
+      {
+        kind: 'stage-stalled',
+        to: ['ada', ...OWNERS],
+        title: 'The release of 1.0.0 in prod is stalled.',
+        link: 'promotion',
+        says: 'No progress for over 3s. Waiting for',
+      },
+    ],
   },
   {
     name: 'a target reports a revision that was not promoted',

@@ -68,7 +68,10 @@ export class Portal {
         promotions: {
           senders: [{ name: SENDER.name, secrets: [SENDER.secret] }],
           grants: [{ name: 'all', repositories }],
-          environments: [{ name: 'production' }],
+          environments: [
+            { name: 'production' },
+            { name: 'owned', owners: ['group:default/release'] },
+          ],
           contacts: { override: ['user:uma'] },
           policies: cases.flatMap(({ policy }, index) =>
             policy

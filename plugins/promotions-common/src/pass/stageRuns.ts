@@ -86,7 +86,14 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
     .map(set => planSet(context, { stage, set, targets }, changes));
   supersede(
     context,
-    runs.filter(run => replaced.flat().some(entry => isRunOf(run, entry))),
+    // Without a run, the release would count as a success.
+    replaced
+      .flat()
+      .map(
+        entry =>
+          runs.find(run => isRunOf(run, entry)) ??
+          startRun(context, entry, context.newId()),
+      ),
     () => 'Replaced by a change outside Promotions.',
     changes,
   );

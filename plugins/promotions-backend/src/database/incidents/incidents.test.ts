@@ -130,6 +130,20 @@ describeEachDatabase('trouble in a stage', databases => {
     expect(await deliver('drift')).toEqual([]);
   });
 
+  it('does not report success if a reviewer has replaced the version', async () => {
+    const { access, id, promote, freight, ...setup } = await setUp();
+    await setup.deliver('promotion-ended');
+    const replaced = [await freight('3.0.0')];
+    const { promotion } = await promote(replaced[0]);
+    await changeOutside(access, id, { stage: 'dev', value: '9.9.9', replaced });
+    await setup.finish('dev');
+    expect((await setup.details(promotion!)).outcome).toMatchObject({
+      state: 'Superseded',
+      message: 'Replaced by a change outside Promotions.',
+    });
+    expect(await setup.deliver('promotion-ended')).toEqual([]);
+  });
+
   it("notifies the other owners of a user's rollback", async () => {
     const { promote, complete, first, deliver } = await setUp();
     await promote(first);

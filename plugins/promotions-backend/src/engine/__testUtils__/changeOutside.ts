@@ -5,7 +5,14 @@ import { changePipeline, PipelineAccess } from '../changePipeline';
 export function changeOutside(
   access: PipelineAccess,
   pipelineId: string,
-  options: { stage: string; target?: string; value: string; author?: string },
+  options: {
+    stage: string;
+    target?: string;
+    value: string;
+    author?: string;
+    /** Defaults to the current freight. */
+    replaced?: string[];
+  },
 ): Promise<void> {
   const { stage: name, target, value, author = 'Sam' } = options;
   return changePipeline(access, pipelineId, (snapshot, now) => {
@@ -15,9 +22,11 @@ export function changeOutside(
       author,
       committedAt: now.toISOString(),
     };
-    const replaced = snapshot.current
-      .filter(entry => entry.stage === name)
-      .map(({ freight }) => freight);
+    const replaced =
+      options.replaced ??
+      snapshot.current
+        .filter(entry => entry.stage === name)
+        .map(({ freight }) => freight);
     const held = { freight: [], value };
     const state = {
       stage: name,
