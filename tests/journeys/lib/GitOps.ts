@@ -95,7 +95,10 @@ export class GitOps {
 
   async merge(method: 'merge' | 'squash' = 'merge'): Promise<void> {
     const { pullRequest } = this;
-    const commit = await this.github.repo.merge(pullRequest.number, method);
+    const { number, title } = pullRequest;
+    // GitHub's default message of a squash.
+    const message = method === 'squash' ? `${title} (#${number})` : title;
+    const commit = await this.github.repo.merge(number, method, message);
     if (!commit) {
       throw new Error(`"${pullRequest.title}" has a conflict.`);
     }

@@ -177,12 +177,13 @@ export class SimulatedRepository {
   async merge(
     number: number,
     method: MergeOptions['method'] = 'merge',
+    title = this.pulls[number - 1].title,
   ): Promise<string | undefined> {
     const pull = this.pulls[number - 1];
     const head = await this.headOf(pull);
     const merged = await mergeIn(
       this.directory,
-      { ...pull, method, head },
+      { ...pull, method, head, title },
       true,
     );
     if (merged) {

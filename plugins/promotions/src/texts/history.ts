@@ -69,9 +69,8 @@ export const historyTexts = {
     },
     desiredState: {
       Changed:
-        'The promotion had already changed the desired state to {{freight}}.',
-      Unknown:
-        'The promotion may have changed the desired state to {{freight}}.',
+        'Its steps had already changed the desired state to {{freight}}.',
+      Unknown: 'Its steps may have changed the desired state to {{freight}}.',
     },
     failedParts: 'Failures',
     openStage: 'Open {{stage}}',
