@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { straightBoard } from '../../__testUtils__/boards';
+import { makeDecision, makeRequirement } from '../../__testUtils__/build';
 import {
   FakeMatrix,
   makeCell,
@@ -62,6 +63,21 @@ describe('promoting a cell', () => {
     await waitFor(() =>
       expect(actions()).toMatchObject([{ action: 'request' }]),
     );
+  });
+
+  it('shows only what blocks a version, and links to the stage', async () => {
+    const { api, button } = await open('staging');
+    api.decisions = [
+      makeDecision('staging', 'calm-fox', [
+        makeRequirement('upstream', { message: 'Verified in dev.' }),
+        makeRequirement('tests', { status: 'Unmet', message: 'Tests fail.' }),
+      ]),
+    ];
+    await userEvent.click(button);
+    const form = await dialog(/^shop: Promote/);
+    expect(await form.findByText('Tests fail.')).toBeVisible();
+    expect(form.queryByText('Verified in dev.')).toBeNull();
+    expect(form.getByRole('link', { name: 'View stage' })).toBeVisible();
   });
 
   it('links to the stage if there is nothing to promote', async () => {
