@@ -1,6 +1,7 @@
 import type { BoardStage } from '../../api';
 import { Requirement } from '../../model';
-import { instantName } from '../../lib/sentences';
+import { entityName, formatList, instantName } from '../../lib/sentences';
+import { needsOverride } from '../../rules/decision';
 import { RootCause } from './rootCauses';
 import { withCause } from './situations';
 
@@ -63,6 +64,20 @@ export function promoteAction(stage: BoardStage, version: string): string {
   return stage.permissions.promote
     ? `Promote ${version} to ${stage.name}.`
     : `Ask a user with permission to promote ${version} to ${stage.name}.`;
+}
+
+/** Names who can start a requested rollback that only an override can start. */
+export function overrideAction(stage: BoardStage): string | undefined {
+  const { rollback, permissions, contacts } = stage;
+  if (!rollback || !needsOverride(rollback)) {
+    return undefined;
+  }
+  const who =
+    formatList((contacts?.override ?? []).map(entityName), 'or') ||
+    'a user with the permission promotions.gate.override';
+  return permissions.override
+    ? 'Override the requirement on the Approvals page, or abort the rollback.'
+    : `Ask ${who} to override the requirement, or abort the rollback.`;
 }
 
 /** The fix for an open requirement that has no cause in another stage. */

@@ -63,6 +63,19 @@ function explain(prod: object, others: BoardStage[] = [], decision?: object) {
 }
 
 describe('explainStage', () => {
+  it('names who can override what a requested rollback waits for', () => {
+    const requirements = [{ kind: 'freeze', status: 'Waiting' }];
+    const { action } = explain({
+      ...eligible,
+      ...current,
+      queue: [{ freight: ['v1'], rollback: { from: ['v2'] } }],
+      failures: [{ freight: 'v2', what: 'rollback' }],
+      rollback: { freight: 'v1', verdict: 'Waiting', requirements },
+      contacts: { override: ['group:default/admins'] },
+    });
+    expect(action).toMatch(/^Ask admins to override/);
+  });
+
   it('does not report a requested rollback as done', () => {
     const queue = [
       {

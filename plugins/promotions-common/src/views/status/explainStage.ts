@@ -15,7 +15,12 @@ import { Decision, FreightWithStatus } from '../../model';
 import { isOpen } from '../../pass/gates';
 import { awaitedStages } from './awaitedStages';
 import { Blocker, BlockerBoard, stageBlockers } from './blockers';
-import { describeCause, promoteAction, requirementAction } from './causeTexts';
+import {
+  describeCause,
+  overrideAction,
+  promoteAction,
+  requirementAction,
+} from './causeTexts';
 import { describeStage } from './describeStage';
 import { attemptIn, RootCause, rootCauses } from './rootCauses';
 import { promotionSituation, runningSituation } from './situationOf';
@@ -269,7 +274,10 @@ function explainRollback({ stage, freight, ids, version }: Subject) {
       `${subject} is ${isRunning ? 'in progress' : 'waiting'}.`,
       rollback.message,
     ),
-    action: merge?.advice ?? 'Wait for the rollback, or abort it.',
+    action:
+      merge?.advice ??
+      (isRunning ? undefined : overrideAction(stage)) ??
+      'Wait for the rollback, or abort it.',
   };
 }
 
