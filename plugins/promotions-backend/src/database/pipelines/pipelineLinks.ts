@@ -140,15 +140,18 @@ export async function wakePipelines(
 }
 
 /**
- * Wakes the pipelines that have a release in progress. Their deadlines may have
- * been planned with another configuration, or by a version that has none.
+ * Wakes the pipelines that have a release in progress without a known problem.
+ * Its deadline may have been planned with another configuration, or by a replica
+ * of 1.0.0, which has none.
  */
 export async function wakeReleasesInProgress(tx: Knex, now: Date) {
   const rows = await tx('promotions')
-    .whereRaw("phase = 'Running'")
+    .whereRaw("phase = 'Running' and problem is null")
     .select('pipeline_id')
     .union(
-      tx('stage_runs').whereRaw("state = 'Progressing'").select('pipeline_id'),
+      tx('stage_runs')
+        .whereRaw("state = 'Progressing' and problem is null")
+        .select('pipeline_id'),
     );
   await wakePipelines(
     tx,

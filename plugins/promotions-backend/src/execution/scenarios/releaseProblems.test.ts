@@ -197,10 +197,25 @@ describeEachDatabase('a release in progress', databases => {
       await push('2.0.0');
       await pass(10 * MINUTE);
       await report('2.0.0');
-      await pass(30);
+      await pass(4 * MINUTE);
       expect(await notifications()).toEqual([]);
-      await pass(30);
+      await health('False');
       expect(await notifications()).toHaveLength(1);
+    });
+
+    it('is not blamed while its pull request is open', async () => {
+      const steps = [{ uses: 'git-wait-for-pr' }];
+      const setup = await setUp({ promotion: { steps } });
+      const waiting = { status: 'Running', waitingFor: 'person' };
+      const wait = () => ({ ...waiting, message: 'Open', retryAfterMs: 1e7 });
+      setup.startWorker({ runners: [runnerOf('git-wait-for-pr', wait)] });
+      const promotion = await setup.promote('2.0.0');
+      await setup.waitForMessage(promotion, /Open/);
+      await setup.health('False');
+      await setup.pass(10 * MINUTE);
+      expect((await setup.details(promotion)).outcome).toEqual({
+        state: 'Promoting',
+      });
     });
   });
 
@@ -288,6 +303,16 @@ describeEachDatabase('a release in progress', databases => {
       await pass(14 * MINUTE);
       expect(await card()).toMatchObject({ label: 'Deploying' });
       await pass(MINUTE);
+      expect(await card()).toMatchObject({ label: 'Stalled' });
+    });
+
+    it('is stalled in one target while another waits for its window', async () => {
+      const { push, pass, card, engine, id } = await setUp(regions);
+      await push('2.0.0');
+      const closed = { status: 'Unknown', reason: 'SyncWindowClosed' };
+      const inUs = { ...closed, target: 'us' };
+      await engine.reportCondition(id, 'dev', 'Synced', inUs, ADA);
+      await pass(15 * MINUTE);
       expect(await card()).toMatchObject({ label: 'Stalled' });
     });
 

@@ -34,7 +34,6 @@ export function runInBackground(
       { ...config, ...templates.configured },
       now(),
     );
-    await store.wakeReleasesInProgress(now());
     worker.start();
     queue.start({
       due: dueWork(store),
@@ -75,6 +74,13 @@ export function runInBackground(
         await store.deleteStaleProbes(now());
         await store.backfillSortKeys();
       },
+    });
+    await scheduler.scheduleTask({
+      id: 'wake-releases',
+      frequency: { minutes: 15 },
+      timeout: { minutes: 10 },
+      scope: 'local',
+      fn: () => store.wakeReleasesInProgress(now()),
     });
     await jobs.schedule({
       id: 'archive-history',

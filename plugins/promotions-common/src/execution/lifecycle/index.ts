@@ -1,4 +1,5 @@
 export * from './deploy';
+export * from './expectedWait';
 export * from './health';
 export * from './phase';
 export * from './release';

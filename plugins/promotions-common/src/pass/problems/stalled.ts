@@ -1,10 +1,14 @@
-import { isUnfinished, presentPhase, tasksOf } from '../../execution/lifecycle';
+import {
+  findExpectedWait,
+  isUnfinished,
+  presentPhase,
+  tasksOf,
+} from '../../execution/lifecycle';
 import { nameOf } from '../../execution/lifecycle/tasks';
 import { stepName } from '../../execution/steps';
 import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { PipelineSnapshot, StageTask } from '../../model';
-import { expectedWaitOf } from '../../model/expectedWait';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
 /** What a release is doing, and when it last advanced. */
@@ -77,21 +81,13 @@ export function activityOf(
   };
 }
 
-/** Whether the deployment waits for a merge, a sync window or a paused canary. */
 function isDeploymentPaused(
-  { conditions }: PipelineSnapshot,
+  { targets, conditions }: PipelineSnapshot,
   release: OpenRelease,
 ): boolean {
   return (
     isDeploying(release) &&
-    conditions.some(
-      ({ stage, type, status, reason, freight = release.freight[0] }) =>
-        stage === release.stage.name &&
-        release.freight.includes(freight) &&
-        (type === 'PullRequestOpen'
-          ? status === 'True'
-          : expectedWaitOf(reason) !== undefined),
-    )
+    findExpectedWait({ ...release, targets, conditions }) !== undefined
   );
 }
 

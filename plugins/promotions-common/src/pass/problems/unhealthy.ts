@@ -1,4 +1,5 @@
 import { runningOn, targetStatesOf } from '../../execution/lifecycle';
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { toMillis } from '../../lib/time/instant';
 import { Condition, PipelineSnapshot } from '../../model';
 import { refersToFreight } from '../../rules/conditions';
@@ -16,6 +17,16 @@ export function healthLoss(
   snapshot: PipelineSnapshot,
   release: OpenRelease,
 ): HealthLoss | undefined {
+  const steps = snapshot.activeSteps?.filter(
+    ({ work }) => work.id === release.promotion?.id,
+  );
+  // An unmerged pull request has changed nothing.
+  if (
+    steps?.length &&
+    steps.every(it => STEPS_THAT_WAIT_FOR_MERGE.includes(it.uses))
+  ) {
+    return undefined;
+  }
   return failingConditions(snapshot, release.stage)
     .flatMap(condition => {
       const sinceMs = countsSince(snapshot, release, condition);
@@ -37,6 +48,7 @@ function countsSince(
   const { stage, progress, promotion } = release;
   const { type, target, freight } = condition;
   const failedAt = toMillis(condition.lastTransitionAt);
+  const isNew = failedAt > toMillis(release.startedAt);
   const isWatched = (name: string) => (target ?? name) === name;
   const current = snapshot.current.filter(it => it.stage === stage.name);
   // Such a check fails until the version arrives.
@@ -51,7 +63,9 @@ function countsSince(
       (stage.targets.length === 0 && !checksVersion));
   if (hasArrived) {
     const arrivedAt = toMillis(progress?.at ?? release.phaseStartedAt);
-    const isStale = !current.some(it => (freight ?? it.freight) === it.freight);
+    const isStale =
+      !current.some(it => (freight ?? it.freight) === it.freight) ||
+      (!isNew && toMillis(condition.observedAt) < arrivedAt);
     return isStale ? undefined : Math.max(failedAt, arrivedAt);
   }
   const wasServing =
@@ -60,7 +74,5 @@ function countsSince(
       : targetStatesOf(stage, snapshot.targets).some(
           state => isWatched(state.target) && runningOn(state) !== undefined,
         );
-  return wasServing && !checksVersion && failedAt > toMillis(release.startedAt)
-    ? failedAt
-    : undefined;
+  return wasServing && !checksVersion && isNew ? failedAt : undefined;
 }

@@ -1,8 +1,8 @@
 import type { Board, BoardStage } from '../../api';
+import { findExpectedWait } from '../../execution/lifecycle';
 import { AUTOMATION_PAUSED } from '../../lib/pause';
 import { parenthetical, personName, sentence } from '../../lib/sentences';
 import { Hold, isManualHold, permissionToLift } from '../../model';
-import { expectedWaitOf } from '../../model/expectedWait';
 import { promotionSituation } from './situationOf';
 
 /** A reason why a stage does not move, apart from a version's requirements. */
@@ -59,12 +59,14 @@ function expectedWaits(stage: BoardStage): Blocker[] {
     asks.length > 0 || promotionSituation(stage)?.name === 'waitingForMerge';
   const waits =
     !promotion && run?.deploy === 'Progressing'
-      ? conditions
-          .filter(({ freight = run.freight }) => freight === run.freight)
-          .map(({ reason, message }) => ({
-            waitingFor: expectedWaitOf(reason),
-            message,
-          }))
+      ? [
+          findExpectedWait({
+            stage,
+            freight: [run.freight],
+            targets: stage.targets.flatMap(({ state }) => state ?? []),
+            conditions,
+          }) ?? {},
+        ]
       : waitingSteps;
   const wait = waits.find(
     ({ waitingFor }) => waitingFor && !(waitingFor === 'person' && hasButton),

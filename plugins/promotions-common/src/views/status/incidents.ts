@@ -1,6 +1,7 @@
 import { healthTypes } from '../../execution/lifecycle/health';
 import { Condition, PipelineSnapshot, Stage } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
+import { finalStages } from '../delivery/finalStages';
 import { promotionSituation } from './situationOf';
 import { StageFacts, unhealthyCondition } from './stageState';
 import { outsideChangeIn } from './unpromoted';
@@ -61,8 +62,10 @@ function incidentsIn(
   facts: StageFacts,
 ): Incident[] {
   const own = stageIncidents(snapshot, stage, facts);
-  // An outage that is no part of the release is reported without it.
-  const isKnown = own.some(({ kind }) => kind === 'unhealthy');
+  // The outage of a final stage is reported once, with or without a release.
+  const isKnown =
+    own.some(({ kind }) => kind === 'unhealthy') &&
+    finalStages(snapshot.pipeline).includes(stage);
   return [
     ...own,
     ...releaseIncidents(snapshot, stage).filter(

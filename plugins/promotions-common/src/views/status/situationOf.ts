@@ -150,7 +150,7 @@ export function promotionSituation(stage: StageFacts): Situation | undefined {
   const promotion = stage.promotion ?? latestPromotion(stage);
   const request = awaitedPullRequest(stage);
   const name = promotion && nameOfPromotion(stage, promotion, request);
-  const problem = request ? undefined : stage.promotion?.problem;
+  const problem = stage.promotion?.problem;
   return (
     name && {
       ...situationBadge(name, unhealthyCondition(stage) !== undefined),
@@ -179,13 +179,12 @@ function nameOfPromotion(
   if (stage.promotion) {
     const progress = isRollback ? 'rollingBack' : 'promoting';
     const { problem } = promotion;
-    if (request) {
-      return 'waitingForMerge';
+    if (problem) {
+      return problem.kind === 'stalled'
+        ? stallOf(promotion)
+        : 'unhealthyRollout';
     }
-    if (problem?.kind === 'unhealthy') {
-      return 'unhealthyRollout';
-    }
-    return problem ? stallOf(promotion) : progress;
+    return request ? 'waitingForMerge' : progress;
   }
   if (failedPromotion(stage)) {
     const failure = isPartway ? 'failedPartway' : 'promotionFailed';

@@ -1,12 +1,11 @@
 import {
-  Condition,
   Stage,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionAt,
   evaluateTargets,
-  expectedWaitOf,
+  findExpectedWait,
   hasArrived,
   reportAbout,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -136,16 +135,18 @@ export function waitForDeploymentRunner({
         )
         .map(({ target }) => target);
       if (waiting) {
-        const cause = findExpectedWait(
-          snapshot.conditions
-            .filter(condition => condition.stage === stage.name)
-            .map(condition => conditionAt(condition, context.now().getTime())),
-          selected.targets.filter(({ name }) => !ready.includes(name)),
-        );
+        const cause = findExpectedWait({
+          stage: selected,
+          freight: ids,
+          targets,
+          conditions: snapshot.conditions.map(condition =>
+            conditionAt(condition, context.now().getTime()),
+          ),
+        });
         return {
           status: 'Running',
           message: [waiting.message, cause?.message].join(' ').trim(),
-          waitingFor: expectedWaitOf(cause?.reason),
+          waitingFor: cause?.waitingFor,
           retryAfterMs: POLL_INTERVAL_MS,
         };
       }
@@ -156,16 +157,6 @@ export function waitForDeploymentRunner({
       };
     },
   });
-}
-
-/** Returns a condition that explains the wait, if every pending target has one. */
-function findExpectedWait(conditions: Condition[], pending: Stage['targets']) {
-  const causes = pending.map(({ name }) =>
-    conditions.find(
-      ({ target = name, reason }) => target === name && expectedWaitOf(reason),
-    ),
-  );
-  return causes.every(Boolean) ? causes[0] : undefined;
 }
 
 /** Returns the stage, narrowed to the selected targets. */
