@@ -120,7 +120,7 @@ function holdBlocker(stage: BoardStage, hold: Hold): Blocker {
   return {
     kind: 'paused',
     summary: `Automation is paused in ${subject}${cause}${parenthetical(
-      hold.reason,
+      hold.cause === 'outsideChange' ? undefined : hold.reason,
     )}. ${who} can resume it.`,
     action: `Select Resume automation in the menu of ${name} on the Promotions tab, or promote manually.`,
   };

@@ -89,7 +89,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       actual: { version: 'hotfix', source: 'desired' },
       desired: [{ version: 'hotfix', change: { author: 'Sam' } }],
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
-      next: { summary: `2.0.0 is ready for dev. ${CHANGE}` },
+      next: {
+        summary: `2.0.0 is ready for dev. ${CHANGE} Automation is paused in dev after a change outside Promotions. You can resume it.`,
+      },
     });
     await api.freight('hotfix');
     const keep = { stage: 'dev', freight: 'hotfix', dryRun: true };
@@ -106,7 +108,7 @@ describeEachDatabase('a change outside Promotions', databases => {
     });
     expectResponse(created, operations.createPolicy, 201);
     expect(JSON.stringify(await timeline())).toContain(
-      'overwriting outside changes is on',
+      'overwriting changes made outside Promotions is on',
     );
     await change();
     const next = await api.freight('2.0.0');
