@@ -17,10 +17,11 @@ export function combine(matches: Match[]): ConditionReport {
     reports.find(({ status }) => status === 'False') ??
     reports.find(item => item.status === 'Unknown' && !item.provisional) ??
     reports.find(({ status }) => status === 'Unknown') ??
+    reports.find(({ reason }) => reason !== 'Healthy') ??
     reports[0];
   return {
     ...worst,
-    ...(worst.status === 'True' &&
+    ...(worst.reason === 'Healthy' &&
       reports.length > 1 && {
         message: `All ${reports.length} Applications are Healthy.`,
       }),

@@ -1,9 +1,9 @@
-import { SYNC_WINDOW_CLOSED } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createConditionSource,
   isTerminal,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
+import { withClosedWindow } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
@@ -75,7 +75,7 @@ async function probeOne(
   };
 }
 
-/** Names a closed window that blocks the automated sync. Never hides a failure. */
+/** Names a closed window that blocks the automated sync. */
 async function withSyncWindow(
   { clusters }: Watches,
   context: SourceContext<ReportConfig>,
@@ -83,7 +83,7 @@ async function withSyncWindow(
 ): Promise<ApplicationState> {
   const { config, logger } = context;
   // A step registers its check after the promoted revision has been synced.
-  if (!state.unsynced || state.status === 'False' || config.promoted) {
+  if (!state.unsynced || config.promoted) {
     return state;
   }
   const cluster = await clusters.connect(context, config);
@@ -93,16 +93,7 @@ async function withSyncWindow(
       logger.debug(`Cannot check the sync windows of ${config.name}. ${error}`);
     },
   );
-  const description = `is waiting for its sync window. It ${state.description}`;
-  return isClosed
-    ? {
-        ...state,
-        status: 'Unknown',
-        reason: SYNC_WINDOW_CLOSED,
-        description,
-        provisional: false,
-      }
-    : state;
+  return isClosed ? withClosedWindow(state) : state;
 }
 
 /** Saves waiting for Argo CD's next periodic comparison, which takes minutes. */

@@ -180,21 +180,29 @@ describe('a sync window', () => {
     },
   );
 
-  it('is reported as the reason for waiting, and an aborted sync is removed', async () => {
-    const message = 'Sync operation blocked by sync window';
-    const operationState = { phase: 'Running', operation: own, message };
-    const blocked = { ...app({}, { operationState }), operation: own };
-    expect(await nextAction(blocked, step(), undefined)).toMatchObject({
-      status: 'Running',
-      message: 'Waiting for the sync window of shop to open.',
-      waitingFor: 'window',
-    });
-    expect(cancellation(blocked, step())).toMatchObject({ operation: null });
-  });
+  it.each(['Healthy', 'Degraded'])(
+    'is the reason for waiting while %s, and an aborted sync is removed',
+    async status => {
+      const message = 'Sync operation blocked by sync window';
+      const operationState = { phase: 'Running', operation: own, message };
+      const health = { status };
+      const blocked = {
+        ...app({}, { operationState, health }),
+        operation: own,
+      };
+      expect(await nextAction(blocked, step(), undefined)).toMatchObject({
+        status: 'Running',
+        message: 'Waiting for the sync window of shop to open.',
+        waitingFor: 'window',
+      });
+      expect(cancellation(blocked, step())).toMatchObject({ operation: null });
+    },
+  );
 });
 
 it.each([
   ['Suspended', 'waiting for healthy state of argoproj.io/Rollout/a', 'person'],
+  ['Suspended', 'waiting for healthy state of batch/CronJob/a', undefined],
   ['Progressing', 'waiting for healthy state of apps/Deployment/a', undefined],
   ['Suspended', 'waiting for completion of hook batch/Job/a', undefined],
   ['Healthy', 'Sync operation blocked by sync window: invalid', undefined],

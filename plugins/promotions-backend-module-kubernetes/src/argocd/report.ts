@@ -1,3 +1,4 @@
+import { ROLLOUT_PAUSED } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   DeployedSource,
@@ -80,13 +81,14 @@ function reportOf(
 ): ConditionReport {
   const { name, synced, promoted } = config;
   const { status, reason, provisional } = state;
+  const health = reason === ROLLOUT_PAUSED ? 'Suspended' : reason;
   const isUnnamed =
     !state.unhealthy?.length &&
-    ['Degraded', 'Progressing', 'Suspended'].includes(reason);
-  const hint = [ADVICE[reason], isUnnamed && PERSIST_HEALTH].filter(Boolean);
+    ['Degraded', 'Progressing', 'Suspended'].includes(health);
+  const hint = [ADVICE[health], isUnnamed && PERSIST_HEALTH].filter(Boolean);
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
-      ? { status: 'False', reason: 'OutOfSync' }
+      ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }
       : { status, reason }),
     message: [
       controllerText(`Application ${name} ${state.description}`),

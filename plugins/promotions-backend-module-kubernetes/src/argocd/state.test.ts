@@ -94,6 +94,51 @@ describe('an Application', () => {
     ).toBe(expected);
   });
 
+  it.each([
+    ['Healthy', 'True'],
+    ['Degraded', 'False'],
+    ['Progressing', 'Unknown'],
+  ])('that is %s stays %s while a window blocks its sync', (health, status) => {
+    const report = read({
+      ...behind,
+      ...toB('Running', { message: 'Sync operation blocked by sync window' }),
+      health: { status: health },
+    });
+    const reason = 'SyncWindowClosed';
+    expect(report).toMatchObject({
+      status,
+      reason,
+      message: expect.stringContaining(`sync window. It is ${health}`),
+      deployment: { phase: 'Started', revisions: ['b'] },
+    });
+    const matches = [read({}), report].map(it => ({ report: it, origin: '' }));
+    expect(combine(matches)).toMatchObject({
+      status,
+      reason,
+      message: report.message,
+    });
+  });
+
+  it.each([
+    ['RolloutPaused', { Rollout: 'Suspended', CronJob: 'Suspended' }],
+    ['RolloutPaused', { Rollout: undefined, CronJob: undefined }],
+    ['Suspended', { Rollout: 'Healthy', CronJob: 'Suspended' }],
+    ['Suspended', { Deployment: undefined, CronJob: undefined }],
+  ])('that is Suspended has the reason %s with %j', (reason, kinds) => {
+    const resources = Object.entries(kinds).map(([kind, status]) => ({
+      kind,
+      name: 'shop',
+      hook: false,
+      health: { status },
+    }));
+    expect(read({ health: { status: 'Suspended' }, resources })).toMatchObject({
+      status: 'Unknown',
+      reason,
+      message: expect.stringContaining('Resume the resource'),
+      deployment: { phase: 'Started' },
+    });
+  });
+
   it('names the revision that its health is about, unless it is the promoted one', () => {
     const about = (status: Application['status']) =>
       read(

@@ -82,13 +82,19 @@ describe('a revision that the automated sync has not deployed', () => {
   });
 
   it.each([
+    ['names the closed window', behind('Healthy'), {}, 'True SyncWindowClosed'],
     [
-      'names the closed window',
-      behind('Healthy'),
+      'does not hide a failure',
+      behind('Degraded'),
       {},
-      'Unknown SyncWindowClosed',
+      'False SyncWindowClosed',
     ],
-    ['does not hide a failure', behind('Degraded'), {}, 'False Degraded'],
+    [
+      'names the window if it must be synced',
+      behind('Healthy'),
+      { synced: true },
+      'False SyncWindowClosed',
+    ],
     [
       'does not block the synced version',
       behind('Healthy'),
@@ -104,6 +110,11 @@ describe('a revision that the automated sync has not deployed', () => {
   ])('%s', async (_, object, config, expected) => {
     const { status, reason } = await probe(argoCdCondition, config, object);
     expect(`${status} ${reason}`).toBe(expected);
+  });
+
+  it('is not reported as deployed', async () => {
+    const { deployment } = await probe(argoCdCondition, {}, behind('Healthy'));
+    expect(deployment).toMatchObject({ phase: 'Succeeded', revisions: ['a'] });
   });
 });
 

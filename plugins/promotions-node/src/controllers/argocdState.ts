@@ -1,11 +1,11 @@
 import {
-  SUSPENDED,
+  ROLLOUT_PAUSED,
   SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
-import { describeResources } from './argocdResources';
+import { describeResources, unhealthyResources } from './argocdResources';
 import { isOutage } from './outage';
 import { workloadsOf } from './argocdWorkloads';
 
@@ -40,6 +40,8 @@ type Health = Omit<ArgoCdState, 'deployment'>;
 
 /** Workloads keep the Degraded status of the previous revision for a moment. */
 const SETTLE_MS = 30_000;
+
+const WAITING_FOR_ROLLOUT = 'waiting for healthy state of argoproj.io/Rollout/';
 
 const COMPARISON_ERRORS = [
   'ComparisonError',
@@ -134,14 +136,21 @@ function operationPhase(facts: ArgoCdFacts) {
   return isReverted ? undefined : 'Failed';
 }
 
-function syncing({ phase, message, health }: ArgoCdFacts): Health {
+/** Names a closed sync window. The status remains that of the running revision. */
+export function withClosedWindow<T extends Health>(health: T): T {
+  const description = `is waiting for its sync window. It ${health.description}`;
+  return { ...health, reason: SYNC_WINDOW_CLOSED, description };
+}
+
+function syncing(facts: ArgoCdFacts): Health {
+  const { phase, message, health } = facts;
   const progress = phase === 'Running' ? message ?? '' : '';
   // With an error appended, the window is invalid and will never open.
   if (progress === 'Sync operation blocked by sync window') {
-    return unknown(SYNC_WINDOW_CLOSED, 'is waiting for its sync window.');
+    return withClosedWindow(healthOf(facts));
   }
-  if (health === SUSPENDED && progress.startsWith('waiting for healthy')) {
-    return unknown(SUSPENDED, `is Suspended during a sync: ${progress}.`);
+  if (health === 'Suspended' && progress.startsWith(WAITING_FOR_ROLLOUT)) {
+    return unknown(ROLLOUT_PAUSED, `is Suspended during a sync: ${progress}.`);
   }
   return unknown('Syncing', `is being synced. ${progress}`.trim());
 }
@@ -198,7 +207,17 @@ function healthOf(facts: ArgoCdFacts, operation?: string): Health {
   }
   return health === 'Healthy'
     ? { status: 'True', reason: health, description }
-    : unknown(health, description);
+    : unknown(isRolloutPaused(facts) ? ROLLOUT_PAUSED : health, description);
+}
+
+/** Other resources, such as a CronJob, can be Suspended permanently. */
+function isRolloutPaused(facts: ArgoCdFacts) {
+  const named = unhealthyResources(facts);
+  const suspects = named.length > 0 ? named : facts.resources ?? [];
+  return (
+    facts.health === 'Suspended' &&
+    suspects.some(({ kind }) => kind === 'Rollout')
+  );
 }
 
 /** A synced revision is deployed once it is healthy. */

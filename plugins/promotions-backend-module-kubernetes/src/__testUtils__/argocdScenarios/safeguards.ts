@@ -59,7 +59,7 @@ export const safeguardScenarios: Scenario[] = [
     async run(shop) {
       const { name, argoCd, integration } = shop;
       const window = { kind: 'deny', schedule: '* * * * *', duration: '1h' };
-      const publishWhileClosed = async (version: string) => {
+      const publishWhileClosed = async (version: string, health: string[]) => {
         await argoCd.patchProject(name, {
           syncWindows: [{ ...window, applications: ['*'], manualSync: true }],
         });
@@ -82,7 +82,7 @@ export const safeguardScenarios: Scenario[] = [
               await shop.stage()
             ).conditions.some(
               ({ status, reason }) =>
-                status === 'Unknown' && reason === 'SyncWindowClosed',
+                health.includes(status) && reason === 'SyncWindowClosed',
             ),
           );
         }
@@ -92,7 +92,8 @@ export const safeguardScenarios: Scenario[] = [
       await argoCd.createProject(name);
       await shop.createApplication({ project: name });
 
-      const first = await publishWhileClosed('1.0.0');
+      // The automated sync can deploy the initial chart before the window closes.
+      const first = await publishWhileClosed('1.0.0', ['Unknown', 'True']);
       await argoCd.patchProject(name, { syncWindows: null });
       // Argo CD checks the windows when it reconciles, and caches the project.
       await shop.waitFor(async () => {
@@ -102,7 +103,7 @@ export const safeguardScenarios: Scenario[] = [
       await shop.expectVerified(first, '1.0.0');
 
       if (!shop.hasAutoSync) {
-        const second = await publishWhileClosed('2.0.0');
+        const second = await publishWhileClosed('2.0.0', ['True']);
         await shop.abort(second);
         await shop.finished(second);
         await shop.release('2.0.0');

@@ -289,7 +289,7 @@ describeEachDatabase('a release in progress', databases => {
 
     it.each([
       ['SyncWindowClosed', 'syncWindow'],
-      ['Suspended', 'waiting'],
+      ['RolloutPaused', 'waiting'],
     ])('is not stalled while a condition is %s', async (reason, kind) => {
       const { push, health, pass, card } = await setUp();
       await push('2.0.0');

@@ -51,6 +51,18 @@ describe('the deploy phase', () => {
     });
   });
 
+  it('counts health behind a closed sync window only after a deployment', () => {
+    const conditions = [healthy({ reason: 'SyncWindowClosed' })];
+    const stateOf = (more: Partial<Stage>, targets?: TargetState[]) =>
+      deploy({ stage: { healthy: ['Healthy'], ...more }, targets, conditions })
+        .state;
+    expect([
+      stateOf({ targets: [], requiredTargets: 0 }),
+      stateOf({ requiredTargets: 1 }, [target('eu', 'Started')]),
+      stateOf({ requiredTargets: 1 }, [target('eu', 'Succeeded')]),
+    ]).toEqual(['Progressing', 'Progressing', 'Succeeded']);
+  });
+
   it.each([
     ['Open', 'f1', 'Progressing'],
     ['Closed', 'f1', 'Failed'],

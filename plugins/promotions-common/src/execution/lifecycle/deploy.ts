@@ -12,6 +12,7 @@ import {
   TaskState,
 } from '../../model';
 import { parenthetical } from '../../lib/sentences';
+import { SYNC_WINDOW_CLOSED } from '../../model/expectedWait';
 import { healthTypes } from './health';
 
 /** @public */
@@ -198,8 +199,10 @@ function evaluateHealth(
   let { since } = deployed;
   for (const place of places) {
     const condition = reported.find(
-      ({ target, observedAt, freight }) =>
+      ({ target, observedAt, freight, reason }) =>
         target === place &&
+        // Without a target's report, this may be the previous version's health.
+        (arrived.length > 0 || reason !== SYNC_WINDOW_CLOSED) &&
         observedAt >= deployed.since &&
         (freight === undefined || versions.includes(freight)),
     );

@@ -97,8 +97,8 @@ describeEachDatabase('wait-for-condition', databases => {
       'window',
       undefined,
     ]);
-    expect((await stepAfter('Suspended')).waitingFor).toBe('person');
-    const resumed = await stepAfter('Progressing');
+    expect((await stepAfter('RolloutPaused')).waitingFor).toBe('person');
+    const resumed = await stepAfter('Suspended');
     expect(resumed.waitingFor).toBeUndefined();
     expect(Date.parse(resumed.resumedAt!)).toBeGreaterThan(
       Date.parse(closed.waitingSince!),
