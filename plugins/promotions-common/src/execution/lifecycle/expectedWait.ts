@@ -1,0 +1,41 @@
+import { Condition, Stage, StepRecord, TargetState } from '../../model';
+import { expectedWaitOf } from '../../model/expectedWait';
+import { reportAbout } from './targetReports';
+
+/**
+ * Finds the merge, sync window or paused canary that a deployment waits for.
+ * There is none unless every target that lacks the freight has such a cause.
+ */
+export function findExpectedWait(options: {
+  stage: {
+    name: string;
+    targets: Array<Pick<Stage['targets'][number], 'name'>>;
+  };
+  freight: readonly string[];
+  targets: readonly TargetState[];
+  conditions: readonly Condition[];
+}): Pick<StepRecord, 'waitingFor' | 'message'> | undefined {
+  const { stage, freight, targets, conditions } = options;
+  const waits = conditions
+    .filter(it => it.stage === stage.name)
+    .flatMap(({ type, status, reason, message, target, freight: about }) => {
+      const isProposed =
+        type === 'PullRequestOpen' &&
+        status === 'True' &&
+        freight.some(id => id === (about ?? id));
+      const waitingFor = isProposed ? 'person' : expectedWaitOf(reason);
+      return waitingFor ? { waitingFor, message, target } : [];
+    });
+  const causes = stage.targets
+    .filter(
+      ({ name }) =>
+        !targets.some(
+          state =>
+            state.stage === stage.name &&
+            state.target === name &&
+            freight.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
+        ),
+    )
+    .map(({ name }) => waits.find(({ target = name }) => target === name));
+  return causes.every(Boolean) ? causes[0] ?? waits[0] : undefined;
+}
