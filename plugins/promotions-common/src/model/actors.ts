@@ -21,5 +21,5 @@ export function isManualHold({ by }: Hold): boolean {
  * an outside change caused it, and otherwise `hold`, which lifts every hold.
  */
 export function permissionToLift(hold: Hold): 'promote' | 'hold' {
-  return hold.cause === undefined && isManualHold(hold) ? 'hold' : 'promote';
+  return !hold.cause && !hold.after && isManualHold(hold) ? 'hold' : 'promote';
 }

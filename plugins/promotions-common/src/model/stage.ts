@@ -299,10 +299,14 @@ export const holdFields = {
   at: timestamp,
   reason: text.optional(),
   cause: z
-    .enum(['outsideChange', 'rollback'])
+    .literal('outsideChange')
+    .optional()
+    .describe('Set if a change outside Promotions paused the automation.'),
+  after: z
+    .enum(['rollback', 'outsideChange'])
     .optional()
     .describe(
-      "Set if a change outside Promotions or a user's rollback paused the automation.",
+      "Set if a user's promotion paused the automation while recovering from this.",
     ),
 };
 

@@ -16,5 +16,6 @@ export const holds = new Table<Hold>({
     at: instant('held_at'),
     reason: text('reason'),
     cause: text('cause'),
+    after: text('held_after'),
   },
 });

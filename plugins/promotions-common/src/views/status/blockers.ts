@@ -111,7 +111,7 @@ function holdBlocker(stage: BoardStage, hold: Hold): Blocker {
     rollback: ' after a rollback',
     outsideChange: ' after a change outside Promotions',
     none: isManualHold(hold) ? ` by ${personName(hold.by)}` : '',
-  }[hold.cause ?? 'none'];
+  }[hold.cause ?? hold.after ?? 'none'];
   const others =
     permission === 'promote'
       ? `Users who may promote to ${name}`

@@ -47,8 +47,11 @@ export function holdAfter(
   }).find(c => c.origin === freight.origin);
   if (candidate?.candidate !== freight.id) {
     const existing = findHold(snapshot, stage.name, freight.origin);
-    // A rollback must not let more users lift a deliberate hold.
-    const wasDeliberate = existing && permissionToLift(existing) === 'hold';
+    // Replacing a hold must not change who may lift it.
+    const isRecovery = existing
+      ? permissionToLift(existing) === 'promote'
+      : rollback;
+    const earlier = rollback ? undefined : existing?.cause ?? existing?.after;
     return hold(snapshot, {
       ...key,
       by: actor.ref,
@@ -56,7 +59,7 @@ export function holdAfter(
       reason: rollback
         ? `A rollback to ${freightVersion(freight)} was requested.`
         : `${freightVersion(freight)} was promoted manually.`,
-      ...(rollback && !wasDeliberate && { cause: 'rollback' }),
+      ...(isRecovery && { after: earlier ?? 'rollback' }),
     });
   }
   // An outside change stays protected until the promotion has overwritten it.

@@ -19,7 +19,8 @@ const MANAGER = 'user:default/rita';
 describeSqlite('resuming automation', databases => {
   /** Ada may promote, the manager may also manage holds, and Ben neither. */
   async function setUp() {
-    const api = await createTestApi(await databases.create());
+    const database = await databases.create();
+    const api = await createTestApi(database);
     api.state.configured.policies = [
       autoPromotionPolicy('dev', { stages: ['dev'] }),
     ];
@@ -36,6 +37,8 @@ describeSqlite('resuming automation', databases => {
     }
     const hold = `/pipelines/${api.id}/stages/dev/holds/app`;
     return {
+      api,
+      knex: database.knex,
       pause: () => api.call('put', hold, MANAGER).send({}).expect(200),
       resume: async (user: string) =>
         (await api.call('delete', hold, user)).status,
@@ -48,10 +51,33 @@ describeSqlite('resuming automation', databases => {
   }
 
   it('needs only the permission to promote after a rollback', async () => {
-    const { rollBack, resume } = await setUp();
+    const { knex, rollBack, resume } = await setUp();
     await rollBack();
 
+    // Replicas and clients of 1.0.0 know only the cause `outsideChange`.
+    expect(await knex('holds').pluck('cause')).toEqual([null]);
     expect(await resume(BEN)).toBe(403);
+    expect(await resume(ADA)).toBe(204);
+  });
+
+  it('needs only the permission to promote after restoring an outside change', async () => {
+    const { api, knex, pause, resume } = await setUp();
+    await pause();
+    await knex('holds').update({
+      held_by: 'promotions',
+      cause: 'outsideChange',
+    });
+    await api.freight('1.2.0');
+
+    await api
+      .call('post', `/pipelines/${api.id}/promotions`)
+      .send({ stage: 'dev', freight: '1.1.0' })
+      .expect(201);
+
+    const { body } = await api.call('get', `/pipelines/${api.id}/board`);
+    expect(body.stages[0].holds).toMatchObject([
+      { by: ADA, after: 'outsideChange' },
+    ]);
     expect(await resume(ADA)).toBe(204);
   });
 
