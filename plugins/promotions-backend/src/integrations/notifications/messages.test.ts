@@ -325,6 +325,29 @@ describe('an approval notification', () => {
     });
   });
 
+  it('for an override does not name related entities or their versions', () => {
+    const dependency = {
+      id: 'api',
+      kind: 'dependency' as const,
+      status: 'Unmet' as const,
+      message: 'billing runs 2.0.0 in prod.',
+      details: { relation: 'dependsOn', stage: 'prod' },
+    };
+    const actual = build('approval-wanted', entry('approval.asked'), {
+      approval: {
+        requirements: [],
+        promotion: promotion({ phase: 'Pending' }),
+        except: [],
+        override: {
+          contacts: ['user:default/uma'],
+          requirements: [dependency],
+        },
+      },
+    });
+    expect(actual?.payload.description).toContain('in related entities');
+    expect(actual?.payload.description).not.toContain('billing');
+  });
+
   it('is skipped if nothing is pending or all approvers are excluded', () => {
     expect(build('approval-wanted', entry('approval.asked'))).toBeUndefined();
     expect(asked(['user:default/rita'], ['user:default/rita'])).toBeUndefined();

@@ -7,6 +7,7 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  localRequirementMessage,
   memberName,
   personName,
   sentence,
@@ -231,7 +232,9 @@ function overrideRequested(subject: Subject): Draft | undefined {
     text: textOf(overrideText(promotion, requirements.length > 0), subject),
     why: [
       requested(promotion),
-      ...[...override.requirements, ...requirements].map(it => it.message),
+      ...[...override.requirements, ...requirements].map(
+        localRequirementMessage,
+      ),
     ].join(' '),
     link: decisionLink(pipeline.id, entry.stage, promotion.freight[0]),
     severity: 'high',
