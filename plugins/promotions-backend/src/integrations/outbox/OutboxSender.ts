@@ -4,7 +4,13 @@ import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
-import { Claim, Failure, idsOf, Settlements, messageOf } from './outboxParts';
+import {
+  Claim,
+  Failure,
+  idsOf,
+  Settlements,
+  toOutboxMessage,
+} from './outboxParts';
 import { withTimeout } from '../../lib/timeout';
 import { OutboxMessage, TimelineMessage } from '../../database/outbox/messages';
 
@@ -202,7 +208,7 @@ export class OutboxSender {
         effects.publish(
           entry.pipelineId,
           // Alerts are stored as notifications, which are never published.
-          messageOf(entry) as TimelineMessage,
+          toOutboxMessage(entry) as TimelineMessage,
           entry.entityRef,
         ),
       );
@@ -213,7 +219,7 @@ export class OutboxSender {
     }
     const { effects } = this.options;
     const notifiable = sent.filter(entry =>
-      effects.concernsPeople(messageOf(entry)),
+      effects.concernsPeople(toOutboxMessage(entry)),
     );
     await this.#startNotifications(notifiable);
     await this.#settlements.add(
@@ -246,7 +252,7 @@ export class OutboxSender {
       this.#notifications(async () => {
         const reached = new Set(entry.reached);
         const failed = await this.#attempt(entry, claim, effects =>
-          effects.notify(entry.pipelineId, messageOf(entry), reached),
+          effects.notify(entry.pipelineId, toOutboxMessage(entry), reached),
         );
         if (failed && reached.size > 0) {
           await this.options.store.saveReachedAudiences(entry.id, [...reached]);

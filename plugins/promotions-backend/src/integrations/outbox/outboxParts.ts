@@ -50,7 +50,7 @@ export function idsOf(entries: OutboxEntry[]): string[] {
   return entries.map(({ id }) => id);
 }
 
-export function messageOf({ id, entry }: OutboxEntry): OutboxMessage {
+export function toOutboxMessage({ id, entry }: OutboxEntry): OutboxMessage {
   if (!entry) {
     throw new Error(`Outbox entry ${id} has no message.`);
   }
