@@ -1,3 +1,4 @@
+import type { TimelineKind } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PromotionsEvent, PromotionsEventPayload } from './changeEvents';
 
 const event: PromotionsEvent = {
@@ -15,6 +16,13 @@ describe('the kind of an event', () => {
     expect(event.kind === 'stage.verifed').toBe(false);
     // @ts-expect-error This kind only notifies users.
     expect(event.kind === 'approval.asked').toBe(false);
+  });
+
+  it('is one of exactly the kinds of timeline entries', () => {
+    // Each assignment compiles only if its target has all kinds of its source.
+    const timelineKind: TimelineKind = event.kind;
+    const eventKind = (kind: TimelineKind): PromotionsEvent['kind'] => kind;
+    expect(eventKind(timelineKind)).toBe('stage.verified');
   });
 
   it('is any string in a PromotionsEventPayload', () => {

@@ -1,5 +1,3 @@
-import type { TimelineKind } from '@promotions/backstage-plugin-promotions-common/engine';
-
 /**
  * The events service topic on which pipeline changes are published.
  *
@@ -45,5 +43,64 @@ export interface PromotionsEventPayload {
  * @public
  */
 export interface PromotionsEvent extends PromotionsEventPayload {
-  kind: TimelineKind;
+  kind:
+    | 'condition.reported'
+    | 'document.broken'
+    | 'document.changed'
+    | 'document.mended'
+    | 'document.moved'
+    | 'event.ignored'
+    | 'forge.reported'
+    | 'forge.unreported'
+    | 'freeze.changed'
+    | 'freeze.ended'
+    | 'freeze.set'
+    | 'freight.cleared'
+    | 'freight.clearingWithdrawn'
+    | 'freight.created'
+    | 'freight.rejected'
+    | 'freight.rejectionLifted'
+    | 'freight.restored'
+    | 'freight.updated'
+    | 'freight.withdrawn'
+    | 'gate.approvalWithdrawn'
+    | 'gate.approved'
+    | 'gate.overridden'
+    | 'gate.overrideRevoked'
+    | 'gate.rejected'
+    | 'hold.lifted'
+    | 'hold.set'
+    | 'origin.noted'
+    | 'origin.retired'
+    | 'pipeline.archived'
+    | 'pipeline.confirmed'
+    | 'pipeline.continued'
+    | 'pipeline.restored'
+    | 'pipeline.unconfirmed'
+    | 'policy.changed'
+    | 'policy.ended'
+    | 'policy.set'
+    | 'promotion.abortRequested'
+    | 'promotion.aborted'
+    | 'promotion.confirmed'
+    | 'promotion.created'
+    | 'promotion.errored'
+    | 'promotion.failed'
+    | 'promotion.planChanged'
+    | 'promotion.started'
+    | 'promotion.succeeded'
+    | 'rollback.refused'
+    | 'run.aborted'
+    | 'run.rerun'
+    | 'stage.changedOutside'
+    | 'stage.failed'
+    | 'stage.passed'
+    | 'stage.revertedOutside'
+    | 'stage.verified'
+    | 'stage.warned'
+    | 'step.notified'
+    | 'step.published'
+    | 'target.drifted'
+    | 'target.reported'
+    | 'task.failed';
 }
