@@ -1,15 +1,17 @@
 import { toError } from '@backstage/errors';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { errorKind } from './errorKind';
 import { useReportStale } from './staleness';
 
 const MAX_BACKOFF_MS = 30_000;
 const REFRESH_TIMEOUT_MS = 15_000;
 /** First requests and retries wait longer, so that a slow query can succeed. */
 const LOAD_TIMEOUT_MS = 60_000;
+const REFUSALS = ['notAllowed', 'notFound', 'signedOut'];
 
 export interface Polled<T> {
-  /** The latest response. Retained while later requests fail. */
+  /** The latest response. Retained while later polls fail, unless refused. */
   data?: T;
   /**
    * Error of the latest request. A poll that has data marks the page as out of
@@ -148,12 +150,13 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
 
   const refresh = useCallback(() => pollNow.current(), []);
   const current = state.key === key ? state : { key };
-  const isStale =
-    Boolean(enabled && options.interval && current.error) &&
-    current.data !== undefined;
+  const hasFailed = Boolean(enabled && options.interval && current.error);
+  const isRefused = hasFailed && REFUSALS.includes(errorKind(current.error));
+  const data = isRefused ? undefined : current.data;
+  const isStale = hasFailed && data !== undefined;
   useReportStale(isStale);
   return {
-    data: current.data,
+    data,
     error: isStale ? undefined : current.error,
     loading: enabled && current.data === undefined && !current.error,
     refresh,

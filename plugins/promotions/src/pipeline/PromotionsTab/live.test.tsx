@@ -1,3 +1,4 @@
+import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import { act, screen, within } from '@testing-library/react';
 import { straightBoard } from '../../__testUtils__/boards';
 import { makePromotion } from '../../__testUtils__/build';
@@ -41,6 +42,20 @@ describe('PromotionsTab polling', () => {
     await act(() => jest.advanceTimersByTimeAsync(90_000));
     expect(screen.queryByText(/out of date/)).toBeNull();
   });
+
+  it.each([new NotAllowedError('Refused.'), new NotFoundError('Refused.')])(
+    'shows a $name instead of out-of-date data',
+    async error => {
+      const api = new FakePromotionsApi(straightBoard());
+      renderOnEntity(<PromotionsTab />, api);
+      await screen.findByRole('article', { name: 'staging' });
+      jest.spyOn(api, 'getBoard').mockRejectedValue(error);
+      await act(() => jest.advanceTimersByTimeAsync(60_000));
+      expect(screen.queryByText(/out of date/)).toBeNull();
+      expect(screen.queryByRole('article', { name: 'staging' })).toBeNull();
+      expect(screen.getByText(/permission|not found/i)).toBeVisible();
+    },
+  );
 
   it('retains its data and warns when a poll fails', async () => {
     const api = new FakePromotionsApi(straightBoard());
