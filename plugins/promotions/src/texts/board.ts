@@ -218,6 +218,8 @@ export const boardTexts = {
     holdBy: 'by',
     queue_one: '{{count}} promotion queued',
     queue_other: '{{count}} promotions queued',
+    rollbackQueue_one: '{{count}} rollback queued',
+    rollbackQueue_other: '{{count}} rollbacks queued',
     promoting: 'Promoting {{freight}}',
     step: 'Step {{index}} of {{number}}: {{name}}',
     stepNumber: 'Step {{index}} of {{number}}',
@@ -305,6 +307,8 @@ export const boardTexts = {
     refused: '{{freight}} is blocked.',
     forbidden: 'You do not have permission to promote {{freight}}.',
     contacts: 'Contact:',
+    // Unused, but apps may translate it.
+    environmentOwners: 'Owners of {{environment}}:',
     passesOn: 'Versions pass through automatically.',
     mayPass: '{{freight}} is ready to pass through.',
     why: 'Why not?',

@@ -12,6 +12,8 @@ export const retryTexts = {
     unavailable: 'Retry unavailable. {{cause}}',
     cancel: 'Cancel',
     close: 'Close',
+    // Unused, but apps may translate it.
+    waiting: 'Waiting. The retry starts when these requirements are met.',
     blockedHelp: 'Blocked. Resolve these requirements, then retry.',
     retryOf: 'Retry of an earlier promotion',
     viewEarlier: 'View earlier promotion',

@@ -6,6 +6,7 @@ import {
 import {
   hasPlanChanged,
   hasStageMoved,
+  isRollbackPromotion,
   PipelineSnapshot,
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -62,15 +63,18 @@ export function inFlightConflict(
           !hasStageMoved(snapshot, it) &&
           !hasPlanChanged(snapshot, it)),
     )
-    .flatMap(it => it.freight)
+    .flatMap(promotion => promotion.freight.map(id => ({ id, promotion })))
     .find(
-      id => origins.includes(originOf(id)) && !isAmong(snapshot, expected, id),
+      ({ id }) =>
+        origins.includes(originOf(id)) && !isAmong(snapshot, expected, id),
     );
-  const version = incoming && versionIn(snapshot, incoming);
-  return (
-    version &&
-    `${version} is being promoted to ${stage}. Wait for that promotion, or abort it.`
-  );
+  if (!incoming) {
+    return undefined;
+  }
+  const version = versionIn(snapshot, incoming.id);
+  return isRollbackPromotion(incoming.promotion)
+    ? `${stage} is being rolled back to ${version}. Wait for that rollback, or abort it.`
+    : `${version} is being promoted to ${stage}. Wait for that promotion, or abort it.`;
 }
 
 /**

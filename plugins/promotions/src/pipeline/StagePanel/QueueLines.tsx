@@ -1,4 +1,5 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { PendingPromotion } from './PendingPromotion';
@@ -10,10 +11,11 @@ export function QueueLines(props: {
 }) {
   const t = useTexts();
   const { queue } = props.stage;
+  const text = queue.every(isRollbackPromotion) ? 'rollbackQueue' : 'queue';
   return queue.length > 0 ? (
     <div className={styles.waiting}>
       <StatusBadge tone="waiting" plain>
-        {t('graph.queue', { count: queue.length })}
+        {t(`graph.${text}`, { count: queue.length })}
       </StatusBadge>
       <ul className={styles.queue}>
         {queue.map(promotion => (

@@ -9,6 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
+  isRollbackPromotion,
   rootCauses,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
@@ -230,6 +231,9 @@ function Failure(props: {
     return null;
   }
   const href = failure.promotionId && runHref(failure.promotionId);
+  const last = stage.lastPromotion;
+  const isRollback =
+    last?.id === failure.promotionId && isRollbackPromotion(last);
   return (
     <div>
       <StatusBadge tone="danger" plain>
@@ -242,7 +246,7 @@ function Failure(props: {
         <Sentence text={failure.message} />{' '}
         {href && (
           <Link href={href} variant="body-small">
-            {t('tab.followRun')}
+            {t(isRollback ? 'tab.rollback.followRun' : 'tab.followRun')}
           </Link>
         )}{' '}
         {failure.url && (

@@ -8,6 +8,7 @@ import {
   makeApprovalRequirement,
   makeDecision,
   makeOverride,
+  makePromotion,
   makeRequirement,
   permissions,
 } from '../../__testUtils__/build';
@@ -43,6 +44,40 @@ describe('WhyTab', () => {
     const panel = await openPanel(new FakePromotionsApi(board), 'prod');
     expect(panel.getByText(/^Failed in staging/)).toBeVisible();
     expect(panel.getByText(message)).toBeVisible();
+  });
+
+  it('calls a failed and a queued rollback a rollback', async () => {
+    const board = straightBoard();
+    const [, staging, prod] = board.stages;
+    const rollback = { from: ['id-of-quiet-heron'] };
+    const failed = makePromotion('staging', 'calm-fox', {
+      phase: 'Failed',
+      rollback,
+    });
+    staging.lastPromotion = failed;
+    staging.failures = [
+      {
+        freight: 'id-of-calm-fox',
+        at: ago(3),
+        what: 'promotion',
+        message: 'Push failed.',
+        promotionId: failed.id,
+      },
+    ];
+    prod.suggestion = makeDecision('prod', 'calm-fox', [
+      makeRequirement('upstream', { status: 'Unmet', who: ['staging'] }),
+    ]);
+    prod.queue = [
+      makePromotion('prod', 'calm-fox', { phase: 'Pending', rollback }),
+    ];
+    const api = new FakePromotionsApi(board);
+    api.decisions = [prod.suggestion];
+    const panel = await openPanel(api, 'prod', { freight: 'id-of-calm-fox' });
+    expect(
+      await panel.findByRole('link', { name: 'View rollback' }),
+    ).toBeVisible();
+    await userEvent.click(panel.getByRole('tab', { name: 'Status' }));
+    expect(panel.getByText('1 rollback queued')).toBeVisible();
   });
 
   it('shows the remaining time of an override', async () => {

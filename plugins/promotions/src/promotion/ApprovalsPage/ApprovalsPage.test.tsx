@@ -84,6 +84,7 @@ describe('a requested rollback', () => {
     );
 
     expect(await screen.findByText(/^Requirements overridden/)).toBeVisible();
+    expect(screen.getByRole('link', { name: 'View rollback' })).toBeVisible();
     expect(override.mock.lastCall?.[1]).toMatchObject({
       promotionId: promotion.id,
       gates: [id],

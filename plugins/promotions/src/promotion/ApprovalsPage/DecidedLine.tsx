@@ -6,6 +6,7 @@ import {
   Decision,
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useInboxItem } from './useInboxItem';
@@ -53,6 +54,7 @@ export function DecidedLine(props: {
     props.onChanged();
   };
   const href = useRunHref()(item.promotion?.id ?? '');
+  const texts = isRollbackPromotion(item.promotion) ? 'tab.rollback' : 'tab';
   return (
     <>
       <Alert
@@ -69,7 +71,7 @@ export function DecidedLine(props: {
           <>
             {choice === 'override' && href && (
               <ButtonLink size="small" variant="secondary" href={href}>
-                {t('tab.followRun')}
+                {t(`${texts}.followRun`)}
               </ButtonLink>
             )}
             {choice !== 'override' && !withdrawn && (
