@@ -26,6 +26,8 @@ async function releaseTwoAndFreeze(shop: Shop) {
   });
 }
 
+const OVERRIDE = { by: 'rita', requestOverride: true };
+
 const FAILED: Expected = {
   kind: 'stage-failed',
   to: ['ada', ...OWNERS],
@@ -37,7 +39,8 @@ export const ROLLBACKS: Case[] = [
   {
     name: 'a rollback is requested during a freeze',
     given: releaseTwoAndFreeze,
-    when: shop => shop.request('1.0.0', { by: 'rita', reason: 'Login fails.' }),
+    when: shop =>
+      shop.request('1.0.0', { ...OVERRIDE, reason: 'Login fails.' }),
     sends: [
       {
         kind: 'approval-wanted',
@@ -52,7 +55,7 @@ export const ROLLBACKS: Case[] = [
     name: 'a requested override is granted',
     given: async shop => {
       await releaseTwoAndFreeze(shop);
-      await shop.request('1.0.0', { by: 'rita' });
+      await shop.request('1.0.0', OVERRIDE);
     },
     when: async shop => {
       const { overridable = [], promotion } = await shop.untilAsked('uma');

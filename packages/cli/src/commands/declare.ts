@@ -59,7 +59,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     )
     .option('--plan <digest>', 'confirm the changed plan of a waiting request')
     .action(lazy(() => import('./promote')));
-  withReleaseOptions(withWaitOptions(promote));
+  withReleaseOptions(withWaitOptions(promote, 'an approval or time'));
 
   declare('status', 'Show the version and state of each stage.').action(
     lazy(() => import('./status')),
@@ -83,7 +83,9 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')
     .action(lazy(() => import('./rollback')));
-  withReleaseOptions(withWaitOptions(rollback));
+  withReleaseOptions(
+    withWaitOptions(rollback, 'an approval, time or an override'),
+  );
 
   declare('logs', 'Print the log of a promotion and its tasks.')
     .argument('<stage>', 'stage')
@@ -94,16 +96,13 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
   return declared;
 }
 
-function withWaitOptions(command: Command): Command {
+function withWaitOptions(command: Command, needs: string): Command {
   return command
     .option(
       '--wait',
       'wait for requirements, deployment, verification and tasks',
     )
-    .option(
-      '--request',
-      'leave a request if it needs an approval, time or an override',
-    );
+    .option('--request', `leave a request if it needs ${needs}`);
 }
 
 function withReleaseOptions(command: Command): Command {

@@ -76,8 +76,10 @@ describe('options', () => {
       entities: { 'metadata.name': 'incident' },
     });
 
-    const refused = await cli.run('rollback incident dev');
-    expect(refused.stderr).toContain('To request an override, add --request');
+    for (const flags of ['', ' --wait --timeout 5s']) {
+      const refused = await cli.run(`rollback incident dev${flags}`);
+      expect(refused.stderr).toContain('To request an override, add --request');
+    }
     const { stdout, stderr } = await cli.run('rollback incident dev --request');
     expect(stdout + stderr).toContain('Override requested');
     expect(stdout).toContain('1.0.0 in dev: Waiting');

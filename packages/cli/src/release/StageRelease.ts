@@ -115,7 +115,7 @@ export class StageRelease {
     if (existing) {
       const isPending = stage.queue.some(({ id }) => id === existing);
       if (isPending && this.#options.plan) {
-        return this.#follow(await this.#create(view));
+        return this.#follow(await this.#create(view, views));
       }
       const isWaiting =
         isPending &&
@@ -171,7 +171,7 @@ export class StageRelease {
     if (mode === 'observe' || (wait && needsUpstream && isUpstream)) {
       return { text: explanation.summary };
     }
-    const created = await this.#create(view).catch(error => {
+    const created = await this.#create(view, views).catch(error => {
       if (isFirstTry && isConflict(error)) {
         return undefined;
       }
@@ -272,7 +272,7 @@ export class StageRelease {
     );
   }
 
-  async #create(view: StageView): Promise<string> {
+  async #create(view: StageView, views: StageView[]): Promise<string> {
     const { client, pipeline, progress } = this.#session;
     const { mode, members, wait, request, force, reason } = this.#options;
     const { name, current, promotion, queue } = view.stage;
@@ -284,6 +284,9 @@ export class StageRelease {
       reason,
       plan: this.#options.plan,
       request: wait || request,
+      // Omitted unless needed, because an older backend rejects the field.
+      requestOverride:
+        views.some(it => this.#requestsOverride(it)) || undefined,
       rollback: force ? undefined : mode === 'rollback',
       // Joins a promotion that a policy has finished in the meantime.
       seen: [
@@ -357,11 +360,16 @@ export class StageRelease {
     return open.map(requirement => requirement.message).join(' ') || message;
   }
 
-  /** A rollback can request an override of a rejection at an approval gate. */
+  /** Whether `rollback --request` is blocked until it gets an override. */
+  #requestsOverride({ decision }: StageView): boolean {
+    const { mode, request = false } = this.#options;
+    const isBlocked = decision.verdict === 'Blocked' && needsOverride(decision);
+    return mode === 'rollback' && request && isBlocked;
+  }
+
   #finalRefusal(views: StageView[]): CliError | undefined {
-    const isRollback = this.#options.mode === 'rollback';
     return views
-      .filter(({ decision }) => !isRollback || !needsOverride(decision))
+      .filter(view => !this.#requestsOverride(view))
       .map(finalRefusal)
       .find(Boolean);
   }

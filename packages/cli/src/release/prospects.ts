@@ -68,7 +68,7 @@ export function refusal(
   isRollback: boolean,
 ): CliError {
   if (isRollback && needsOverride(decision)) {
-    const text = `${message} To request an override, add --request or --wait.`;
+    const text = `${message} To request an override, add --request.`;
     return new CliError('refused', text, { decision, explanation });
   }
   const text = ['Waiting', 'Blocked'].includes(explanation.status)

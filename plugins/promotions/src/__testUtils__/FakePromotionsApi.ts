@@ -106,7 +106,8 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
       return { outcome: 'dryRun', decision, overriders, steps: STEPS };
     }
     const waits =
-      (decision.verdict === 'Waiting' || overriders) && request.request;
+      (decision.verdict === 'Waiting' && request.request) ||
+      (overriders && request.requestOverride);
     if (decision.verdict !== 'Eligible' && !waits) {
       throw new PromotionRefusedError('It may not go.', decision);
     }

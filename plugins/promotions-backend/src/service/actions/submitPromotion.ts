@@ -23,9 +23,11 @@ export function submitFields(z: ActionsZod) {
     request: z
       .boolean()
       .optional()
-      .describe(
-        'Creates a pending promotion if the version has to wait. A blocked rollback requests an override',
-      ),
+      .describe('Creates a pending promotion if the version has to wait'),
+    requestOverride: z
+      .boolean()
+      .optional()
+      .describe('Leaves a blocked rollback pending, and requests an override'),
     idempotencyKey: z
       .string()
       .optional()
@@ -115,7 +117,7 @@ async function explainRefusal(
   isRollback: boolean,
 ): Promise<string> {
   if (isRollback && needsOverride(decision)) {
-    return `${message} Set request to true to request an override.`;
+    return `${message} Set requestOverride to true to request an override.`;
   }
   const view = await BoardView.load(api, pipeline, [decision]);
   const { explanation } = view.describe(decision);

@@ -50,7 +50,12 @@ export const createPromotionFields = {
   request: flag
     .optional()
     .describe(
-      'If the freight has to wait and no requirement is Unmet, creates a Pending promotion instead of failing. A rollback, retry or restore is also created if only an override can start it, and requests that override.',
+      'If the freight has to wait and no requirement is Unmet, creates a Pending promotion instead of failing.',
+    ),
+  requestOverride: flag
+    .optional()
+    .describe(
+      'If a rollback, retry or restore needs an override, creates a Pending promotion that requests it, even if the verdict is Blocked.',
     ),
   override: z
     .array(gateId)
@@ -83,7 +88,7 @@ export const createPromotionResponseFields = {
     .array(text)
     .optional()
     .describe(
-      'Present if the promotion requests an override, or would with `request`: the groups and users who are notified.',
+      'Present if the promotion requests an override, or would with `requestOverride`: the groups and users who are notified.',
     ),
   steps: z
     .array(

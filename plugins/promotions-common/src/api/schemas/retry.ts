@@ -9,6 +9,7 @@ export const retryPromotionFields = {
     'Defaults to the reason of the retried promotion.',
   ),
   request: createPromotionFields.request,
+  requestOverride: createPromotionFields.requestOverride,
   override: createPromotionFields.override,
   plan: createPromotionFields.plan,
 };

@@ -124,7 +124,7 @@ describe('an unhealthy stage', () => {
 
     await confirm('Request rollback');
 
-    expect(create.mock.lastCall?.[1]).toMatchObject({ request: true });
+    expect(create.mock.lastCall?.[1]).toMatchObject({ requestOverride: true });
     expect(await prod.findByText(/^Override requested/)).toHaveTextContent(
       /admins\.$/,
     );
@@ -177,7 +177,7 @@ describe('an unhealthy stage', () => {
 
 describe('a user who may only promote', () => {
   it.each([
-    ['can', { cause: 'rollback' as const }, 1],
+    ['can', { after: 'rollback' as const }, 1],
     ['cannot', {}, 0],
   ])('%s resume automation after the pause %j', async (_, cause, count) => {
     const hold = {

@@ -120,6 +120,7 @@ export function usePromote(options: {
             // An immediate promotion that is no longer eligible must fail, not
             // queue.
             ...(offer === 'request' && { request: true }),
+            ...(overriders && { requestOverride: true }),
           },
           { idempotencyKey },
         ),

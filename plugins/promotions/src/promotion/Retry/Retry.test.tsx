@@ -97,6 +97,21 @@ describe('RetryButton', () => {
     expect(retryPromotion).toHaveBeenCalledWith(failed.id, { request: true });
   });
 
+  it('requests an override explicitly', async () => {
+    const blocked = frozen('Blocked');
+    const { retryPromotion } = render({
+      decision: blocked,
+      start,
+      overriders: [],
+    });
+    await click('Request retry in prod');
+    await click('Request retry');
+    expect(retryPromotion.mock.lastCall).toMatchObject([
+      failed.id,
+      { requestOverride: true },
+    ]);
+  });
+
   it('explains a blocked retry, and offers no way to submit it', async () => {
     render({ decision: frozen('Blocked') });
     await click('Retry blocked in prod');

@@ -36,7 +36,8 @@ export function useRetry(promotion: Promotion, isPolling = true) {
     await run(async () => {
       // A retry that is no longer eligible must fail, not queue.
       const request = preview?.decision?.verdict !== 'Eligible';
-      created = (await api.retryPromotion?.(id, { request }))?.promotion;
+      const body = { request, requestOverride: preview?.overriders && true };
+      created = (await api.retryPromotion?.(id, body))?.promotion;
       track('retry', { pipelineId, stage });
     });
     polled.refresh();

@@ -57,8 +57,8 @@ import { rollbackIntent } from './rollbackIntent';
  * Requests the promotion of freight to a stage. The same rules apply to every
  * caller.
  *
- * @throws PromotionRefusedError if the verdict is not Eligible, or with
- * `request`, if it is Blocked and no override can be requested
+ * @throws PromotionRefusedError if the verdict is not Eligible, unless `request`
+ * or `requestOverride` applies
  * @throws InputError for an unknown stage or freight
  * @throws ConflictError if the idempotency key was used for a different
  * request, the stage does not run the freight to be replaced, or the pipeline
@@ -216,7 +216,7 @@ export async function decidePromotion(
     request,
   );
   // An override that leaves the promotion blocked is refused, not recorded.
-  if (!(requestsOverride && request.request && !request.override)) {
+  if (!(requestsOverride && request.requestOverride && !request.override)) {
     assertAccepted(members, decision, request);
   }
   return create(access, {

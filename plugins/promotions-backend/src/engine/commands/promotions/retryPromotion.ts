@@ -48,7 +48,7 @@ export async function previewRetry(
   const snapshot = await readSnapshot(access, failed.pipelineId, {
     freight: failed.freight,
   });
-  const request = requestFor(failed, { request: true });
+  const request = requestFor(failed, { request: true, requestOverride: true });
   try {
     const { result } = await decidePromotion(
       access,

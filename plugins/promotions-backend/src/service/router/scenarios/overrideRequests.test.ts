@@ -27,6 +27,7 @@ const ADMIN = 'user:default/root';
 const ADMINS = 'group:default/admins';
 const FREEZE = 'freeze/incident';
 const ROLLBACK = { freight: '1.0.0', rollback: true, reason: 'HTTP 503' };
+const REQUEST = { request: true, requestOverride: true };
 
 describeSqlite('requests for an override', databases => {
   /** prod runs 1.1.0. The admin may only override, and the others may not. */
@@ -107,7 +108,7 @@ describeSqlite('requests for an override', databases => {
     const preview = await promote({ ...ROLLBACK, dryRun: true });
     expect(preview.body.overriders).toEqual([ADMINS]);
 
-    const { body } = await promote({ ...ROLLBACK, request: true }).expect(201);
+    const { body } = await promote({ ...ROLLBACK, ...REQUEST }).expect(201);
 
     expect(body).toMatchObject({
       promotion: { phase: 'Pending' },
@@ -124,14 +125,25 @@ describeSqlite('requests for an override', databases => {
 
     expect((await prod(ADA)).promotion?.id).toBe(body.promotion.id);
     expect(await inbox(ADMIN)).toEqual([]);
+    const conflict = await promote({ freight: '1.2.0', replaces: '1.1.0' });
+    expect(conflict.body.error.message).toMatch(
+      'prod is being rolled back to 1.0.0.',
+    );
+  });
+
+  it('are not made by `request` alone if the rollback is blocked', async () => {
+    const { promote, freeze, prod } = await setUp();
+    freeze();
+    await promote({ ...ROLLBACK, request: true }).expect(409);
+    expect((await prod(ADA)).queue).toEqual([]);
   });
 
   it('are not made by a new version, which waits or is refused', async () => {
     const { promote, freeze, inbox } = await setUp();
     freeze();
-    await promote({ freight: '1.2.0', request: true }).expect(409);
+    await promote({ freight: '1.2.0', ...REQUEST }).expect(409);
     freeze('2026-12-24T00:00:00Z');
-    await promote({ freight: '1.2.0', request: true }).expect(201);
+    await promote({ freight: '1.2.0', ...REQUEST }).expect(201);
     expect(await inbox(ADMIN)).toEqual([]);
   });
 
@@ -145,7 +157,8 @@ describeSqlite('requests for an override', databases => {
     const retry = `/promotions/${body.promotion.id}/retry`;
     expect((await api.call('get', retry)).body.overriders).toEqual([ADMINS]);
 
-    await api.call('post', retry).send({ request: true }).expect(201);
+    await api.call('post', retry).send({ request: true }).expect(409);
+    await api.call('post', retry).send(REQUEST).expect(201);
 
     expect(await inbox(ADMIN)).toMatchObject([{ overridable: [FREEZE] }]);
   });
@@ -156,14 +169,14 @@ describeSqlite('requests for an override', databases => {
     await api
       .call('post', at('/rejections'))
       .send({ freight: '1.0.0', stage: 'prod', reason: 'Insecure' });
-    const { status } = await promote({ ...ROLLBACK, request: true });
+    const { status } = await promote({ ...ROLLBACK, ...REQUEST });
     expect(status).toBe(409);
   });
 
   it('override nothing once the request is aborted', async () => {
     const { api, promote, freeze, inbox, prod, override } = await setUp();
     freeze();
-    await promote({ ...ROLLBACK, request: true }).expect(201);
+    await promote({ ...ROLLBACK, ...REQUEST }).expect(201);
     const [item] = await inbox(ADMIN);
     await api
       .call('post', `/promotions/${item.promotion!.id}/abort`)
@@ -178,7 +191,7 @@ describeSqlite('requests for an override', databases => {
     const { promote, freeze, requireApproval, inbox, override } = await setUp();
     requireApproval(1);
     freeze();
-    await promote({ ...ROLLBACK, request: true }).expect(201);
+    await promote({ ...ROLLBACK, ...REQUEST }).expect(201);
     const [item] = await inbox(ADMIN);
     expect(item).toMatchObject({ gates: [], overridable: [FREEZE] });
 
@@ -197,7 +210,7 @@ describeSqlite('requests for an override', databases => {
     );
     expect(other.body.overriders).toBeUndefined();
 
-    await promote({ ...ROLLBACK, request: true }).expect(201);
+    await promote({ ...ROLLBACK, ...REQUEST }).expect(201);
 
     const stage = await prod(BEN);
     expect(stage.queue[0].message).toMatch(/^Cannot be met: /);
@@ -212,10 +225,15 @@ describeSqlite('requests for an override', databases => {
     freeze();
     const actions = actionsRegistryServiceMock();
     registerActions(actions, api);
-    const rollBack = (request: boolean) =>
+    const rollBack = (requestOverride: boolean) =>
       actions.invoke({
         id: 'test:rollback',
-        input: { pipeline: api.id, stage: 'prod', request },
+        input: {
+          pipeline: api.id,
+          stage: 'prod',
+          request: true,
+          requestOverride,
+        },
         credentials: mockCredentials.user(ADA),
       });
 
