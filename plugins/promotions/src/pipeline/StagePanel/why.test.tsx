@@ -48,14 +48,14 @@ describe('WhyTab', () => {
 
   it('calls a failed and a queued rollback a rollback', async () => {
     const board = straightBoard();
-    const [, staging, prod] = board.stages;
+    const [, , prod] = board.stages;
     const rollback = { from: ['id-of-quiet-heron'] };
-    const failed = makePromotion('staging', 'calm-fox', {
+    const failed = makePromotion('prod', 'calm-fox', {
       phase: 'Failed',
       rollback,
     });
-    staging.lastPromotion = failed;
-    staging.failures = [
+    prod.lastPromotion = failed;
+    prod.failures = [
       {
         freight: 'id-of-calm-fox',
         at: ago(3),
@@ -64,11 +64,13 @@ describe('WhyTab', () => {
         promotionId: failed.id,
       },
     ];
-    prod.suggestion = makeDecision('prod', 'calm-fox', [
-      makeRequirement('upstream', { status: 'Unmet', who: ['staging'] }),
-    ]);
+    prod.suggestion = makeDecision('prod', 'calm-fox');
     prod.queue = [
-      makePromotion('prod', 'calm-fox', { phase: 'Pending', rollback }),
+      makePromotion('prod', 'calm-fox', {
+        id: 'retry',
+        phase: 'Pending',
+        rollback,
+      }),
     ];
     const api = new FakePromotionsApi(board);
     api.decisions = [prod.suggestion];
