@@ -1,5 +1,4 @@
 import {
-  BoardStage,
   Decision,
   Promotion,
   Requirement,
@@ -76,14 +75,6 @@ export function requiresAction(decision: Decision): boolean {
 /** Whether a recovery can be neither started nor requested. */
 export function isDeadEnd(decision: Decision): boolean {
   return decision.verdict === 'Blocked' && !needsOverride(decision);
-}
-
-/** Whether the user can start a rollback, or at least clear its way. */
-export function mayRollBack({ permissions, rollback }: BoardStage): boolean {
-  return (
-    permissions.promote ||
-    (permissions.override && rollback !== undefined && canBreakGlass(rollback))
-  );
 }
 
 const REQUEST_OVERRIDE_MS = 24 * 60 * 60_000;

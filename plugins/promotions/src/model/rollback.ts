@@ -12,6 +12,7 @@ import {
   moveOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
+import { isDecisionFor } from './freightSets';
 
 export {
   isRollback,
@@ -50,6 +51,13 @@ export function lastRollback({
     current.some(({ freight }) => last.freight.includes(freight))
     ? last
     : undefined;
+}
+
+/** Returns the pending request that Roll back would repeat. */
+export function requestedRollback({ queue, rollback, obsolete }: BoardStage) {
+  return queue
+    .filter(it => isRollbackPromotion(it) && !obsolete?.includes(it.id))
+    .find(it => rollback && isDecisionFor(rollback, it.freight));
 }
 
 /** Maps the status of an active `RolledBack` condition. */

@@ -79,6 +79,7 @@ export const historyTexts = {
     done: 'Rolled back from {{freight}}',
     gracePeriod: 'Rollback from {{freight}} if the failure persists',
     refused: 'Action required: {{freight}} was not rolled back',
+    failedAgain: 'Action required: {{freight}} failed after the rollback',
     pending: '(rollback from {{freight}})',
     by: 'Automatic rollback of {{stage}} from {{from}} to {{freight}}',
     restoredBy:

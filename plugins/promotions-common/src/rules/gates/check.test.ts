@@ -119,18 +119,22 @@ describe('a check', () => {
   );
 
   it.each([
-    [false, 'Met', 'and response.body.open == false is true.'],
-    [true, 'Unmet', 'and response.body.open == false is false.'],
-  ])('is decided by its expression: %s', (open, status, message) => {
+    [false, 'False', 'Met', 'meets `response.body.open == false` (HTTP).'],
+    [true, 'True', 'Unmet', 'does not meet `response.body.open == false`.'],
+  ])('is decided by its expression: %s', (open, result, status, message) => {
     expect(
       evaluate(withExpression, [
         storedCheck(withExpression, {
-          answered: { status: 'False', response: { body: { open } } },
+          answered: {
+            status: result,
+            message: 'HTTP',
+            response: { body: { open } },
+          },
         }),
       ]),
     ).toMatchObject({
       status,
-      message: `The http check returned False, ${message}`,
+      message: `The check's response ${message}`,
     });
   });
 

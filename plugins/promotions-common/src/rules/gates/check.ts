@@ -153,14 +153,16 @@ function evaluateResponse(
     return {
       ...base,
       status: 'Unmet',
-      message: `${summary}, but ${expect} cannot be evaluated: ${result.error}`,
+      message: `${summary}, but \`${expect}\` cannot be evaluated: ${result.error}`,
       details: { ...details, error: result.error },
     };
   }
+  const verb = result.value ? 'meets' : 'does not meet';
+  const cause = status === 'True' ? '' : parenthetical(message ?? reason);
   return {
     ...base,
     status: result.value ? 'Met' : 'Unmet',
-    message: `${summary}, and ${expect} is ${result.value}.`,
+    message: `The check's response ${verb} \`${expect}\`${cause}.`,
     details,
   };
 }

@@ -221,11 +221,15 @@ function isFinished(
   board: Board | undefined,
   response: CreatePromotionResponse | undefined,
 ): boolean {
-  const id = response?.promotion?.id;
-  return (board?.stages ?? []).some(
-    ({ lastPromotion, run }) =>
-      id !== undefined &&
-      lastPromotion?.id === id &&
-      run?.state !== 'Progressing',
-  );
+  const own = response?.promotion;
+  const stage = board?.stages.find(({ name }) => name === own?.stage);
+  if (!own || !stage) {
+    return false;
+  }
+  const { promotion, queue, lastPromotion: last, run } = stage;
+  const isActive =
+    [promotion, ...queue].some(it => it?.id === own.id) ||
+    (run?.promotionId === own.id && run.state === 'Progressing');
+  // A board that was loaded before the request does not list it either.
+  return !isActive && (last?.finishedAt ?? '') >= own.createdAt;
 }

@@ -1,4 +1,8 @@
-import { stageBlockers } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasDrift,
+  stageBlockers,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { lastRollback } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { Message } from './Message';
@@ -11,11 +15,19 @@ export function Blockers(
   const t = useTexts();
   const { board, stage, isCompact } = props;
   const isFirst = stage.requests.some(({ sources }) => sources.direct);
+  // The rollback's notice already has this reason.
+  const shown = !hasDrift(stage) && lastRollback(stage)?.reason;
+  const holds = stage.holds.map(hold =>
+    shown && hold.reason?.includes(shown)
+      ? { ...hold, reason: undefined }
+      : hold,
+  );
   // The page's alerts give the details of what affects all stages.
-  const blockers = stageBlockers(board, stage).filter(({ kind }) =>
-    kind === 'allPaused'
-      ? stage.autoPromotion.paused
-      : kind !== 'origin' || isFirst,
+  const blockers = stageBlockers(board, { ...stage, holds }).filter(
+    ({ kind }) =>
+      kind === 'allPaused'
+        ? stage.autoPromotion.paused
+        : kind !== 'origin' || isFirst,
   );
   return (
     <>

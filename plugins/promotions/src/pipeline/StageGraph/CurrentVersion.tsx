@@ -107,7 +107,12 @@ export function CurrentVersion(props: CardPartProps) {
       {rollbackOutcomes(stage.conditions)
         .filter(({ kind }) => kind !== 'done')
         .map(outcome => (
-          <RollbackBadge key={outcome.from} outcome={outcome} nameOf={nameOf} />
+          <RollbackBadge
+            key={outcome.from}
+            stage={stage}
+            outcome={outcome}
+            nameOf={nameOf}
+          />
         ))}
     </div>
   );

@@ -23,7 +23,9 @@ export function LastRollback(
       <StatusBadge tone="warning" plain>
         {t(key, { freight: from.map(props.nameOf).join(', ') })}
       </StatusBadge>
-      {last.reason && !props.isCompact && <Message text={last.reason} />}
+      {last.reason && !props.isCompact && (
+        <Message text={`${t('stageCard.rollbackReason')} ${last.reason}`} />
+      )}
     </Notice>
   );
 }

@@ -3,6 +3,10 @@ import {
   Decision,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isRollbackPromotion,
+  needsOverride,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import { queuedVerdict, waitingOf } from '../board/waiting';
@@ -11,6 +15,7 @@ import { MembersNotToShip } from './DoNotShip';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
+import { OverrideAdvice } from './SituationActions';
 import { Verdict } from '../../promotion/Decision/Verdict';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
@@ -28,6 +33,7 @@ export function QueuedPromotion(
   const { stage, promotion, decision, isCompact } = props;
   const href = useRunHref()(promotion.id);
   const freight = promotion.freight.map(props.nameOf).join(', ');
+  const isRollback = isRollbackPromotion(promotion);
   const more = stage.queue.length - 1;
   const current = { suggestion: decision, obsolete: stage.obsolete };
   // Otherwise it waits for its turn, or approvals can no longer start it.
@@ -39,16 +45,25 @@ export function QueuedPromotion(
     <div className={styles.part}>
       <VersionHeading
         {...props}
-        label={t('stageCard.next')}
+        label={t(isRollback ? 'stageCard.rollbackTo' : 'stageCard.next')}
         ids={promotion.freight}
       >
         <Verdict verdict={queuedVerdict(current, promotion)} />
       </VersionHeading>
       {decision && <MembersNotToShip {...props} decision={decision} />}
       {blocking ? (
-        <RequirementChecklist {...props} decision={blocking} />
+        <RequirementChecklist
+          {...props}
+          decision={blocking}
+          isBrief={isRollback}
+        />
       ) : (
         promotion.message && <Message text={promotion.message} />
+      )}
+      {isRollback && blocking && needsOverride(blocking) && (
+        <p className={styles.secondary}>
+          <OverrideAdvice {...props} decision={blocking} />
+        </p>
       )}
       <div className={styles.inline}>
         <span className={styles.secondary}>

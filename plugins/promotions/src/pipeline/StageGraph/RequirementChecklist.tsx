@@ -9,7 +9,11 @@ import styles from './RequirementChecklist.module.css';
 
 /** Lists the requirements of a decision, one line each. */
 export function RequirementChecklist(
-  props: CardPartProps & { decision: Decision; awaitsUpstream?: boolean },
+  props: CardPartProps & {
+    decision: Decision;
+    awaitsUpstream?: boolean;
+    isBrief?: boolean;
+  },
 ) {
   const t = useTexts();
   const { stage, decision } = props;

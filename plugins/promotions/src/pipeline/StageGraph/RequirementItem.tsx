@@ -35,6 +35,8 @@ const TIMED: Requirement['kind'][] = ['soak', 'wait', 'window'];
 interface RequirementItemProps extends CardPartProps {
   decision: Decision;
   requirement: Requirement;
+  /** Leaves the message of a freeze to the tooltip. */
+  isBrief?: boolean;
 }
 
 /** One requirement, with its cause and its action if it is not met. */
@@ -59,17 +61,18 @@ export function RequirementItem(props: RequirementItemProps) {
         </span>
         <ReviewButton {...props} />
       </div>
-      {isOpen(requirement) && (
-        <div className={styles.reason}>
-          {typeof stepMessage === 'string' && <Message text={stepMessage} />}
-          {requirement.runningPlanChanges && (
-            <StatusBadge tone="warning" plain>
-              {t('approvals.runningChanges')}
-            </StatusBadge>
-          )}
-          <Reason {...props} />
-        </div>
-      )}
+      {isOpen(requirement) &&
+        !(props.isBrief && requirement.kind === 'freeze') && (
+          <div className={styles.reason}>
+            {typeof stepMessage === 'string' && <Message text={stepMessage} />}
+            {requirement.runningPlanChanges && (
+              <StatusBadge tone="warning" plain>
+                {t('approvals.runningChanges')}
+              </StatusBadge>
+            )}
+            <Reason {...props} />
+          </div>
+        )}
     </li>
   );
 }

@@ -42,10 +42,16 @@ const BUTTONS = {
 } as const;
 
 /** The way out of a stage's situation, or who can take it. */
-export function SituationActions(props: Props & { actions: StageAction[] }) {
+export function SituationActions(
+  props: Props & {
+    actions: StageAction[];
+    /** Whether the pending rollback is listed below, with its requirements. */
+    isRequestListed?: boolean;
+  },
+) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { stage, nameOf, actions, isCompact } = props;
+  const { stage, nameOf, actions, isCompact, isRequestListed } = props;
   const { run, lastPromotion, rollback } = stage;
   const draftOf = useActionDraft(stage, nameOf);
   const rerun = useAction();
@@ -116,9 +122,10 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
       />
     );
   };
-  const blocked =
+  const obstacle =
     deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
-  return actions.length > 0 ? (
+  const blocked = !(isRequestListed && obstacle === rollback) && obstacle;
+  return (isRequestListed ? permitted : actions).length > 0 ? (
     <div className={styles.part} data-testid="situation-actions">
       <div className={styles.actions}>{permitted.map(button)}</div>
       {blocked && <Obstacle {...props} decision={blocked} />}
@@ -135,26 +142,32 @@ export function SituationActions(props: Props & { actions: StageAction[] }) {
 
 /** Names the requirement that blocks an action, and how to override it. */
 function Obstacle(props: Props & { decision: Decision }) {
-  const t = useTexts();
-  const { stage, decision } = props;
+  const { decision } = props;
   const open = jointRequirements(decision).filter(isOpen);
   const requirement = open.find(({ kind }) => kind !== 'approval') ?? open[0];
-  const advice = overrideAdvice(stage, decision);
   return requirement ? (
     <p className={styles.secondary}>
       <StatusBadge tone="waiting" plain>
         <RequirementTitle decision={decision} requirement={requirement} />{' '}
         <RequirementProgress decision={decision} requirement={requirement} />
       </StatusBadge>
-      {advice && (
-        <span className={styles.block}>
-          {t(`action.${advice}`)}
-          {advice === 'overrideRequested' && (
-            <Contacts who={stage.contacts?.override} plain={props.isCompact} />
-          )}
-        </span>
-      )}
+      <OverrideAdvice {...props} />
     </p>
+  ) : null;
+}
+
+/** Says who can override the requirements of a decision. */
+export function OverrideAdvice(props: Props & { decision: Decision }) {
+  const t = useTexts();
+  const { stage, decision } = props;
+  const advice = overrideAdvice(stage, decision);
+  return advice ? (
+    <span className={styles.block}>
+      {t(`action.${advice}`)}
+      {advice === 'overrideRequested' && (
+        <Contacts who={stage.contacts?.override} plain={props.isCompact} />
+      )}
+    </span>
   ) : null;
 }
 

@@ -111,9 +111,27 @@ describe('running version', () => {
       reason: 'Smoke test failed.',
       rollback: { from: ['id-of-calm-fox'] },
     });
-    const prod = await card(apiWith({ lastPromotion }));
+    const { reason } = lastPromotion;
+    const prod = await card(
+      apiWith({
+        lastPromotion,
+        autoPromotion: { enabled: true, message: '' },
+        holds: [
+          {
+            stage: 'prod',
+            origin: 'app',
+            by: 'policy:safe',
+            at: ago(1),
+            reason,
+          },
+        ],
+      }),
+    );
     expect(prod.getByText(text)).toBeVisible();
-    expect(prod.getByText('Smoke test failed.')).toBeVisible();
+    expect(prod.getByText('Automation paused')).toBeVisible();
+    expect(prod.getByText(/Smoke test failed/)).toHaveTextContent(
+      'Reason: Smoke test failed.',
+    );
   });
 
   it('does not show the color of the environment', async () => {

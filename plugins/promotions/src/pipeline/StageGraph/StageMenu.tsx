@@ -5,10 +5,10 @@ import { wayBack } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { Action } from '../../data/useAction';
 import { useActionDraft } from '../../promotion/PromoteDialog/useActionDraft';
+import { useMayRollBack } from '../../promotion/PromoteDialog/useMayRollBack';
 import { useTexts } from '../../texts/useTexts';
 import { automationActions } from '../board/automationActions';
 import { memberIds } from '../../model/freightSets';
-import { mayRollBack } from '../../model/overrides';
 import { menuClassName } from '../../ui';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
@@ -20,7 +20,7 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
   const { stage, board, action } = props;
   const draftOf = useActionDraft(stage, props.nameOf);
   const { pause, resume } = automationActions(stage);
-  const rollback = mayRollBack(stage) && wayBack(stage);
+  const rollback = useMayRollBack(stage) && wayBack(stage);
   const verifyAgain =
     stage.permissions.promote &&
     stage.rerunnable?.includes('verification') &&

@@ -2,7 +2,7 @@ import { stageActions } from '@promotions/backstage-plugin-promotions-common/eng
 import { useDecisions } from '../board/useDecisions';
 import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor } from '../../model/freightSets';
-import { skippedVersion } from '../../model/rollback';
+import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
 import { Blockers } from './Blockers';
 import { DoNotShip } from './DoNotShip';
@@ -75,7 +75,13 @@ export function Upcoming(props: CardPartProps) {
           decision={decision}
         />
       ))}
-      {!isAboutSelection && <SituationActions {...props} actions={actions} />}
+      {!isAboutSelection && (
+        <SituationActions
+          {...props}
+          actions={actions}
+          isRequestListed={queued && queued === requestedRollback(stage)}
+        />
+      )}
       {queued && (
         <QueuedPromotion
           {...props}
@@ -105,7 +111,7 @@ export function Upcoming(props: CardPartProps) {
  * request only if the board suggests another version.
  */
 function useQueuedDecision({ board, stage, isCompact }: CardPartProps) {
-  const { suggestion, queue } = stage;
+  const { suggestion, rollback, queue } = stage;
   const [queued] = queue;
   const isSuggested =
     queued && suggestion && isDecisionFor(suggestion, queued.freight);
@@ -113,5 +119,7 @@ function useQueuedDecision({ board, stage, isCompact }: CardPartProps) {
     board,
     isSuggested || isCompact ? undefined : queued,
   );
-  return isSuggested ? suggestion : byStage.get(stage.name);
+  const fallback =
+    queued && queued === requestedRollback(stage) ? rollback : undefined;
+  return isSuggested ? suggestion : byStage.get(stage.name) ?? fallback;
 }

@@ -185,6 +185,27 @@ describe('automatic rollback', () => {
     );
   });
 
+  it('says that the restored version has failed', async () => {
+    const refused = {
+      freight: RUNNING,
+      reason: 'NotPossible',
+      status: 'False',
+    };
+    const prod = await card(
+      apiWith({
+        conditions: [makeCondition('prod', 'RolledBack', refused)],
+        lastPromotion: makePromotion('prod', 'quiet-heron', {
+          phase: 'Succeeded',
+          trigger: 'policy',
+          rollback: { from: [NEW] },
+        }),
+      }),
+    );
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /Rolled back automatically from 6.6.0Action required: 6.5.1 failed after the rollback$/,
+    );
+  });
+
   it('shows nothing after the rollback has ended', async () => {
     const prod = await card(withStatus({ reason: 'Over', status: 'False' }));
     expect(prod.queryByText(/roll(s|ed) back/i)).toBeNull();

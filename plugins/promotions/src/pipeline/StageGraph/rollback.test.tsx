@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   BoardStage,
@@ -7,6 +7,7 @@ import {
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
+  JANE,
   makeApprovalRequirement,
   makeCondition,
   makeDecision,
@@ -109,7 +110,12 @@ describe('an unhealthy stage', () => {
     const api = unhealthy({ permissions: permissions('promote'), contacts }, [
       makeRequirement('upstream', { message: 'Verified in staging.' }),
       makeRequirement('freeze/later', { kind: 'freeze', message: 'In June.' }),
-      { ...freeze, status: 'Unmet', until: undefined },
+      {
+        ...freeze,
+        status: 'Unmet',
+        until: undefined,
+        message: 'No deployments.',
+      },
     ]);
     const create = jest.spyOn(api, 'createPromotion');
     const prod = await card(api);
@@ -128,7 +134,34 @@ describe('an unhealthy stage', () => {
     expect(await prod.findByText(/^Override requested/)).toHaveTextContent(
       /admins\.$/,
     );
+    const upcoming = prod.getByTestId('upcoming');
+    expect(upcoming).toHaveTextContent(/^Rollback to6.5.0/);
+    expect(upcoming.textContent!.match(/Year end/g)).toHaveLength(1);
+    expect(upcoming).not.toHaveTextContent(/Next|Upstream|No deployments/);
+    expect(prod.queryByRole('button', ROLL_BACK)).toBeNull();
   });
+
+  it.each([
+    ['its requester', JANE, 0],
+    ['another user', 'user:default/bob', 1],
+  ])(
+    'has Roll back for %s only if that may make the approval attainable',
+    async (_, requestedBy, count) => {
+      const request = makePromotion('prod', 'brave-otter', {
+        phase: 'Pending',
+        requestedBy,
+        rollback: { from: ['id-of-quiet-heron'] },
+      });
+      const prod = await card(
+        unhealthy({ permissions: permissions('promote'), queue: [request] }, [
+          makeApprovalRequirement({ unattainable: true }),
+        ]),
+      );
+      await act(() => jest.advanceTimersByTimeAsync(1000));
+      expect(prod.getByText('cannot be met')).toBeVisible();
+      expect(prod.queryAllByRole('button', ROLL_BACK)).toHaveLength(count);
+    },
+  );
 
   it('lets an administrator finish a requested rollback', async () => {
     const request = makePromotion('prod', 'brave-otter', {

@@ -18,7 +18,7 @@ export function RollbackLines(props: {
     <>
       {rollbackOutcomes(stage.conditions).map(outcome => (
         <Notice key={outcome.from} tone={ROLLBACK_TONES[outcome.kind]}>
-          <RollbackBadge outcome={outcome} nameOf={nameOf} />
+          <RollbackBadge stage={stage} outcome={outcome} nameOf={nameOf} />
           {outcome.message && (
             <Hint>
               <Sentence text={outcome.message} />

@@ -18,11 +18,13 @@ export function checklistOf(
   options: {
     /** Lists only the deciding requirement. */
     isCompact?: boolean;
+    /** Lists only the unmet requirements. */
+    isBrief?: boolean;
     /** Whether the card's status already names the upstream stages. */
     awaitsUpstream?: boolean;
   },
 ): { rows: Requirement[]; hidden: number } {
-  const { isCompact, awaitsUpstream } = options;
+  const { isCompact, isBrief, awaitsUpstream } = options;
   const all = jointRequirements(decision).filter(
     requirement =>
       !isTrivial(stage, requirement) &&
@@ -31,8 +33,8 @@ export function checklistOf(
   const blocking = ['Unmet', 'Waiting'].flatMap(status =>
     all.filter(requirement => requirement.status === status),
   );
-  if (isCompact) {
-    return { rows: blocking.slice(0, 1), hidden: 0 };
+  if (isCompact || isBrief) {
+    return { rows: isCompact ? blocking.slice(0, 1) : blocking, hidden: 0 };
   }
   const rows =
     all.length > MAX_UNSORTED

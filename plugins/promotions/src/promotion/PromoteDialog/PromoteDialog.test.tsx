@@ -1,8 +1,9 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
 import { straightBoard } from '../../__testUtils__/boards';
 import {
+  ago,
   makeDecision,
   makePromotion,
   makeRequirement,
@@ -106,6 +107,28 @@ describe('PromoteDialog', () => {
     });
     expect(first[2]?.idempotencyKey).toMatch(/^[0-9a-f]{32}$/);
     expect(second[2]).toEqual(first[2]);
+  });
+
+  it('hides its confirmation once a later promotion has ended', async () => {
+    const board = straightBoard();
+    const api = new FakePromotionsApi(board);
+    const { dialog } = await openDialog(api);
+    await dialog.findByRole('region', { name: 'Preview' });
+    await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
+    const notice = await screen.findByText('Promoting 6.6.0 to staging.');
+
+    const lastPromotion = makePromotion('staging', 'quiet-heron', {
+      phase: 'Succeeded',
+      finishedAt: ago(0),
+    });
+    api.boards.set(board.pipeline.id, {
+      ...board,
+      stages: board.stages.map(stage =>
+        stage.name === 'staging' ? { ...stage, lastPromotion } : stage,
+      ),
+    });
+    await act(() => jest.advanceTimersByTimeAsync(30_000));
+    expect(notice).not.toBeInTheDocument();
   });
 
   it('uses a new idempotency key when reopened', async () => {

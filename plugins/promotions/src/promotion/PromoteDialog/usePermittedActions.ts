@@ -4,7 +4,8 @@ import { StageAction } from '@promotions/backstage-plugin-promotions-common/engi
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 import { fetchJointDecision } from '../../model/freightSets';
-import { isDeadEnd, mayRollBack } from '../../model/overrides';
+import { isDeadEnd } from '../../model/overrides';
+import { useMayRollBack } from './useMayRollBack';
 
 const POLL_INTERVAL_MS = 30_000;
 
@@ -21,9 +22,10 @@ export function usePermittedActions(
   actions: StageAction[],
 ) {
   const api = useApi(promotionsApiRef);
+  const mayRollBack = useMayRollBack(stage);
   const permitted = actions.filter(({ kind }) =>
     kind === 'rollBack'
-      ? stage && mayRollBack(stage)
+      ? mayRollBack
       : kind === 'merge' ||
         stage?.permissions[kind === 'abort' ? kind : 'promote'],
   );

@@ -1,0 +1,19 @@
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { useCurrentUser } from '../../data/useCurrentUser';
+import { canBreakGlass } from '../../model/overrides';
+import { requestedRollback } from '../../model/rollback';
+
+/** Whether the user can start or unblock a rollback, not just repeat a request. */
+export function useMayRollBack(stage: BoardStage | undefined): boolean {
+  const { permissions, rollback } = stage ?? {};
+  const request = stage && requestedRollback(stage);
+  // The approval may be unattainable only because of who requested it.
+  const isStuck = rollback?.requirements.some(it => it.approval?.unattainable);
+  const { data: user } = useCurrentUser(Boolean(request && isStuck));
+  const mayRequest =
+    !request || (isStuck && user && user.ref !== request.requestedBy);
+  return Boolean(
+    (permissions?.promote && mayRequest) ||
+      (permissions?.override && rollback && canBreakGlass(rollback)),
+  );
+}
