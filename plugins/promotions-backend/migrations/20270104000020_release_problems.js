@@ -33,11 +33,13 @@ exports.up = async function up(knex) {
   const now = Date.now();
   const promotions = await knex('promotions').where({ phase: 'Running' });
   const runs = await knex('stage_runs').where({ state: 'Progressing' });
-  // A stage shows its running promotion before its runs.
-  for (const row of [...promotions, ...runs]) {
-    const { pipeline_id, stage, id, promotion_id, round = 1 } = row;
+  const requests = await knex('promotions').where({ phase: 'Pending' });
+  // A stage stores one incident of each kind, so the first release counts.
+  for (const row of [...promotions, ...runs, ...requests]) {
+    const { pipeline_id, stage, id, promotion_id, started_at } = row;
+    const { round = started_at ? 1 : 0 } = row;
     for (const [kind, age] of Object.entries(OLD_AFTER_MS)) {
-      if (now - Number(row.started_at) > age) {
+      if (now - Number(started_at ?? row.created_at) > age) {
         await knex('incidents')
           .insert({
             pipeline_id,

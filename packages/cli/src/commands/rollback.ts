@@ -17,7 +17,14 @@ export function run(
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
     const { client } = session;
-    const { rollback } = findStage(await client.getBoard(pipeline), stage);
+    const board = await client.getBoard(pipeline);
+    const { rollback, promotion } = findStage(board, stage);
+    if (promotion?.problem && !version) {
+      throw new CliError(
+        'refused',
+        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it on the Promotions tab, and then roll back.`,
+      );
+    }
     const lastGood = rollback ? memberDecisions(rollback) : [];
     const names = version ? [version] : lastGood.map(({ freight }) => freight);
     if (names.length === 0) {

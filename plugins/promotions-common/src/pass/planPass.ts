@@ -127,7 +127,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
   if (snapshot !== beforeChecks) {
     watched = watchedDecisions(context());
   }
-  const problems = planProblems(snapshot, options.snapshot.runs, now);
+  const { runs } = options.snapshot;
+  const problems = planProblems(snapshot, { runs, watched }, now);
   return {
     changes,
     snapshot: problems.snapshot,

@@ -59,6 +59,11 @@ export async function readSources(
       .whereRaw("phase = 'Running'")
       .select(PROMOTION_COLUMNS),
   );
+  const stalled = byPipeline(
+    await of('promotions')
+      .whereRaw("phase = 'Pending' and problem is not null")
+      .select(PROMOTION_COLUMNS),
+  );
   const ended = byPipeline(
     await latest('promotions', 'finished_at').select(PROMOTION_COLUMNS),
   );
@@ -78,6 +83,7 @@ export async function readSources(
       .filter(({ kind }) => kind === 'approval'),
     runs: TABLES.runs.fromRows(runs(id)),
     running: promotions.fromRows(running(id)),
+    stalledRequests: promotions.fromRows(stalled(id)),
     ended: promotions.fromRows(ended(id)),
   }));
   const named = sources.flatMap(source => {

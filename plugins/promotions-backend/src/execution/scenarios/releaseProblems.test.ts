@@ -10,11 +10,13 @@ import {
   aPolicy,
   boardStages,
   createTestEngine,
+  RITA,
   singleStagePipeline,
   TestEngine,
   TestEngineOptions,
   until,
 } from '@promotions/testkit/engine';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import { downTo } from '../../database/__testUtils__/migrations';
 import { migrate } from '../../database/migrations/migrate';
 import { OutboxRecorder } from '../../integrations/outbox/__testUtils__/OutboxRecorder';
@@ -92,7 +94,14 @@ describeEachDatabase('a release in progress', databases => {
     for (const task of (await setup.snapshot()).tasks) {
       await setup.finishWork({ kind: 'task', id: task.id });
     }
-    return { ...setup, pass, report, health, push, card, notifications };
+    const edit = (changes: StageFields) => {
+      const pipeline = singleStagePipeline({ stage: { ...stage, ...changes } });
+      return setup.store.savePipelineDocument(
+        goodDocument({ pipeline, etag: 'edited', source: '# edited' }),
+        setup.access.now(),
+      );
+    };
+    return { ...setup, edit, pass, report, health, push, card, notifications };
   }
 
   describe('that is unhealthy', () => {
@@ -314,6 +323,48 @@ describeEachDatabase('a release in progress', databases => {
       await engine.reportCondition(id, 'dev', 'Synced', inUs, ADA);
       await pass(15 * MINUTE);
       expect(await card()).toMatchObject({ label: 'Stalled' });
+    });
+
+    it('is stalled as a request only once it waits for nobody', async () => {
+      const setup = await setUp();
+      const { engine, id, pass, card, notifications } = setup;
+      const gates = [
+        { name: 'release', approval: {} },
+        {
+          name: 'calendar',
+          condition: { stage: 'dev', type: 'Open', equals: 'True' },
+        },
+      ];
+      await setup.edit({ gates });
+      const request = { stage: 'dev', freight: await setup.freight('2.0.0') };
+      await engine.createPromotion(id, { ...request, request: true }, ADA);
+      await pass(600 * MINUTE);
+      expect((await card()).why.causes[0].action).toMatch(/^An approver can/);
+      const approval = { gate: 'release', decision: 'approve' } as const;
+      await engine.approve(id, { ...request, ...approval }, RITA);
+      await pass(14 * MINUTE);
+      expect(await notifications()).toEqual([]);
+      await pass(MINUTE);
+      expect(await card()).toMatchObject({
+        label: 'Stalled',
+        why: { action: expect.stringMatching(/^The request starts/) },
+      });
+      expect(await notifications()).toMatchObject([
+        { description: expect.stringContaining('calendar') },
+      ]);
+      await setup.reportCondition('Open', 'True');
+      expect(await card()).toMatchObject({ label: 'Promoting' });
+    });
+
+    it('is named as the reason why a fix does not start', async () => {
+      const { promote, freight, pass, card } = await setUp();
+      await promote('2.0.0');
+      await freight('2.0.1');
+      await pass(15 * MINUTE);
+      expect((await card()).why).toMatchObject({
+        summary: expect.stringMatching(/^2.0.1 is ready.* 2.0.0 .* is stalled/),
+        action: expect.stringMatching(/^Abort the promotion of 2.0.0/),
+      });
     });
 
     it('names a task that no worker runs', async () => {

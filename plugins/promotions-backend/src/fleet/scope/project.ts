@@ -126,6 +126,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
     current,
     desired: inStage(source.desiredStates),
     promotion,
+    queue: inStage(source.stalledRequests),
     lastPromotion: inStage(source.ended)[0],
     run: inStage(source.runs)[0],
     conditions: inStage(source.conditions),

@@ -3,6 +3,7 @@ import { formatDuration } from '../../lib/time';
 import { toInstant } from '../../lib/time/instant';
 import { PipelineSnapshot, StageRun } from '../../model';
 import { isObservedSince } from '../rollback';
+import { Watched } from '../watched';
 import { isDeploying, OpenRelease, openReleases } from './releases';
 import { activityOf, milestoneOf } from './stalled';
 import { healthLoss } from './unhealthy';
@@ -21,11 +22,11 @@ interface Assessment extends Pick<StageRun, 'problem'> {
  * Records the progress of each release in progress, and whether it is unhealthy
  * or stalled. No other rule reads the result: it only changes what is reported.
  *
- * @param before - the runs at the start of the pass
+ * @param earlier - `runs` are those at the start of the pass
  */
 export function planProblems<S extends PipelineSnapshot>(
   snapshot: S,
-  before: readonly StageRun[],
+  earlier: { runs: readonly StageRun[]; watched: readonly Watched[] },
   now: Date,
 ): { snapshot: S; recheckAt: string[] } {
   const { releaseDefaults, pipeline } = snapshot;
@@ -40,9 +41,9 @@ export function planProblems<S extends PipelineSnapshot>(
       stage.healthGracePeriod ??
       own(snapshot.autoRollback, stage.name)?.gracePeriod ??
       releaseDefaults.healthGracePeriod;
-    const releases = openReleases(snapshot, stage);
+    const releases = openReleases(snapshot, stage, earlier.watched);
     for (const stored of releases) {
-      const progress = progressOf(snapshot, stored, before, now);
+      const progress = progressOf(snapshot, stored, earlier.runs, now);
       const release = { ...stored, progress };
       // A running promotion is about to replace the version of a run.
       const isReplaced = !release.promotion && releases[0].promotion;
@@ -129,7 +130,7 @@ function assessStall(
   const every = wait ? Math.min(deadline, STALLED_STEP_POLL_MS) : deadline;
   const next = nowMs + every - ((nowMs - dueAt) % every);
   return {
-    ...(!isDeploying(release) && { recheckAtMs: next }),
+    ...(!isDeploying(release) && !release.obstacle && { recheckAtMs: next }),
     problem: wait && {
       kind: 'stalled',
       since: toInstant(dueAt),

@@ -9,6 +9,7 @@ import { stepName } from '../../execution/steps';
 import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { PipelineSnapshot, StageTask } from '../../model';
+import { labeledRequirementMessage } from '../../rules/candidate';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
 /** What a release is doing, and when it last advanced. */
@@ -30,6 +31,9 @@ export function milestoneOf(
   snapshot: PipelineSnapshot,
   release: OpenRelease,
 ): string {
+  if (release.obstacle) {
+    return 'blocked';
+  }
   const [run] = release.runs;
   const arrived = arrivedTargets(snapshot, release).length;
   return [
@@ -46,8 +50,17 @@ export function activityOf(
   snapshot: PipelineSnapshot,
   release: OpenRelease,
 ): Activity {
-  const { promotion, progress, runs } = release;
+  const { promotion, progress, runs, obstacle } = release;
   const milestoneAt = progress?.at ?? release.phaseStartedAt;
+  if (obstacle) {
+    return {
+      advancedAtMs: toMillis(milestoneAt),
+      wait: {
+        message: labeledRequirementMessage(obstacle),
+        advice: 'Check that requirement. The request starts once it is met.',
+      },
+    };
+  }
   const [run] = runs;
   const phase = run && presentPhase(run);
   if (phase === 'deploy') {

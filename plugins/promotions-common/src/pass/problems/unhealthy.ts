@@ -20,11 +20,11 @@ export function healthLoss(
   const steps = snapshot.activeSteps?.filter(
     ({ work }) => work.id === release.promotion?.id,
   );
-  // An unmerged pull request has changed nothing.
-  if (
+  const awaitsMerge =
     steps?.length &&
-    steps.every(it => STEPS_THAT_WAIT_FOR_MERGE.includes(it.uses))
-  ) {
+    steps.every(it => STEPS_THAT_WAIT_FOR_MERGE.includes(it.uses));
+  // Such a release has changed nothing.
+  if (release.obstacle || awaitsMerge) {
     return undefined;
   }
   return failingConditions(snapshot, release.stage)

@@ -80,6 +80,17 @@ export function overrideAction(stage: BoardStage): string | undefined {
     : `Ask ${who} to override the requirement, or abort the rollback.`;
 }
 
+/** Like {@link requirementAction}, for a version whose promotion is requested. */
+export function requestAction(requirement: Requirement, stage: string): string {
+  const { id, kind, status, until } = requirement;
+  if (kind === 'approval' && status === 'Waiting') {
+    return 'An approver can decide on the Approvals page. The request then starts automatically.';
+  }
+  return until || kind === 'approval' || kind === 'rejected'
+    ? requirementAction(requirement, stage)
+    : `The request starts automatically once the requirement ${id} of ${stage} is met.`;
+}
+
 /** The fix for an open requirement that has no cause in another stage. */
 export function requirementAction(
   { id, kind, status, until, approval }: Requirement,

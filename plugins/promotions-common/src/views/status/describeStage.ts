@@ -1,9 +1,10 @@
 import type { BoardStage } from '../../api';
 import { setNameIn, versionIn } from '../../versions';
 import { Freight } from '../../model';
+import { overrideAction } from './causeTexts';
 import { Situation, stageSituation } from './situationOf';
 import { fillIn, SITUATIONS, STAGE_ACTIONS, withCause } from './situations';
-import { stageActions } from './stageActions';
+import { stageActions, unfinishedRollback } from './stageActions';
 
 /**
  * The row of `SITUATIONS` for a stage, in English, for the command line and
@@ -27,10 +28,20 @@ export function describeStage(
     ...action,
     advice: fill(STAGE_ACTIONS[action.kind], action),
   }));
+  const request = stage.promotion ? undefined : unfinishedRollback(stage);
+  const requestAdvice =
+    request &&
+    [
+      fill('A rollback to {{freight}} is requested.', request),
+      request.message,
+      overrideAction(stage),
+    ]
+      .filter(Boolean)
+      .join(' ');
   return {
     ...situation,
     sentence: withCause(fill(sentence, situation), situation.cause),
-    advice: situation.advice ?? actions.at(0)?.advice,
+    advice: requestAdvice ?? situation.advice ?? actions.at(0)?.advice,
     actions,
   };
 }

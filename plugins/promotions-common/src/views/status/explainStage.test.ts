@@ -1,5 +1,6 @@
 import type { BoardStage } from '../../api';
 import { Decision, FreightWithStatus, Requirement } from '../../model';
+import { describeStage } from './describeStage';
 import { explainStage } from './explainStage';
 
 const freight = [2, 1].map(
@@ -63,6 +64,25 @@ function explain(prod: object, others: BoardStage[] = [], decision?: object) {
 }
 
 describe('explainStage', () => {
+  it('does not advise promoting a version that is being rolled back', () => {
+    const request = { freight: ['v1'], rollback: { from: ['v2'] } };
+    const failed = {
+      ...eligible,
+      ...current,
+      run: { freight: 'v2', state: 'Failed', deploy: 'Failed' },
+      failures: [{ freight: 'v2', what: 'deployment' }],
+      queue: [{ ...request, message: approval.message }],
+    };
+    expect(explain(failed)).toMatchObject({
+      summary: expect.stringMatching(/failed to deploy.* rollback .* waiting/),
+      action: 'Wait for the rollback, or abort it.',
+    });
+    expect(describeStage(stage('prod', failed), freight)).toMatchObject({
+      advice: `A rollback to 1.0.0 is requested. ${approval.message}`,
+      actions: [],
+    });
+  });
+
   it('names who can override what a requested rollback waits for', () => {
     const requirements = [{ kind: 'freeze', status: 'Waiting' }];
     const { action } = explain({

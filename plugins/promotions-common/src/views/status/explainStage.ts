@@ -19,6 +19,7 @@ import {
   describeCause,
   overrideAction,
   promoteAction,
+  requestAction,
   requirementAction,
 } from './causeTexts';
 import { describeStage } from './describeStage';
@@ -130,14 +131,48 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
         .flatMap(it => located(it, via)),
     )
     .filter(({ kind }) => kind === 'syncWindow' || kind === 'waiting');
-  const blockers = [...upstream, ...located(stage)];
+  const problems = otherProblems(options, explanation);
+  // Every promotion waits for the one that runs.
+  const blockers = [
+    ...upstream,
+    ...(stage.promotion ? problems : []),
+    ...located(stage),
+  ];
   const main = causes.length === 0 ? blockers.at(0) : undefined;
   return {
     ...explanation,
     summary: joined(summary, main?.summary),
     ...(main && explanation.status !== 'Drifted' && { action: main.action }),
-    causes: [...causes, ...blockers],
+    causes: [...causes, ...blockers, ...(stage.promotion ? [] : problems)],
   };
+}
+
+/** The failure or stall of the stage, if it is about another version. */
+function otherProblems(
+  { board, stage, decision = stage.suggestion }: ExplainStageOptions,
+  { status }: StageExplanation,
+): ExplainedCause[] {
+  const freight = [...board.freight, ...(board.namedFreight ?? [])];
+  const shown = describeStage(stage, freight);
+  const isStall = shown.name === 'stalled' || shown.name === 'rollbackStalled';
+  const isOther = !shown.freight.some(id => id === decision?.freight);
+  if (
+    !isOther ||
+    status === 'NoVersion' ||
+    !(isStall || shown.tone === 'danger')
+  ) {
+    return [];
+  }
+  const abort = shown.actions.find(({ kind }) => kind === 'abort');
+  return [
+    {
+      kind: isStall ? 'inProgress' : 'failed',
+      stage: stage.name,
+      via: [],
+      summary: shown.sentence,
+      action: abort?.advice ?? shown.advice ?? 'Release a fixed version.',
+    },
+  ];
 }
 
 function explainVersion(options: ExplainStageOptions): StageExplanation {
@@ -363,7 +398,9 @@ function openCauses(subject: Subject): ExplainedCause[] {
         message: requirement.message,
         requirement: requirement.id,
         summary: requirement.message,
-        action: requirementAction(requirement, stage.name),
+        action: stage.queue.some(it => it.freight.includes(member.freight))
+          ? requestAction(requirement, stage.name)
+          : requirementAction(requirement, stage.name),
       })),
     ];
   });
@@ -375,7 +412,8 @@ function explained(subject: Subject, cause: RootCause): ExplainedCause {
   const stage =
     stages.find(({ name }) => name === cause.stage) ?? subject.stage;
   const rollback =
-    cause.kind === 'rolledBack' && explainRollback({ ...subject, stage });
+    (cause.kind === 'rolledBack' || unfinishedRollback(stage)) &&
+    explainRollback({ ...subject, stage });
   const pause =
     cause.kind === 'paused' &&
     stageBlockers({}, stage).find(({ kind }) => kind === 'paused');
@@ -395,8 +433,10 @@ function explained(subject: Subject, cause: RootCause): ExplainedCause {
   );
   return {
     ...cause,
-    summary: sentence,
-    action: shown.advice ?? action?.advice ?? fallback.action,
+    summary: joined(sentence, rollback && rollback.summary),
+    action: rollback
+      ? rollback.action
+      : shown.advice ?? action?.advice ?? fallback.action,
   };
 }
 

@@ -80,8 +80,8 @@ function releaseIncidents(
 ): Incident[] {
   const releases = [
     ...promotions
-      .filter(it => it.stage === stage && it.phase === 'Running')
-      .map(it => ({ ...it, promotionId: it.id, round: 1 })),
+      .filter(it => it.stage === stage && !it.finishedAt)
+      .map(it => ({ ...it, promotionId: it.id, round: it.startedAt ? 1 : 0 })),
     ...runs.filter(it => it.stage === stage && it.state === 'Progressing'),
   ];
   return releases.flatMap(({ id, promotionId, round, freight, problem }) =>

@@ -33,7 +33,8 @@ export interface Situation extends SituationBadge {
   advice?: string;
 }
 
-export type SituationFacts = StageFacts & Partial<Pick<BoardStage, 'tasks'>>;
+export type SituationFacts = StageFacts &
+  Partial<Pick<BoardStage, 'tasks' | 'queue'>>;
 
 export type FreightNamer = (id: string) => string;
 
@@ -48,7 +49,21 @@ export function stageSituation(
     promotion?.name === 'aborted' ||
     (promotion?.name === 'promotionFailed' && running.name === 'unhealthy') ||
     (promotion?.name === 'abortedPartway' && running.tone === 'danger');
-  return promotion && !isBackground ? promotion : running;
+  const situation = promotion && !isBackground ? promotion : running;
+  const isAtRest = situation.tone === 'success' || situation.tone === 'neutral';
+  return (isAtRest && stalledRequest(stage)) || situation;
+}
+
+function stalledRequest({ queue }: SituationFacts): Situation | undefined {
+  const request = queue?.find(({ problem }) => problem);
+  return (
+    request && {
+      ...situationBadge(stallOf(request)),
+      freight: request.freight,
+      cause: request.problem?.message,
+      advice: request.problem?.advice,
+    }
+  );
 }
 
 /** The same badge for a stage of the matrix. */

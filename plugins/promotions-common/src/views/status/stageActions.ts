@@ -15,6 +15,8 @@ export interface StageAction {
   url?: string;
 }
 
+const REPEATS = ['promoteAgain', 'verifyAgain', 'rerunTasks', 'retry'] as const;
+
 /**
  * The actions that resolve the situation of a stage, the primary one first.
  * Requirements and permissions never remove one: they decide where it leads.
@@ -50,6 +52,10 @@ export function stageActions(stage: BoardStage): StageAction[] {
     ...(isUntouched ? SITUATIONS[running.name].actions : []),
     ...own,
   ]);
+  // Nothing should bring back the version that a rollback is removing.
+  if (unfinishedRollback(stage)) {
+    REPEATS.forEach(kind => kinds.delete(kind));
+  }
   return [...kinds].flatMap(kind => {
     const isOwn = ['retry', 'merge', 'abort'].includes(kind);
     const situation = isOwn && promotion ? promotion : running;
