@@ -336,10 +336,12 @@ describeEachDatabase('a release in progress', databases => {
         },
       ];
       await setup.edit({ gates });
+      await setup.reportCondition('Open', 'True');
       const request = { stage: 'dev', freight: await setup.freight('2.0.0') };
       await engine.createPromotion(id, { ...request, request: true }, ADA);
+      await setup.reportCondition('Open', 'False');
       await pass(600 * MINUTE);
-      expect((await card()).why.causes[0].action).toMatch(/^An approver can/);
+      expect((await card()).why.causes[1].action).toMatch(/^An approver can/);
       const approval = { gate: 'release', decision: 'approve' } as const;
       await engine.approve(id, { ...request, ...approval }, RITA);
       await pass(14 * MINUTE);

@@ -51,6 +51,7 @@ import {
 import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
 import { asRetry, assertRetryable, rollbackOfRetry } from './retries';
+import { takeOver } from './takeOver';
 import { rollbackIntent } from './rollbackIntent';
 
 /**
@@ -192,7 +193,13 @@ export async function decidePromotion(
     if (addsOverrides) {
       assertAccepted(members, decision, request);
     }
-    const next = addsOverrides ? snapshot : before;
+    const decideFor = (requestedBy: string) =>
+      decideTogether({ snapshot, stage, members, requestedBy, now });
+    const isRequest = request.request && !repeated;
+    const own = isRequest
+      ? takeOver(before, existing, { actor, now, decideFor })
+      : before;
+    const next = addsOverrides ? snapshot : own;
     const { plan } = request;
     return {
       next: repeated

@@ -218,6 +218,12 @@ describeSqlite('requests for an override', databases => {
     expect(await inbox(ADMIN)).toMatchObject([
       { overridable: ['careful/release'] },
     ]);
+
+    await promote({ ...ROLLBACK, request: true }, BEN).expect(200);
+    expect((await prod(BEN)).queue).toMatchObject([{ requestedBy: ADA }]);
+    await promote({ ...ROLLBACK, request: true }, 'user:default/eve');
+    expect(await inbox(ADA)).toMatchObject([{ gates: ['careful/release'] }]);
+    expect(await inbox(ADMIN)).toEqual([]);
   });
 
   it("are offered by the agents' rollback", async () => {
