@@ -125,6 +125,8 @@ describeEachDatabase('a retry with a git server', databases => {
       await setUp();
     await rejectPushes();
     const failed = await promote();
+    expect(failed.phase).toBe('Errored');
+    expect(failed.desiredState).toBeUndefined();
     await acceptPushes();
     const retried = await retry(failed);
     expect(retried).toMatchObject({

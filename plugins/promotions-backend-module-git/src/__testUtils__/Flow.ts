@@ -65,6 +65,8 @@ export type ContextOverrides = Partial<
   stage?: Partial<Stage>;
   /** Runs the step in a task instead of the promotion. */
   task?: Partial<StageTask>;
+  /** Defaults to a new runner, as after a restart. */
+  runner?: StepRunner;
 };
 
 /** Grants every repository with the given credentials. */
@@ -86,8 +88,12 @@ export async function runStep(
   config: Record<string, unknown>,
   overrides: ContextOverrides,
 ): Promise<StepResult & { left?: OutsideRevision[] }> {
-  const runner: StepRunner = runners[uses](overrides.workDir);
-  const { task, promotion, ...rest } = overrides;
+  const {
+    task,
+    promotion,
+    runner = runners[uses](overrides.workDir),
+    ...rest
+  } = overrides;
   const options = {
     config: runner.schema.config.parse(config),
     alias: uses,

@@ -184,12 +184,19 @@ async function checkVersion(): Promise<void> {
   }
 }
 
+/** The text around a server's reason for an error. */
+const BOILERPLATE =
+  /^(remote:\s*)+(error:\s*)*|^! \[remote rejected\] +\S+ -> \S+ |^error: failed to push some refs.*/;
+
 /** Extracts the error lines, without hints and progress output. */
 function summary(stderr: string): string {
   const lines = stderr
     .split(/[\r\n]+/)
     .map(line => line.trim())
     .filter(line => line !== '' && !/^(hint|warning):/.test(line));
-  const errors = lines.filter(line => /^(fatal|error|remote|!)/.test(line));
+  const errors = lines
+    .filter(line => /^(fatal|error|remote|!)/.test(line))
+    .map(line => line.replace(BOILERPLATE, ''))
+    .filter(Boolean);
   return (errors.length > 0 ? errors : lines).join(' ').slice(0, 500);
 }

@@ -148,7 +148,7 @@ export class Batch {
     const signal = AbortSignal.any(members.map(m => m.push.context.signal));
     const failure = await send(
       leader,
-      { remote, tip, isExact: true },
+      { remote, tip, isExact: true, sharedWith: members.map(m => m.push) },
       { ...this.#call, signal },
     );
     if (failure) {

@@ -9,6 +9,7 @@ import { Committer } from '../git/identity';
 import { translateErrors } from '../git/remote';
 import { fetchBranch } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
+import { isRejection, uncertainAttempts } from './rejections';
 
 /** A `git-push` step and its destination. */
 export interface Push {
@@ -51,10 +52,15 @@ export interface LostRace {
  */
 export async function send(
   { repository, access, branch, context }: Push,
-  update: { remote?: string; tip: string; isExact?: boolean },
+  update: {
+    remote?: string;
+    tip: string;
+    isExact?: boolean;
+    sharedWith?: Push[];
+  },
   call: Partial<GitCall> = {},
 ): Promise<LostRace | undefined> {
-  const { remote, tip, isExact } = update;
+  const { remote, tip, isExact, sharedWith = [] } = update;
   const ref = `refs/heads/${branch}`;
   // The tip descends from the expected commit, so this cannot discard commits.
   const expected = isExact ? [`--force-with-lease=${ref}:${remote}`] : [];
@@ -70,6 +76,11 @@ export async function send(
       ? { error: new Error(stderr), remote, isUnsent: true }
       : undefined;
   } catch (error) {
+    if (!isRejection(error) && !isLostRace(error)) {
+      for (const each of [context, ...sharedWith.map(push => push.context)]) {
+        uncertainAttempts.add(each);
+      }
+    }
     context.signal.throwIfAborted();
     if (!(error instanceof GitError)) {
       throw error;
@@ -82,7 +93,7 @@ export async function send(
     if (isLostRace(error) || (await moved().catch(() => false))) {
       return { error, remote };
     }
-    throw /\[remote rejected\]/.test(error.stderr)
+    throw isRejection(error)
       ? new TerminalError(
           `${repositoryName(
             repository.url,
@@ -93,8 +104,11 @@ export async function send(
   }
 }
 
-function isLostRace({ stderr }: GitError): boolean {
-  return /\((fetch first|non-fast-forward)\)|cannot lock ref|failed to update ref|incorrect old value/.test(
-    stderr,
+function isLostRace(error: unknown): boolean {
+  return (
+    error instanceof GitError &&
+    /\((fetch first|non-fast-forward|stale info)\)|cannot lock ref|failed to update ref|incorrect old value/.test(
+      error.stderr,
+    )
   );
 }

@@ -103,6 +103,15 @@ describe('access of the git steps', () => {
     }
   });
 
+  it('reports that a push with rejected credentials wrote nothing', async () => {
+    await clone();
+    expect(await runStep('git-push', {}, { workDir })).toMatchObject({
+      status: 'Errored',
+      message: expect.stringContaining('requires credentials'),
+      left: [],
+    });
+  });
+
   it.each([
     { url: 'file:///etc' },
     { branch: '--upload-pack=true' },

@@ -24,6 +24,7 @@ import {
   isEmptyProposal,
 } from '../push/pullRequestPush';
 import { Pushed, PushQueue } from '../push/PushQueue';
+import { reportingRejections } from '../push/rejections';
 import { Push, send } from '../push/send';
 import { survivingOutages } from './pullRequestFaults';
 
@@ -105,74 +106,76 @@ export function createGitPushRunner(
     secretFields: [],
     files: () => ({}),
     schema: { config, output },
-    run: survivingOutages(async context => {
-      const { path, maxAttempts = Infinity } = context.config;
-      const repository = await WorkRepository.open(
-        { workDir: context.workDir, path },
-        { signal: context.signal },
-      );
-      const access = await resolveAccess(context.outbound, repository.url);
-      const branch = targetBranchOf(repository, context);
-      const committer = await committerFor(repository.url);
-      const push: Push = { repository, access, branch, committer, context };
-      await (context as PushContext).beforePush?.({
-        repository: repository.url,
-        clonedBranch: repository.branch,
-        branch,
-        base: repository.base,
-        head: await repository.head(),
-        reader: repository.reader(),
-      });
-      const before = attemptsBefore(push);
-      let canBatch =
-        branch === repository.branch &&
-        !repository.isNewBranch &&
-        (before ?? 0) < maxAttempts &&
-        (await repository.hasOnlyRecordedCommits());
-      if (canBatch) {
-        // In a batch, the commits change the same paths.
-        const tip = await repository.head();
-        const remote = repository.base;
-        await assertMayPush(access, repository, { ref: branch, remote, tip });
-      }
-      const { lease, pushed } = await queue.wait(push, canBatch);
-      if (pushed) {
-        return pushedInBatch(push, pushed, (before ?? 0) + 1);
-      }
-      context.signal.throwIfAborted();
-      if (!lease) {
-        return waitingForBranch(repository.url, branch);
-      }
-      let last: { remote?: string; times: number } | undefined;
-      for (let attempts = before ?? 0; ; attempts++) {
-        const batched =
-          canBatch && attempts < maxAttempts
-            ? await queue.push(push)
-            : 'affected';
-        if (batched !== 'affected' && 'batchSize' in batched) {
-          await lease.release();
-          return pushedInBatch(push, batched, attempts + 1);
-        }
-        canBatch = batched !== 'affected';
-        const result =
-          batched === 'affected'
-            ? await pushAlone(push, { attempts, before })
-            : batched;
-        if ('status' in result) {
-          return result;
-        }
-        const { remote, error } = result;
-        const times = last && last.remote === remote ? last.times + 1 : 1;
-        last = { remote, times };
-        if (times === MAX_REJECTIONS_WITHOUT_CHANGE) {
-          throw error;
-        }
-        context.logger.info(
-          `Push to branch "${branch}" lost to a concurrent push. Retrying.`,
+    run: survivingOutages(
+      reportingRejections(async context => {
+        const { path, maxAttempts = Infinity } = context.config;
+        const repository = await WorkRepository.open(
+          { workDir: context.workDir, path },
+          { signal: context.signal },
         );
-        await sleep(delay(times), undefined, { signal: context.signal });
-      }
-    }),
+        const access = await resolveAccess(context.outbound, repository.url);
+        const branch = targetBranchOf(repository, context);
+        const committer = await committerFor(repository.url);
+        const push: Push = { repository, access, branch, committer, context };
+        await (context as PushContext).beforePush?.({
+          repository: repository.url,
+          clonedBranch: repository.branch,
+          branch,
+          base: repository.base,
+          head: await repository.head(),
+          reader: repository.reader(),
+        });
+        const before = attemptsBefore(push);
+        let canBatch =
+          branch === repository.branch &&
+          !repository.isNewBranch &&
+          (before ?? 0) < maxAttempts &&
+          (await repository.hasOnlyRecordedCommits());
+        if (canBatch) {
+          // In a batch, the commits change the same paths.
+          const tip = await repository.head();
+          const remote = repository.base;
+          await assertMayPush(access, repository, { ref: branch, remote, tip });
+        }
+        const { lease, pushed } = await queue.wait(push, canBatch);
+        if (pushed) {
+          return pushedInBatch(push, pushed, (before ?? 0) + 1);
+        }
+        context.signal.throwIfAborted();
+        if (!lease) {
+          return waitingForBranch(repository.url, branch);
+        }
+        let last: { remote?: string; times: number } | undefined;
+        for (let attempts = before ?? 0; ; attempts++) {
+          const batched =
+            canBatch && attempts < maxAttempts
+              ? await queue.push(push)
+              : 'affected';
+          if (batched !== 'affected' && 'batchSize' in batched) {
+            await lease.release();
+            return pushedInBatch(push, batched, attempts + 1);
+          }
+          canBatch = batched !== 'affected';
+          const result =
+            batched === 'affected'
+              ? await pushAlone(push, { attempts, before })
+              : batched;
+          if ('status' in result) {
+            return result;
+          }
+          const { remote, error } = result;
+          const times = last && last.remote === remote ? last.times + 1 : 1;
+          last = { remote, times };
+          if (times === MAX_REJECTIONS_WITHOUT_CHANGE) {
+            throw error;
+          }
+          context.logger.info(
+            `Push to branch "${branch}" lost to a concurrent push. Retrying.`,
+          );
+          await sleep(delay(times), undefined, { signal: context.signal });
+        }
+      }),
+    ),
   });
 }
 

@@ -1,13 +1,15 @@
-import { chmod, mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import timers from 'node:timers/promises';
 import { BareRemote } from '@promotions/testkit/git';
 import {
+  committer,
   ContextOverrides,
   pushWithRestarts,
   runStep,
   setValue,
 } from '../__testUtils__/Flow';
+import { createGitPushRunner } from './push';
 
 jest.setTimeout(120_000);
 
@@ -174,18 +176,67 @@ describe('concurrent pushes', () => {
     await expect(remote.server.pushes.read()).resolves.toHaveLength(1);
   });
 
-  it("fail with the server's reason when rejected", async () => {
-    const hooks = join(remote.server.repositories.root, '.hooks');
-    await mkdir(hooks, { recursive: true });
-    const hook = join(hooks, 'pre-receive');
-    await writeFile(hook, '#!/bin/sh\necho "main is protected" >&2\nexit 1\n');
-    await chmod(hook, 0o755);
-    const parts = await prepare();
-    await expect(runStep('git-push', {}, parts)).rejects.toMatchObject({
+  describe('that the server rejects', () => {
+    const rejection = {
       message: expect.stringMatching(
-        /rejected the push to branch "main".*main is protected/,
+        / rejected the push to branch "main". git push failed: main is protected \(pre-receive hook declined\)$/,
       ),
       terminal: true,
+    };
+
+    async function protect() {
+      const hooks = join(remote.server.repositories.root, '.hooks');
+      await mkdir(hooks, { recursive: true });
+      await writeFile(
+        join(hooks, 'pre-receive'),
+        '#!/bin/sh\nprintf "\\nerror:\\nerror: main is protected\\nerror:\\n" >&2\nexit 1\n',
+        { mode: 0o755 },
+      );
+    }
+
+    beforeEach(protect);
+
+    it("fail with the server's reason, and have written nothing", async () => {
+      expect(await runStep('git-push', {}, await prepare())).toEqual({
+        ...rejection,
+        status: 'Errored',
+        left: [],
+      });
+    });
+
+    it('have written nothing after a wait for the branch', async () => {
+      const runner = createGitPushRunner(committer);
+      const parts = { ...(await prepare()), runner };
+      const busy = { ...parts, acquireLease: async () => undefined };
+      expect((await runStep('git-push', {}, busy)).status).toBe('Running');
+      const result = await runStep('git-push', {}, { ...parts, attempt: 2 });
+      expect(result.left).toEqual([]);
+    });
+
+    it('may have written in an interrupted attempt', async () => {
+      const parts = { ...(await prepare()), attempt: 2 };
+      await expect(runStep('git-push', {}, parts)).rejects.toMatchObject(
+        rejection,
+      );
+    });
+
+    it('may have written in a push without a response', async () => {
+      const parts = await prepare();
+      onPush = async () => {
+        // Curl repeats the request once, on a new connection.
+        onPush = async () => {
+          onPush = async () => {};
+          throw new Error('The connection breaks');
+        };
+        await rm(join(remote.server.repositories.root, '.hooks/pre-receive'));
+        await remote.commit('Faster', { 'other.txt': 'other' });
+        await protect();
+        throw new Error('The connection breaks');
+      };
+      const filesUsedSince = async () => [];
+      await expect(
+        runStep('git-push', {}, { ...parts, filesUsedSince }),
+      ).rejects.toMatchObject(rejection);
     });
   });
 
