@@ -30,6 +30,12 @@ describe('Azure DevOps', () => {
     expect(await provider().get(short, 1)).toEqual(await get());
   });
 
+  it('reports a conflict with the pull request', async () => {
+    expect((await get()).conflict).toBeUndefined();
+    await forge.commit({ 'a.txt': 'a: 3\n' });
+    expect((await get()).conflict).toBe('confirmed');
+  });
+
   it('treats the sign-in page as rejected credentials', async () => {
     forge.intercept = () => ({ status: 203, body: '<html>' });
     await expect(get()).rejects.toThrow('rejected the credentials');

@@ -87,6 +87,8 @@ export function toPullRequest(api: AzureApi, pull: AzurePull): PullRequest {
     sourceBranch: pull.sourceRefName,
     targetBranch: pull.targetRefName,
     head: pull.lastMergeSourceCommit?.commitId ?? '',
+    ...(pull.mergeStatus === 'conflicts' && { conflict: 'confirmed' }),
+    ...(pull.mergeStatus === 'queued' && { conflict: 'checking' }),
     ...(state === 'merged' &&
       lastMergeCommit && { mergeCommit: lastMergeCommit.commitId }),
   };

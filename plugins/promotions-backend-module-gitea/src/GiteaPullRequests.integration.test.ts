@@ -1,10 +1,15 @@
+import { createBackendModule } from '@backstage/backend-plugin-api';
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import {
   ForgeCall,
   ForgeDeployment,
   MergeRequest,
+  pullRequestsExtensionPoint,
 } from '@promotions/backstage-plugin-promotions-node';
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { registerModules } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
 import {
   branchRulesContract,
@@ -263,6 +268,49 @@ describe('merging under the rules of Gitea', () => {
       ...message('may conflict with branch "main"'),
     });
     expect(intercept.mock.calls.join()).not.toContain('/update');
+  });
+
+  it('makes the waiting steps report a conflict that persists', async () => {
+    const providerModule = createBackendModule({
+      pluginId: 'promotions',
+      moduleId: 'gitea',
+      register: reg =>
+        reg.registerInit({
+          deps: { pulls: pullRequestsExtensionPoint },
+          init: async ({ pulls }) => pulls.addProvider(provider),
+        }),
+    });
+    const { steps } = await registerModules([gitModule, providerModule], {});
+    const run = (uses: string, parts = {}, settings = {}) =>
+      steps.get(uses)!.run(
+        createMockStepContext<unknown>({
+          config: { repository: repository.url, number: 1, ...settings },
+          outbound: {
+            ...call.outbound,
+            repository: async () => call.repository,
+          },
+          now: () => new Date(time),
+          ...parts,
+        }),
+      );
+    const conflict = {
+      message: expect.stringContaining(
+        'appears to conflict with branch "main"',
+      ),
+      waitingFor: undefined,
+      conditions: [{ reason: 'Conflict' }],
+    };
+    await repository.commit({ 'a.txt': 'a: 3\n' });
+    await until(async () => (await provider.get(call, 1)).conflict);
+    const first = await run('git-wait-for-pr', {}, { interval: 3_600_000 });
+    expect(first).toMatchObject({ waitingFor: 'person', retryAfterMs: 30_000 });
+    time += 30_000;
+    const lastOutput = first.output;
+    expect(await run('git-wait-for-pr', { lastOutput })).toMatchObject(
+      conflict,
+    );
+    const merging = await run('git-merge-pr', {}, { updateBranch: false });
+    expect(merging).toMatchObject(conflict);
   });
 
   it('squashes if the repository allows nothing else', async () => {

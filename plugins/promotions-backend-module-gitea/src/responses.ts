@@ -38,6 +38,16 @@ export const refsSchema = listOf(
 
 export type GiteaPull = z.infer<typeof pullSchema>;
 
+/** A draft is never mergeable, and an up-to-date branch cannot conflict. */
+function mayConflict({ state, mergeable, draft, ...pull }: GiteaPull): boolean {
+  return (
+    state === 'open' &&
+    !mergeable &&
+    !draft &&
+    pull.merge_base !== pull.base.sha
+  );
+}
+
 /** Converts a Gitea pull request to the provider-independent type. */
 export function toPullRequest(pull: GiteaPull): PullRequest {
   const { number, title, head, base, merged } = pull;
@@ -51,6 +61,7 @@ export function toPullRequest(pull: GiteaPull): PullRequest {
     sourceBranch: head.label,
     targetBranch: base.label,
     head: head.sha,
+    ...(mayConflict(pull) && { conflict: 'suspected' }),
     ...(merged &&
       pull.merge_commit_sha && { mergeCommit: pull.merge_commit_sha }),
   };

@@ -77,7 +77,9 @@ export class GithubPullRequests implements PullRequestProvider {
       { path: `/pulls/${number}` },
       { status: 200, schema: pullRequestSchema },
     );
-    return toPullRequest(found);
+    const conflict = found.mergeable === null ? 'checking' : 'confirmed';
+    const mayConflict = found.state === 'open' && !found.mergeable;
+    return { ...toPullRequest(found), ...(mayConflict && { conflict }) };
   }
 
   async merge(call: ForgeCall, request: MergeRequest): Promise<MergeAnswer> {

@@ -156,6 +156,28 @@ describe('git-wait-for-pr', () => {
     });
   });
 
+  it('reports a conflict until it is resolved', async () => {
+    const poll = (last?: { output?: object }) =>
+      run('git-wait-for-pr', { number: 1 }, { lastOutput: last?.output });
+    const cause = 'Pull request #1 conflicts with branch "main".';
+    const conflict = {
+      status: 'Running',
+      message: `${cause} Resolve the conflict, or abort and promote again.`,
+      waitingFor: undefined,
+      conditions: [{ status: 'True', reason: 'Conflict', message: cause }],
+    };
+    const expected = { waitingFor: 'person', conditions: [{ reason: 'Open' }] };
+    await repo.commit({ 'a.txt': 'a: 3\n' });
+    repo.unknownMergeability = 1;
+    expect(await poll()).toMatchObject(expected);
+    const reported = await poll();
+    expect(reported).toMatchObject(conflict);
+    repo.unknownMergeability = 1;
+    expect(await poll(reported)).toMatchObject(conflict);
+    await repo.commit({ 'a.txt': 'a: 1\n' });
+    expect(await poll(reported)).toMatchObject(expected);
+  });
+
   it('waits out an outage, and retries refusals', async () => {
     const parts = {
       lastOutput: (await wait()).output,

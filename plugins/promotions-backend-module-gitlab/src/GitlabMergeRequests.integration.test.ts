@@ -169,6 +169,7 @@ describe('a merge request', () => {
     expect(await merge()).toEqual(impossible('/-/pipelines/1'));
     await gitlab.commit({ 'a.txt': 'a: 3' });
     expect(await merge()).toEqual(impossible('conflicts'));
+    expect(await get()).toMatchObject({ conflict: 'confirmed' });
   });
 
   it.each([

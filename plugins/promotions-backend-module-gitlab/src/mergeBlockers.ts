@@ -3,15 +3,17 @@ import {
   MergeMethod,
 } from '@promotions/backstage-plugin-promotions-node';
 import { mergeAnswers } from '@promotions/backstage-plugin-promotions-node/engine';
-import { GitlabProject, GitlabRequest, mergeCommitOf } from './responses';
+import {
+  CHECKING,
+  GitlabProject,
+  GitlabRequest,
+  mergeCommitOf,
+} from './responses';
 import { stateOf } from './statuses';
 
 export const { waiting, retrySoon, impossible } = mergeAnswers(
   ({ iid }: GitlabRequest) => `Merge request !${iid}`,
 );
-
-/** Transient values of `detailed_merge_status`. */
-const CHECKING = ['preparing', 'unchecked', 'checking', 'approvals_syncing'];
 
 /** Messages for the other values. Unknown values are shown verbatim. */
 const REASONS: Record<string, string> = {

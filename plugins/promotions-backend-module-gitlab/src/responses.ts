@@ -74,6 +74,22 @@ export function mergeCommitOf(merged: GitlabRequest): string {
   );
 }
 
+/** Transient values of `detailed_merge_status`. */
+export const CHECKING = [
+  'preparing',
+  'unchecked',
+  'checking',
+  'approvals_syncing',
+];
+
+function conflictOf(response: GitlabRequest): PullRequest['conflict'] {
+  const { detailed_merge_status: status = '', has_conflicts } = response;
+  if (CHECKING.includes(status)) {
+    return 'checking';
+  }
+  return has_conflicts || status === 'conflict' ? 'confirmed' : undefined;
+}
+
 /** Converts a merge request to the provider-independent type. */
 export function toPullRequest(response: GitlabRequest): PullRequest {
   const { state } = response;
@@ -88,6 +104,7 @@ export function toPullRequest(response: GitlabRequest): PullRequest {
     sourceBranch: response.source_branch,
     targetBranch: response.target_branch,
     head: response.sha ?? '',
+    conflict: conflictOf(response),
     ...(state === 'merged' && { mergeCommit: mergeCommitOf(response) }),
   };
 }

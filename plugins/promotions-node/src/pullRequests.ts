@@ -22,6 +22,12 @@ export interface PullRequest {
   head: string;
   /** The resulting commit on the target branch, once merged. */
   mergeCommit?: string;
+  /**
+   * Whether it conflicts with its target branch, if the response shows that.
+   * `checking`: the forge has no result yet. `suspected`: the forge does not
+   * distinguish a conflict from a running check.
+   */
+  conflict?: 'confirmed' | 'suspected' | 'checking';
 }
 
 /** @public */

@@ -86,11 +86,14 @@ export function pullRequestContract(
       });
       await forge.close(1);
       const second = await open();
-      expect(await provider.find(call, branches)).toEqual([
-        second,
-        { ...first, state: 'closed' },
+      // The forge checks for conflicts in the background.
+      const stable = (pull: object) => ({ ...pull, conflict: undefined });
+      expect((await provider.find(call, branches)).map(stable)).toEqual(
+        [second, { ...first, state: 'closed' }].map(stable),
+      );
+      expect((await provider.findOpen(call, 'main')).map(stable)).toEqual([
+        stable(second),
       ]);
-      expect(await provider.findOpen(call, 'main')).toEqual([second]);
       for (const other of [{ sourceBranch: 'x' }, { targetBranch: 'x' }]) {
         expect(await provider.find(call, { ...branches, ...other })).toEqual(
           [],

@@ -16,6 +16,7 @@ import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
 import {
   conditionOf,
+  conflictResult,
   mergedOutput,
   outputOf,
   PULL_REQUEST_TIMEOUT_MS,
@@ -159,6 +160,10 @@ async function poll(
     ],
     waitingFor: unattended ? undefined : 'person',
     retryAfterMs: retryAfterMs ?? intervalMs,
+    // The provider has waited for the forge's check, but may not test it.
+    ...(!unattended &&
+      request.conflict === 'suspected' &&
+      conflictResult(request, context)),
   };
 }
 

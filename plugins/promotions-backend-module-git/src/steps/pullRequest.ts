@@ -53,6 +53,24 @@ export function conditionOf(
   };
 }
 
+/** The result of a step that waits for a pull request with a conflict. */
+export function conflictResult(
+  request: PullRequest,
+  context: StepContext<unknown>,
+) {
+  const { number, conflict, targetBranch } = request;
+  const verb = conflict === 'suspected' ? 'appears to conflict' : 'conflicts';
+  const cause = `Pull request #${number} ${verb} with branch "${targetBranch}".`;
+  return {
+    message: `${cause} Resolve the conflict, or abort and promote again.`,
+    conditions: [
+      { ...conditionOf(request, context, cause), reason: 'Conflict' },
+    ],
+    // No reviewer can merge it, so the wait counts as a stall.
+    waitingFor: undefined,
+  };
+}
+
 export function stateOf({ number, state }: PullRequest): string {
   switch (state) {
     case 'merged':

@@ -1,8 +1,13 @@
-import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createStepRunner,
+  PullRequest,
+  StepContext,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Forges } from '../forges/Forges';
 import {
   conditionOf,
+  conflictResult,
   mergedOutput,
   outputOf,
   PULL_REQUEST_TIMEOUT_MS,
@@ -14,6 +19,18 @@ import { surviveForgeFaults, wasSeen } from './pullRequestFaults';
 import { finishRequest } from './pullRequestResult';
 import { assertTargetUnchanged } from './renderedTarget';
 
+/** Time for which a suspected conflict must persist. */
+const CONFLICT_GRACE_MS = 30_000;
+
+const output = mergedOutput.extend({
+  conflictAt: z
+    .number()
+    .optional()
+    .describe(
+      'Set while there may be a conflict: the epoch milliseconds from which it is reported',
+    ),
+});
+
 /**
  * `git-wait-for-pr`: waits until a pull request is merged. Fails if it is
  * closed without merging.
@@ -23,7 +40,7 @@ export function createWaitForPrRunner(forges: Forges) {
     uses: 'git-wait-for-pr',
     description: 'Waits until a pull request is merged',
     secretFields: [],
-    schema: { config: z.strictObject(requestFields), output: mergedOutput },
+    schema: { config: z.strictObject(requestFields), output },
     defaults: {
       timeout: PULL_REQUEST_TIMEOUT_MS,
       errorThreshold: WAITING_ERROR_THRESHOLD,
@@ -47,15 +64,36 @@ export function createWaitForPrRunner(forges: Forges) {
           return finishRequest(call.repository, request, context);
         }
         await assertTargetUnchanged(call.repository, request, context);
+        const conflictAt = conflictTime(request, context);
+        const untilConflict =
+          (conflictAt ?? Infinity) - context.now().getTime();
         return {
           status: 'Running',
           message: `Waiting for pull request #${number} to be merged.`,
-          output: outputOf(request),
+          output: { ...outputOf(request), ...(conflictAt && { conflictAt }) },
           conditions: [conditionOf(request, context)],
           waitingFor: 'person',
-          retryAfterMs: interval,
+          retryAfterMs:
+            untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
+          ...(untilConflict <= 0 && conflictResult(request, context)),
         };
       });
     },
   });
+}
+
+/**
+ * Returns the time from which a conflict is reported. A known conflict outlasts
+ * the checks that follow each push to the target branch.
+ */
+function conflictTime(
+  { conflict }: PullRequest,
+  context: StepContext<unknown>,
+): number | undefined {
+  const last = output.safeParse(context.lastOutput).data?.conflictAt;
+  if (conflict === 'checking') {
+    return last;
+  }
+  const graceMs = conflict === 'suspected' ? CONFLICT_GRACE_MS : 0;
+  return conflict && (last ?? context.now().getTime() + graceMs);
 }

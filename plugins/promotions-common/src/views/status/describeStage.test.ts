@@ -258,6 +258,16 @@ it('links the pull request in its advice', () => {
   );
 });
 
+it('names the conflict of any pull request that it waits for', () => {
+  const message = 'Pull request #2 conflicts with branch "main".';
+  const conflict = { ...waitingForMerge, reason: 'Conflict', message };
+  const conditions = [waitingForMerge, conflict];
+  expect(describeProd({ promotion, conditions })).toMatchObject({
+    sentence: expect.stringContaining(message),
+    advice: `Resolve the conflict in ${PULL_REQUEST}, or abort and promote again.`,
+  });
+});
+
 it('advises the merge that ends a drift, and no restore during a rollback', () => {
   const facts = { ...CASES.drifted[0], ...CASES.waitingForMerge[0] };
   expect(actionsOf(facts)).toEqual(['merge v3', 'restore v2']);

@@ -165,7 +165,14 @@ export function promotionSituation(stage: StageFacts): Situation | undefined {
   const promotion = stage.promotion ?? latestPromotion(stage);
   const request = awaitedPullRequest(stage);
   const name = promotion && nameOfPromotion(stage, promotion, request);
-  const problem = stage.promotion?.problem;
+  const conflict =
+    request?.reason === 'Conflict'
+      ? {
+          message: request.message,
+          advice: `Resolve the conflict in ${request.url}, or abort and promote again.`,
+        }
+      : undefined;
+  const problem = stage.promotion?.problem ?? conflict;
   return (
     name && {
       ...situationBadge(name, unhealthyCondition(stage) !== undefined),
@@ -218,7 +225,7 @@ function nameOfPromotion(
 }
 
 function awaitedPullRequest({ promotion, conditions }: StageFacts) {
-  return conditions.find(
+  const open = conditions.filter(
     ({ type, status, source, observedAt }) =>
       promotion?.startedAt !== undefined &&
       type === 'PullRequestOpen' &&
@@ -226,6 +233,7 @@ function awaitedPullRequest({ promotion, conditions }: StageFacts) {
       observedAt >= promotion.startedAt &&
       STEPS_THAT_WAIT_FOR_MERGE.some(uses => source === `promotion:${uses}`),
   );
+  return open.find(({ reason }) => reason === 'Conflict') ?? open.at(0);
 }
 
 function targetFailure({ targets }: StageFacts): string | undefined {
