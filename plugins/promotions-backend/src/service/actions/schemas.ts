@@ -126,6 +126,7 @@ function approvalProgressSchema(z: ActionsZod) {
         }),
       ),
       unknown: z.array(z.string()),
+      unattainable: z.boolean().optional(),
     })
     .describe('Progress of an approval requirement');
 }

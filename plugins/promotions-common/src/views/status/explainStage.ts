@@ -310,8 +310,8 @@ function explainRollback({ stage, freight, ids, version }: Subject) {
       rollback.message,
     ),
     action:
+      (isRunning ? promotionSituation(stage)?.advice : overrideAction(stage)) ??
       merge?.advice ??
-      (isRunning ? undefined : overrideAction(stage)) ??
       'Wait for the rollback, or abort it.',
   };
 }
