@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { dependencyHash } from './install.mjs';
 import { cacheDir, fromRoot } from './root.mjs';
+import { SLOW_TESTS } from './slowTests.mjs';
 import { slowestFiles } from './slowestFiles.mjs';
 
 const node = (...args) => [process.execPath, ...args];
@@ -44,6 +45,30 @@ const e2e = (...args) => ({
   command: typescript('tests/e2e/run.ts', ...args),
   programs: ['chromium', 'docker-registry', 'git'],
 });
+
+const INTEGRATION_PROGRAMS = [
+  'curl',
+  'docker-registry',
+  'git',
+  'helm',
+  'openssl',
+  'pgbouncer',
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'gpg',
+  'ssh-keygen',
+  'tinyproxy',
+  'argocd',
+  'redis-server',
+  'ip',
+  'unshare',
+  'gitea',
+  'kustomize',
+  'prometheus',
+  'cosign',
+  'crane',
+];
 
 /**
  * The stages of each suite, in order. A stage has
@@ -108,17 +133,14 @@ export const suites = {
       'windows/monthly',
     ),
     integration: {
-      ...jest('integration', { PROMOTIONS_TEST_SUITE: 'integration' }),
-      programs: [
-        ...['curl', 'docker-registry', 'git', 'helm', 'openssl', 'pgbouncer'],
-        ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
-        ...['gpg', 'ssh-keygen', 'tinyproxy'],
-        ...['argocd', 'redis-server', 'ip', 'unshare', 'gitea'],
-        ...['kustomize', 'prometheus', 'cosign', 'crane'],
-      ],
+      ...jest('integration', {
+        PROMOTIONS_TEST_SUITE: 'integration',
+        PROMOTIONS_OMITTED_TESTS: SLOW_TESTS.join(),
+      }),
+      programs: INTEGRATION_PROGRAMS,
     },
     faults: {
-      command: typescript('tests/faults/run.ts', '--short'),
+      command: typescript('tests/faults/run.ts', '--short', '--only', 'push'),
       programs: ['git'],
     },
     e2e: e2e('--short'),
@@ -150,6 +172,10 @@ export const suites = {
         ...['etcd', 'kube-apiserver', 'kube-controller-manager', 'openssl'],
         ...['argocd', 'redis-server', 'ip', 'unshare', 'git', 'helm'],
       ],
+    },
+    slow: {
+      ...jest('slow', { PROMOTIONS_TEST_SUITE: 'integration' }, ...SLOW_TESTS),
+      programs: INTEGRATION_PROGRAMS,
     },
     'bad-days': {
       ...jest(

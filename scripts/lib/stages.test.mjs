@@ -57,15 +57,28 @@ test('CI fails when a suite fails without counting a failure', () => {
   assert.equal(runCi('test', 0).status, 1);
 });
 
-test('CI includes the property tests and the short fault suite', () => {
+test('CI includes the property tests and the faults around a push', () => {
   const stages = Object.fromEntries(
     stagesOf('integration').map(stage => [stage.name, stage]),
   );
   assert.equal(stages.properties.env.PROMOTIONS_PROPERTY_RUNS, 'full');
-  assert.deepEqual(stages.faults.command.slice(-2), [
+  assert.deepEqual(stages.faults.command.slice(-4), [
     'tests/faults/run.ts',
     '--short',
+    '--only',
+    'push',
   ]);
+});
+
+test('the release suite runs every test that CI omits', () => {
+  const stages = Object.fromEntries(
+    stagesOf('all').map(stage => [stage.name, stage]),
+  );
+  const omitted = stages.integration.env.PROMOTIONS_OMITTED_TESTS.split(',');
+  for (const file of omitted) {
+    assert.ok(fs.existsSync(fromRoot(file)), file);
+    assert.ok(stages.slow.command.includes(file), file);
+  }
 });
 
 test('npm test requires no program but git', () => {

@@ -1,6 +1,6 @@
 // @ts-check
 const { Worker } = require('jest-worker');
-const { isIntegrationFile, selectedSuite } = require('./suites');
+const { isIntegrationFile, isOmitted, selectedSuite } = require('./suites');
 
 /** @typedef {import('@jest/test-result').Test} Test */
 /** @typedef {import('@jest/test-result').TestResult} TestResult */
@@ -25,11 +25,13 @@ module.exports = class SharedModulesRunner {
   async runTests(tests, watcher, onStart, onResult, onFailure) {
     const { globalConfig } = this;
     const suite = selectedSuite();
-    const queue = tests.filter(test =>
-      suite === 'unit'
-        ? !isIntegrationFile(test.path)
-        : platformOf(test) === 'node' || isIntegrationFile(test.path),
-    );
+    const queue = tests
+      .filter(({ path }) => !isOmitted(path))
+      .filter(test =>
+        suite === 'unit'
+          ? !isIntegrationFile(test.path)
+          : platformOf(test) === 'node' || isIntegrationFile(test.path),
+      );
     // Without cached durations Jest sorts by file size, which starts these last.
     queue.sort((a, b) => Number(tendsToBeSlow(b)) - Number(tendsToBeSlow(a)));
 

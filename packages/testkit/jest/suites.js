@@ -16,6 +16,16 @@ function selectedSuite() {
 /** @param {string} file */
 const isIntegrationFile = file => file.includes('.integration.test.');
 
+/**
+ * Whether `PROMOTIONS_OMITTED_TESTS`, a comma-separated list, names the file.
+ *
+ * @param {string} file
+ */
+const isOmitted = file =>
+  (process.env.PROMOTIONS_OMITTED_TESTS?.split(',') ?? []).some(
+    name => name && file.endsWith(name),
+  );
+
 /** @param {string} title - of a `describe` block */
 const isIntegrationBlock = title => title.endsWith('(PostgreSQL)');
 
@@ -41,4 +51,4 @@ function keepTestsOf(block, suite, integration) {
   return block.children.length > 0;
 }
 
-module.exports = { isIntegrationFile, keepTestsOf, selectedSuite };
+module.exports = { isIntegrationFile, isOmitted, keepTestsOf, selectedSuite };
