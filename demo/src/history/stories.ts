@@ -67,10 +67,22 @@ const checkout: Story = async team => {
     'Add saved payment methods',
   );
   await team.reaches(newest, 'staging-a');
-  await until(
-    'staging-b of checkout to be deployed',
-    async () => team.target('staging-b').broken,
+  const stagingB = async () => {
+    const api = team.company.backend.as('guest');
+    const { stages } = await api.getBoard(team.pipelineId);
+    return stages.find(({ name }) => name === 'staging-b')!;
+  };
+  await team.until('staging-b to fail', async () =>
+    (
+      await stagingB()
+    ).conditions.some(
+      ({ type, status, freight }) =>
+        type === 'Healthy' && status === 'False' && freight === newest,
+    ),
   );
+  // Otherwise the running demo would report the incident.
+  await team.company.clock.until(inMinutes(2));
+  await team.until('the incident', async () => (await stagingB()).run?.problem);
 };
 
 /** Ends after an automatic rollback, with the fix in staging. */

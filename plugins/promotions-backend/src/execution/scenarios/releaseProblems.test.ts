@@ -127,8 +127,9 @@ describeEachDatabase('a release in progress', databases => {
         problem: 'unhealthy',
       });
       await health('Unknown');
-      await health('False');
       await pass(60 * MINUTE);
+      expect(await card()).toMatchObject({ tone: 'danger' });
+      await health('False');
       expect(await notifications()).toMatchObject([
         {
           entityRef: [OWNERS, ADA.ref],

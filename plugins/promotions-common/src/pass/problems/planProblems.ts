@@ -6,7 +6,7 @@ import { isObservedSince } from '../rollback';
 import { Watched } from '../watched';
 import { isDeploying, OpenRelease, openReleases } from './releases';
 import { activityOf, milestoneOf } from './stalled';
-import { healthLoss } from './unhealthy';
+import { healthLoss, isUnresolved } from './unhealthy';
 
 /** Steps advance without a pass, so a pass must poll for the end of their stall. */
 const STALLED_STEP_POLL_MS = 30_000;
@@ -95,13 +95,15 @@ function assessHealth(
   nowMs: number,
 ): Assessment {
   const loss = healthLoss(snapshot, release);
+  const open = release.problem?.kind === 'unhealthy' && release.problem;
   if (!loss) {
-    return {};
+    return open && isUnresolved(snapshot, release, open.since)
+      ? { problem: open }
+      : {};
   }
   const { type, target, message, reason } = loss.condition;
   const dueAt = loss.sinceMs + gracePeriod;
   // The incident continues when another target or phase restarts the period.
-  const open = release.problem?.kind === 'unhealthy' && release.problem;
   if (!open && (dueAt > nowMs || !isObservedSince(loss.condition, dueAt))) {
     return dueAt > nowMs ? { recheckAtMs: dueAt } : {};
   }

@@ -3,7 +3,7 @@ import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { toMillis } from '../../lib/time/instant';
 import { Condition, PipelineSnapshot } from '../../model';
 import { refersToFreight } from '../../rules/conditions';
-import { failingConditions } from '../rollback';
+import { healthConditions } from '../rollback';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
 /** A failing health check, and since when it counts against a release. */
@@ -27,13 +27,25 @@ export function healthLoss(
   if (release.obstacle || awaitsMerge) {
     return undefined;
   }
-  return failingConditions(snapshot, release.stage)
+  return healthConditions(snapshot, release.stage)
+    .filter(({ status }) => status === 'False')
     .flatMap(condition => {
       const sinceMs = countsSince(snapshot, release, condition);
       return sinceMs === undefined ? [] : { condition, sinceMs };
     })
     .sort((a, b) => a.sinceMs - b.sinceMs)
     .at(0);
+}
+
+/** Whether a check has become `Unknown` since, which is no recovery. */
+export function isUnresolved(
+  snapshot: PipelineSnapshot,
+  { stage }: OpenRelease,
+  since: string,
+): boolean {
+  return healthConditions(snapshot, stage).some(
+    it => it.status === 'Unknown' && it.lastTransitionAt >= since,
+  );
 }
 
 /**

@@ -34,8 +34,8 @@ export function otherChange({ status, reason }: Condition): string | undefined {
     : undefined;
 }
 
-/** Returns the stage's health conditions that are `False`, for any version. */
-export function failingConditions(
+/** Returns the stage's health conditions, about any version. */
+export function healthConditions(
   snapshot: PipelineSnapshot,
   stage: Stage,
 ): Condition[] {
@@ -51,7 +51,6 @@ export function failingConditions(
   return snapshot.conditions.filter(
     condition =>
       condition.stage === stage.name &&
-      condition.status === 'False' &&
       types.includes(condition.type) &&
       isDeclared(condition),
   );
@@ -76,7 +75,8 @@ export function healthFailure(
   const sets = currentSets(snapshot.current, stage).sort(([a], [b]) =>
     compareInstants(b.since, a.since),
   );
-  const [worst] = failingConditions(snapshot, stage)
+  const [worst] = healthConditions(snapshot, stage)
+    .filter(({ status }) => status === 'False')
     .flatMap(condition => {
       const entries = sets.find(set =>
         set.some(entry => isAbout(snapshot, stage, entry, condition)),
