@@ -18,7 +18,7 @@ const MAX_COMMIT_TEXT_LENGTH = 120;
 
 const asText = (value: string) => escapeForgeText(value, 'markdown');
 
-/** What the pull request does, as Markdown: `promotes 1.2.0 to prod`. */
+/** Describes the effect of the pull request in Markdown: `promotes 1.2.0 to prod`. */
 export function describeEffect(context: StepContext<unknown>): string {
   const verb = isRollbackPromotion(context.promotion)
     ? 'rolls back'

@@ -12,7 +12,7 @@ import { PipelineSnapshot, StageTask } from '../../model';
 import { labeledRequirementMessage } from '../../rules/candidate';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
-/** What a release is doing, and when it last advanced. */
+/** The current activity of a release and the time of its last progress. */
 export interface Activity {
   /** Can be in the future, while a task waits for its next measurement. */
   advancedAtMs: number;

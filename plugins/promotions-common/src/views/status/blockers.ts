@@ -52,7 +52,7 @@ export function stageBlockers(
   ];
 }
 
-/** What the release waits for, except a merge or an approval, which have buttons. */
+/** Lists the waits of a release, except merges and approvals, which have buttons. */
 function expectedWaits(stage: BoardStage): Blocker[] {
   const { promotion, run, conditions, waitingSteps = [], asks = [] } = stage;
   const hasButton =

@@ -29,7 +29,7 @@ export interface Situation extends SituationBadge {
   cause?: string;
   /** The pull request that the stage waits for. */
   url?: string;
-  /** What to check before taking any action. */
+  /** The checks to make before taking any action. */
   advice?: string;
 }
 
