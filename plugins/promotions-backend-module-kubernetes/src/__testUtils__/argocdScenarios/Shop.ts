@@ -21,6 +21,7 @@ export const DEPLOYMENTS: Kind = {
 };
 
 const POLL_INTERVAL_MS = 300;
+const RECONCILE_INTERVAL_MS = 20_000;
 const FINAL_OUTCOMES = [
   'Succeeded',
   'Failed',
@@ -242,15 +243,26 @@ export class Shop {
   }
 
   waitFor<T>(poll: () => Promise<T | undefined | false>): Promise<T> {
-    return until(async () => (await poll()) || (await this.#pause()));
+    const pollAndPause = async () => (await poll()) || (await this.#pause());
+    // The error of a timeout quotes the function.
+    return until(Object.assign(pollAndPause, { toString: () => `${poll}` }));
   }
 
+  /**
+   * A busy Argo CD can miss a change in the cluster until its next periodic
+   * reconciliation, which is later than the timeout, so this requests one.
+   */
   async waitForApplication(
     matches: (status: NonNullable<ArgoApplication['status']>) => unknown,
   ): Promise<void> {
-    await this.waitFor(async () =>
-      Boolean(matches((await this.application()).status ?? {})),
-    );
+    let reconcileAt = Date.now() + RECONCILE_INTERVAL_MS;
+    await this.waitFor(async () => {
+      if (Date.now() > reconcileAt) {
+        await this.argoCd.refresh(this.name);
+        reconcileAt = Date.now() + RECONCILE_INTERVAL_MS;
+      }
+      return Boolean(matches((await this.application()).status ?? {}));
+    });
   }
 
   /**
@@ -291,7 +303,9 @@ export class Shop {
     const timeline = (await this.timeline()).reverse();
     const last = (await this.promotions()).at(-1);
     const steps = last ? (await this.promotion(last.id)).steps : [];
+    const { sync, health, summary } = status ?? {};
     return [
+      JSON.stringify({ sync: sync?.status, health, summary }),
       ...steps.map(({ uses, state, message }) => `${uses} ${state} ${message}`),
       JSON.stringify({ annotations: metadata.annotations, operation }),
       ...timeline.map(({ at, kind, message }) => `${at} ${kind}: ${message}`),
