@@ -96,12 +96,14 @@ describe.each([
       { cluster: 'main', namespace, name: 'orders-prod' },
     ]);
     expect([...paths].some(path => path && file.startsWith(path))).toBe(true);
+    const { steps } = await documentedRegistry();
     const [{ destination, fields }] = declaredWrites({
       stage: prod,
       steps: prod.promotion.steps,
       pipeline: IDENTITY,
       entity: {},
       images: [IMAGE],
+      runnerOf: uses => steps.get(uses),
     });
     expect(destination).toEqual({ repository: REPOSITORY, branch: 'main' });
     expect(fields[0].path).toBe(file);

@@ -73,9 +73,11 @@ export {
   pipelineJsonSchema,
   type SourceKind,
   type StageDocument,
+  type StepDeclarations,
   type StepKind,
   type StepPlace,
   type StepProblem,
+  type StepVersionField,
   type TimeWindowDocument,
 } from './engine';
 

@@ -7,6 +7,7 @@ import {
   Promotion,
   Stage,
   StageTask,
+  StepDeclarations,
   StepPlace,
   StepProblem,
   Target,
@@ -296,7 +297,7 @@ export interface ChangedFile {
 export interface StepRunner<
   TConfig = unknown,
   TOutput extends Record<string, unknown> = Record<string, unknown>,
-> {
+> extends StepDeclarations {
   /** The step's name, as in `uses: git-push`. */
   uses: string;
   description: string;
@@ -373,6 +374,30 @@ export interface StepRunner<
    * conditions, revisions or health checks.
    */
   files?(config: TConfig): { reads?: string[]; writes?: string[] };
+  /**
+   * Whether each secret stays in one piece in the written files, so that the
+   * mask can tell their public values from their secret ones.
+   *
+   * @internal
+   */
+  keepsSecretsIntact?(
+    config: Record<string, unknown>,
+    secrets: string[],
+  ): boolean;
+  /**
+   * Whether the step only quotes `promotion.id`, so that no other step depends
+   * on the ID that it used.
+   *
+   * @internal
+   */
+  quotesPromotionId?: boolean;
+  /**
+   * Whether a digest that a baseline lacks is omitted from the configuration,
+   * instead of becoming an empty string.
+   *
+   * @internal
+   */
+  omitsMissingDigests?: boolean;
   /** The external resources that the step accesses with this configuration. */
   needs?(config: TConfig): OutboundNeeds;
   /**

@@ -56,6 +56,7 @@ export function createGitCommitRunner(committerFor: CommitterFor) {
   return createStepRunner({
     uses: 'git-commit',
     description: 'Commits all changes of a clone',
+    quotesPromotionId: true,
     secretFields: [],
     files: () => ({}),
     schema: { config, output },

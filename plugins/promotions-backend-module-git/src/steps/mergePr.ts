@@ -67,6 +67,7 @@ export function createMergePrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-merge-pr',
     description: 'Merges a pull request as soon as it is mergeable',
+    passive: true,
     secretFields: [],
     schema: { config, output },
     defaults: {

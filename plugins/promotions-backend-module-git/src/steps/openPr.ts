@@ -103,6 +103,7 @@ export function createOpenPrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-open-pr',
     description: 'Opens a pull request',
+    passive: true,
     secretFields: [],
     forgeTextFields: { title: 'plain', body: 'markdown' },
     schema: { config, output },

@@ -39,6 +39,7 @@ export function createWaitForPrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-wait-for-pr',
     description: 'Waits until a pull request is merged',
+    passive: true,
     secretFields: [],
     schema: { config: z.strictObject(requestFields), output },
     defaults: {

@@ -19,6 +19,7 @@ import { listChart } from '../helm/chart';
 import { withSandbox } from '../programs/Program';
 import { helmUpdateChartConfig } from './config';
 import { Tools } from './tools';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * `helm-update-chart`: sets versions in `Chart.yaml`, and then works like `helm
@@ -29,6 +30,17 @@ export function createHelmUpdateChartRunner(tools: Tools) {
     uses: 'helm-update-chart',
     description:
       "Updates a chart's dependencies in Chart.yaml, Chart.lock and charts/",
+    writes: () => 'files',
+    versionFields: ({ path = '', charts }, { isVersion }) =>
+      [charts]
+        .flat()
+        .filter(isRecord)
+        .filter(isVersion)
+        .map(({ name }) => ({
+          path: `${path}/Chart.yaml`,
+          key: 'dependencies',
+          below: [`name=${name}`, 'version'],
+        })),
     secretFields: [],
     // A `file://` dependency can be anywhere in the working directory.
     files: ({ path }) => ({ reads: ['.'], writes: [path] }),

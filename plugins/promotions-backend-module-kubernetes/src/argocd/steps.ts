@@ -12,6 +12,7 @@ export function argoCdSync(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-sync',
     description: 'Syncs Argo CD Applications.',
+    writes: () => 'resources',
     schema: {
       config: z.strictObject(syncFields).refine(...NAME_OR_SELECTOR),
       output,
@@ -28,6 +29,7 @@ export function argoCdUpdate(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-update',
     description: 'Updates the sources of Argo CD Applications and syncs them.',
+    writes: () => 'resources',
     schema: {
       config: z
         .strictObject({

@@ -37,6 +37,7 @@ export function fluxReconcile(clusters: Clusters) {
     uses: 'flux-reconcile',
     description:
       'Triggers reconciliation of a Flux Kustomization or HelmRelease.',
+    writes: () => 'resources',
     schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),

@@ -41,6 +41,7 @@ export function kubernetesJob(
     uses: 'kubernetes-job',
     description:
       'Runs a container as a Kubernetes Job and waits for it to finish.',
+    writes: () => 'resources',
     secretFields: ['env'],
     schema: { config: jobConfig, output: jobOutput },
     defaults: { timeout: TIMEOUT_MS },

@@ -68,6 +68,7 @@ export function createOciCopyRunner(registries: Registries): StepRunner {
     uses: 'oci-copy',
     description:
       'Copies or retags an image or chart, with all platforms and signatures.',
+    writes: () => 'artifacts',
     schema: { config: configSchema, output: outputSchema },
     defaults: { timeout: 30 * 60_000, errorThreshold: 3 },
     secretFields: [],

@@ -1,6 +1,7 @@
 export * from './approvers';
 export * from './effectiveConfig';
 export * from './gates/condition/comparison';
+export * from './gitSteps';
 export * from './jsonSchema';
 export * from './names';
 export * from './normalize';

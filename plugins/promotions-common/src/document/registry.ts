@@ -44,11 +44,60 @@ export interface StepProblem {
 }
 
 /**
+ * A value in a file that a step sets to the version.
+ *
+ * @public
+ */
+export interface StepVersionField {
+  /** The file, relative to the working directory. */
+  path: string;
+  /** Selects a document of the file, as in `yaml-update`. */
+  document?: number | Record<string, unknown>;
+  /** A key path, as in `yaml-update`. */
+  key: string;
+  /** Literal segments below `key`. `name=shop` selects a list item. */
+  below?: string[];
+}
+
+/**
+ * The effects of a step, which are known without running it. `config` is the
+ * `with` of the document: it is not validated, has no defaults, and can contain
+ * expressions.
+ *
+ * @public
+ */
+export interface StepDeclarations {
+  /**
+   * Whether the step deploys nothing, or reports it in `left` when it does. If
+   * it fails or is aborted, the stage counts as unchanged.
+   */
+  passive?: boolean;
+  /**
+   * Returns what the step changes: `files` in the working directory, `artifacts`
+   * in a registry, or other `resources` that its configuration names. Undefined
+   * means unknown.
+   */
+  writes?(
+    config: Record<string, unknown>,
+  ): 'nothing' | 'files' | 'artifacts' | 'resources' | undefined;
+  /** Returns the values in files that the step sets to the version. */
+  versionFields?(
+    config: Record<string, unknown>,
+    context: {
+      /** Repositories of the images that the stage can receive. */
+      images: string[];
+      /** Whether a part of `config` reads `freight`, and no secret. */
+      isVersion(value: unknown): boolean;
+    },
+  ): StepVersionField[];
+}
+
+/**
  * The part of a `StepRunner` that document validation needs.
  *
  * @public
  */
-export interface StepKind {
+export interface StepKind extends StepDeclarations {
   /** Shown in editors. */
   description?: string;
   schema: { config: z.ZodType; output?: z.ZodType };

@@ -169,6 +169,8 @@ export interface PipelineSnapshot {
     string,
     { senders: string[]; targets: string[] }
   >;
+  /** Names of the registered steps that are `passive`. */
+  passiveSteps?: string[];
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
   /** Running steps that request approval. Defaults to none. */

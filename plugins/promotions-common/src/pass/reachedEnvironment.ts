@@ -7,8 +7,8 @@ import {
   variablesIn,
 } from '../rules/desired';
 import { PipelineSnapshot, StageRun, StepDefinition } from '../model';
-import { isPassiveStep } from '../execution/steps/effects';
 import { own } from '../lib/own';
+import { GIT_STEP } from '../document/gitSteps';
 
 /**
  * Whether the freight of a run was shown to have reached the run's environment.
@@ -44,12 +44,14 @@ function namesVersion(snapshot: PipelineSnapshot, run: StageRun): boolean {
   }
   const readsVersion = ({ with: config }: StepDefinition) =>
     config.fromFreight === true || variablesIn(config).includes('freight');
-  const active = steps.filter(step => !isPassiveStep(step));
-  if (active.some(({ uses }) => uses === 'git-push')) {
+  const active = steps.filter(
+    ({ uses }) => !snapshot.passiveSteps?.includes(uses),
+  );
+  if (active.some(({ uses }) => uses === GIT_STEP.push)) {
     // Files that are copied from the version's commit need not mention it.
     return (
       freight?.artifacts.every(({ kind }) => kind === 'commit') === true &&
-      active.some(step => step.uses === 'git-clone' && readsVersion(step))
+      active.some(step => step.uses === GIT_STEP.clone && readsVersion(step))
     );
   }
   return (

@@ -12,10 +12,10 @@ import { ENGINE_ACTOR, Stage } from '../model';
 import { freightOfUnknown } from '../pass/deployments/resolveRevision';
 import { moveFreight } from '../pass/state/stays';
 import { assessAvailability } from './availability/assess';
-import { baselineIn, destinationHashes, isOnlyBaseline } from './baseline';
+import { baselineDestination, baselineIn, isOnlyBaseline } from './baseline';
 
 const dev: Stage = { ...aStage('dev'), environment: 'test' };
-const destination = destinationHashes(dev).join(' ');
+const destination = baselineDestination(dev, () => undefined);
 const listed = someFreight('baseline', {
   artifacts: [{ kind: 'image', name: 'shop', repository: 'shop', tag: 'v1' }],
   status: { baselineOf: { dev: { replacedAt: minutesAgo(30), destination } } },

@@ -2,44 +2,71 @@ import { repositoryKey } from '../lib/forges/addresses';
 import { own } from '../lib/own';
 import { FreightWithStatus, Stage } from '../model';
 import { fingerprint } from './decision/fingerprint';
-import { declaredWrites } from './desired/declaredWrites';
+import { DeclarationsOf, declaredWrites } from './desired/declaredWrites';
 import { declaredSteps } from './releasePlan/definition';
 
 const destinations = new WeakMap<Stage, string[]>();
+
+/** Files that a step may write if its `path` is a folder. */
+const FOLDER_FILES = [
+  'kustomization.yaml',
+  'kustomization.yml',
+  'Kustomization',
+  'Chart.yaml',
+];
+
+/** The rules have no runners, so they accept each file that a `path` can mean. */
+const anyStep: DeclarationsOf = () => ({
+  versionFields: ({ path = '' }) =>
+    ['', ...FOLDER_FILES].map(file => ({ path: `${path}/${file}`, key: '' })),
+});
 
 /**
  * Hashes the environment of a stage, and each branch and file to which it
  * writes. The hashes are stored, so changing their input invalidates all baselines.
  */
-export function destinationHashes(stage: Stage): string[] {
+function destinationHashes(stage: Stage, runnerOf: DeclarationsOf): string[] {
+  const targets = stage.promotion.forEachTarget ? stage.targets : [undefined];
+  const places = declaredWrites({
+    stage,
+    steps: targets.flatMap(target =>
+      declaredSteps(stage).map(step => ({ ...step, target: target?.name })),
+    ),
+    pipeline: { id: 'any', name: 'any', entityRef: 'component:default/any' },
+    entity: {},
+    images: ['any'],
+    runnerOf,
+  }).flatMap(({ destination: to, fields }) => [
+    `${repositoryKey(to?.repository ?? '')} ${to?.branch ?? ''}`,
+    ...fields.map(({ path }) => path),
+  ]);
+  const environment = stage.originalEnvironment ?? stage.environment;
+  return [{ environment }, ...new Set(places)].map(part =>
+    fingerprint(part).slice(0, 16),
+  );
+}
+
+function mayWriteTo(stage: Stage, hash: string): boolean {
   if (!destinations.has(stage)) {
-    const targets = stage.promotion.forEachTarget ? stage.targets : [undefined];
-    const places = declaredWrites({
-      stage,
-      steps: targets.flatMap(target =>
-        declaredSteps(stage).map(step => ({ ...step, target: target?.name })),
-      ),
-      pipeline: { id: 'any', name: 'any', entityRef: 'component:default/any' },
-      entity: {},
-      images: ['any'],
-    }).flatMap(({ destination: to, fields }) => [
-      `${repositoryKey(to?.repository ?? '')} ${to?.branch ?? ''}`,
-      ...fields.map(({ path }) => path),
-    ]);
-    const environment = stage.originalEnvironment ?? stage.environment;
-    const parts = [{ environment }, ...new Set(places)];
-    destinations.set(
-      stage,
-      parts.map(it => fingerprint(it).slice(0, 16)),
-    );
+    destinations.set(stage, destinationHashes(stage, anyStep));
   }
-  return destinations.get(stage)!;
+  return destinations.get(stage)!.includes(hash);
+}
+
+/** Returns the `destination` to store with a baseline of the stage. */
+export function baselineDestination(
+  stage: Stage,
+  runnerOf: DeclarationsOf,
+): string {
+  return destinationHashes(stage, runnerOf)
+    .filter(hash => mayWriteTo(stage, hash))
+    .join(' ');
 }
 
 /** The record that makes freight a stage's baseline, unless the stage has moved. */
 export function baselineIn(stage: Stage, { status }: FreightWithStatus) {
   const baseline = status.baselineOf && own(status.baselineOf, stage.name);
-  const remains = (hash: string) => destinationHashes(stage).includes(hash);
+  const remains = (hash: string) => mayWriteTo(stage, hash);
   return baseline?.destination.split(' ').every(remains) ? baseline : undefined;
 }
 

@@ -7,6 +7,7 @@ import {
 import {
   APPROVAL_STEP,
   FULL_COMMIT_HASH,
+  GIT_STEP,
   stepCommits,
   writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -59,7 +60,8 @@ export function ownCommits(steps: StepRecord[]): StepCommit[] {
     const { step, revision: commit = '', repository, branch } = write;
     const url = reported.find(each => each.commit === commit)?.url;
     // A tag names an existing commit.
-    const isCommit = step.uses !== 'git-tag' && FULL_COMMIT_HASH.test(commit);
+    const isCommit =
+      step.uses !== GIT_STEP.tag && FULL_COMMIT_HASH.test(commit);
     return isCommit && (repository ?? branch)
       ? { commit, repository, branch, url }
       : [];
@@ -75,14 +77,14 @@ export function interruptedCommits(steps: StepRecord[]): StepCommit[] {
     .filter(
       ({ step, result }) =>
         result === 'unknown' &&
-        step.uses === 'git-push' &&
+        step.uses === GIT_STEP.push &&
         (step.state === 'Running' || step.state === 'Aborted'),
     )
     .flatMap(({ step: push }) =>
       stepCommits(
         steps.filter(
           ({ uses, index, target }) =>
-            uses === 'git-commit' &&
+            uses === GIT_STEP.commit &&
             index < push.index &&
             target === push.target,
         ),

@@ -25,6 +25,7 @@ import {
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { StoredSnapshot } from '../../database/Store';
 import { SnapshotOptions } from '../../database/snapshots/snapshot';
+import { Registry } from '../registry';
 
 /** Selects how much of a pipeline is read. */
 export type ReadOptions = Omit<
@@ -103,7 +104,10 @@ export async function withRules(
     configured,
     people,
     environments: environmentCache,
-  }: Pick<RulesAccess, 'configured' | 'people' | 'environments'>,
+    registry,
+  }: Pick<RulesAccess, 'configured' | 'people' | 'environments'> & {
+    registry?: Pick<Registry, 'steps'>;
+  },
   { pipeline: declared, ...rest }: StoredSnapshot,
   now: Date,
 ): Promise<EngineSnapshot> {
@@ -150,6 +154,9 @@ export async function withRules(
         { senders, targets },
       ]),
     ),
+    passiveSteps: [...(registry?.steps.values() ?? [])]
+      .filter(step => step.passive)
+      .map(step => step.uses),
     ...(configured.pausedSince && { pausedSince: configured.pausedSince }),
     releaseDefaults: configured.releases,
     autoPromotion: byStage('autoPromotion'),

@@ -22,6 +22,11 @@ it.each([
   };
   const promotion = { vars: {}, steps: [step], manual: false };
   expect(
-    writesToEnvironment(environments, { ...stage('a'), promotion }, pipeline),
+    writesToEnvironment(
+      environments,
+      { ...stage('a'), promotion },
+      pipeline,
+      () => ({ writes: () => 'artifacts' }),
+    ),
   ).toBe(expected);
 });

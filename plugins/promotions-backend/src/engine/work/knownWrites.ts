@@ -6,27 +6,10 @@ import {
   Environments,
   PipelineIdentity,
 } from '../../outbound/environments/Environments';
-
-/** Steps that write to the resource named in their own configuration. */
-const WRITERS = [
-  'argocd-sync',
-  'argocd-update',
-  'flux-reconcile',
-  'kubernetes-job',
-  'oci-copy',
-  'publish-event',
-];
-const WRITING_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
-
-/** Steps that decide which repository and files a `git-push` changes. */
-const PUSH_STEPS = [
-  'git-clone',
-  'git-push',
-  'file-write',
-  'json-update',
-  'kustomize-set-image',
-  'yaml-update',
-];
+import {
+  DeclarationsOf,
+  GIT_STEP,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Whether the document alone shows that a task writes to a resource of an
@@ -39,21 +22,26 @@ export function writesToEnvironment(
   environments: Environments,
   task: Stage,
   pipeline: PipelineIdentity,
+  runnerOf: DeclarationsOf,
 ): boolean {
   const steps = task.promotion.steps.filter(step => step.if === undefined);
-  const groups = steps.filter(isWriter).map(step => [step]);
-  if (steps.some(({ uses }) => uses === 'git-push')) {
-    groups.push(steps.filter(({ uses }) => PUSH_STEPS.includes(uses)));
+  const writes = (step: StepDefinition) =>
+    runnerOf(step.uses)?.writes?.(step.with);
+  const groups = steps
+    .filter(
+      step => writes(step) === 'resources' || writes(step) === 'artifacts',
+    )
+    .map(step => [step]);
+  if (steps.some(({ uses }) => uses === GIT_STEP.push)) {
+    // These steps decide which repository and files the push changes.
+    const git = [GIT_STEP.clone, GIT_STEP.push];
+    groups.push(
+      steps.filter(step => git.includes(step.uses) || writes(step) === 'files'),
+    );
   }
   return groups.some(group =>
     environments.of(withOnlySteps(task, group), pipeline),
   );
-}
-
-function isWriter({ uses, with: config }: StepDefinition): boolean {
-  return uses === 'http'
-    ? WRITING_METHODS.includes(String(config.method))
-    : WRITERS.includes(uses);
 }
 
 /**

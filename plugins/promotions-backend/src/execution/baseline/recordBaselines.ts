@@ -1,6 +1,6 @@
 import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  destinationHashes,
+  baselineDestination,
   freightId,
   mainOrigins,
   withBaseline,
@@ -129,7 +129,9 @@ async function saveBaselines(
   if (!stored) {
     return;
   }
-  const destination = destinationHashes(stored.plan.stage).join(' ');
+  const destination = baselineDestination(stored.plan.stage, uses =>
+    access.registry.steps.get(uses),
+  );
   const baseline = { replacedAt: write.startedAt, destination };
   const record = async (snapshot: EngineSnapshot, now: Date) => {
     let next = snapshot;

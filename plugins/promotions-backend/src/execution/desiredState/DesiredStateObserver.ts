@@ -76,6 +76,8 @@ interface Source extends Records {
 /** Reads from git what the version fields of stages hold. */
 export class DesiredStateObserver {
   readonly #stopped = new AbortController();
+  readonly #runnerOf = (uses: string) =>
+    this.options.access.registry.steps.get(uses);
 
   constructor(private readonly options: ObserverOptions) {}
 
@@ -174,7 +176,12 @@ export class DesiredStateObserver {
     if (stored.some(it => it.error !== undefined && !it.searchedCommit)) {
       return undefined;
     }
-    for (const destination of destinationsOf(records.snapshot, stage, steps)) {
+    for (const destination of destinationsOf(
+      this.#runnerOf,
+      records.snapshot,
+      stage,
+      steps,
+    )) {
       const isOfTarget = (destination.target ?? target) === target;
       const source = { ...records, stage, destination, fresh: false };
       const reading =
@@ -308,6 +315,7 @@ export class DesiredStateObserver {
     const listed = new Set<string>();
     for (const [stage, steps] of records.steps) {
       for (const destination of destinationsOf(
+        this.#runnerOf,
         records.snapshot,
         stage,
         steps,

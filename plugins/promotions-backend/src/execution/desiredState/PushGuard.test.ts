@@ -35,11 +35,20 @@ it.each([
   );
   const pass = {
     ref: { id: 'P1' },
-    plan: { stage: stage('prod') },
+    plan: {
+      stage: {
+        ...stage('prod'),
+        promotion: { vars: {}, steps: [{ uses, with: {} }] },
+      },
+    },
     promotion: { trigger: 'policy' },
     freight: ['F1'],
     facts: { pipeline: {}, entity: {}, freight: [] },
-    host: { beforeEffect: async () => {} },
+    host: {
+      beforeEffect: async () => {},
+      runner: (name: string) =>
+        name === 'oci-copy' ? { writes: () => 'artifacts' } : {},
+    },
     steps: [{ uses, left: [{ revision: 'a' }] }, { uses: 'git-push' }],
   } as unknown as WorkPass;
 

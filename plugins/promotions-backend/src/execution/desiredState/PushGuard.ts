@@ -60,9 +60,12 @@ export class PushGuard {
     const { pipelineId, plan, facts, host, promotion } = pass;
     const { stage } = plan;
     const { target } = pass.steps[index];
-    const pushes = declaredPushes(stage, stage.promotion.steps, facts).filter(
-      each => each.target === target,
-    );
+    const pushes = declaredPushes(
+      uses => host.runner(uses),
+      stage,
+      stage.promotion.steps,
+      facts,
+    ).filter(each => each.target === target);
     const own = pushes.find(({ step }) => step === index);
     const place = {
       ...{ stage: stage.name, target, repository: push.repository },
@@ -101,7 +104,10 @@ export class PushGuard {
       (last !== undefined && (!previous?.fields.length || !isCloned));
     // A copied image is no push: it changes no desired state.
     const isFirstPush = !pass.steps.some(
-      ({ uses, left }) => uses !== 'oci-copy' && left?.length,
+      ({ uses, left }, at) =>
+        left?.length &&
+        host.runner(uses)?.writes?.(stage.promotion.steps[at].with) !==
+          'artifacts',
     );
     const scopes = [
       ...(differing.length > 0 || isUnchecked ? [place] : []),

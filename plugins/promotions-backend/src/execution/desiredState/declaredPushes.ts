@@ -1,9 +1,10 @@
 import {
   Stage,
   StepDefinition,
+  StepVersionField,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  DeclaredField,
+  DeclarationsOf,
   DeclaredWrite,
   declaredWrites,
   PromotionFacts,
@@ -22,6 +23,7 @@ export type DeclaredPush = Omit<DeclaredWrite, 'fields'> & {
  * @param images - repositories of images that the freight may not have yet
  */
 export function declaredPushes(
+  runnerOf: DeclarationsOf,
   stage: Stage,
   steps: StepDefinition[],
   { pipeline, entity, freight }: PromotionFacts,
@@ -33,12 +35,16 @@ export function declaredPushes(
     .concat(images)
     .map(repository => repository.replace(/^\w+:\/\//, ''));
   return declaredWrites({
-    ...{ stage, steps, pipeline, entity },
+    stage,
+    steps,
+    pipeline,
+    entity,
+    runnerOf,
     images: [...new Set(repositories)],
   }).map(push => ({ ...push, fields: push.fields.flatMap(parseField) }));
 }
 
-function parseField({ keyPath, below, ...field }: DeclaredField) {
+function parseField({ key: keyPath, below = [], ...field }: StepVersionField) {
   try {
     const key = [...parseKey(keyPath).map(segment => segment.key), ...below];
     return [{ ...field, key }];

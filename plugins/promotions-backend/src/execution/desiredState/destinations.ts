@@ -1,5 +1,7 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  DeclarationsOf,
+  GIT_STEP,
   isControlFlow,
   PipelineSnapshot,
   promotionSteps,
@@ -21,12 +23,13 @@ export interface Destination {
 export function pushesToGit(stage: Stage): boolean {
   return (
     !isControlFlow(stage) &&
-    stage.promotion.steps.some(({ uses }) => uses === 'git-push')
+    stage.promotion.steps.some(({ uses }) => uses === GIT_STEP.push)
   );
 }
 
 /** Lists the branches in which a stage has, or may have, version fields. */
 export function destinationsOf(
+  runnerOf: DeclarationsOf,
   snapshot: PipelineSnapshot,
   stage: Stage,
   steps: WritingStep[],
@@ -35,6 +38,7 @@ export function destinationsOf(
   const isRequested = (origin: string) =>
     stage.freight.some(request => request.origin === origin);
   const pushes = declaredPushes(
+    runnerOf,
     stage,
     promotionSteps(stage),
     {

@@ -8,7 +8,6 @@ import {
 import { withLinkTargets } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { ParsedStepResult } from '../retries/result';
-import { keepsSecretsIntact } from './keepsSecretsIntact';
 import { SecretPaths } from './SecretPaths';
 import { StepSecrets } from './secrets';
 
@@ -69,9 +68,8 @@ export class SecretFlow {
     if (this.#exposed || this.#hasInput) {
       const isIntact =
         this.#readsIntactFiles &&
-        keepsSecretsIntact(
-          this.runner.uses,
-          this.config,
+        this.runner.keepsSecretsIntact?.(
+          this.config as Record<string, unknown>,
           Object.values(values),
         );
       writes.forEach(path =>

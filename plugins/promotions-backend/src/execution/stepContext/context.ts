@@ -92,7 +92,7 @@ export async function renderConfig(
   };
   try {
     const work = { ...secrets.work, promotion: promotionOfStep(pass, index) };
-    const empty = runner.uses === 'kustomize-set-image' ? undefined : '';
+    const empty = runner.omitsMissingDigests ? undefined : '';
     const rendered = allowMissingDigests(work, empty, render);
     const config = await parseConfig(rendered, runner);
     const flow = new SecretFlow(runner, config, secrets);

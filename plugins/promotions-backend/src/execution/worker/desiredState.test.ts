@@ -1,6 +1,7 @@
 import { JsonObject } from '@backstage/types';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { desiredStateAfter } from './desiredState';
+import { httpRunner } from '../steps/http/http';
 
 type Step = Pick<StepRecord, 'uses'> &
   Partial<StepRecord> & { with?: JsonObject };
@@ -102,7 +103,10 @@ describe('the desired state after a promotion that did not succeed', () => {
         ...step,
       }),
     );
-    const runner = (uses: string) => ({ preview: uses === 'git-clone' });
+    const runner = (uses: string) =>
+      uses === 'http'
+        ? httpRunner
+        : { preview: uses === 'git-clone', passive: /wait|open-pr/.test(uses) };
     const definitions = steps.map(step => ({ with: {}, ...step }));
     expect(desiredStateAfter(records, definitions, runner)).toBe(expected);
   });

@@ -13,7 +13,9 @@ import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 export function desiredStateAfter(
   steps: StepRecord[],
   definitions: ReadonlyArray<Pick<StepDefinition, 'uses' | 'with'>>,
-  runnerOf: (uses: string) => Pick<StepRunner, 'preview' | 'pure'> | undefined,
+  runnerOf: (
+    uses: string,
+  ) => Pick<StepRunner, 'preview' | 'pure' | 'passive' | 'writes'> | undefined,
 ): Promotion['desiredState'] {
   const writes = writesOf(
     steps.map(step => ({ ...step, config: definitions[step.index].with })),
@@ -21,17 +23,18 @@ export function desiredStateAfter(
   if (writes.some(({ result }) => result === 'landed')) {
     return 'Changed';
   }
-  const onlyReads = ({ index, uses }: StepRecord) => {
+  const isHarmless = ({ index, uses }: StepRecord) => {
     const runner = runnerOf(uses);
-    return runner?.preview || runner?.pure || isSafeRequest(definitions[index]);
+    const written = runner?.writes?.(definitions[index].with);
+    return (
+      runner?.passive ||
+      runner?.preview ||
+      runner?.pure ||
+      written === 'nothing' ||
+      written === 'files'
+    );
   };
-  return writes.some(it => it.result === 'unknown' && !onlyReads(it.step))
+  return writes.some(it => it.result === 'unknown' && !isHarmless(it.step))
     ? 'Unknown'
     : undefined;
-}
-
-/** Whether the step is an HTTP request that only reads. */
-function isSafeRequest(step: Pick<StepDefinition, 'uses' | 'with'>): boolean {
-  const { method = 'GET' } = step.with;
-  return step.uses === 'http' && (method === 'GET' || method === 'HEAD');
 }

@@ -1,4 +1,5 @@
 import {
+  GIT_STEP,
   isPublished,
   repositoryKey,
   writesOf,
@@ -7,10 +8,11 @@ import { FoundRevision } from '@promotions/backstage-plugin-promotions-node';
 import { WritingStep } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';
 
-export const OPEN_STEP = 'git-open-pr';
-const MERGE_STEPS = [OPEN_STEP, 'git-wait-for-pr', 'git-merge-pr'];
-const TAG_STEP = 'git-tag';
-const PUSH_STEP = 'git-push';
+const MERGE_STEPS = [
+  GIT_STEP.openRequest,
+  GIT_STEP.waitForMerge,
+  GIT_STEP.merge,
+];
 
 /** Keeps the SQL expression within the limits of SQLite. */
 const BATCH_SIZE = 100;
@@ -33,7 +35,7 @@ export async function recordedWriters(
     const batch = revisions.slice(start, start + BATCH_SIZE);
     const steps = await store.findWritingSteps({
       pipelineId,
-      uses: [...MERGE_STEPS, TAG_STEP, ...(pushes ? [PUSH_STEP] : [])],
+      uses: [...MERGE_STEPS, GIT_STEP.tag, ...(pushes ? [GIT_STEP.push] : [])],
       texts: batch.flatMap(({ commit, changeRequest }) => [
         commit,
         ...(changeRequest ? [`"number":${changeRequest}`] : []),
@@ -53,7 +55,7 @@ export function isSameRepository(a: unknown, b: string): boolean {
 function wrote(step: WritingStep, found: FoundRevision): boolean {
   const { repository, commit, tag, changeRequest } = found;
   // Tagging a commit does not make it the step's own.
-  if ((step.uses === TAG_STEP) !== (tag !== undefined)) {
+  if ((step.uses === GIT_STEP.tag) !== (tag !== undefined)) {
     return false;
   }
   return (

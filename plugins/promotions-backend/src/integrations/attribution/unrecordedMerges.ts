@@ -1,8 +1,11 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  GIT_STEP,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 import { stagesOf } from '../../outbound';
 import { QueryContext, querySource } from '../watcher/querySource';
-import { isSameRepository, OPEN_STEP } from './recordedWriters';
+import { isSameRepository } from './recordedWriters';
 
 export type AttributingPipeline = Pick<
   PipelineSnapshot,
@@ -29,7 +32,7 @@ export async function unrecordedMerges(
     open.length > 0
       ? await store.findWritingSteps({
           pipelineId,
-          uses: [OPEN_STEP],
+          uses: [GIT_STEP.openRequest],
           texts: ['"number":'],
           onlyOwn: true,
         })

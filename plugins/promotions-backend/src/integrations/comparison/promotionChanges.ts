@@ -7,6 +7,7 @@ import { readSnapshot } from '../../engine/changePipeline';
 import { replacedBy } from '../../engine/queries/replacedBy';
 import { hasCommitList } from './artifactChanges';
 import { ChangesAccess, changesBetween } from './freightChanges';
+import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Returns the commits and file diffs of a promotion, and stores the commits
@@ -57,7 +58,7 @@ export async function promotionChanges(
       ({ index, uses }) =>
         stored.committed.find(({ step }) => step === index) ??
         // Earlier versions of the plugin stored no diffs.
-        (uses === 'git-commit' ? { step: index } : []),
+        (uses === GIT_STEP.commit ? { step: index } : []),
     );
   return { source, committed };
 }

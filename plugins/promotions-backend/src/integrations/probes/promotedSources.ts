@@ -6,12 +6,13 @@ import {
 import {
   commitOf,
   freightMatchesRevision,
-  promotedRevisionsFor,
-  resolveRevision,
+  GIT_STEP,
   outsideLikeness,
   PipelineSnapshot,
   PromotedRevision,
+  promotedRevisionsFor,
   requireFreight,
+  resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   DeployedSource,
@@ -55,7 +56,7 @@ export function promotedSources(
   // Older notifications name no repository, and no revision is recorded before
   // the first push.
   const pushes = place.stage.promotion.steps.some(
-    ({ uses }) => uses === 'git-push',
+    ({ uses }) => uses === GIT_STEP.push,
   );
   const pushed = sources
     .filter(({ revision }) => commitOf(revision))

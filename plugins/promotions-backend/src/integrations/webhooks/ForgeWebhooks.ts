@@ -4,6 +4,7 @@ import {
   CheckAnswer,
   findCheckQuery,
   FULL_COMMIT_HASH,
+  GIT_STEP,
   PipelineSnapshot,
   repositoryKey,
   withChecks,
@@ -22,8 +23,8 @@ import { WatchedRepositories } from '../forges/WatchedRepositories';
 /** A build reports many checks in a row, and each poll costs requests. */
 const COOLDOWN_MS = 5_000;
 
-const MERGING = ['git-merge-pr'];
-const WAITING = ['git-wait-for-pr', ...MERGING];
+const MERGING = [GIT_STEP.merge];
+const WAITING = [GIT_STEP.waitForMerge, ...MERGING];
 
 /**
  * Triggers an immediate poll when a forge sends a webhook. The payload is never

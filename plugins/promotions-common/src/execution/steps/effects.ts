@@ -1,4 +1,5 @@
 import { StepRecord } from '../../model';
+import { GIT_STEP } from '../../document/gitSteps';
 
 /** As much of a step's record and configuration as the caller has loaded. */
 export type PartialStep = Partial<StepRecord> & {
@@ -7,25 +8,6 @@ export type PartialStep = Partial<StepRecord> & {
 
 /** The name that `generateTargetBranch` gives, which ends in a ULID. */
 const GENERATED_BRANCH = /^promotions\/.+\/[0-9A-Z]{26}$/;
-
-/** Built-in steps that deploy nothing, or report it in `left` when they do. */
-const PASSIVE_STEPS = new Set([
-  'git-merge-pr',
-  'git-open-pr',
-  'git-wait-for-pr',
-  'notify',
-  'set-alias',
-  'set-metadata',
-  'wait',
-  'wait-for-approval',
-  'wait-for-condition',
-  'wait-for-deployment',
-]);
-
-/** Whether a step changes the stage only through `left`, if at all. */
-export function isPassiveStep({ uses = '' }: { uses?: string }): boolean {
-  return PASSIVE_STEPS.has(uses);
-}
 
 /** Whether a push changes nothing until a pull request is merged. */
 export function isProposal(push: PartialStep, steps: readonly PartialStep[]) {
@@ -46,9 +28,9 @@ export function proposingStep<Step extends PartialStep>(
     ({ index = 0, target, uses }) =>
       index > (push.index ?? 0) &&
       target === push.target &&
-      (uses === 'git-open-pr' || uses === 'git-push'),
+      (uses === GIT_STEP.openRequest || uses === GIT_STEP.push),
   );
-  return push.uses === 'git-push' && next?.uses === 'git-open-pr'
+  return push.uses === GIT_STEP.push && next?.uses === GIT_STEP.openRequest
     ? next
     : undefined;
 }

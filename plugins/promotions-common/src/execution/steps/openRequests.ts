@@ -2,13 +2,12 @@ import { Stage, StepRecord } from '../../model';
 import { formatList } from '../../lib/sentences';
 import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
 import { writesOf } from './writes';
+import { GIT_STEP } from '../../document/gitSteps';
 
 /*
  * Rules for a `forEachTarget` promotion whose result no longer depends on the
  * pull requests that are still open.
  */
-
-const WAIT_STEP = 'git-wait-for-pr';
 
 /**
  * The steps that a promotion can skip to finish now, leaving its remaining pull
@@ -73,7 +72,7 @@ export function pointlessWaits(
  */
 export function targetsLeftOpen(steps: readonly StepRecord[]): string[] {
   return steps.flatMap(({ uses, state, attempts, target, output }) =>
-    uses === WAIT_STEP &&
+    uses === GIT_STEP.waitForMerge &&
     state === 'Skipped' &&
     attempts > 0 &&
     output?.number !== 0
@@ -126,7 +125,7 @@ function requiredSteps(
   target: string | undefined,
 ): StepRecord[] {
   const onlyWaits = ({ uses, index }: StepRecord) =>
-    uses === WAIT_STEP ||
+    uses === GIT_STEP.waitForMerge ||
     (uses === 'wait-for-deployment' &&
       Object.keys(promotion.steps[index].with).length === 0);
   return steps.filter(
@@ -142,7 +141,9 @@ function isTracked(steps: readonly StepRecord[]): boolean {
   const isMerged = (url: string | undefined) =>
     steps.some(
       ({ uses, state, output }) =>
-        uses === WAIT_STEP && state === 'Succeeded' && output?.url === url,
+        uses === GIT_STEP.waitForMerge &&
+        state === 'Succeeded' &&
+        output?.url === url,
     );
   return (
     checks.length > 0 &&

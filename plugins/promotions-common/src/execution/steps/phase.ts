@@ -6,6 +6,7 @@ import {
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
 import { enclosingBundles, isWithin, StepPlace } from './scope';
+import { GIT_STEP } from '../../document/gitSteps';
 
 const TERMINAL_STATES: ReadonlySet<StepState> = new Set<StepState>([
   'Succeeded',
@@ -17,8 +18,8 @@ const TERMINAL_STATES: ReadonlySet<StepState> = new Set<StepState>([
 
 /** These steps can wait for days. */
 export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
-  'git-wait-for-pr',
-  'git-merge-pr',
+  GIT_STEP.waitForMerge,
+  GIT_STEP.merge,
 ];
 
 /** Unsuccessful results, worst first. */

@@ -6,6 +6,7 @@ import type {
   StepRecord,
 } from '../../model';
 import { writesOf } from './writes';
+import { GIT_STEP } from '../../document/gitSteps';
 
 /**
  * Returns the distinct commits in the steps' `commit` outputs, with the last
@@ -15,7 +16,7 @@ export function stepCommits(steps: StepRecord[]): StepCommit[] {
   const commits = new Map<string, StepCommit>();
   for (const { uses, output, left } of steps) {
     const commit = text(output?.commit);
-    if (commit && FULL_COMMIT_HASH.test(commit) && uses !== 'git-clone') {
+    if (commit && FULL_COMMIT_HASH.test(commit) && uses !== GIT_STEP.clone) {
       const place = left?.find(({ revision }) => revision === commit);
       commits.set(commit, {
         ...commits.get(commit),
@@ -52,7 +53,7 @@ export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
  */
 export function madeBySteps(steps: StepRecord[]): MadeBySteps | undefined {
   const writes = writesOf(steps);
-  const writing = steps.filter(({ uses }) => uses !== 'git-tag');
+  const writing = steps.filter(({ uses }) => uses !== GIT_STEP.tag);
   const commits = stepCommits(writing).filter(
     ({ commit, repository, url }) =>
       (repository ?? url) &&

@@ -1,12 +1,8 @@
 import { repositoryKey } from '../../lib/forges/addresses';
 import { OutsideRevision, StepRecord } from '../../model';
 import { commitOf } from '../../versions/revision';
-import {
-  isPassiveStep,
-  isProposal,
-  PartialStep,
-  proposingStep,
-} from './effects';
+import { isProposal, PartialStep, proposingStep } from './effects';
+import { GIT_STEP } from '../../document/gitSteps';
 
 type Branch = Pick<OutsideRevision, 'repository' | 'branch'>;
 
@@ -19,7 +15,7 @@ export interface StepWrite<Step> extends Partial<OutsideRevision> {
 
 /**
  * Returns what the steps of one promotion or task wrote, in their order. A step
- * that ran and reported nothing is `unknown`, unless it is passive.
+ * that ran and reported nothing is `unknown`, even if its runner is passive.
  */
 export function writesOf<Step extends PartialStep>(
   steps: readonly Step[],
@@ -38,7 +34,6 @@ export function writesOf<Step extends PartialStep>(
       !step.attempts ||
       step.state === 'Skipped' ||
       result === 'proposed' ||
-      isPassiveStep(step) ||
       failedToOpenRequest(step, steps);
     return isHarmless ? [] : [{ step, result: 'unknown' }];
   });
@@ -68,7 +63,7 @@ export function isSameBranch(a: Branch, b: Branch): boolean {
 
 /** The first release stored only the output of a push. */
 function legacyPush({ uses, output }: PartialStep): StepRecord['left'] {
-  return uses === 'git-push' && output?.pushed
+  return uses === GIT_STEP.push && output?.pushed
     ? [{ revision: String(output.commit), branch: String(output.branch) }]
     : undefined;
 }

@@ -1,7 +1,7 @@
 import { RetryStart, Stage, StepDefinition, StepRecord } from '../../model';
 import { taskSteps } from '../../rules/releasePlan/definition';
 import { earlierSteps } from '../../execution/steps/earlier';
-import { isPassiveStep, proposingStep } from '../../execution/steps/effects';
+import { proposingStep } from '../../execution/steps/effects';
 import { sealedOutputOf } from '../../execution/steps/outputs';
 import {
   continuesOnError,
@@ -10,6 +10,7 @@ import {
   STEPS_THAT_WAIT_FOR_MERGE,
 } from '../../execution/steps/phase';
 import { readsPromotionId } from './promotionId';
+import { GIT_STEP } from '../../document/gitSteps';
 
 export type RestartReason = NonNullable<RetryStart['restartReason']>;
 
@@ -20,6 +21,8 @@ export interface RunnerTraits {
   preview?: boolean;
   withdraw?: unknown;
   finalOnSuccess?: boolean;
+  passive?: boolean;
+  quotesPromotionId?: boolean;
 }
 
 /** The steps of a promotion that did not succeed. */
@@ -28,9 +31,6 @@ export interface EndedSteps {
   steps: readonly StepRecord[];
   runnerOf(uses: string): RunnerTraits | undefined;
 }
-
-/** Steps that only quote the promotion ID, so no other step depends on it. */
-const QUOTING_STEPS = ['git-commit', 'notify'];
 
 /**
  * Selects the steps of one target whose results still stand: those before the
@@ -125,7 +125,7 @@ export function hasCleanupRun(ended: EndedSteps): boolean {
     step =>
       step.attempts > 0 &&
       !isLocal(ended, step) &&
-      !isPassiveStep(step) &&
+      !ended.runnerOf(step.uses)?.passive &&
       followsFailure(ended, step),
   );
 }
@@ -140,7 +140,8 @@ function whyNotReusable(
   if (step.state !== 'Succeeded') {
     return undefined;
   }
-  const opening = step.uses === 'git-open-pr' ? step : proposingStep(step, all);
+  const opening =
+    step.uses === GIT_STEP.openRequest ? step : proposingStep(step, all);
   if (opening && !wasMerged(opening, reused)) {
     return 'PullRequestNotMerged';
   }
@@ -153,7 +154,7 @@ function whyNotReusable(
     return 'SecretOutputs';
   }
   const usesId = (definition: StepDefinition) =>
-    !QUOTING_STEPS.includes(definition.uses) &&
+    !runnerOf(definition.uses)?.quotesPromotionId &&
     readsPromotionId(stage, definition);
   const { steps: definitions } = stage.promotion;
   // Tasks run with the ID of the retry, too.

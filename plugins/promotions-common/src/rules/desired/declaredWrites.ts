@@ -6,17 +6,11 @@ import {
 } from '../../document/referencedPlaces';
 import { variablesOf } from '../../expression/uses';
 import { pathSegments } from '../../lib/pathSegments';
-import { Pipeline, Stage, StepDefinition, VersionField } from '../../model';
+import { Pipeline, Stage, StepDefinition } from '../../model';
 import { isProposal, proposingStep } from '../../execution/steps/effects';
 import { isRecord } from '../../lib/isRecord';
-
-/** A version field as a step names it, with its key not yet parsed. */
-export interface DeclaredField extends Pick<VersionField, 'path' | 'document'> {
-  /** A key path as in `yaml-update`. */
-  keyPath: string;
-  /** Further segments below `keyPath`. */
-  below: string[];
-}
+import { StepDeclarations, StepVersionField } from '../../document/registry';
+import { GIT_STEP } from '../../document/gitSteps';
 
 /** The declaration of one `git-push` step in the document. */
 export interface DeclaredWrite {
@@ -31,7 +25,7 @@ export interface DeclaredWrite {
   };
   /** Whether it pushes to the branch of a pull request for the destination. */
   isProposal: boolean;
-  fields: DeclaredField[];
+  fields: StepVersionField[];
 }
 
 type Config = Record<string, unknown>;
@@ -41,11 +35,8 @@ interface KnownStep extends Pick<StepDefinition, 'uses' | 'target'> {
   config: Config;
 }
 
-const KUSTOMIZATIONS = [
-  'kustomization.yaml',
-  'kustomization.yml',
-  'Kustomization',
-];
+/** Looks up the declarations of a step's runner. */
+export type DeclarationsOf = (uses: string) => StepDeclarations | undefined;
 
 /**
  * Finds where the steps of a stage write the version, without running them.
@@ -59,9 +50,10 @@ export function declaredWrites(options: {
   pipeline: Pick<Pipeline, 'name'> & { id: string; entityRef: string };
   entity: Record<string, unknown>;
   images: string[];
+  runnerOf: DeclarationsOf;
 }): DeclaredWrite[] {
-  const { stage, pipeline, entity, images } = options;
-  if (!options.steps.some(({ uses }) => uses === 'git-push')) {
+  const { stage, pipeline, entity, images, runnerOf } = options;
+  if (!options.steps.some(({ uses }) => uses === GIT_STEP.push)) {
     return [];
   }
   const known = knownValues(stage, pipeline, entity);
@@ -71,7 +63,7 @@ export function declaredWrites(options: {
     return { ...step, index, config: isRecord(config) ? config : {} };
   });
   return steps
-    .filter(({ uses }) => uses === 'git-push')
+    .filter(({ uses }) => uses === GIT_STEP.push)
     .map(push => {
       const before = steps.filter(
         ({ index, target }) =>
@@ -79,12 +71,12 @@ export function declaredWrites(options: {
       );
       const directory = pathOf(push.config.path);
       const clone = before
-        .filter(({ uses }) => uses === 'git-clone')
+        .filter(({ uses }) => uses === GIT_STEP.clone)
         .find(({ config }) => pathOf(config.path) === directory);
       const request = proposingStep(push, steps);
       const prefix = directory ? `${directory}/` : '';
       const fields = before
-        .flatMap(step => fieldsOf(step, images))
+        .flatMap(step => fieldsOf(runnerOf(step.uses), step.config, images))
         .filter(({ path }) => path.startsWith(prefix))
         .map(field => ({ ...field, path: field.path.slice(prefix.length) }))
         .filter(field => !hasTemplate(field));
@@ -112,76 +104,27 @@ function destinationOf(
     : undefined;
 }
 
-function pathOf(...parts: unknown[]): string {
-  return parts.flatMap(part => pathSegments(String(part ?? ''))).join('/');
+function pathOf(path: unknown): string {
+  return pathSegments(String(path ?? '')).join('/');
 }
 
 function fieldsOf(
-  { uses, config }: KnownStep,
+  runner: StepDeclarations | undefined,
+  config: Config,
   images: string[],
-): DeclaredField[] {
-  const items = (file: string, keyPath: string, names: unknown[]) =>
-    names.map(name => ({
-      path: pathOf(config.path, file),
-      keyPath,
-      below: [`name=${name}`],
-    }));
-  const namesIn = (list: unknown) =>
-    recordsIn(list)
-      .filter(dependsOnVersion)
-      .map(({ name }) => name);
-  switch (uses) {
-    case 'yaml-update':
-    case 'json-update':
-      return updatedFields(config);
-    case 'kustomize-set-image':
-      return KUSTOMIZATIONS.flatMap(file =>
-        items(file, 'images', config.images ? namesIn(config.images) : images),
-      );
-    case 'helm-update-chart':
-      return items('Chart.yaml', 'dependencies', namesIn(config.charts)).map(
-        field => ({ ...field, below: [...field.below, 'version'] }),
-      );
-    default:
-      return [];
-  }
-}
-
-function updatedFields(config: Config): DeclaredField[] {
-  const { set, updates, document } = config;
-  return [
-    ...Object.entries(isRecord(set) ? set : {}),
-    ...recordsIn(updates).map(
-      ({ key, value }) => [String(key), value] as const,
-    ),
-  ].flatMap(([keyPath, value]) =>
-    versionPaths(value).map(below => ({
-      path: pathOf(config.path),
-      ...(document !== undefined && {
-        document: document as VersionField['document'],
-      }),
-      keyPath,
-      below,
-    })),
-  );
-}
-
-function recordsIn(list: unknown): Config[] {
-  return Array.isArray(list) ? list.filter(isRecord) : [];
-}
-
-/** The paths of the strings in a value that depend on the version. */
-function versionPaths(value: unknown): string[][] {
-  if (typeof value === 'object' && value !== null) {
-    return Object.entries(value).flatMap(([key, item]) =>
-      versionPaths(item).map(path => [key, ...path]),
+): StepVersionField[] {
+  try {
+    return (runner?.versionFields?.(config, { images, isVersion }) ?? []).map(
+      field => ({ ...field, path: pathOf(field.path) }),
     );
+  } catch {
+    // The step reports an invalid configuration when it runs.
+    return [];
   }
-  return dependsOnVersion(value) ? [[]] : [];
 }
 
 /** A value with a secret is never a field, because its value is shown. */
-function dependsOnVersion(value: unknown): boolean {
+function isVersion(value: unknown): boolean {
   const variables = variablesIn(value);
   return variables.includes('freight') && !variables.includes('secrets');
 }

@@ -63,7 +63,10 @@ export async function rerun(
       now,
     }).find(
       ({ plan, readOnly }) =>
-        readOnly && writesToEnvironment(environments, plan.stage, pipeline),
+        readOnly &&
+        writesToEnvironment(environments, plan.stage, pipeline, uses =>
+          access.registry.steps.get(uses),
+        ),
     );
     if (refused) {
       const { id, name = id } = refused.definition;

@@ -40,6 +40,7 @@ const output = z.object({
 export const copyRunner = createStepRunner({
   uses: 'copy',
   description: 'Copies a file or directory',
+  keepsSecretsIntact: () => true,
   secretFields: [],
   files: ({ from, to }) => ({ reads: [from], writes: [to] }),
   schema: { config, output },

@@ -23,6 +23,10 @@ const config = z.strictObject({
 export const fileWriteRunner = createStepRunner({
   uses: 'file-write',
   description: 'Creates or overwrites a text file',
+  writes: () => 'files',
+  // Such a secret can span several values, of which an update may replace one.
+  keepsSecretsIntact: (_, secrets) =>
+    !secrets.some(secret => /[\s,]/.test(secret.trim())),
   secretFields: ['content'],
   files: ({ path }) => ({ writes: [path] }),
   schema: { config, output: changeOutput },

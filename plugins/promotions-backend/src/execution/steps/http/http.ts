@@ -113,6 +113,15 @@ const DEFAULT_TIMEOUT_MS = 60 * 60 * 1000;
 export const httpRunner = createStepRunner({
   uses: 'http',
   description: 'Sends an HTTP request and checks the response',
+  writes: ({ method = 'GET' }) => {
+    if (method === 'GET' || method === 'HEAD') {
+      return 'nothing';
+    }
+    // The method can be an expression.
+    return /^(POST|PUT|PATCH|DELETE)$/.test(String(method))
+      ? 'resources'
+      : undefined;
+  },
   secretFields: ['url', 'query', 'headers', 'body', 'json'],
   schema: { config, output: z.record(z.string(), z.json()) },
   defaults: { timeout: DEFAULT_TIMEOUT_MS },

@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { transformFile } from '../files/updates';
 import { freightImages } from './freightImages';
 import { setImage } from './setImage';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** File names that kustomize recognizes. */
 const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -64,6 +65,25 @@ const config = z.strictObject({
 export const kustomizeSetImageRunner = createStepRunner({
   uses: 'kustomize-set-image',
   description: 'Sets image versions in a kustomization',
+  writes: () => 'files',
+  versionFields: ({ path = '', images }, context) => {
+    const names = images
+      ? [images]
+          .flat()
+          .filter(isRecord)
+          .filter(context.isVersion)
+          .map(({ name }) => name)
+      : context.images;
+    return FILE_NAMES.flatMap(file =>
+      names.map(name => ({
+        path: `${path}/${file}`,
+        key: 'images',
+        below: [`name=${name}`],
+      })),
+    );
+  },
+  keepsSecretsIntact: () => true,
+  omitsMissingDigests: true,
   secretFields: ['images'],
   files: ({ path }) => {
     const files = FILE_NAMES.map(name => `${path}/${name}`);

@@ -65,6 +65,8 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'notify',
     description: 'Sends a Backstage notification',
+    passive: true,
+    quotesPromotionId: true,
     secretFields: [],
     schema: {
       config,

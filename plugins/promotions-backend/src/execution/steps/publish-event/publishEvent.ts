@@ -31,6 +31,7 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
     uses: 'publish-event',
     description:
       'Publishes an event to a granted topic of the Backstage events service',
+    writes: () => 'resources',
     secretFields: [],
     schema: {
       config,

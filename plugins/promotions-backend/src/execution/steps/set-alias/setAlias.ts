@@ -25,6 +25,7 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-alias',
     description: 'Sets the alias of the version',
+    passive: true,
     secretFields: [],
     schema: { config, output },
     changesFacts: true,

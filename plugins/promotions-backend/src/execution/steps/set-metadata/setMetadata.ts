@@ -26,6 +26,7 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-metadata',
     description: 'Sets or removes metadata of the version',
+    passive: true,
     secretFields: [],
     schema: {
       config,

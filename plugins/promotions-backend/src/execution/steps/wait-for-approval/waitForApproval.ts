@@ -78,6 +78,7 @@ export function waitForApprovalRunner({
   return createStepRunner({
     uses: APPROVAL_STEP,
     description: 'Waits for the required number of approvals',
+    passive: true,
     secretFields: [],
     schema: { config, output },
     async run(context) {

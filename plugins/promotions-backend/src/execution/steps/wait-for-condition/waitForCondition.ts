@@ -22,6 +22,7 @@ export function waitForConditionRunner({
   return createStepRunner({
     uses: WAITING_STEPS.condition,
     description: 'Waits until a condition of a stage has the expected status',
+    passive: true,
     secretFields: [],
     schema: {
       config: conditionConfig,

@@ -51,6 +51,7 @@ export function waitForDeploymentRunner({
   return createStepRunner({
     uses: WAITING_STEPS.deployment,
     description: 'Waits until targets report that the version is deployed',
+    passive: true,
     secretFields: [],
     schema: {
       config,

@@ -41,6 +41,7 @@ const config = z
 export const waitRunner = createStepRunner({
   uses: 'wait',
   description: 'Waits for a duration or until a given time',
+  passive: true,
   secretFields: [],
   schema: {
     config,

@@ -8,6 +8,7 @@ import { REQUIRE_VALUES, updateValues, updateFields } from '../files/updates';
 import { editJson } from '../json-update/editJson';
 import { editYaml } from '../yaml';
 import { documentSelector } from './documentSelector';
+import { updateDeclarations } from '../files/updateDeclarations';
 
 const config = z
   .strictObject({
@@ -24,6 +25,7 @@ export const yamlUpdateRunner = createStepRunner({
   uses: 'yaml-update',
   description:
     'Sets values in a YAML file and keeps its comments and formatting',
+  ...updateDeclarations,
   secretFields: ['set', 'updates'],
   files: ({ path }) => ({ reads: [path], writes: [path] }),
   schema: {

@@ -31,11 +31,12 @@ const TRAITS: Record<string, Partial<StepRunner>> = {
   build: { buildsWorkDir: true },
   pending: { withdraw: async () => {} },
   job: { withdraw: async () => {}, finalOnSuccess: true },
+  notify: { passive: true },
   'git-push': {},
-  'git-open-pr': { withdraw: async () => {} },
-  'git-wait-for-pr': {},
-  'wait-for-condition': {},
-  'wait-for-deployment': {},
+  'git-open-pr': { passive: true, withdraw: async () => {} },
+  'git-wait-for-pr': { passive: true },
+  'wait-for-condition': { passive: true },
+  'wait-for-deployment': { passive: true },
 };
 
 /**

@@ -1,12 +1,24 @@
-import { aStage } from '../../__testUtils__/builders';
-import { promotionSteps } from '../../pass/promotions';
-import { declaredWrites } from './declaredWrites';
+import { StepDeclarations } from '@promotions/backstage-plugin-promotions-common';
+import {
+  declaredWrites,
+  promotionSteps,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { stage as aStage } from '@promotions/testkit/fixtures';
+import { documentedRegistry } from '../docs/lib/registry';
+
+const runners = new Map<string, StepDeclarations>();
+beforeAll(async () => {
+  (await documentedRegistry()).steps.forEach(it => runners.set(it.uses, it));
+});
 
 const URL = 'https://git.example.com/deploy.git';
 const VERSION = '${{ freight.version }}';
 
 function writesOf(steps: Array<[string, object?]>, targets: string[] = []) {
-  const stage = aStage('prod', { targets });
+  const stage = {
+    ...aStage('prod'),
+    targets: targets.map(name => ({ ...aStage('prod').targets[0], name })),
+  };
   stage.promotion = {
     ...stage.promotion,
     vars: { repository: URL },
@@ -30,6 +42,7 @@ function writesOf(steps: Array<[string, object?]>, targets: string[] = []) {
     pipeline,
     entity: {},
     images: [],
+    runnerOf: uses => runners.get(uses),
   });
 }
 
@@ -54,7 +67,7 @@ describe('the writes that a document declares', () => {
       ['eu', 'us'].map(target => ({
         target,
         destination: { repository: URL },
-        fields: [{ path: `${target}.yaml`, keyPath: 'image', below: ['tag'] }],
+        fields: [{ path: `${target}.yaml`, key: 'image', below: ['tag'] }],
       })),
     );
   });
@@ -78,6 +91,22 @@ describe('the writes that a document declares', () => {
         fields: [{ path: 'chart/Chart.yaml', below: ['name=app', 'version'] }],
       },
     ]);
+  });
+
+  it('include the fields of a custom step, unless its declaration throws', () => {
+    runners.set('set-tag', {
+      versionFields: ({ tag }, { isVersion }) =>
+        isVersion(tag) ? [{ path: './app.yaml', key: 'tag' }] : [],
+    });
+    runners.set('broken', { versionFields: () => JSON.parse('') });
+    const [{ fields }] = writesOf([
+      ['git-clone', { url: URL }],
+      ['set-tag', { tag: VERSION }],
+      ['set-tag', { tag: 'latest' }],
+      ['broken'],
+      ['git-push'],
+    ]);
+    expect(fields).toEqual([{ path: 'app.yaml', key: 'tag' }]);
   });
 
   it('have no destination if it depends on the version', () => {
