@@ -26,8 +26,9 @@ export interface Config {
         publicKey: string;
       }>;
       /**
-       * The text of the `trusted_root.json` of a Sigstore instance. Without it,
-       * no keyless signature is accepted.
+       * The text of the `trusted_root.json` of a Sigstore instance, or one root
+       * per line, as `gh attestation trusted-root` prints them. Without it, no
+       * keyless signature is accepted.
        */
       trustedRoot?: string;
     };

@@ -20,6 +20,19 @@ export class Cosign {
     return cosign;
   }
 
+  /** @param privateKey - PEM-encoded */
+  static async withKey(folder: string, privateKey: string): Promise<Cosign> {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'key.pem'), privateKey);
+    const cosign = new Cosign(folder);
+    await cosign.#run(
+      'import-key-pair',
+      '--key=key.pem',
+      '--output-key-prefix=cosign',
+    );
+    return cosign;
+  }
+
   get publicKey(): string {
     return readFileSync(join(this.folder, 'cosign.pub'), 'utf8');
   }

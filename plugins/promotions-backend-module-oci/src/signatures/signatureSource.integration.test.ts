@@ -12,6 +12,7 @@ import {
   startRegistry,
 } from '@promotions/testkit/registry';
 import { execFile } from 'node:child_process';
+import { generateKeyPairSync } from 'node:crypto';
 import { promisify } from 'node:util';
 import ociModule from '..';
 import { Cosign } from '../__testUtils__/Cosign';
@@ -33,11 +34,19 @@ const FORMATS = [
   ['bundle-api', 'bundle', true],
 ] as const;
 
+const KEY_TYPES = [
+  ['p-384', 'bundle', generateKeyPairSync('ec', { namedCurve: 'P-384' })],
+  ['p-521', 'tag', generateKeyPairSync('ec', { namedCurve: 'P-521' })],
+  ['rsa', 'bundle', generateKeyPairSync('rsa', { modulusLength: 2048 })],
+  ['ed25519', 'bundle', generateKeyPairSync('ed25519')],
+] as const;
+
 /** The settings of each pipeline's check. Its repository has the same name. */
 const CHECKS: Record<string, object> = {
   ...Object.fromEntries(
     FORMATS.map(([name]) => [name, { ...KEY, provenance: SHOP }]),
   ),
+  ...Object.fromEntries(KEY_TYPES.map(([key]) => [key, { key }])),
   ...{ copied: KEY, chart: KEY, unreachable: KEY, undigested: KEY },
   ...{ classic: KEY, empty: KEY, ungranted: KEY, replicated: KEY },
   'allow-empty': { ...KEY, allowEmpty: true },
@@ -99,6 +108,10 @@ beforeAll(async () => {
     { name: 'release', publicKey: release.publicKey },
     { name: 'team', publicKey: release.publicKey },
     { name: 'team', publicKey: team.publicKey },
+    ...KEY_TYPES.map(([name, , { publicKey }]) => ({
+      name,
+      publicKey: publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+    })),
   ];
   const repositories = [{ url: `${proxy.url}/acme/*`, allowLoopback: true }];
   backend = await startBackend({
@@ -215,6 +228,23 @@ it.each(FORMATS)(
     );
   },
   60_000,
+);
+
+it.each(KEY_TYPES)(
+  'checks a signature of the real cosign with a %s key (%s)',
+  async (name, format, { privateKey }) => {
+    const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    const cosign = await Cosign.withKey(directory.resolve(name), pem);
+    const { artifact, reference } = await pushImage(name);
+    await cosign.sign(reference, format);
+    const version = await createVersion(name, artifact);
+    const { message } = await version.result(it => it.status !== 'Waiting');
+    expect(message).toContain(
+      name === 'ed25519'
+        ? 'the Ed25519ph of cosign 3, which is not supported'
+        : `Signed by the key ${name}`,
+    );
+  },
 );
 
 it("a policy's requirement ignores the document, and is cached", async () => {

@@ -1,4 +1,5 @@
 import { ConfigReader } from '@backstage/config';
+import { generateKeyPairSync, sign } from 'node:crypto';
 import {
   ISSUER,
   Job,
@@ -25,9 +26,13 @@ beforeAll(async () => {
 
 function verify(
   { content, ...layer }: Layer,
-  { root = sigstore.trustedRoot, identity = WORKFLOW } = {},
+  {
+    root = sigstore.trustedRoot,
+    trustedRoot = JSON.stringify(root, null, 2),
+    identity = WORKFLOW,
+  }: { root?: object; trustedRoot?: string; identity?: string } = {},
 ) {
-  const signer = trustWith({ trustedRoot: JSON.stringify(root) }).signer(
+  const signer = trustWith({ trustedRoot }).signer(
     signatureConfig.parse({ identity, issuer: ISSUER }),
   );
   return verifyLayer({ ...layer, digest: '', size: 0 }, content, {
@@ -98,6 +103,23 @@ describe.each(['tag', 'bundle'])(
       ).toContain('certificate');
     });
 
+    it('is verified by the rules of its own root, among several', async () => {
+      const internal = await SimulatedSigstore.create();
+      const trustedRoot = [
+        sigstore.trustedRoot,
+        { ...internal.trustedRoot, tlogs: [] },
+      ]
+        .map(root => `${JSON.stringify(root)}\r\n`)
+        .join('');
+      const problem = async (job: Job, by: SimulatedSigstore) =>
+        verify(await signed(job, by), { trustedRoot })!.problem;
+      const job: Job = { witness: 'timestamp' };
+      expect(await problem({}, sigstore)).toBeUndefined();
+      expect(await problem(job, internal)).toBeUndefined();
+      expect(await problem(job, sigstore)).toBeDefined();
+      expect(await problem({}, await SimulatedSigstore.create())).toBeDefined();
+    });
+
     it('needs only a timestamp in an instance without a log', async () => {
       const root = { ...sigstore.trustedRoot, tlogs: [] };
       expect(verify(await signed({ witness: 'timestamp' }), { root })).toEqual({
@@ -146,6 +168,31 @@ describe('simulated keyless provenance', () => {
   });
 });
 
+it.each([
+  ['P-384', 'sha256', () => generateKeyPairSync('ec', { namedCurve: 'P-384' })],
+  ['P-384', 'sha384', () => generateKeyPairSync('ec', { namedCurve: 'P-384' })],
+  ['P-521', 'sha256', () => generateKeyPairSync('ec', { namedCurve: 'P-521' })],
+  ['P-521', 'sha512', () => generateKeyPairSync('ec', { namedCurve: 'P-521' })],
+  ['Ed25519', undefined, () => generateKeyPairSync('ed25519')],
+])('verifies a %s key with the hash %s', async (_, hash, generate) => {
+  const [trusted, other] = [generate(), generate()];
+  const publicKey = trusted.publicKey.export({ type: 'spki', format: 'pem' });
+  const signer = trustWith({ signingKeys: [{ name: 'a', publicKey }] }).signer(
+    signatureConfig.parse({ key: 'a' }),
+  );
+  const { mediaType, content } = await sigstore.simpleSigning(DIGEST);
+  const [valid, invalid] = [trusted, other].map(({ privateKey }) => {
+    const signature = sign(hash, Buffer.from(content), privateKey);
+    const annotations = {
+      'dev.cosignproject.cosign/signature': signature.toString('base64'),
+    };
+    const layer = { mediaType, annotations, digest: '', size: 0 };
+    return verifyLayer(layer, content, { digest: DIGEST, signer });
+  });
+  expect(valid).toEqual({ kind: 'signature' });
+  expect(invalid?.problem).toContain('it was made with another key');
+});
+
 it('ignores other attestations and malformed layers', async () => {
   const scan = {
     predicateType: 'https://cosign.sigstore.dev/attestation/vuln/v1',
@@ -160,6 +207,7 @@ it.each([
   [{ signingKeys: [{ name: 'a', publicKey: 'x' }] }, 'The key a in'],
   [{ trustedRoot: 'trusted_root.json' }, 'trustedRoot is invalid'],
   [{ trustedRoot: '{}' }, 'trustedRoot is invalid'],
+  [{ trustedRoot: ' ' }, 'trustedRoot is invalid'],
 ])('the configuration %j fails at startup', (oci, message) => {
   expect(() => trustWith(oci)).toThrow(message);
 });

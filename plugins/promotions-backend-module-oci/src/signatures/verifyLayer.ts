@@ -1,5 +1,4 @@
 import { Bundle } from '@sigstore/bundle';
-import { toSignedEntity } from '@sigstore/verify';
 import { Descriptor } from '../registry/Repository';
 import { readBundle } from './bundles';
 import { Claim, ClaimKind, matchesRepository, readClaim } from './claims';
@@ -48,7 +47,7 @@ function assertValid(
   claim: Claim,
   { digest, signer, provenance = '' }: Expectation,
 ): void {
-  const signed = signer.verify(toSignedEntity(bundle, Buffer.from(content)));
+  const signed = signer.verify(bundle, Buffer.from(content));
   if (!claim.subjects.includes(digest)) {
     throw new Error('it is for another digest');
   }
