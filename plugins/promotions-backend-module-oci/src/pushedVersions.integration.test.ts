@@ -16,6 +16,18 @@ const fixture = createRegistryFixture({
       ]),
     ),
     plain: {},
+    paired: {},
+    followed: {
+      subscriptions: [
+        {
+          image: {
+            repository: `${url}/acme/followed`,
+            select: 'digest',
+            tag: 'main',
+          },
+        },
+      ],
+    },
   }),
 });
 
@@ -113,4 +125,77 @@ it('has its digest without a subscription, and only from the registry', async ()
   const { artifacts } = await create('main', { repository });
   expect(artifacts[0]).not.toHaveProperty('digest');
   expect(fixture.ungranted.requests).toEqual([]);
+});
+
+describe('a tag with a digest', () => {
+  const LATER = '2021-01-01T00:00:00Z';
+  const timelineOf = async (path: string) =>
+    JSON.stringify(await fixture.call(`${path}/timeline`));
+
+  it('is refused if the tag points to another digest', async () => {
+    const { push, create, path } = await open('paired');
+    const digest = await push('1.0.0');
+    const actual = await push('1.1.0', LATER);
+    await create('1.0.0', { digest });
+    await expect(create('1.1.0', { digest })).rejects.toThrow(
+      `paired:1.1.0 points to ${actual}, not to ${digest}.`,
+    );
+    expect(await timelineOf(path)).not.toContain('1.1.0');
+  });
+
+  it('can name one platform of a multi-platform tag', async () => {
+    const { create } = await open('paired');
+    const repository = fixture.repository('acme/paired');
+    const image = await repository.image('arm', { platform: 'linux/arm64' });
+    await repository.manifest('2.0.0', { manifests: [image] });
+    const { digest } = image;
+    expect((await create('2.0.0', { digest })).artifacts).toMatchObject([
+      { digest },
+    ]);
+  });
+
+  it('can be repeated, or combined anew, after the tag has moved', async () => {
+    const { push, create, path } = await open('paired');
+    const digest = await push('3.0.0');
+    const { id, artifacts } = await create('3.0.0', { digest });
+    await push('3.0.0', LATER);
+    expect(await create('3.0.0', { digest })).toMatchObject({ id });
+    const combined = await fixture.call(`${path}/freight`, {
+      artifacts: [...artifacts, { kind: 'generic', name: 'db', version: '7' }],
+    });
+    expect(combined.id).not.toBe(id);
+  });
+
+  it('can name an earlier build of a tag that the origin follows', async () => {
+    const { push, create } = await open('followed');
+    hideTags();
+    const digest = await push('build-1');
+    await push('main', LATER);
+    expect((await create('main', { digest })).artifacts).toMatchObject([
+      { digest },
+    ]);
+  });
+
+  it('is accepted with a note if the tag is missing or the registry is down', async () => {
+    const { push, create, path } = await open('paired');
+    const digest = await push('4.0.0');
+    await create('4.1.0', { digest });
+    fixture.proxy.intercept = () => ({ status: 502 });
+    await create('4.0.0', { digest });
+    const timeline = await timelineOf(path);
+    expect(timeline).toContain(
+      '4.1.0 is not confirmed. The registry has no such tag.',
+    );
+    expect(timeline).toContain(
+      '4.0.0 is not confirmed. The registry returned HTTP 502',
+    );
+  });
+
+  it('is accepted without a request if the registry is not granted', async () => {
+    const { create, path } = await open('paired');
+    const repository = `${new URL(fixture.ungranted.url).host}/acme/paired`;
+    await create('5.0.0', { repository, digest: `sha256:${'1'.repeat(64)}` });
+    expect(fixture.ungranted.requests).toEqual([]);
+    expect(await timelineOf(path)).not.toContain('5.0.0 is not confirmed');
+  });
 });

@@ -54,6 +54,7 @@ export * from './registry/cloudLogin';
 export * from './registry/Registries';
 export { parseJson, readJson } from './registry/responses';
 export * from './registry/Session';
+export type * from './registry/tagLookup';
 export * from './registry/tags';
 export type * from './repositoryFiles';
 export { followLinks } from './safePath';

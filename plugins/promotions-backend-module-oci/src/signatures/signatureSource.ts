@@ -2,7 +2,6 @@ import {
   ChartArtifact,
   ImageArtifact,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   ConditionSource,
@@ -11,12 +10,9 @@ import {
   SourceContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import {
-  addressOf,
-  Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { openRepository } from '../registry/openRepository';
 import { readReference, referenceOf } from '../registry/reference';
-import { Repository } from '../registry/Repository';
 import { signatureConfig, SignatureConfig } from './config';
 import { SignatureCheck } from './SignatureCheck';
 import { Signer, Trust } from './Trust';
@@ -113,16 +109,7 @@ async function findProblem(
   if (!reference) {
     throw new TerminalError('Its name is invalid.');
   }
-  const open = async (url: string) => {
-    const session = await registries.open(url, context);
-    const repository = new Repository(session, addressOf(url));
-    return { repository, cache: session.cache };
-  };
-  // Versions have no scheme, so the grant decides whether TLS is used.
-  const name = withoutScheme(reference.address.url);
-  const opened = await open(`https://${name}`).catch(error =>
-    open(`http://${name}`).catch(() => Promise.reject(error)),
-  );
+  const opened = await openRepository(registries, reference.address, context);
   // Charts are installed by version, so their tag is resolved every time.
   const digest =
     reference.digest ?? (await opened.repository.digestOf(reference.tag!));

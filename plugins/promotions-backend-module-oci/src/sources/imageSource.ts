@@ -8,13 +8,14 @@ import {
   addressOf,
   Registries,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { tagLookup } from '../registry/tagLookup';
 import { imageConfig } from './config';
 import { discover } from './discover';
 import { registryIndex } from './BuildIndex';
 
 /** The freight source `image`. */
 export function createImageSource(registries: Registries): FreightSource {
-  return createFreightSource({
+  const imageSource = createFreightSource({
     uses: 'image',
     description: 'Watches the images of a repository in an OCI registry',
     schema: imageConfig,
@@ -44,4 +45,5 @@ export function createImageSource(registries: Registries): FreightSource {
       });
     },
   });
+  return { ...imageSource, ...tagLookup(registries) };
 }

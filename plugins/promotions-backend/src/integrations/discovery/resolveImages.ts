@@ -6,22 +6,30 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   fullImageName,
-  withoutBackticks,
   withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { DiscoveredArtifact } from '@promotions/backstage-plugin-promotions-node';
-import { readAddress } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  DiscoveredArtifact,
+  isTerminal,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  readAddress,
+  TaggedImage,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { readSnapshot } from '../../engine/changePipeline';
-import { FreightDraft } from '../../engine/commands/freight/createFreight';
-import { Mask } from '../../execution/secrets/Mask';
-import { withTimeoutMessage } from '../../lib/timeout';
+import {
+  FreightDraft,
+  TagMismatch,
+} from '../../engine/commands/freight/createFreight';
 import { stagesOf } from '../../outbound';
 import { withSourceCommits } from '../probes/sourceCommits';
-import { masking } from '../watcher/masking';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
-
-/** The caller waits for the registry, and then for the git host. */
-const TIMEOUT_MS = 10_000;
+import {
+  lookUpTag,
+  queryRegistry,
+  RegistryTools,
+  TIMEOUT_MS,
+} from './queryRegistry';
 
 type ImageInput = Extract<ArtifactInput, { kind: 'image' }>;
 
@@ -32,7 +40,8 @@ export type ImageResolver = (
 
 /**
  * Looks up the tags of a request in granted registries, so that its images are
- * those that a subscription would find. A failure is only noted.
+ * those that a subscription would find. A failure is only noted, so that
+ * CI does not depend on the registry.
  */
 export async function resolveImages(
   context: DiscoveryContext,
@@ -58,10 +67,25 @@ export async function resolveImages(
       ? { ...item, name: item.name ?? subscriptionOf(origin, item)?.name }
       : item,
   );
+  const mismatches = Promise.all(
+    request.artifacts.filter(hasTagAndDigest).map(image =>
+      findMismatch(context, snapshot, origin, image).catch(error => {
+        // A terminal error means that the registry is not granted.
+        if (!isTerminal(error)) {
+          notes.push(
+            `The digest of ${image.repository}:${image.tag} is not confirmed. ${error.message}`,
+          );
+        }
+        return [];
+      }),
+    ),
+  );
   const found = await Promise.all(
     artifacts.map(artifact =>
       isUnresolved(artifact)
-        ? resolveImage(context, snapshot, origin, artifact).catch(error => {
+        ? queryRegistry(context, snapshot, tools =>
+            resolveImage(context, snapshot, origin, artifact, tools),
+          ).catch(error => {
             notes.push(
               `${artifact.repository}:${artifact.tag} has no digest. ${error.message}`,
             );
@@ -97,12 +121,40 @@ export async function resolveImages(
       ),
     ],
     confirmed,
+    mismatches: (await mismatches).flat(),
     notes: [...notes, ...unread],
   };
 }
 
 function isUnresolved(artifact: ArtifactInput): artifact is ImageInput {
   return artifact.kind === 'image' && !!artifact.tag && !artifact.digest;
+}
+
+function hasTagAndDigest(
+  artifact: ArtifactInput,
+): artifact is ImageInput & TaggedImage {
+  return artifact.kind === 'image' && !!artifact.tag && !!artifact.digest;
+}
+
+/** @throws Error if the registry can neither confirm nor refute the digest */
+async function findMismatch(
+  context: DiscoveryContext,
+  snapshot: DiscoveringPipeline,
+  origin: Origin | undefined,
+  image: ImageInput & TaggedImage,
+): Promise<TagMismatch[]> {
+  const target = await lookUpTag(context, snapshot, image);
+  if (!target) {
+    throw new Error('The registry has no such tag.');
+  }
+  if (target.digest === image.digest || target.listsExpected) {
+    return [];
+  }
+  // A later build can move a followed tag before CI reports this one.
+  if (subscriptionOf(origin, image)?.tag === image.tag) {
+    throw new Error(`The tag points to ${target.digest}.`);
+  }
+  return [{ image, actual: target.digest }];
 }
 
 /** Returns the configuration with which the origin subscribes to the image. */
@@ -121,14 +173,9 @@ async function resolveImage(
   snapshot: DiscoveringPipeline,
   origin: Origin | undefined,
   image: ImageInput,
+  tools: RegistryTools,
 ): Promise<DiscoveredArtifact | undefined> {
   const { entity, entityRef, pipelineId: id } = snapshot;
-  const mask = new Mask([]);
-  const tools = masking(
-    mask,
-    context.outboundFor(entity, { for: stagesOf(snapshot) }),
-    context.logger,
-  );
   const subscription = subscriptionOf(origin, image);
   const isGranted = (repository: string) =>
     tools.outbound.repository(readAddress(repository)?.url ?? '').then(
@@ -143,30 +190,21 @@ async function resolveImage(
   if (!repository || !source) {
     return undefined;
   }
-  const find = async (selection: object, signal: AbortSignal) => {
+  const find = async (selection: object) => {
     const config = source.schema.safeParse(selection);
     const pipeline = { id, name: snapshot.pipeline.name, entityRef };
-    const input = { config: config.data, pipeline, entity, signal, ...tools };
+    const input = { config: config.data, pipeline, entity, ...tools };
     const result = config.success ? await source.discover(input) : undefined;
     return result?.artifacts.find(it => 'tag' in it && it.tag === image.tag);
   };
   const { tag } = image;
-  const found = await withTimeoutMessage(
-    TIMEOUT_MS,
-    'The registry did not respond in time.',
-    async signal => {
-      const selected =
-        subscription &&
-        (await find(
-          subscription.tag ? subscription : { ...subscription, allow: [tag] },
-          signal,
-        ));
-      const followed = { repository, select: 'digest', tag };
-      return selected ?? withOnlyDigest(image, await find(followed, signal));
-    },
-  ).catch(error => {
-    throw new Error(withoutBackticks(mask.error(error).message));
-  });
+  const selected =
+    subscription &&
+    (await find(
+      subscription.tag ? subscription : { ...subscription, allow: [tag] },
+    ));
+  const followed = { repository, select: 'digest', tag };
+  const found = selected ?? withOnlyDigest(image, await find(followed));
   return {
     ...found,
     name: image.name ?? found.name,

@@ -14,7 +14,9 @@ import {
   newFreightEntry,
   freightId,
   freightMadeAt,
+  fullImageName,
   hasGeneratedAlias,
+  imagesIn,
   isUnlisted,
   moveFreight,
   nextFreightColor,
@@ -24,6 +26,7 @@ import {
   appendTimeline,
   originKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TaggedImage } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   changePipeline,
   EngineSnapshot,
@@ -34,9 +37,16 @@ import { withoutStatus } from '../../lookup';
 import { findSameVersion, isDiscovered, missingIn } from './sameVersion';
 import { withFreightUpdate } from './updateFreight';
 
+/** An image whose tag points to another digest in the registry. */
+export interface TagMismatch {
+  image: TaggedImage;
+  actual: string;
+}
+
 export interface FreightDraft extends CreateFreightRequest {
   /** The artifacts that were read from a registry. */
   confirmed?: Artifact[];
+  mismatches?: TagMismatch[];
   /** Messages for the timeline, if the freight is new. */
   notes?: string[];
 }
@@ -49,7 +59,8 @@ export interface CreateFreightResult {
 /**
  * Creates freight, or returns the existing freight of the same version.
  *
- * @throws InputError for an unknown origin, or an artifact without a name
+ * @throws InputError for an unknown origin, an artifact without a name, or a
+ * digest that is not that of its tag
  * @throws ConflictError if the alias is taken
  */
 export async function createFreight(
@@ -178,6 +189,7 @@ async function findOrBuildFreight(
     const isCompleted = !own.includes(same);
     return { freight: withoutStatus(same), created: false, isCompleted };
   }
+  request.mismatches?.forEach(it => assertKnownImage(snapshot, it));
   if (request.alias) {
     await assertAliasIsFree(access, pipelineId, request.alias);
   }
@@ -256,6 +268,24 @@ async function whyWithdrawn(
       ({ artifact, withdrawn }) =>
         withdrawn !== undefined && ids.has(freightId(origin, [artifact])),
     )?.withdrawn;
+}
+
+/** A tag may have moved since a version of the pipeline recorded its digest. */
+function assertKnownImage(
+  { freight }: PipelineSnapshot,
+  { image: { repository, tag, digest }, actual }: TagMismatch,
+): void {
+  const isKnown = imagesIn(freight).some(
+    it =>
+      it.tag === tag &&
+      it.digest === digest &&
+      fullImageName(it.repository) === fullImageName(repository),
+  );
+  if (!isKnown) {
+    throw new InputError(
+      `artifacts: ${repository}:${tag} points to ${actual}, not to ${digest}. Correct the tag or the digest, or omit one of them.`,
+    );
+  }
 }
 
 /** @throws InputError */

@@ -1,0 +1,29 @@
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  Registries,
+  TagLookup,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { openRepository } from './openRepository';
+import { readReference } from './reference';
+
+export function tagLookup(registries: Registries): TagLookup {
+  return {
+    async lookUpTag(image, context) {
+      const { address, tag } =
+        readReference(`${image.repository}:${image.tag}`) ?? {};
+      if (!address || !tag) {
+        throw new TerminalError('Its name is invalid.');
+      }
+      const { repository } = await openRepository(registries, address, context);
+      const digest = await repository.digestOf(tag);
+      if (!digest || digest === image.digest) {
+        return digest ? { digest } : undefined;
+      }
+      // A failure here must not hide that the digests differ.
+      const manifest = await repository.manifest(digest).catch(() => undefined);
+      const listed = manifest?.content.manifests ?? [];
+      const listsExpected = listed.some(it => it.digest === image.digest);
+      return { digest, listsExpected };
+    },
+  };
+}

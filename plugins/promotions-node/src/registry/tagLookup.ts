@@ -1,0 +1,27 @@
+import { Outbound } from '../outbound';
+
+/** The manifest that a tag points to. */
+export interface TagTarget {
+  digest: string;
+  /** Set if it is an index that lists the expected digest. */
+  listsExpected?: boolean;
+}
+
+export interface TaggedImage {
+  repository: string;
+  tag: string;
+  /** The digest that the tag is expected to point to. */
+  digest: string;
+}
+
+/** Implemented by the freight source `image`. */
+export interface TagLookup {
+  /**
+   * @returns undefined if the registry has no such tag
+   * @throws TerminalError if the repository is invalid or not granted
+   */
+  lookUpTag(
+    image: TaggedImage,
+    context: { outbound: Outbound; signal: AbortSignal },
+  ): Promise<TagTarget | undefined>;
+}
