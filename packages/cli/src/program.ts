@@ -47,8 +47,11 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
       collect,
     )
     .option('--repository <url>', 'HTTPS URL. Defaults to the remote origin')
-    .option('--cluster <name>', "cluster in Backstage's Kubernetes plugin")
-    .option('--no-cluster', 'do not sync or watch Argo CD or Flux')
+    .option(
+      '--cluster <name>',
+      'sync and watch Argo CD or Flux in this cluster',
+    )
+    .option('--no-cluster', 'do not suggest --cluster')
     .option('--approvers <group>', 'group that approves production')
     .option('--pull-request', 'change production through a pull request')
     .option('--catalog <file>', 'catalog file of the component')

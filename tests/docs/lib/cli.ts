@@ -7,7 +7,7 @@ import { Block, ROOT } from './pages';
  * Another program can provide its input.
  */
 const CALL =
-  /^(?:[^|]+\|\s*)?(?:promotions|yarn cli|npx (?:--yes )?@promotions\/cli\S*) ([^|>]+)/;
+  /^(?:[^|]+\|\s*)?(?:(?:yarn )?promotions|yarn cli|npx (?:--yes )?@promotions\/cli\S*) ([^|>]+)/;
 
 /** Returns the command line's program, with actions that do nothing. */
 export function cliProgram(): Command {

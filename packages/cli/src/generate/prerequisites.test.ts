@@ -28,6 +28,7 @@ describe('prerequisitesOf', () => {
       ['kubernetes', 'oci'],
       [],
     ],
+    ['the shorthand `image`', `${document({})}  image: nginx\n`, ['oci'], []],
     [
       'an invalid document',
       document(steps({ uses: 'kustomize-build' })),

@@ -25,6 +25,7 @@ const FORGES = {
   'bitbucket-cloud': /^https:\/\/bitbucket\.org\//,
   'bitbucket-server': /^https?:\/\/[^/]*bitbucket.*\/scm\//,
 };
+export const FORGE_MODULES = Object.keys(FORGES);
 const PROGRAMS = {
   git: /^git(-|$)/,
   helm: /^helm-/,
@@ -33,12 +34,12 @@ const PROGRAMS = {
 
 /** @param documents - the texts of pipeline documents */
 export function prerequisitesOf(documents: string[]): Prerequisites {
-  // Parsing expands strategies. An invalid document counts as it is written.
-  const stages = documents.flatMap(
-    text =>
-      parsePipelineDocument(text, builtInKinds()).pipelines?.[0].stages ?? [],
+  // Parsing expands shorthands. An invalid document counts as it is written.
+  const pipelines = documents.flatMap(
+    text => parsePipelineDocument(text, builtInKinds()).pipelines ?? [],
   );
-  const kinds = kindsIn([stages, documents.map(text => parse(text))]);
+  const stages = pipelines.flatMap(pipeline => pipeline.stages);
+  const kinds = kindsIn([pipelines, documents.map(text => parse(text))]);
   const opensPullRequests = (value: unknown) =>
     kindsIn(value).some(kind => /^git-.*-pr$/.test(kind));
   const addresses = stages
@@ -70,7 +71,7 @@ function kindsIn(value: unknown): string[] {
   }
   return Object.entries(value).flatMap(([key, item]) => {
     if (key === 'subscriptions' && Array.isArray(item)) {
-      return item.flatMap(subscription => Object.keys(subscription));
+      return item.flatMap(it => it.uses ?? Object.keys(it));
     }
     return key === 'uses' ? [String(item)] : kindsIn(item);
   });

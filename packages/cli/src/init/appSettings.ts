@@ -1,7 +1,10 @@
 import { dirname, join, relative, resolve } from 'node:path';
-import { parseDocument } from 'yaml';
+import { parseAllDocuments, parseDocument } from 'yaml';
 import { APP_CONFIG, ConfigurationFile } from '../generate/appConfig';
 import { InputFile, readIfExists } from '../generate/readInputs';
+import { App } from '../install/App';
+import { isInBackend } from '../install/backend';
+import { BACKEND } from '../install/packages';
 import { Io } from '../io';
 import { namesProduction } from '../generate/environmentNames';
 import { listAt, textAt, valueAt } from './Manifests';
@@ -18,7 +21,32 @@ export interface AppSettings {
   catalogFiles: string[];
   /** The folder that their targets are relative to. Absent outside an app. */
   backend?: string;
+  /** Absent outside an app. */
+  local?: LocalApp;
 }
+
+/** What the app's files show to be set up. */
+export interface LocalApp {
+  /** Whether the app loads the file that gets the configuration. */
+  loadsConfiguration: boolean;
+  /** Absent if the Kubernetes plugin also discovers clusters. */
+  clusters?: string[];
+  /** Lowercase entity refs. Absent if the catalog also has remote sources. */
+  entities?: string[];
+  hasModule(name: string): boolean;
+  /** Returns the integrations that have credentials for a repository. */
+  integrationsFor(url: string): unknown[];
+  unsetVariablesIn(configuration: unknown): string[];
+}
+
+const OTHER_CONFIGS = ['app-config.local.yaml', 'app-config.production.yaml'];
+
+/** The hosts of integrations that name none. */
+const DEFAULT_HOSTS: Record<string, string> = {
+  github: 'github.com',
+  azure: 'dev.azure.com',
+  bitbucketCloud: 'bitbucket.org',
+};
 
 /** Reads the file that gets the configuration, and the app-config beside it. */
 export async function readAppSettings(
@@ -36,18 +64,79 @@ export async function readAppSettings(
   const policy = listAt(promotions, 'policies').find(each =>
     requiresApproval(each, environment),
   );
+  const catalogFiles = listAt(app, 'catalog', 'locations')
+    .filter(location => textAt(location, 'type') === 'file')
+    .map(location => resolve(backend, textAt(location, 'target') ?? ''))
+    .map(path => relative(io.cwd, path));
   return {
     environment,
     approvalPolicy: textAt(policy, 'name'),
     managers: ['releaseManagers', 'admins']
       .map(role => listAt(app, 'permission', 'promotions', role).map(String))
       .find(members => members.length > 0),
-    catalogFiles: listAt(app, 'catalog', 'locations')
-      .filter(location => textAt(location, 'type') === 'file')
-      .map(location => resolve(backend, textAt(location, 'target') ?? ''))
-      .map(path => relative(io.cwd, path)),
+    catalogFiles,
     backend: app ? backend : undefined,
+    local: app
+      ? await readLocalApp({ file, existing }, catalogFiles, io)
+      : undefined,
   };
+}
+
+async function readLocalApp(
+  { file, existing }: ConfigurationFile,
+  catalogFiles: string[],
+  io: Io,
+): Promise<LocalApp> {
+  const root = dirname(file);
+  const read = (paths: string[]) =>
+    Promise.all(paths.map(path => readIfExists(path, io)));
+  const configs = (
+    await read([APP_CONFIG, ...OTHER_CONFIGS].map(name => join(root, name)))
+  ).map(valuesOf);
+  const all = (...key: string[]) => configs.flatMap(it => listAt(it, ...key));
+  const locators = all('kubernetes', 'clusterLocatorMethods');
+  const hasRemoteEntities =
+    configs.some(config => valueAt(config, 'catalog', 'providers')) ||
+    all('catalog', 'locations').some(it => textAt(it, 'type') !== 'file');
+  const app = new App(resolve(io.cwd, root));
+  return {
+    loadsConfiguration: Boolean(existing),
+    clusters: locators.every(it => textAt(it, 'type') === 'config')
+      ? locators
+          .flatMap(locator => listAt(locator, 'clusters'))
+          .flatMap(cluster => textAt(cluster, 'name') ?? [])
+      : undefined,
+    entities: hasRemoteEntities
+      ? undefined
+      : (await read(catalogFiles)).flatMap(entityRefsIn),
+    hasModule: name => isInBackend(app, `${BACKEND}-module-${name}`),
+    integrationsFor: url =>
+      configs.flatMap(config => integrationsFor(new URL(url), config)),
+    unsetVariablesIn: value =>
+      [...JSON.stringify(value).matchAll(/\$\{(\w+)\}/g)]
+        .map(([, name]) => name)
+        .filter(name => !io.env[name]),
+  };
+}
+
+function entityRefsIn(file: InputFile | undefined): string[] {
+  return parseAllDocuments(file?.text ?? '').map(entity => {
+    const name = entity.getIn(['metadata', 'name']);
+    const namespace = entity.getIn(['metadata', 'namespace']) ?? 'default';
+    return `${entity.get('kind')}:${namespace}/${name}`.toLowerCase();
+  });
+}
+
+/** The backend sends the credentials of an integration only over HTTPS. */
+function integrationsFor({ protocol, host }: URL, config: unknown): unknown[] {
+  const types = Object.keys(valueAt(config, 'integrations') ?? {});
+  return (protocol === 'https:' ? types : []).flatMap(type =>
+    listAt(config, 'integrations', type).filter(
+      entry =>
+        (textAt(entry, 'host') ?? DEFAULT_HOSTS[type]) === host &&
+        Object.keys(Object(entry)).some(key => !/^host$|url$/i.test(key)),
+    ),
+  );
 }
 
 function valuesOf(file: InputFile | undefined): unknown {

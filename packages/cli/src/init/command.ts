@@ -17,6 +17,7 @@ import { Checkout, readCheckout } from './checkout';
 import { draftPipeline } from './draftPipeline';
 import { parseReference } from './imageValues';
 import { joinPath } from './Manifests';
+import { remainingSteps } from './remainingSteps';
 import { describeReport, Report, summarizeStage } from './report';
 
 interface InitOptions {
@@ -81,9 +82,10 @@ export async function run(
     { cwd: io.cwd, output, force },
   );
 
-  const report: Report = {
+  const result: Omit<Report, 'nextSteps'> = {
     outcome: 'ok',
     entityRef: `component:${namespace}/${component}`,
+    pipeline: document.metadata.name,
     stages: stages.map(summarizeStage),
     guesses,
     files: {
@@ -94,6 +96,13 @@ export async function run(
     missingLocation: missingLocation(catalog.file, app, io),
     prerequisites: prerequisitesOf([text]),
   };
+  const generated = {
+    report: result,
+    stages,
+    url: checkout.url,
+    configuration,
+  };
+  const report = { ...result, nextSteps: remainingSteps(generated, app) };
   if (options.json) {
     printJson(io.stdout, report);
   } else {

@@ -27,6 +27,7 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     {
       component: 'shop',
       stages: [],
+      cluster: 'main',
       app: { environment: 'production', catalogFiles: [] },
       ...request,
     },
@@ -72,8 +73,18 @@ describe('overlays', () => {
       ],
     });
     expect(guesses).toMatch(
-      /dev, then staging, then production[^]*cluster is called main[^]*release approves/,
+      /dev, then staging, then production[^]*release approves/,
     );
+  });
+
+  it('assumes no cluster', () => {
+    const files = {
+      ...overlays(BOTH),
+      'argocd.yaml': application('shop', { path: 'overlays/prod' }),
+    };
+    const { prod, guesses } = draft(files, { cluster: undefined });
+    expect(prod).toEqual({ kustomize: { path: 'overlays/prod' } });
+    expect(guesses).toContain('set --cluster');
   });
 
   it('names no object whose name has a variable', () => {

@@ -19,7 +19,7 @@ export interface Request extends Protection {
   component: string;
   image?: string;
   stages: NamedStage[];
-  /** `false` omits the controllers. */
+  /** Without a cluster, no stage syncs its controller. `false` also omits the hint. */
   cluster?: string | false;
 }
 
@@ -143,19 +143,20 @@ function completeStages(
   { cluster, stages: named }: Request,
   guess: (text: string) => void,
 ): PipelineStage[] {
-  const controllers = cluster === false ? [] : controllersOf(stages, guess);
+  const controllers = cluster ? controllersOf(stages, guess) : [];
+  if (cluster === undefined && stages.some(it => it.controllers.length > 0)) {
+    guess(
+      "A push counts as a deployment. To sync Argo CD or Flux and wait for the rollout, set --cluster to their cluster in Backstage's Kubernetes plugin.",
+    );
+  }
   const places = controllers.flatMap(it =>
     it ? [`${namespaceOf(it, repository)}/${it.name}`] : [],
   );
   // Objects with the same name must be in different clusters.
   const isOneCluster = unique(places).length === places.length;
-  if (places.length > 0 && !(cluster && isOneCluster)) {
+  if (!isOneCluster) {
     guess(
-      `${
-        isOneCluster
-          ? 'The cluster is called main'
-          : 'Each stage has a cluster with its name'
-      } in Backstage's Kubernetes plugin. Use --cluster to name it, or --no-cluster if Backstage cannot reach it.`,
+      "Each stage has a cluster with its name in Backstage's Kubernetes plugin, because their objects have the same name.",
     );
   }
   return stages.map((stage, index) => {
@@ -177,7 +178,7 @@ function completeStages(
         controller &&
         deployingObject(
           controller,
-          isOneCluster ? cluster || 'main' : stage.name,
+          isOneCluster && cluster ? cluster : stage.name,
           namespaceOf(controller, repository),
         ),
       isProduction:

@@ -1,11 +1,12 @@
 import { Prerequisites } from '../generate/prerequisites';
-import { administratorsSteps, nextSteps } from '../generate/nextSteps';
+import { nextSteps } from '../generate/nextSteps';
 import { PipelineStage } from './pipeline';
 
 /** The result of the command, which is also its `--json` output. */
 export interface Report {
   outcome: 'ok';
   entityRef: string;
+  pipeline: string;
   stages: {
     name: string;
     /** The file or overlay that a promotion changes. */
@@ -19,6 +20,7 @@ export interface Report {
   /** The target that the app's `catalog.locations` lack for the catalog file. */
   missingLocation?: string;
   prerequisites: Prerequisites;
+  nextSteps: string[];
 }
 
 export function summarizeStage({
@@ -39,13 +41,7 @@ export function summarizeStage({
 }
 
 export function describeReport(report: Report): string[] {
-  const { entityRef, stages, guesses, files, missingLocation, prerequisites } =
-    report;
-  const annotations = stages.flatMap(({ name, object }) =>
-    object
-      ? `\n  ${object.kind} ${object.name} in ${object.file}: promotions.stage: ${name}`
-      : [],
-  );
+  const { entityRef, stages, guesses, files } = report;
   return [
     `Stages of ${entityRef}:`,
     ...stages.map(({ name, path, version = 'no version', object }) => {
@@ -63,21 +59,6 @@ export function describeReport(report: Report): string[] {
     `  ${files.catalog}: the annotation`,
     `  ${files.configuration}: the grant, and the rules for production`,
     '',
-    ...nextSteps([
-      annotations.length > 0 &&
-        `Allow the stages to sync their objects. Give each the annotation \`promotions.entityRef: ${entityRef}\`, and:${annotations.join(
-          '',
-        )}`,
-      `Commit ${files.document} and ${
-        files.catalog
-      }, and register the latter in the catalog if it is new.${
-        missingLocation
-          ? ` To read it from disk, add this to catalog.locations in app-config.yaml:\n  - ${JSON.stringify(
-              { type: 'file', target: missingLocation },
-            )}`
-          : ''
-      }`,
-      ...administratorsSteps(files.configuration, prerequisites),
-    ]),
+    ...nextSteps(report.nextSteps),
   ];
 }

@@ -3,10 +3,16 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
-import { version } from '../../package.json';
+import { name as CLI, version } from '../../package.json';
 import { runCli } from '../__testUtils__/runCli';
+import {
+  application,
+  overlays,
+  textsOf,
+} from '../init/__testUtils__/repositories';
 
 const PLUGINS = join(__dirname, '../../../../plugins');
+const CLI_MANIFEST = '../packages/cli/package.json';
 const BACKEND = '@promotions/backstage-plugin-promotions-backend';
 const FRONTEND = '@promotions/backstage-plugin-promotions';
 const ALLOW_ALL =
@@ -32,7 +38,10 @@ beforeAll(() => {
   parent = fs.mkdtempSync(join(tmpdir(), 'promotions-install-'));
   fs.mkdirSync(join(parent, 'release'));
   fs.mkdirSync(join(parent, 'package'));
-  for (const file of fs.globSync('*/package.json', { cwd: PLUGINS })) {
+  for (const file of [
+    ...fs.globSync('*/package.json', { cwd: PLUGINS }),
+    CLI_MANIFEST,
+  ]) {
     const text = fs.readFileSync(join(PLUGINS, file), 'utf8');
     const packed = `release/${JSON.parse(text).name.split('/')[1]}.tgz`;
     fs.writeFileSync(join(parent, 'package/package.json'), text);
@@ -107,8 +116,10 @@ it.each(Object.keys(TEMPLATES) as Array<keyof typeof TEMPLATES>)(
     );
     expect(read(INDEX)).not.toContain(ALLOW_ALL);
     expect(read(INDEX)).toMatch(/\);\n\nbackend\.start\(\);\n$/);
-    const { resolutions } = JSON.parse(read('package.json'));
-    for (const name of [...modules, FRONTEND, `${FRONTEND}-common`]) {
+    const { resolutions, devDependencies } = JSON.parse(read('package.json'));
+    expect(devDependencies[CLI]).toBe(`^${version}`);
+    expect(stdout).toContain('yarn promotions init <component> <checkout>');
+    for (const name of [...modules, FRONTEND, `${FRONTEND}-common`, CLI]) {
       expect(installed).toHaveProperty([resolutions[name].slice(7)]);
     }
     expect(Object.keys(dependencies('backend'))).toEqual(
@@ -210,8 +221,18 @@ describe('in a current app', () => {
     await install('--no-policy', '--no-vendor');
 
     expect(read(INDEX)).toContain(ALLOW_ALL);
-    expect(read('package.json')).toBe(original['package.json']);
+    expect(JSON.parse(read('package.json')).resolutions).toEqual(
+      JSON.parse(original['package.json']).resolutions,
+    );
     expect(read(DOCKERFILE)).not.toContain('vendor');
+  });
+
+  it('never takes the command line from another source than the plugin', async () => {
+    edit('package.json', '"resolutions": {', `$& "${BACKEND}": "git:a",`);
+    const { stdout } = await install('--no-vendor');
+
+    expect(read('package.json')).not.toContain(CLI);
+    expect(stdout).toContain(`add ${CLI} to devDependencies`);
   });
 
   it('replaces allow-all in an upgrade only if roles are given', async () => {
@@ -270,6 +291,99 @@ describe('in a current app', () => {
     expect(
       await runCli(['validate', '--strict', ...files], { cwd: root }),
     ).toMatchObject({ code: 0 });
+  });
+
+  describe('followed by init', () => {
+    const START = 'Start or restart the app:\n  yarn start';
+    const annotations = (stage: string) => ({
+      'promotions.entityRef': 'component:default/example-website',
+      'promotions.stage': stage,
+    });
+
+    async function nextSteps(url: string, options: string[] = [], env = {}) {
+      const cwd = fs.mkdtempSync(join(parent, 'gitops-'));
+      const files = textsOf({
+        ...overlays(['dev', 'prod'], '', 'acme/example-website'),
+        'argocd.yaml': ['dev', 'prod'].map(name => ({
+          ...application(name, { path: `overlays/${name}`, repoURL: url }),
+          metadata: { name, annotations: annotations('dev') },
+        })),
+      });
+      for (const [file, text] of Object.entries(files)) {
+        fs.mkdirSync(dirname(join(cwd, file)), { recursive: true });
+        fs.writeFileSync(join(cwd, file), text);
+      }
+      execFileSync('git', ['init', '--quiet'], { cwd });
+      execFileSync('git', ['add', '.'], { cwd });
+      const { stdout } = await runCli(
+        [
+          'init',
+          'example-website',
+          cwd,
+          '--repository',
+          url,
+          '--json',
+          '--force',
+          ...options,
+        ],
+        { cwd: root, env },
+      );
+      return JSON.parse(stdout).nextSteps as string[];
+    }
+
+    it('lists each missing thing until it is done', async () => {
+      const url = 'https://git.example.com/a';
+      const steps = () => nextSteps(url, [], { GIT_TOKEN: 'set' });
+      await install('--modules', 'git');
+      const [modules, group, credentials, ...rest] = await steps();
+
+      expect(modules).toMatch(/yarn promotions install \S+ --modules oci$/);
+      expect(group).toContain('Add group:default/release to the catalog');
+      expect(rest).toEqual([START]);
+
+      const command = modules.split('yarn promotions ')[1].split(' ');
+      await runCli([...command, '--skip-install'], { cwd: root });
+      edit('examples/org.yaml', 'name: guests', 'name: release');
+      edit(
+        'app-config.promotions.yaml',
+        new RegExp(`^( +)- url: ${url}$(?![^]*${url})`, 'm'),
+        (line, indent) => `${line}\n${indent}${credentials.split('\n')[1]}`,
+      );
+      expect(await steps()).toEqual([START]);
+    });
+
+    it("asks for the variable of the host's integration", async () => {
+      const url = 'https://github.com/acme/gitops';
+      const options = ['--approvers', 'guests'];
+      await install();
+
+      expect(await nextSteps(url, options)).toEqual([
+        `Set GITHUB_TOKEN, so that the backend can push to ${url}.`,
+        START,
+      ]);
+      expect(await nextSteps(url, options, { GITHUB_TOKEN: 'set' })).toEqual([
+        START,
+      ]);
+    });
+
+    it('lists a missing cluster, and only the missing annotations', async () => {
+      const steps = async () =>
+        (
+          await nextSteps('https://git.example.com/a', ['--cluster', 'eu'])
+        ).join('\n');
+      await install();
+      const before = await steps();
+      edit(
+        CONFIG,
+        /^kubernetes:/m,
+        '$&\n  clusterLocatorMethods: [{ type: config, clusters: [{ name: eu }] }]',
+      );
+
+      expect(before).toContain('Application prod in argocd.yaml');
+      expect(before).not.toContain('Application dev');
+      expect(before).toContain('Add the cluster eu');
+      expect(await steps()).not.toContain('Add the cluster');
+    });
   });
 
   it('adds the frontend to an app that does not discover it', async () => {

@@ -15,7 +15,12 @@ import {
 } from './configuration';
 import { updateDockerfile } from './dockerfile';
 import { addToFrontend } from './frontend';
-import { addDependencies, checkApp, vendorPackages } from './manifests';
+import {
+  addCommandLine,
+  addDependencies,
+  checkApp,
+  vendorPackages,
+} from './manifests';
 import { BACKEND, readRelease, selectModules } from './packages';
 import { allManualSteps, describeChanges } from './report';
 
@@ -27,6 +32,9 @@ interface InstallOptions extends Partial<Record<keyof Roles, string>> {
   skipInstall?: boolean;
   dryRun?: boolean;
 }
+
+const FIRST_PIPELINE =
+  'Write the first pipeline, from a checkout of your GitOps repository:\n  yarn promotions init <component> <checkout>';
 
 export async function run(
   [folder]: [string],
@@ -51,6 +59,7 @@ export async function run(
       vendorPackages(app, release);
     }
     addDependencies(app, release, backendPackages);
+    addCommandLine(app, release);
     addToBackend(app, backendPackages);
     addToFrontend(app);
     const wantsPolicy = options.policy && (!isUpgrade || hasRoles);
@@ -80,7 +89,7 @@ export async function run(
   const steps = [
     ...app.manualSteps,
     ...(runsYarn && !hasFailed ? [] : ['Run `yarn install`.']),
-    'Add a pipeline, and run `yarn start`. See docs/getting-started.md.',
+    isUpgrade ? 'Restart the app.' : FIRST_PIPELINE,
   ];
   print(io.stdout, summary(changes.length, options, hasFailed));
   print(io.stdout, ['', ...nextSteps(steps)].join('\n'));

@@ -1,5 +1,5 @@
 import { App, UnknownAppError } from './App';
-import { PackedPackage, Release } from './packages';
+import { BACKEND, CLI, PackedPackage, Release } from './packages';
 
 export const VENDOR = 'vendor/promotions';
 
@@ -57,6 +57,22 @@ export function addDependencies(
   upgradeUi(app, 'packages/app/package.json', frontend);
 }
 
+/** Makes `yarn promotions` available in the app. */
+export function addCommandLine(app: App, { packages }: Release): void {
+  const cli = packages.find(({ name }) => name === CLI);
+  const { resolutions = {} } = app.parse('package.json', JSON.parse);
+  // Without a resolution of its own, Yarn would search the public registry.
+  if (!cli || (resolutions[BACKEND] && !resolutions[CLI])) {
+    app.manualSteps.push(
+      `To get \`yarn promotions\`, add ${CLI} to devDependencies, from the same source as the other packages.`,
+    );
+    return;
+  }
+  setEntries(app, 'package.json', 'devDependencies', [
+    [CLI, `^${cli.version}`],
+  ]);
+}
+
 /** The pages need a newer `@backstage/ui` than older releases have. */
 function upgradeUi(app: App, file: string, frontend: PackedPackage): void {
   const versionIn = (range = '') => /\d+\.\d+\.\d+/.exec(range)?.[0];
@@ -82,7 +98,7 @@ function releaseOf(app: App): number {
 function setEntries(
   app: App,
   file: string,
-  key: 'dependencies' | 'resolutions',
+  key: 'dependencies' | 'devDependencies' | 'resolutions',
   entries: string[][],
 ): void {
   const manifest = app.parse(file, JSON.parse);
@@ -90,7 +106,7 @@ function setEntries(
     return;
   }
   const all = [...Object.entries(manifest[key] ?? {}), ...entries];
-  if (key === 'dependencies') {
+  if (key !== 'resolutions') {
     all.sort(([a], [b]) => Number(a > b) - Number(a < b));
   }
   manifest[key] = Object.fromEntries(all);

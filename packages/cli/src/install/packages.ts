@@ -6,6 +6,7 @@ import { CliError } from '../exitCodes';
 
 export const FRONTEND = '@promotions/backstage-plugin-promotions';
 export const BACKEND = `${FRONTEND}-backend`;
+export const CLI = '@promotions/cli';
 
 /** Strategies and the modules for forges build on it. */
 const GIT_MODULE = `${BACKEND}-module-git`;
@@ -33,7 +34,7 @@ export interface Release {
 /** @throws CliError unless the folder has the packed files */
 export function readRelease(folder: string): Release {
   const packages = (existsSync(join(folder, '/')) ? readdirSync(folder) : [])
-    .filter(file => /^backstage-plugin-.*\.tgz$/.test(file))
+    .filter(file => /^(backstage-plugin-.*|cli)\.tgz$/.test(file))
     .sort()
     .map(file => readPackage(folder, file));
   const required = (name: string) => {

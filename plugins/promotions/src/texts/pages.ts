@@ -57,7 +57,7 @@ export const pageTexts = {
       'This component has no promotion pipeline. Add one to promote its versions from stage to stage.',
     generate: 'Generate it',
     command:
-      'Run this in a checkout of your GitOps repository. It finds the environments, and writes the pipeline and its configuration.',
+      'Run this in the root folder of the Backstage app, with the path of a checkout of your GitOps repository. It finds the environments, and writes the pipeline and its configuration.',
     commandCopy: 'Copy command',
     templates: 'Use a template',
     template: 'Use the software template',

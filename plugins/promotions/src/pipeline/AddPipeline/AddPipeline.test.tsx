@@ -43,7 +43,9 @@ describe('AddPipeline', () => {
         }),
       );
       expect(errors).toEqual([]);
-      expect(screen.getByText(`promotions init ${name}`)).toBeVisible();
+      expect(
+        screen.getByText(`yarn promotions init ${name} ../gitops`),
+      ).toBeVisible();
       expect(screen.getByText(/promotions\/pipeline: service/)).toBeVisible();
       expect(
         screen.getByText(/promotions\/pipeline-ref: dir:\./),

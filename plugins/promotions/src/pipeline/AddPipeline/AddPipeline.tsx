@@ -64,7 +64,10 @@ export function AddPipeline({ entity }: { entity: Entity }) {
           </Text>
           <Hint>{t('addPipeline.intro')}</Hint>
           {heading('generate')}
-          <Snippet id="command" code={`promotions init ${name}`} />
+          <Snippet
+            id="command"
+            code={`yarn promotions init ${name} ../gitops`}
+          />
           {heading('templates')}
           {templateHref && (
             <div>

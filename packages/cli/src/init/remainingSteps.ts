@@ -1,0 +1,111 @@
+import { parse } from 'yaml';
+import { APP_CONFIG } from '../generate/appConfig';
+import { unique } from '../generate/lists';
+import { administratorsSteps, moduleSteps } from '../generate/nextSteps';
+import { AppSettings, LocalApp } from './appSettings';
+import { listAt, textAt, valueAt } from './Manifests';
+import { PipelineStage } from './pipeline';
+import { Report } from './report';
+
+interface Generated {
+  report: Omit<Report, 'nextSteps'>;
+  stages: PipelineStage[];
+  /** The URL of the GitOps repository. */
+  url: string;
+  /** The text of the configuration file. */
+  configuration: string;
+}
+
+/** Lists what the user must still do. Outside an app, little is known to be done. */
+export function remainingSteps(
+  generated: Generated,
+  { local, environment }: AppSettings,
+): string[] {
+  const { report, stages } = generated;
+  const { files, prerequisites, missingLocation } = report;
+  const register = `Commit ${files.document} and ${files.catalog}, and register the latter in the catalog if it is new.`;
+  const location = JSON.stringify({ type: 'file', target: missingLocation });
+  const steps = local
+    ? [
+        missingLocation &&
+          `${register} To read it from disk, add this to catalog.locations in ${APP_CONFIG}:\n  - ${location}`,
+        ...moduleSteps(prerequisites, local.hasModule),
+        !local.loadsConfiguration &&
+          `Merge ${files.configuration} into the app's configuration.`,
+        ...clusterSteps(stages, local),
+        ...approverSteps(generated, environment, local),
+        credentialsStep(generated, local),
+        'Start or restart the app:\n  yarn start',
+      ]
+    : [register, ...administratorsSteps(files.configuration, prerequisites)];
+  return [annotationStep(generated), ...steps].flatMap(step => step || []);
+}
+
+function annotationStep({ stages, report: { entityRef } }: Generated) {
+  const lines = stages.flatMap(({ name: stage, object }) => {
+    if (!object) {
+      return [];
+    }
+    const { kind, name, manifest } = object.controller;
+    const has = (key: string, value: string) =>
+      textAt(manifest.value, 'metadata', 'annotations', key) === value;
+    return has('promotions.entityRef', entityRef) &&
+      has('promotions.stage', stage)
+      ? []
+      : `\n  ${kind} ${name} in ${manifest.file}: promotions.stage: ${stage}`;
+  });
+  return (
+    lines.length > 0 &&
+    `Allow the stages to sync their objects. Give each the annotation \`promotions.entityRef: ${entityRef}\`, and:${lines.join(
+      '',
+    )}`
+  );
+}
+
+function clusterSteps(stages: PipelineStage[], app: LocalApp): string[] {
+  return unique(stages.flatMap(({ object }) => object?.cluster ?? []))
+    .filter(name => app.clusters && !app.clusters.includes(name))
+    .map(
+      name =>
+        `Add the cluster ${name} to kubernetes.clusterLocatorMethods in ${APP_CONFIG}.`,
+    );
+}
+
+function approverSteps(
+  { configuration }: Generated,
+  environment: string,
+  app: LocalApp,
+): string[] {
+  const approvers = listAt(parse(configuration), 'promotions', 'policies')
+    .filter(policy => listAt(policy, 'environments').includes(environment))
+    .flatMap(policy => listAt(policy, 'gates'))
+    .flatMap(gate => listAt(gate, 'approval', 'from').map(String));
+  return unique(approvers)
+    .filter(ref => /^(group|user):.+\//.test(ref))
+    .filter(ref => app.entities && !app.entities.includes(ref.toLowerCase()))
+    .map(
+      ref =>
+        `Add ${ref} to the catalog. Until then, it cannot approve promotions to ${environment}.`,
+    );
+}
+
+/** A push always needs credentials: those of the grant, or of an integration. */
+function credentialsStep(
+  { report, url, configuration }: Generated,
+  app: LocalApp,
+) {
+  const granted = listAt(parse(configuration), 'promotions', 'grants')
+    .filter(grant => textAt(grant, 'name') === report.pipeline)
+    .flatMap(grant => listAt(grant, 'repositories'))
+    .filter(repository => textAt(repository, 'url') === url)
+    .flatMap(repository => valueAt(repository, 'credentials') ?? []);
+  const sources = granted.length > 0 ? granted : app.integrationsFor(url);
+  if (sources.length === 0) {
+    return `In ${report.files.configuration}, add your user name and a token below \`url: ${url}\`, and set GIT_TOKEN:\n  credentials: { username: promotions, password: '\${GIT_TOKEN}' }`;
+  }
+  const unset = sources.map(app.unsetVariablesIn);
+  return (
+    unset.every(names => names.length > 0) &&
+    `Set ${unset[0].join(' and ')}, so that the backend can push to ${url}.`
+  );
+}
