@@ -191,6 +191,21 @@ describe('argocd-update', () => {
       ...more,
     });
 
+  it('changes nothing if the update sets a version that was not approved', async () => {
+    const app = await selected('a');
+    const { run, context } = step();
+    const beforeUpdate = jest
+      .fn()
+      .mockRejectedValue(new Error('Wrong version'));
+    Object.assign(context, { beforeUpdate });
+    await expect(run()).rejects.toThrow('Wrong version');
+    expect(beforeUpdate.mock.calls[0][0]).toMatchObject({
+      name: 'Application a',
+      after: [{ chart: 'shop', targetRevision: '2.0.0' }],
+    });
+    expect((await app.get()).spec?.source?.targetRevision).toBeUndefined();
+  });
+
   it('changes no match of a selector unless it may change all', async () => {
     await expect(step().run()).rejects.toThrow('No Application in namespace');
     const [first, second] = [await selected('a'), await selected('b')];

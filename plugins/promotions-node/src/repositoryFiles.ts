@@ -86,15 +86,27 @@ export interface PlannedPush {
   base: string;
   head: string;
   reader: CommitReader;
+  /** Fetches a branch into the clone. Returns its head, if it exists. */
+  fetch(branch: string): Promise<string | undefined>;
+}
+
+/** A change to an object outside git, as JSON. */
+export interface PlannedUpdate {
+  /** The object, for messages. */
+  name: string;
+  before?: unknown;
+  after: unknown;
 }
 
 /** The part of a step context that is not in the stable API. */
 export interface PushContext {
   /**
    * Records the version fields of a promotion, and checks that the push
-   * overwrites no outside change. Absent in tasks and previews.
+   * overwrites no outside change and sets no other version. Absent in previews.
    *
    * @throws if the step must not push
    */
   beforePush?(push: PlannedPush): Promise<void>;
+  /** @throws if the change sets another version than the promoted one */
+  beforeUpdate?(update: PlannedUpdate): Promise<void>;
 }

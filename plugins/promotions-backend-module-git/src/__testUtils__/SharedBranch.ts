@@ -48,13 +48,22 @@ export interface SharedBranchOptions extends Pick<BackendOptions, 'database'> {
   /** The stages of each pipeline, by its name. */
   pipelines: Record<string, object[]>;
   policies?: object[];
+  environments?: object[];
+  bundles?: object;
   features?: BackendFeature[];
 }
 
 /** Starts a backend whose pipelines write to one real repository. */
 export async function startOnBranch(
   remote: BareRemote,
-  { pipelines, policies = [], features = [], database }: SharedBranchOptions,
+  {
+    pipelines,
+    policies = [],
+    environments = [],
+    bundles,
+    features = [],
+    database,
+  }: SharedBranchOptions,
 ) {
   const documents = Object.fromEntries(
     Object.entries(pipelines).map(([name, stages]) => [
@@ -63,7 +72,7 @@ export async function startOnBranch(
         apiVersion: 'promotions/v1alpha1',
         kind: 'Pipeline',
         metadata: { name },
-        spec: { stages },
+        spec: { stages, tasks: bundles },
       }),
     ]),
   );
@@ -74,6 +83,7 @@ export async function startOnBranch(
     config: {
       promotions: {
         policies,
+        environments,
         senders: [{ name: 'cluster', secrets: [SECRET] }],
         grants: [
           {

@@ -9,11 +9,12 @@ import {
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { checkBranch } from '../git/arguments';
 import { assertMayPush } from '../git/changedPaths';
 import { CommitterFor } from '../git/identity';
 import { resolveAccess } from '../git/remote';
 import { stepOf } from '../git/trailers';
-import { findUnpublished, Unpublished } from '../git/unpublished';
+import { fetchBranch, findUnpublished, Unpublished } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
 import { adopt, adoptPublished } from '../push/adopt';
 import { waitingForBranch } from '../push/branchLease';
@@ -124,6 +125,11 @@ export function createGitPushRunner(
           base: repository.base,
           head: await repository.head(),
           reader: repository.reader(),
+          fetch: name =>
+            fetchBranch(repository, access, {
+              branch: checkBranch(name),
+              signal: context.signal,
+            }),
         });
         const before = attemptsBefore(push);
         let canBatch =

@@ -3,6 +3,7 @@ import {
   StepResult,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import {
@@ -125,7 +126,11 @@ async function syncAll(
   const assertAllowed = async (application: Application) => {
     await assertWritable(application, context);
     if (config.sources) {
-      updatedSpec(application, config.sources);
+      await (context as PushContext).beforeUpdate?.({
+        name: `Application ${application.metadata.name}`,
+        before: sourcesOf(application.spec),
+        after: sourcesOf(updatedSpec(application, config.sources)),
+      });
     }
   };
   // Nothing changes unless every match may be changed.

@@ -61,6 +61,10 @@ function document() {
           uses: 'oci-copy',
           with: { ...shop, from: `${shop.from}:missing` },
         }),
+        {
+          ...stage('guarded', { ...shop, ...settings('from', 'tag') }),
+          environment: 'production',
+        },
         stage('named', { ...shop, to: 'registry.example/prod/shop' }),
       ],
     },
@@ -390,6 +394,20 @@ describe('a repository that an environment owns', () => {
         .map(({ name }) => name)
         .sort(),
     ).toEqual(['named', 'prod']);
+  });
+
+  it("does not receive another version under the approved version's tag", async () => {
+    const source = repositoryOf(build, 'swapped');
+    const { digest } = await source.image('1.0.0');
+    await source.image('1.2.0', { platform: 'linux/arm64' });
+    const repository = nameOf(build, 'swapped');
+    const freight = await createVersion(
+      { from: `${build.url}/swapped:1.2.0`, tag: '1.0.0' },
+      { kind: 'image', repository, tag: '1.0.0', digest },
+    );
+    const step = await promote('guarded', freight);
+    expect(step.message).toMatch(/^Wrong version: .*swapped:1\.2\.0/);
+    expect(writesTo(release)).toEqual([]);
   });
 
   it('is refused to other stages', async () => {

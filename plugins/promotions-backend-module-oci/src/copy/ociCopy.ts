@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   addressOf,
+  PushContext,
   readAddress,
   Registries,
   TAG,
@@ -101,6 +102,11 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
   );
   const manifest = await requireManifest(source, from.digest ?? from.tag!);
   const { digest } = manifest;
+  const image = [withoutScheme(from.address.url), from.tag].filter(Boolean);
+  await (context as PushContext).beforeUpdate?.({
+    name: config.to,
+    after: { [tag ?? 'digest']: `${image.join(':')}@${digest}` },
+  });
   const destination = await openDestination(registries, context, source);
   destination.assertWritable(tag ?? digest);
   const repository = withoutScheme(destination.address.url);

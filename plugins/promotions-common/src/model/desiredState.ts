@@ -28,6 +28,11 @@ export const versionFieldFields = {
   origin: text
     .optional()
     .describe('The origin whose version a promotion wrote here.'),
+  ineffective: flag
+    .optional()
+    .describe(
+      'Whether the promotion that wrote it left the image of another version in the files.',
+    ),
 };
 
 /**

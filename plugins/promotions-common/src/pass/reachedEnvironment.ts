@@ -19,7 +19,26 @@ export function hasReachedEnvironment(
   snapshot: PipelineSnapshot,
   run: StageRun,
 ): boolean {
-  return hasChangedEnvironment(snapshot, run) && namesVersion(snapshot, run);
+  return (
+    hasChangedEnvironment(snapshot, run) &&
+    namesVersion(snapshot, run) &&
+    !hasOtherImage(snapshot, run)
+  );
+}
+
+/** Whether git has another version's image for a target that does not run this one. */
+function hasOtherImage(snapshot: PipelineSnapshot, run: StageRun): boolean {
+  const { origin } = snapshotIndex(snapshot).freight(run.freight) ?? {};
+  return desiredStatesOf(snapshot, run.stage).some(
+    ({ fields, target }) =>
+      fields.some(it => it.ineffective && (it.origin ?? origin) === origin) &&
+      !snapshot.targets.some(
+        state =>
+          state.stage === run.stage &&
+          state.target === (target ?? state.target) &&
+          reportAbout(state, run.freight)?.imageMatch === 'confirmed',
+      ),
+  );
 }
 
 /**

@@ -88,7 +88,8 @@ export function compareReference(
     mayBeDerived &&
     tag &&
     !isKnownTag &&
-    `-${tag}-`.includes(`-${image.tag}-`)
+    image.tag &&
+    partsOf(tag).includes(partsOf(image.tag))
   ) {
     return 'same';
   }
@@ -112,6 +113,10 @@ function isUnder(repository: string, name: string): boolean {
   return own.path.includes('/')
     ? `/${found.path}`.endsWith(`/${own.path}`)
     : found.path === own.path;
+}
+
+function partsOf(tag: string): string {
+  return `-${tag}-`.replace(/[-_+](v(?=\d))?/g, '-');
 }
 
 /** A tag without its numbers and hashes. */

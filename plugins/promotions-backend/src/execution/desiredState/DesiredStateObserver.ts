@@ -1,4 +1,5 @@
 import {
+  Freight,
   repositoryName,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -203,6 +204,17 @@ export class DesiredStateObserver {
       }
     }
     return undefined;
+  }
+
+  /** Returns the recent freight of a pipeline, and all that the values name. */
+  async freightFor(pipelineId: string, values: string[]): Promise<Freight[]> {
+    // A derived tag begins with its version.
+    const revisions = values.flatMap(it => [it, it.replace(/-[^:/]*$/, '')]);
+    const read = (snapshot: EngineSnapshot) => {
+      requireFreight(snapshot, { revisions });
+      return snapshot.freight;
+    };
+    return (await queryPipeline(this.options.access, pipelineId, read)) ?? [];
   }
 
   /** Records the baselines of stages whose first promotion has landed. */

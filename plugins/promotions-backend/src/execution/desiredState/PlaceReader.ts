@@ -137,5 +137,6 @@ export class PlaceReader {
 
 export function publicField(field: VersionField): VersionField {
   const { path, document, key, linePrefix, value, image, origin } = field;
-  return { path, document, key, linePrefix, value, image, origin };
+  const { ineffective } = field;
+  return { path, document, key, linePrefix, value, image, origin, ineffective };
 }

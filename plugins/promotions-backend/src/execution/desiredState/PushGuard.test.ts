@@ -31,7 +31,12 @@ it.each([
       readWritingSteps: async () => [],
       savePushRecord: jest.fn(),
     },
-    { observe, readCommit: jest.fn(), recordBaselines: jest.fn() },
+    {
+      observe,
+      readCommit: jest.fn(),
+      recordBaselines: jest.fn(),
+      freightFor: jest.fn(),
+    },
   );
   const pass = {
     ref: { id: 'P1' },

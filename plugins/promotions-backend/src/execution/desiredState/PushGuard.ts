@@ -7,7 +7,10 @@ import {
   writeOn,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  PlannedPush,
+  PlannedUpdate,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Store } from '../../database/Store';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';
@@ -20,6 +23,7 @@ import { pushesToGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
 import { publicField } from './PlaceReader';
 import { recordWrite } from './recordWrite';
+import { VersionCheck } from './VersionCheck';
 import { coversStage, withCurrentOrigins, writesTo } from './writes';
 
 /** After a longer promotion, git is read again before the promotion ends. */
@@ -42,7 +46,7 @@ export class PushGuard {
     private readonly store: GuardStore,
     private readonly observer: Pick<
       DesiredStateObserver,
-      'observe' | 'readCommit' | 'recordBaselines'
+      'observe' | 'readCommit' | 'recordBaselines' | 'freightFor'
     >,
   ) {}
 
@@ -50,7 +54,8 @@ export class PushGuard {
    * Records what a step is about to push. If the clone shows an outside change,
    * that is stored first, which makes the engine abort an automatic promotion.
    *
-   * @throws Halt if the promotion is aborted, or UnreadableChangeError
+   * @throws Halt if the promotion is aborted, UnreadableChangeError or
+   * VersionCheckError
    */
   async beforePush(
     pass: WorkPass,
@@ -73,14 +78,25 @@ export class PushGuard {
         ? own.destination?.branch ?? push.clonedBranch
         : push.branch,
     };
+    const check = this.#versionCheck(pass, index);
+    if (pass.task) {
+      await check?.checkPush(push, { branch: place.branch, fields: [] });
+      return;
+    }
     const steps = await this.store.readWritingSteps(pipelineId, stage.name);
     const declared = pushes.flatMap(({ fields }) => fields);
     const last = writesTo(place, steps, declared).find(({ commit }) => commit);
     const previous =
       last?.values && withCurrentOrigins(last.values, stage, facts.freight);
+    const mustSetFields = pushes.length === 1 && declared.length === 0;
+    const unset = await check?.checkPush(push, {
+      branch: place.branch,
+      fields: (mustSetFields && previous?.fields) || [],
+    });
+    const members = facts.freight.filter(({ id }) => pass.freight.includes(id));
     const written = await recordWrite({
       ...push,
-      members: facts.freight.filter(({ id }) => pass.freight.includes(id)),
+      members,
       declared: own?.fields ?? [],
       previous,
     }).catch(error => {
@@ -92,7 +108,13 @@ export class PushGuard {
     if (!written) {
       return;
     }
-    const { before, versions, fields } = written;
+    const { before, versions } = written;
+    const fields = written.fields.map(field => {
+      const { origin = members[0].origin } = field;
+      return members.some(it => it.origin === origin)
+        ? { ...field, ineffective: unset?.includes(origin) || undefined }
+        : field;
+    });
     const isAutomatic = promotion?.trigger === 'policy';
     const isCloned = place.branch === push.clonedBranch;
     const differing = before.filter(
@@ -133,6 +155,20 @@ export class PushGuard {
         it => mask.text(JSON.stringify(it)) === JSON.stringify(it),
       ),
     });
+  }
+
+  /** @throws VersionCheckError */
+  async beforeUpdate(pass: WorkPass, index: number, update: PlannedUpdate) {
+    await this.#versionCheck(pass, index)?.checkUpdate(update);
+  }
+
+  /** Outside environments, the document's authors decide what is deployed. */
+  #versionCheck(pass: WorkPass, index: number): VersionCheck | undefined {
+    return pass.plan.stage.environment === undefined
+      ? undefined
+      : new VersionCheck(pass, index, values =>
+          this.observer.freightFor(pass.pipelineId, values),
+        );
   }
 
   /**

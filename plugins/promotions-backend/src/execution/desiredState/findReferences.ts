@@ -21,11 +21,7 @@ export async function findReferences(
   file: CommittedFile,
   namesVersion: IsReference,
 ): Promise<VersionField[]> {
-  // A template has the extension of YAML, but not its syntax.
-  const documents = STRUCTURED.test(path)
-    ? await documentsOf(path, file).catch(() => undefined)
-    : undefined;
-  const found = documents ? inDocuments(documents) : inLines(file);
+  const found = await valuesIn(path, file);
   const results = new Map<string, boolean>();
   const references: VersionField[] = [];
   for (const { value = '', ...place } of found) {
@@ -45,9 +41,20 @@ export async function findReferences(
   return references;
 }
 
-type Found = Omit<VersionField, 'path'>;
+export type FoundValue = Omit<VersionField, 'path'>;
 
-function* inDocuments(documents: unknown[]): Generator<Found> {
+/** Lists the strings of a YAML or JSON file, or the words of any other. */
+export async function valuesIn(path: string, file: CommittedFile) {
+  // A template has the extension of YAML, but not its syntax.
+  const documents = STRUCTURED.test(path)
+    ? await documentsOf(path, file).catch(() => undefined)
+    : undefined;
+  return documents ? valuesInDocuments(documents) : inLines(file);
+}
+
+export function* valuesInDocuments(
+  documents: unknown[],
+): Generator<FoundValue> {
   for (const [index, root] of documents.entries()) {
     const { kind, metadata } = isRecord(root)
       ? root
@@ -64,7 +71,7 @@ function* inDocuments(documents: unknown[]): Generator<Found> {
   }
 }
 
-function* leavesOf(node: unknown, key: string[]): Generator<Found> {
+function* leavesOf(node: unknown, key: string[]): Generator<FoundValue> {
   if (typeof node === 'string') {
     yield { key, value: node };
   } else if (Array.isArray(node)) {
@@ -83,7 +90,7 @@ function* leavesOf(node: unknown, key: string[]): Generator<Found> {
   }
 }
 
-function* inLines(file: CommittedFile): Generator<Found> {
+function* inLines(file: CommittedFile): Generator<FoundValue> {
   const lines = file.text.includes('\0') ? [] : linesOf(file);
   for (const line of lines.filter(it => it.length <= MAX_VALUE_LENGTH)) {
     for (const { 0: value, index } of line.matchAll(WORD)) {

@@ -267,8 +267,10 @@ export function createStepContext(
         (await guard?.holdsVersions(pass, step.target, query.commit)) === false;
       return isReplaced ? held.filter(commit => !isOwn(commit)) : held;
     },
-    ...(guard &&
-      !task && { beforePush: push => guard.beforePush(pass, options, push) }),
+    ...(guard && {
+      beforePush: push => guard.beforePush(pass, options, push),
+      beforeUpdate: update => guard.beforeUpdate(pass, options.index, update),
+    }),
   };
   setLeaseRef(context, host.holder);
   secretFlows.set(context, options.flow);

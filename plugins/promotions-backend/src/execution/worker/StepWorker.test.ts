@@ -40,6 +40,7 @@ const NO_GIT = {
   observe: jest.fn(),
   readCommit: jest.fn(),
   recordBaselines: jest.fn(),
+  freightFor: jest.fn(),
 };
 
 const directory = createMockDirectory();

@@ -113,7 +113,7 @@ export interface WorkHost {
    */
   checkAbort?(): Promise<void>;
   /** Absent in previews, which push nothing. */
-  guard?: Pick<PushGuard, 'beforePush' | 'holdsVersions'>;
+  guard?: Pick<PushGuard, 'beforePush' | 'beforeUpdate' | 'holdsVersions'>;
   /** The lease owner, for steps that write to the pipeline. */
   holder?: LeaseRef;
   /** Absent in previews, which have no side effects. */

@@ -19,6 +19,7 @@ import { Engine } from '../../engine/createEngine';
 import { Registry } from '../../engine/registry';
 import { readFacts, withPinnedInputs } from '../../engine/work/facts';
 import { PushGuard, UnreadableChangeError } from '../desiredState/PushGuard';
+import { VersionCheckError } from '../desiredState/VersionCheck';
 import { secretNames } from '../secrets/secrets';
 import { writeUntilStored } from './writeUntilStored';
 import { LeaseRenewer } from '../leases/LeaseRenewer';
@@ -108,7 +109,10 @@ export function workHost(
   // restarts. The pass ends instead. The step restarts as after a crash, once
   // the lease has expired.
   const endPass = (error: Error): never => {
-    if (!renewer.signal.aborted && !(error instanceof UnreadableChangeError)) {
+    const isRefusal =
+      error instanceof UnreadableChangeError ||
+      error instanceof VersionCheckError;
+    if (!renewer.signal.aborted && !isRefusal) {
       logger.warn(`Interrupted ${work.ref.kind} ${work.ref.id}`, error);
       // Storing the cause on the step must not count as a completed write.
       attemptedOwnedWrite = false;
@@ -218,6 +222,7 @@ export function workHost(
     },
     guard: guard && {
       beforePush: (...args) => guard.beforePush(...args).catch(endPass),
+      beforeUpdate: (...args) => guard.beforeUpdate(...args).catch(endPass),
       holdsVersions: (...args) => guard.holdsVersions(...args).catch(endPass),
     },
     checkAbort: async () => {

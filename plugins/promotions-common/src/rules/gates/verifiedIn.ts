@@ -25,7 +25,7 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
         status: 'Unmet',
         message:
           claimed.length > 0
-            ? `Verified by a stage in ${environment}, but not deployed to a location that ${environment} owns, or neither its files nor its targets named the version.`
+            ? `Verified by a stage in ${environment}, but not deployed to a location that ${environment} owns, or its files and targets did not show the version as deployed.`
             : notVerified(environment, index.snapshot.environmentReporters),
         details,
       };

@@ -1,0 +1,122 @@
+import {
+  parseReference,
+  withJoinedDigests,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { posix } from 'node:path';
+import { WORD } from './fieldValues';
+import { FoundValue } from './findReferences';
+
+/** How strongly its key or its form suggests that a value selects what runs. */
+export const Role = { Other: 0, Version: 1, Image: 2 };
+
+/** A word in a file that may refer to a version. */
+export interface Mention {
+  path: string;
+  /** Its key, or the word before it. */
+  label: string;
+  /** Identifies its position, regardless of the order of lists. */
+  place: string;
+  /** A tag includes the digest beside it. */
+  value: string;
+  /** The images or charts that the value, or a key beside it, names. */
+  names: string[];
+  role: number;
+}
+
+const IMAGE_KEY = /(image|tag|digest)s?\W*$/i;
+const VERSION_KEY = /((?<!api)version|revision|\bref|release)\W*$/i;
+const DESCRIPTIVE_KEY = /(labels|annotations)$/i;
+const PREVIOUS_KEY = /previous/i;
+
+/** Lists the words of a file that may refer to a version. */
+export function mentionsIn(path: string, found: FoundValue[]): Mention[] {
+  const records = new Map<string, FoundValue[]>();
+  for (const { key = [], linePrefix = '', ...rest } of found) {
+    const own =
+      key.length > 0 ? withListedName(key) : [labelOf(path, linePrefix)];
+    const id = JSON.stringify([rest.document, own.slice(0, -1)]);
+    const record = records.get(id) ?? [];
+    // Lines have no siblings.
+    records.set(key.length > 0 ? id : String(records.size), record);
+    if (!/(^|\s)(#|\/\/)/.test(linePrefix)) {
+      record.push({ ...rest, key: own });
+    }
+  }
+  return [...records.values()].flatMap(record =>
+    withJoinedDigests(record.map(it => ({ ...it, path }))).flatMap(it =>
+      wordsOf(path, it, namesBeside(it, record)),
+    ),
+  );
+}
+
+/** An item such as `{ name: image.tag, value: 1.2.0 }` sets the key `image.tag`. */
+function withListedName(key: string[]): string[] {
+  const name = /^name=(.+)/.exec(key.at(-2) ?? '')?.[1];
+  return name && key.at(-1) === 'value'
+    ? [...key.slice(0, -2), ...name.split('.')]
+    : key;
+}
+
+/** The name of a file such as `VERSION` labels its first word. */
+function labelOf(path: string, linePrefix: string): string {
+  return linePrefix.match(WORD)?.at(-1) ?? posix.parse(path).name;
+}
+
+function namesBeside({ key = [] }: FoundValue, record: FoundValue[]): string[] {
+  const last = key.at(-1) ?? '';
+  const keys = [
+    ...(/^(images|dependencies)$/.test(key.at(-3) ?? '') ? ['name'] : []),
+    ...(IMAGE_KEY.test(last) ? ['newName', 'repository', 'image'] : ['chart']),
+  ];
+  return (roleOf(last) === Role.Other ? [] : keys).flatMap(
+    name =>
+      (name !== last && record.find(it => it.key?.at(-1) === name)?.value) ||
+      [],
+  );
+}
+
+/** A string can contain a command line, a patch or a whole values file. */
+function wordsOf(
+  path: string,
+  { document, key = [], value: text = '' }: FoundValue,
+  beside: string[],
+): Mention[] {
+  const words: string[] = text.match(WORD) ?? [];
+  const keys = key.filter(segment => !/^\d+$/.test(segment));
+  const isDescriptive = keys.some(segment => DESCRIPTIVE_KEY.test(segment));
+  return words.flatMap((value, index) => {
+    const label = words[index - 1] ?? keys.at(-1) ?? '';
+    const { repository, tag, digest } = parseReference(value);
+    const isImage = repository !== undefined && /^\w/.test(digest ?? tag ?? '');
+    // Kustomize renames an image with `name=other:tag`.
+    const renamed = text === `${label}=${value}` ? [label] : [];
+    const names = isImage ? [repository, ...renamed] : beside;
+    const role = isImage || digest ? Role.Image : roleOf(label);
+    return (role === Role.Other && !/\d/.test(value)) ||
+      (repository !== undefined && !isImage && role === Role.Image) ||
+      PREVIOUS_KEY.test(label)
+      ? []
+      : {
+          path,
+          label: index === 0 ? keys.join('.') : label,
+          place: JSON.stringify([path, document, keys, label]),
+          value,
+          names: isDescriptive ? [] : names,
+          role: isDescriptive ? Role.Other : role,
+        };
+  });
+}
+
+function roleOf(label: string): number {
+  if (IMAGE_KEY.test(label)) {
+    return Role.Image;
+  }
+  return VERSION_KEY.test(label) ? Role.Version : Role.Other;
+}
+
+/** Returns the mentions that the others lack. */
+export function without(mentions: Mention[], others: Mention[]): Mention[] {
+  const idOf = (it: Mention) => JSON.stringify([it.place, it.names, it.value]);
+  const ids = new Set(others.map(idOf));
+  return mentions.filter(it => !ids.has(idOf(it)));
+}
