@@ -77,6 +77,11 @@ export const approvalProgressFields = {
   unknown: z
     .array(text)
     .describe('Groups and users in `from` that are not in the catalog.'),
+  creator: text
+    .optional()
+    .describe(
+      'An approver whose approval counts only if another user requests the promotion, because they created the version.',
+    ),
   unattainable: z
     .boolean()
     .optional()

@@ -147,9 +147,11 @@ describe('stage approvals', () => {
       makeApprovalRequirement(),
     ]);
     expect(
-      gateApprovals({ name: 'prod', gates }, decision, undefined).map(
-        ({ id, policy, requirement }) => [id, policy, requirement?.status],
-      ),
+      gateApprovals(
+        { name: 'prod', gates, queue: [] },
+        decision,
+        undefined,
+      ).map(({ id, policy, requirement }) => [id, policy, requirement?.status]),
     ).toEqual([
       ['release', undefined, 'Waiting'],
       ['four-eyes/two', 'four-eyes', undefined],

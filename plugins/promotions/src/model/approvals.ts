@@ -8,6 +8,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  creatorOf,
   hasApprovalExpired,
   isOpen,
   isSelfApproval,
@@ -30,6 +31,8 @@ export interface GateApproval {
   requirement?: Requirement;
   /** Approvals given before the gate was evaluated. */
   early: Approval[];
+  /** The user who created the freight. Defaults to that of the requirement. */
+  creator?: string;
 }
 
 /**
@@ -41,14 +44,20 @@ export interface ApprovalActions {
   reject: boolean;
   /** The user's own decision, which can be withdrawn. */
   mine?: Approval;
-  why?: 'forbidden' | 'notAsked' | 'ownRequest';
+  why?: 'forbidden' | 'notAsked' | 'ownRequest' | 'ownVersion';
 }
 
 export function gateApprovals(
-  stage: Pick<BoardStage, 'name' | 'gates'>,
+  stage: Pick<
+    BoardStage,
+    'name' | 'gates' | 'environment' | 'promotion' | 'queue'
+  >,
   decision: Decision | undefined,
   freight: FreightWithStatus | undefined,
 ): GateApproval[] {
+  const place = { name: stage.name, environment: stage.environment?.name };
+  const creator =
+    freight && creatorOf(freight, place, requesterOf(stage, freight.id));
   return stage.gates.flatMap(({ id, policy, gate }) => {
     if (gate.kind !== 'approval') {
       return [];
@@ -59,7 +68,7 @@ export function gateApprovals(
       : (freight?.status.approvals ?? []).filter(
           approval => approval.stage === stage.name && approval.gate === id,
         );
-    return { id, policy, gate, requirement, early };
+    return { id, policy, gate, requirement, early, creator };
   });
 }
 
@@ -107,21 +116,21 @@ export function approvalActions(options: {
     return { ...none, mine, why: 'notAsked' };
   }
   const reject = mine?.decision !== 'reject';
-  if (
-    isSelfApproval(
-      gateApproval.gate,
-      { by: ref, decision: 'approve' },
-      requestedBy,
-    )
-  ) {
+  const { gate, requirement } = gateApproval;
+  const isMe = (author: string | undefined) =>
+    isSelfApproval(gate, { by: ref, decision: 'approve' }, author);
+  if (isMe(requestedBy)) {
     return { approve: false, reject, mine, why: 'ownRequest' };
+  }
+  if (isMe(gateApproval.creator ?? requirement?.approval?.creator)) {
+    return { approve: false, reject, mine, why: 'ownVersion' };
   }
   return {
     // A stale or expired approval can be given again.
     approve:
       mine?.decision !== 'approve' ||
       mine.stale === true ||
-      hasApprovalExpired(gateApproval.gate, mine, now),
+      hasApprovalExpired(gate, mine, now),
     reject,
     mine,
   };

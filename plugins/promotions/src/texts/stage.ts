@@ -115,6 +115,8 @@ export const stageTexts = {
     forbidden: 'You do not have permission to approve in this stage.',
     notAsked: 'You are not an approver for this requirement.',
     ownRequest: 'You cannot approve your own request.',
+    ownVersion:
+      'You created this version, so you can approve it only when another user requests it.',
     failed: 'Could not save your decision',
     failedHelp: 'The current status is shown below.',
   },

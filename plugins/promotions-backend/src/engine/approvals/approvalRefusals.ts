@@ -6,8 +6,10 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  creatorOf,
   isApprover,
   isSelfApproval,
+  isStepApprovalId,
   PipelineSnapshot,
   requesterOf,
   resolveApprovers,
@@ -39,7 +41,7 @@ export function refusalOf(
 export function stepRefusalOf(
   snapshot: PipelineSnapshot,
   { gate, stage, requestedBy }: StepApproval,
-  freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>,
+  freight: FreightWithStatus,
   vote: Vote,
 ): string | undefined {
   return refusal(snapshot, {
@@ -59,7 +61,7 @@ function refusal(
   options: {
     gate: ApprovalGate;
     vote: Vote;
-    freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>;
+    freight: FreightWithStatus;
     stage: string;
     requestedBy: string | undefined;
     /** The gate or step, capitalized for the start of a sentence. */
@@ -78,8 +80,17 @@ function refusal(
       approverList ? `Approvers: ${approverList}.` : 'The entity has no owner.'
     }`;
   }
-  return isSelfApproval(gate, vote, requestedBy)
-    ? `You requested ${freightVersion(freight)} for ${stage}, and ${lowerFirst(
+  const declared = snapshot.pipeline.stages.find(({ name }) => name === stage);
+  const creator = creatorOf(freight, declared ?? { name: stage }, requestedBy);
+  const isRequester = isSelfApproval(gate, vote, requestedBy);
+  // Before a request, the approval may still come to count.
+  const isOpen = requestedBy === undefined && !isStepApprovalId(gate.name);
+  const version = freightVersion(freight);
+  const act = isRequester
+    ? `requested ${version} for ${stage}`
+    : `created ${version}`;
+  return isRequester || (!isOpen && isSelfApproval(gate, vote, creator))
+    ? `You ${act}, and ${lowerFirst(
         subject,
       )} does not allow self-approval. Another user must approve it.`
     : undefined;

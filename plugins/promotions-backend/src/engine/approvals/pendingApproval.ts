@@ -108,7 +108,7 @@ function pendingIn(
   }).requirements.filter(
     ({ kind, status }) => kind === 'approval' && status === 'Waiting',
   );
-  const voters = votersIn(requirements);
+  const excluded = excludedFrom(requirements);
   const selfApproval = stageGates(snapshot, stage).some(
     ({ id, gate }) =>
       requirements.some(waiting => waiting.id === id) &&
@@ -130,7 +130,7 @@ function pendingIn(
     ),
     except: [
       ...new Set([
-        ...voters,
+        ...excluded,
         ...(promotion && !selfApproval ? [promotion.requestedBy] : []),
       ]),
     ],
@@ -165,7 +165,7 @@ function pendingStepApproval(
     ),
     except: [
       ...new Set([
-        ...votersIn(requirements),
+        ...excludedFrom(requirements),
         ...(step.requestedBy && !mayApproveThemselves
           ? [step.requestedBy]
           : []),
@@ -174,10 +174,11 @@ function pendingStepApproval(
   };
 }
 
-function votersIn(requirements: Requirement[]): string[] {
+/** Lists the approvers who have decided, or who created the version. */
+function excludedFrom(requirements: Requirement[]): string[] {
   return requirements.flatMap(({ approval }) =>
-    [...(approval?.approvals ?? []), ...(approval?.rejections ?? [])].map(
-      ({ by }) => by,
-    ),
+    [...(approval?.approvals ?? []), ...(approval?.rejections ?? [])]
+      .map(({ by }) => by)
+      .concat(approval?.creator ?? []),
   );
 }

@@ -266,7 +266,9 @@ function canApproveGate(
 
 function waitsFor({ status, approval }: Requirement, user: string): boolean {
   return (
-    status === 'Waiting' && !approval?.approvals.some(({ by }) => by === user)
+    status === 'Waiting' &&
+    approval?.creator !== user &&
+    !approval?.approvals.some(({ by }) => by === user)
   );
 }
 

@@ -1,5 +1,12 @@
 import { normalizeRef } from '../../lib/normalizeRef';
-import { Approval, ApprovalGate, PipelineSnapshot } from '../../model';
+import {
+  Approval,
+  ApprovalGate,
+  FreightWithStatus,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
+import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
 import { snapshotIndex } from './SnapshotIndex';
 
@@ -46,6 +53,25 @@ export function isSelfApproval(
     requestedBy !== undefined &&
     normalizeRef(requestedBy) === normalizeRef(approval.by)
   );
+}
+
+/**
+ * Returns the user who created the freight, if their approval is a self-approval:
+ * no other user has requested the promotion, and the stage has not verified it.
+ */
+export function creatorOf(
+  { createdBy, status }: Pick<FreightWithStatus, 'createdBy' | 'status'>,
+  stage: Pick<Stage, 'name' | 'environment'>,
+  requestedBy = createdBy,
+): string | undefined {
+  const verified = own(status.verifiedIn, stage.name);
+  const hasRun = verified && verified.environment === stage.environment;
+  const isAlone =
+    !requestedBy.startsWith('user:') ||
+    normalizeRef(requestedBy) === normalizeRef(createdBy);
+  return createdBy.startsWith('user:') && isAlone && !hasRun
+    ? createdBy
+    : undefined;
 }
 
 /**

@@ -26,6 +26,7 @@ export interface StageEvaluators {
   };
   /** Whether any gate needs to know who requested the promotion. */
   needsRequester: boolean;
+  isReturn: boolean;
 }
 
 /** By stage, then by the direction and hotfix status of the freight. */
@@ -70,6 +71,7 @@ export function stageEvaluators(
       },
       shared: new SharedGates(gates),
       needsRequester: gates.some(({ gate }) => gate.class === 'people'),
+      isReturn: direction === 'back',
     };
     variants.set(key, evaluators);
   }
@@ -196,7 +198,7 @@ export class FreightEvaluator {
   }
 
   #context(now: number, availableFrom: number): GateContext {
-    const { index, stage } = this.#evaluators;
+    const { index, stage, isReturn } = this.#evaluators;
     return {
       index,
       stage,
@@ -205,6 +207,7 @@ export class FreightEvaluator {
       id: '',
       availableFrom,
       requestedBy: this.#requestedBy,
+      isReturn,
     };
   }
 }

@@ -38,6 +38,8 @@ export interface GateContext {
   availableFrom: number;
   /** Entity ref of the requester, if any. */
   requestedBy: string | undefined;
+  /** Whether the stage returns to freight that it has verified. */
+  isReturn?: boolean;
 }
 
 /** A requirement without the fields that come from the gate itself. */

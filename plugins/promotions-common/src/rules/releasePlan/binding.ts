@@ -1,4 +1,4 @@
-import { fingerprint } from '../decision/fingerprint';
+import { canonicalJson, fingerprint } from '../decision/fingerprint';
 import { freightById } from '../decision/lists';
 import {
   Approval,
@@ -7,7 +7,9 @@ import {
   PlanChange,
   Stage,
 } from '../../model';
+import { isRecord } from '../../lib/isRecord';
 import { PlanContent, planChanges } from './changes';
+import { isImmutableInput } from './inputs';
 import { currentPlan, PlanPart, ReleasePlan } from './releasePlan';
 
 /** Characters of JSON that are stored for each half of a plan. */
@@ -30,6 +32,38 @@ export function planFor(
 export function isStale(snapshot: PipelineSnapshot, bound: PlanBound): boolean {
   return (
     bound.plan !== undefined && bound.plan !== planFor(snapshot, bound)?.digest
+  );
+}
+
+/**
+ * Whether two approvals together cover the current plan: `own` its artifacts and
+ * inputs, and `later`, of another release, its steps. Edited steps can read more
+ * inputs, if these are immutable or were approved with the steps.
+ */
+export function coversPlan(
+  snapshot: PipelineSnapshot,
+  { stage, freight }: { stage: Stage; freight: Freight },
+  { own, later }: { own: PlanBound; later: PlanBound },
+): boolean {
+  const { definition, inputs } = currentPlan(snapshot, stage, freight);
+  const [before, since] = [own, later].map(({ plan }) => {
+    const digest = plan?.split('.')[1];
+    const part = snapshot.planParts?.find(item => item.digest === digest);
+    return part ? JSON.parse(part.content) : {};
+  });
+  const isSame = (a: unknown, b: unknown) =>
+    canonicalJson([a]) === canonicalJson([b]);
+  const isApproved = ([name, value]: [string, unknown]) =>
+    isSame(before.inputs[name], value) ||
+    (before.inputs[name] === undefined &&
+      (name.startsWith('freight')
+        ? isImmutableInput(stage, name)
+        : isSame(since.inputs?.[name], value)));
+  return (
+    later.plan?.split('.')[0] === definition.digest &&
+    isSame(before.artifacts, inputs.content.artifacts) &&
+    isRecord(before.inputs) &&
+    Object.entries(inputs.content.inputs as object).every(isApproved)
   );
 }
 

@@ -43,6 +43,16 @@ export function readsEditableFreight(stage: Stage): boolean {
   return inputPathsOf(stage).some(isEditableFreight);
 }
 
+/** Whether an input of the stage, by its name in the plan, can never change. */
+export function isImmutableInput(stage: Stage, name: string): boolean {
+  return inputPathsOf(stage).some(
+    path =>
+      nameOf(path) === name &&
+      path[0] === 'freight' &&
+      !isEditableFreight(path),
+  );
+}
+
 /** Like {@link readsEditableFreight}, but only through `freight.origins`. */
 export function readsEditableOrigins(stage: Stage): boolean {
   return inputPathsOf(stage)

@@ -24,7 +24,7 @@ export function makeFreight(
     metadata: {},
     labels: {},
     createdAt: ago(age),
-    createdBy: JANE,
+    createdBy: 'origin:app',
     status: {
       currentlyIn: {},
       verifiedIn: {},

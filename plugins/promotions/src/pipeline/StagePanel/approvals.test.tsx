@@ -201,6 +201,18 @@ describe('ApprovalsTab', () => {
     ).toBe(true);
   });
 
+  it('does not offer to approve a version that the user created', async () => {
+    const board = guardedBoard();
+    const freight = board.freight.map(it => ({ ...it, createdBy: JANE }));
+    const panel = await open(new FakePromotionsApi({ ...board, freight }));
+    expect(
+      await offersNothing(
+        panel,
+        'You created this version, so you can approve it only when another user requests it.',
+      ),
+    ).toBe(true);
+  });
+
   it('prevents self-approval', async () => {
     const waiting = makePromotion('prod', 'calm-fox', {
       phase: 'Pending',

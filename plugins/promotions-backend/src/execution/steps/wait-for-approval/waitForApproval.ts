@@ -48,7 +48,7 @@ const config = z.strictObject({
     .boolean()
     .default(true)
     .describe(
-      'Whether to prevent the requester of the promotion from approving it',
+      'Whether to prevent the requester from approving, or the creator of the version if no user requested it',
     ),
   expiresAfter: durationField('How long an approval is valid.', {
     shortest: 1_000,

@@ -35,7 +35,7 @@ export const approvalGateSchema = z
     preventSelfApproval: z
       .boolean()
       .describe(
-        'Prevents the requester from approving their own promotion. Default: true.',
+        'Prevents the requester from approving, or the creator of the version if no user requests it. Default: true.',
       )
       .optional(),
     expiresAfter: durationField(

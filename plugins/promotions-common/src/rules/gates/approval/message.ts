@@ -7,6 +7,9 @@ import {
   personName,
 } from '../../../lib/sentences';
 
+/** A user whose approval would be a self-approval. */
+export type Author = 'requester' | 'creator';
+
 function authorName({ by }: Pick<Approval, 'by'>): string {
   return personName(by);
 }
@@ -16,13 +19,13 @@ function authorName({ by }: Pick<Approval, 'by'>): string {
  * ignored. A waiting message names no user, because promotions store it as text,
  * in which pages cannot show display names.
  *
- * @param needsRequester - whether there are too few approvers without the requester
+ * @param needed - the user without whom there are too few approvers
  */
 export function approvalMessage(
   gate: ApprovalGate,
   progress: ApprovalProgress,
   approvers: Approvers,
-  needsRequester: boolean,
+  needed: Author | undefined,
 ): string {
   const { rejections, missing, ignored } = progress;
   if (rejections.length > 0) {
@@ -35,11 +38,13 @@ export function approvalMessage(
   if (missing === 0) {
     return [approved(progress), ...unknownNote(gate, approvers)].join(' ');
   }
-  const status = needsRequester
+  const role =
+    needed === 'creator' ? 'created the version' : 'is the requester';
+  const status = needed
     ? `Cannot be met: all approvers (${approverNames(
         gate.from,
         approvers,
-      )}) must approve, but one is the requester and self-approval is not allowed.`
+      )}) must approve, but one ${role} and self-approval is not allowed.`
     : waiting(gate, progress, approvers);
   return [status, ...notes].join(' ');
 }

@@ -1,14 +1,19 @@
 import { normalizeRef } from '../../../lib/normalizeRef';
-import { approvalExpiry, isSelfApproval } from '../../decision/approvals';
+import {
+  approvalExpiry,
+  creatorOf,
+  isSelfApproval,
+} from '../../decision/approvals';
 import { compareApprovals } from '../../decision/gateDecisions';
 import { Approvers, isApprover } from '../../decision/approvers';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../../model';
-import { changesSince, isStale } from '../../releasePlan/binding';
+import { changesSince, coversPlan, isStale } from '../../releasePlan/binding';
+import { own } from '../../../lib/own';
 import { formatRoundedDuration } from '../../../lib/sentences';
 import { toInstant } from '../../../lib/time/instant';
 import { GateResult, GateContext, GateRule } from '../GateRule';
-import { approvalMessage } from './message';
+import { approvalMessage, Author } from './message';
 
 /** The `who` of a gate that lists no approvers. */
 const APPROVE_PERMISSION = 'permission:promotions.gate.approve';
@@ -30,7 +35,8 @@ export const approvalRule: GateRule<ApprovalGate> = {
     }
     const { index, stage, freight } = context;
     return index.approvals(stage.name, freight.id).length === 0 &&
-      !needsRequester(gate, context)
+      !excludedCreator(gate, context) &&
+      !neededAuthor(gate, context)
       ? evaluateUndecided(gate, context)
       : evaluateDecisions(gate, context);
   },
@@ -86,11 +92,12 @@ function evaluateDecisions(
   const approvers = context.index.approvers(gate.from);
   const progress = progressOf(gate, context);
   const { approvals, rejections, missing } = progress;
-  const excluded = needsRequester(gate, context);
+  const excluded = neededAuthor(gate, context);
+  const creator = excludedCreator(gate, context);
   const unattainable =
     missing > 0 &&
     !approvers.anyone &&
-    (approvers.users.size < gate.count || excluded);
+    (approvers.users.size < gate.count || excluded !== undefined);
   const status = statusOf(gate, progress, approvers);
   // Undefined if there are too few approvals.
   const last = approvals[Math.max(0, gate.count - 1)];
@@ -103,22 +110,42 @@ function evaluateDecisions(
     approval: {
       ...progress,
       ignored: withChanges(progress, context),
+      ...(creator && { creator }),
       ...(unattainable && { unattainable }),
     },
   };
 }
 
-/** Whether the gate needs the requester's approval, which it does not accept. */
-function needsRequester(
+/** Returns the creator of the freight, if that is an approver who may not approve. */
+function excludedCreator(
   gate: ApprovalGate,
-  { index, requestedBy }: GateContext,
-): boolean {
-  const { users } = index.approvers(gate.from);
-  return (
-    gate.preventSelfApproval &&
-    users.size === gate.count &&
-    users.has(normalizeRef(requestedBy ?? ''))
-  );
+  { index, stage, freight: { id }, requestedBy }: GateContext,
+): string | undefined {
+  // The context of a step has only the names.
+  const freight = gate.preventSelfApproval && index.freight(id);
+  const creator =
+    freight &&
+    creatorOf(freight, index.stage(stage.name) ?? stage, requestedBy);
+  return creator && isApprover(index.approvers(gate.from), creator)
+    ? creator
+    : undefined;
+}
+
+/** Returns whose approval the gate needs, but does not accept. */
+function neededAuthor(
+  gate: ApprovalGate,
+  context: GateContext,
+): Author | undefined {
+  const { users } = context.index.approvers(gate.from);
+  if (!gate.preventSelfApproval || users.size !== gate.count) {
+    return undefined;
+  }
+  if (users.has(normalizeRef(context.requestedBy ?? ''))) {
+    return 'requester';
+  }
+  return users.has(normalizeRef(excludedCreator(gate, context) ?? ''))
+    ? 'creator'
+    : undefined;
 }
 
 function withChanges(
@@ -203,7 +230,10 @@ function progressOf(
         ...entry,
         why: `Expired after ${age}.`,
       });
-    } else if (isStale(index.snapshot, entry)) {
+    } else if (
+      isStale(index.snapshot, entry) &&
+      !coversReturn(gate, entry, context)
+    ) {
       ignored.push({
         ...entry,
         stale: true,
@@ -224,6 +254,42 @@ function progressOf(
   };
 }
 
+/**
+ * Whether an approval still counts for a return to its freight, because the gate
+ * has approved the current steps with a later release in the stage.
+ */
+function coversReturn(
+  gate: ApprovalGate,
+  entry: Approval,
+  context: GateContext,
+): boolean {
+  const { index, stage, freight, now, isReturn } = context;
+  const verified = isReturn && own(freight.status.verifiedIn, stage.name);
+  if (!verified) {
+    return false;
+  }
+  return index
+    .promotions(stage.name)
+    .filter(({ startedAt = '' }) => startedAt >= verified.verifiedAt)
+    .some(({ freight: ids, requestedBy }) =>
+      ids.some(id => {
+        const released = {
+          ...context,
+          freight: index.freight(id)!,
+          requestedBy,
+        };
+        const valid = (released.freight ? latestPerUser(released) : []).filter(
+          later =>
+            isApproval(later) &&
+            whyIgnored(gate, later, released) === undefined &&
+            approvalExpiry(gate, later) > now &&
+            coversPlan(index.snapshot, context, { own: entry, later }),
+        );
+        return valid.length >= gate.count;
+      }),
+    );
+}
+
 /** Each user's latest decision, oldest first. */
 function latestPerUser({ index, stage, freight, id }: GateContext): Approval[] {
   const sorted = index
@@ -238,13 +304,17 @@ function latestPerUser({ index, stage, freight, id }: GateContext): Approval[] {
 function whyIgnored(
   gate: ApprovalGate,
   entry: Approval,
-  { index, requestedBy }: GateContext,
+  context: GateContext,
 ): string | undefined {
+  const { index, requestedBy } = context;
   if (!isApprover(index.approvers(gate.from), entry.by)) {
     return 'Not from an approver for this requirement.';
   }
-  return isSelfApproval(gate, entry, requestedBy)
-    ? 'Requesters cannot approve their own promotion.'
+  if (isSelfApproval(gate, entry, requestedBy)) {
+    return 'Requesters cannot approve their own promotion.';
+  }
+  return isSelfApproval(gate, entry, excludedCreator(gate, context))
+    ? 'The creator of a version can approve only the request of another user.'
     : undefined;
 }
 
