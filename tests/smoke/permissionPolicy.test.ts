@@ -197,6 +197,24 @@ describe('createPromotionsPolicy', () => {
     expect(await decide(named('other.read'), userOf('team'))).toBeUndefined();
   });
 
+  it.each([
+    { type: 'basic', attributes: { action: 'read' } },
+    { type: 'resource', resourceType: 'promotions-stage', attributes: {} },
+    {
+      type: 'resource',
+      resourceType: 'promotions-pipeline',
+      attributes: { action: 'read' },
+    },
+  ] as const)('denies everyone an unknown permission: %j', async fields => {
+    const permission = { name: 'promotions.new', ...fields };
+
+    for (const user of ['visitor', 'release', 'platform']) {
+      expect(await create(ROLES)({ permission }, userOf(user))).toEqual({
+        result: 'DENY',
+      });
+    }
+  });
+
   it('lets owners promote everywhere if no environment is reserved', async () => {
     const decision = await create({})(
       { permission: promotionCreatePermission },

@@ -5,7 +5,6 @@ import {
 import {
   AuthorizeResult,
   isPermission,
-  isReadPermission,
   isResourcePermission,
   Permission,
   PolicyDecision,
@@ -20,11 +19,14 @@ import {
   freezeManagePermission,
   gateApprovePermission,
   gateOverridePermission,
+  pipelineReadPermission,
   policyManagePermission,
   promotionAbortPermission,
   promotionCreatePermission,
+  promotionsPermissions,
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
+  stageReadPermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -84,11 +86,14 @@ function decide(
   const isAdmin = isIn(settings.admins);
   const isManager = isIn(settings.releaseManagers);
 
+  if (!is(...promotionsPermissions)) {
+    return allowIf(false);
+  }
   if (is(changeLogReadPermission)) {
     return allowIf(isIn(settings.auditors));
   }
   // Each approval lists its own approvers.
-  if (isReadPermission(permission) || is(gateApprovePermission)) {
+  if (is(pipelineReadPermission, stageReadPermission, gateApprovePermission)) {
     return allowIf(true);
   }
   if (is(...ADMINISTRATION)) {
