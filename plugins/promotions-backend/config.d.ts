@@ -83,6 +83,12 @@ export interface Config {
          */
         url: string;
         /**
+         * Files and folders that pipelines may change, such as `apps/{entity}`.
+         * `{entity}` and `{namespace}` are the entity's name and namespace. An
+         * empty list makes the git repository read-only. Default: all files.
+         */
+        paths?: string[];
+        /**
          * Show promotions of the repository's commits as deployments on GitHub
          * or GitLab. `true` uses the stage name as the environment name; a
          * string such as `{entity}/{stage}` sets a name pattern. Default:

@@ -57,13 +57,18 @@ export interface GrantedRepository {
   allowBypass?: boolean;
   /**
    * Returns the reason why a branch or tag must not change these files: they
-   * belong to an environment that the stage is not part of. Returns undefined
-   * if the change is allowed. Call it before each push and merge. Without
-   * `paths`, it checks for any file.
+   * are outside the granted paths, or belong to an environment that the stage is
+   * not part of. Returns undefined if the change is allowed. Call it before each
+   * push and merge. Without `paths`, it checks for any file.
    */
   refusal?(change: {
     branch: string;
     paths?: readonly string[];
+    /**
+     * Set if a new branch or tag takes the files unchanged from an existing
+     * commit. They need not be within the granted paths.
+     */
+    inherited?: boolean;
   }): string | undefined;
 }
 

@@ -8,7 +8,8 @@ import { WorkRepository } from './WorkRepository';
 
 const TARGET = 'refs/promotions/target';
 const HEAD = 'refs/promotions/head';
-const NAMES = ['--name-only', '--no-renames', '-z'];
+/** A repository's `.gitmodules` could otherwise hide a changed submodule. */
+const NAMES = ['--name-only', '--no-renames', '--ignore-submodules=none', '-z'];
 
 /** Cache of the files changed by recently checked pull requests. */
 const mergePathsCache = new LRUCache<string, string[]>({ max: 100 });
@@ -40,18 +41,21 @@ export async function assertMayPush(
     ...(remote ? [`^${remote}`] : []),
     '--',
   );
-  let published: string[] = [];
-  if (remote) {
-    published = await list('diff', ...NAMES, remote, tip, '--');
-  } else if (
-    repository.isDetached ||
-    access.refusal({ branch: cloned }) === undefined
-  ) {
-    // No guard has checked the cloned commit, so all of its files are new here.
-    published = await list('ls-tree', '-r', '--name-only', '-z', tip);
-  }
+  const published = remote
+    ? await list('diff', ...NAMES, remote, tip, '--')
+    : [];
   const paths = [...new Set([...committed, ...published])];
+  const inherited = true;
+  const isUnguarded =
+    !remote &&
+    (repository.isDetached ||
+      access.refusal({ branch: cloned, inherited }) === undefined);
   throwIfDenied(access.refusal({ branch: ref, paths }));
+  if (isUnguarded && access.refusal({ branch: ref, inherited }) !== undefined) {
+    // No guard has checked the cloned commit, so all of its files are new here.
+    const all = await list('ls-tree', '-r', '--name-only', '-z', tip);
+    throwIfDenied(access.refusal({ branch: ref, paths: all, inherited }));
+  }
 }
 
 /**

@@ -233,6 +233,7 @@ export function createOutbounds(options: {
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
       refusal: change => {
         const refusal =
+          (registryPush ? undefined : permissions.changeRefusal(url, change)) ??
           guard?.change({ ...change, url, credentials, registryPush }) ??
           reach.change({ ...change, url });
         const { branch, paths = [undefined] } = change;

@@ -1,8 +1,12 @@
-import { stringifyEntityRef } from '@backstage/catalog-model';
+import {
+  DEFAULT_NAMESPACE,
+  stringifyEntityRef,
+} from '@backstage/catalog-model';
 import { ScmIntegrationRegistry } from '@backstage/integration';
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
+  GrantedRepository,
   isTerminal,
   OutboundRequest,
   ownRepository,
@@ -12,7 +16,7 @@ import { AddressRules } from './addresses';
 import { coversCluster, describeClusterResource } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { forgeApi, isBelow, isGraphqlOf } from './forgeApi';
-import { coversHost, coversRepository } from './patterns';
+import { coversHost, coversRepository, mayCoverRepository } from './patterns';
 import { servesRegistry } from './registries';
 import { coversTopic, isReservedTopic } from './topics';
 import {
@@ -21,8 +25,13 @@ import {
   parseRepositoryUrl,
   redactUrl,
 } from './urls';
+import { WritablePaths } from './writablePaths';
 
 type RegistryAccess = NonNullable<OutboundRequest['registry']>;
+
+export type GitChange = Parameters<
+  NonNullable<GrantedRepository['refusal']>
+>[0];
 
 /** An allowed URL with its rules, or the reason for refusal. */
 export type Permission =
@@ -34,6 +43,10 @@ export type Permission =
  */
 export interface Permissions {
   repository(url: string, options?: { registryPush?: boolean }): Permission;
+  /** The limit on writes to an allowed git repository, if there is one. */
+  writablePaths(repository: URL): WritablePaths | undefined;
+  /** Returns why a change to an allowed git repository exceeds that limit. */
+  changeRefusal(repository: URL, change: GitChange): string | undefined;
   url(url: string): Permission;
   /** Checks a URL of the API of the repository's forge. */
   forge(url: string, repository: string): Permission;
@@ -139,8 +152,44 @@ export function permissionsFor(
             ),
           };
     });
+  const writablePaths = (url: URL) => {
+    const entries = grants
+      .flatMap(({ repositories }) => repositories)
+      .filter(item => coversRepository(item.url, url));
+    // Registering an entity from a shared repository must not unlock all of it.
+    const isLimited =
+      entries.length > 0
+        ? entries.every(({ paths }) => paths)
+        : options.grants
+            .flatMap(({ repositories }) => repositories)
+            .some(it => it.paths?.length && mayCoverRepository(it.url, url));
+    const granted = entries.flatMap(({ paths = [] }) => paths);
+    return isLimited ? new WritablePaths(granted, nameOf(entity)) : undefined;
+  };
   return {
     repository,
+    writablePaths,
+    changeRefusal: (url, { paths, inherited }) => {
+      const writable = writablePaths(url);
+      if (!writable) {
+        return undefined;
+      }
+      const { patterns } = writable;
+      const denied = inherited
+        ? undefined
+        : (paths ?? ['every file']).find(path => !writable.covers(path));
+      if (denied === undefined && patterns.length > 0) {
+        return undefined;
+      }
+      const limit =
+        patterns.length > 0
+          ? `they are limited to ${formatList(patterns)}`
+          : 'it is read-only for them';
+      return notGranted(
+        `change ${denied ?? 'anything'} in ${redactUrl(url)}: ${limit}`,
+        'repositories[].paths',
+      );
+    },
     forgeEnvironment: text => {
       const granted = repository(text);
       return 'refusal' in granted
@@ -242,14 +291,13 @@ function checkHost(
     : { url, rules: { allowLoopback }, credentials };
 }
 
+export function nameOf(entity: Record<string, unknown>) {
+  const { name = 'unknown', namespace = DEFAULT_NAMESPACE } =
+    (entity.metadata ?? {}) as { name?: string; namespace?: string };
+  return { name, namespace };
+}
+
 function refOf(entity: Record<string, unknown>): string {
-  const { name, namespace } = (entity.metadata ?? {}) as {
-    name?: string;
-    namespace?: string;
-  };
-  return stringifyEntityRef({
-    kind: String(entity.kind ?? 'unknown'),
-    namespace,
-    name: name ?? 'unknown',
-  });
+  const kind = String(entity.kind ?? 'unknown');
+  return stringifyEntityRef({ kind, ...nameOf(entity) });
 }

@@ -8,6 +8,7 @@ import { createOutbounds } from './createOutbounds';
 
 const READ_ONLY = 'This task is read-only.';
 const REPOSITORY = 'https://git.example.com/shop/deploy';
+const SHARED = 'https://git.example.com/shop/shared';
 const IMAGES = 'https://registry.example.com/shop';
 const config = readConfig(
   new ConfigReader({
@@ -29,7 +30,13 @@ const config = readConfig(
               allowRegistryPush: true,
             },
             { url: IMAGES },
+            { url: SHARED, paths: ['reports'] },
           ],
+        },
+        {
+          name: 'production-files',
+          environments: ['production'],
+          repositories: [{ url: SHARED, paths: ['live'] }],
         },
         {
           name: 'production',
@@ -78,6 +85,15 @@ describe('a read-only task', () => {
       'https://git.example.com/shop/reports',
     );
     expect(reports.refusal!({ branch: 'main' })).toBeUndefined();
+  });
+
+  it('cannot write to paths that are granted only to its environment', async () => {
+    const shared = await outbound.repository(SHARED);
+    const refusalOf = (path: string) =>
+      shared.refusal!({ branch: 'main', paths: [path] });
+
+    expect(refusalOf('reports/a.json')).toBeUndefined();
+    expect(refusalOf('live/a.yaml')).toContain(READ_ONLY);
   });
 
   it('needs no host grant to push to a registry that is granted to all stages', async () => {

@@ -1,13 +1,14 @@
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import { OutboundRequest } from '@promotions/backstage-plugin-promotions-node';
-import { EnvironmentReach, Environments } from './environments/Environments';
+import { Environments } from './environments/Environments';
 import { ownsRepository } from './environments/ownership';
 import { describeClusterResource } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
-import { Permissions } from './permissions';
+import { GitChange, Permissions } from './permissions';
 import { parseRepositoryUrl, redactUrl } from './urls';
 
-type Change = Parameters<EnvironmentReach['change']>[0] & {
+type Change = GitChange & {
+  url: URL;
   /** The credentials of the grant that allowed the repository. */
   credentials?: RepositoryCredentials;
   registryPush?: boolean;
@@ -75,7 +76,9 @@ export function readOnlyGuard(
         reach.change(change) ??
         reserved(
           redactUrl(change.url),
-          'refusal' in granted || granted.credentials !== credentials,
+          'refusal' in granted ||
+            granted.credentials !== credentials ||
+            (!registryPush && common.changeRefusal(change.url, change)),
         )
       );
     },

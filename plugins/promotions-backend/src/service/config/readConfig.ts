@@ -42,6 +42,7 @@ import {
 } from './senders';
 import { grantedCluster } from '../../outbound/clusters';
 import { GRANTED_TOPIC_PATTERN, isReservedTopic } from '../../outbound/topics';
+import { grantedPath } from '../../outbound/writablePaths';
 import { SenderConfig } from '../../integrations/events/configuredSenders';
 import { GrantOptions } from '../../outbound/grants';
 import { builtInConditionSources } from '../../execution/sources';
@@ -101,6 +102,7 @@ const grants = z.array(
       .array(
         z.strictObject({
           url: z.url({ protocol: /^https?$/ }),
+          paths: z.array(grantedPath).optional(),
           deployments: deployments.optional(),
           allowBypass: z.boolean().optional(),
           allowRegistryPush: z.boolean().optional(),
