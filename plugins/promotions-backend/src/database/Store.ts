@@ -74,6 +74,7 @@ import {
   DescribeStage,
   WorkRef,
 } from './types';
+import { listStoredEntities } from './pipelines/storedEntity';
 import * as versionFields from './promotions/versionFields';
 import * as writers from './promotions/writers';
 import { listWaits } from './gates/waits';
@@ -224,6 +225,7 @@ export class Store {
   readWritingSteps = this.single(versionFields.readWritingSteps);
   readDesiredStates = this.single(versionFields.readDesiredStates);
   listDesiredStates = this.single(versionFields.listDesiredStates);
+  listStoredEntities = this.single(listStoredEntities);
 
   // Deployment events
   findDeclared = this.single(declared.findDeclared);

@@ -192,9 +192,13 @@ export class Caller {
     return readable;
   }
 
+  may(permission: BasicPermission): Promise<boolean> {
+    return this.#sources.allows(permission);
+  }
+
   /** @throws NotAllowedError */
   async assert(permission: BasicPermission): Promise<void> {
-    if (!(await this.#sources.allows(permission))) {
+    if (!(await this.may(permission))) {
       throw this.#denial(`Permission denied: requires ${permission.name}.`);
     }
   }

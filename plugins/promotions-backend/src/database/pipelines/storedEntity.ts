@@ -3,6 +3,7 @@ import {
   formerRefsOf,
   STORED_PATHS,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 
 /** Whether a filter on this path can match a stored entity. */
@@ -61,4 +62,16 @@ export function withFormerRefs(
 ): Record<string, unknown> {
   const refs = new Set([...formerRefsOf(fromJson(previous)), ...added]);
   return refs.size > 0 ? { ...entity, formerRefs: [...refs] } : entity;
+}
+
+/** Lists the pipelines that are not archived, with their stored entities. */
+export async function listStoredEntities(tx: Knex) {
+  const rows = await tx('pipelines')
+    .whereNot('state', 'Archived')
+    .select<Record<string, string>[]>('id', 'entity_ref', 'entity');
+  return rows.map(({ id, entity_ref: entityRef, entity }) => ({
+    id,
+    entityRef,
+    entity: fromJson<Record<string, unknown>>(entity),
+  }));
 }

@@ -10,6 +10,7 @@ import { Fleet } from '../../fleet/scope';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
 import { ImageResolver } from '../../integrations/discovery/resolveImages';
 import { DocumentValidator } from '../validation/DocumentValidator';
+import { GrantAudit } from '../validation/GrantAudit';
 import type { AuthorizedCall } from './authorize';
 import { RouterStore } from './store';
 
@@ -23,6 +24,7 @@ export interface HandlerSources {
   previewer: Pick<Previewer, 'preview'>;
   templates: Templates;
   validator: DocumentValidator;
+  grantAudit?: GrantAudit;
   /** Adds digests to the images of new freight. */
   resolver?: ImageResolver;
   /** Base URL of the API, for the OpenAPI document. */

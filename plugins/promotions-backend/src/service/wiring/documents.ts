@@ -3,6 +3,7 @@ import { PipelineCatalog } from '../../catalog';
 import { RepositoryPushes } from '../../catalog/RepositoryPushes';
 import { createTemplates } from '../../catalog/templates/createTemplates';
 import { DocumentValidator } from '../validation/DocumentValidator';
+import { GrantAudit } from '../validation/GrantAudit';
 import { Core } from './core';
 import { Watching } from './watching';
 
@@ -57,7 +58,9 @@ export function createDocuments(parts: Core & Watching) {
     maxBytes: config.documents.maxBytes,
   });
 
-  return { templates, pipelines, pushes, validator };
+  const grantAudit = new GrantAudit(config.grants, store);
+
+  return { templates, pipelines, pushes, validator, grantAudit };
 }
 
 export type Documents = ReturnType<typeof createDocuments>;

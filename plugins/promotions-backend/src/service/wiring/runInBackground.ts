@@ -82,6 +82,14 @@ export function runInBackground(
       scope: 'local',
       fn: () => store.wakeReleasesInProgress(now()),
     });
+    await scheduler.scheduleTask({
+      id: 'audit-grants',
+      frequency: { hours: 24 },
+      initialDelay: { minutes: 5 },
+      timeout: { minutes: 10 },
+      scope: 'local',
+      fn: () => parts.grantAudit.log(logger),
+    });
     await jobs.schedule({
       id: 'archive-history',
       frequency: { milliseconds: config.history.interval },

@@ -31,6 +31,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     previewer,
     templates,
     validator,
+    grantAudit: parts.grantAudit,
     resolver,
     auditor,
     baseUrl: await services.discovery.getExternalBaseUrl('promotions'),

@@ -31,7 +31,8 @@ export const validationOperations = {
     path: '/pipelines/{id}/warnings',
     tag,
     summary: 'Get the likely mistakes in the active document of a pipeline',
-    description: 'Empty unless you can read all stages.',
+    description:
+      'Empty unless you can read all stages. With `promotions.environment.manage`, it also lists grants that let the pipeline write the files of another one.',
     params: pipelineParams,
     result: documentWarningsSchema,
     success: { 200: 'The warnings.' },

@@ -1,5 +1,6 @@
 import {
   ArchivedRecord,
+  environmentManagePermission,
   PipelineSummary,
   PromotionChanges,
   promotionCreatePermission,
@@ -31,6 +32,7 @@ export function pipelineHandlers({
   store,
   changes,
   validator,
+  grantAudit,
 }: HandlerSources): Handlers {
   return {
     async listPipelines({ caller, query }) {
@@ -77,10 +79,13 @@ export function pipelineHandlers({
     validateDocument: ({ entity, body }) =>
       validator.validate(entity, body.document),
 
-    getDocumentWarnings: async ({ pipeline: { view, summary } }) => ({
+    async getDocumentWarnings({ caller, pipeline: { view, summary } }) {
+      const isAdministrator = await caller.may(environmentManagePermission);
+      const ofGrants = isAdministrator && (await grantAudit?.of(summary.id));
       // Warnings quote the document, which names all stages.
-      warnings: view.everything ? await validator.warningsOf(summary) : [],
-    }),
+      const own = view.everything ? await validator.warningsOf(summary) : [];
+      return { warnings: [...own, ...(ofGrants || [])] };
+    },
 
     async getDecisions({ pipeline, actor, query }) {
       if (query.stage !== undefined) {
