@@ -17,6 +17,7 @@ import {
   createDecider,
   describeRollbackByHand,
   desiredStateViews,
+  withoutFileContents,
   hasAutoPromotion,
   hasPromotionEnded,
   healthTypes,
@@ -91,6 +92,7 @@ export function buildStage(options: {
     snapshot.freight.find(item => item.id === id),
   );
   const desired = desiredStateViews(snapshot, stage);
+  const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
@@ -107,7 +109,9 @@ export function buildStage(options: {
       state: inStage(snapshot.targets).find(s => s.target === target.name),
       facts: targetFacts(snapshot, { stage, target: target.name }, desired),
     })),
-    ...(desired.length > 0 && { desired }),
+    ...(desired.length > 0 && {
+      desired: allowed.promote ? desired : desired.map(withoutFileContents),
+    }),
     requiredTargets: stage.requiredTargets,
     gates: gatesOf(snapshot, stage),
     freezes: of(snapshot.freezes, stage) ?? [],
@@ -142,7 +146,7 @@ export function buildStage(options: {
       rollback: suggestRollback({ snapshot, stage, now, actor: viewer.ref }),
       ...failuresOf(snapshot, stage),
     }),
-    permissions: permissions.stage(stage),
+    permissions: allowed,
   };
 }
 

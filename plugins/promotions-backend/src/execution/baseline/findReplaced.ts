@@ -6,6 +6,7 @@ import {
   artifactRevisions,
   artifactSlot,
   isFileHash,
+  isPublicValue,
   likenessOfValue,
   parseReference,
   withJoinedDigests,
@@ -19,7 +20,7 @@ const VERSION =
 /** A field that a promotion set to one of its artifacts. */
 interface Replacement {
   artifact: Artifact;
-  value: string;
+  field: WrittenField;
   replaced: string;
 }
 
@@ -81,16 +82,19 @@ function replacementOf(
         .includes(artifact.name),
     );
   const [best] = naming.sort((a, b) => fit(b) - fit(a));
-  return (
-    best && { artifact, value: best.value ?? '', replaced: best.replaced ?? '' }
-  );
+  return best && { artifact, field: best, replaced: best.replaced ?? '' };
 }
 
 function earlierArtifact({
   artifact,
-  value,
+  field,
   replaced,
 }: Replacement): Artifact | undefined {
+  // The artifact would show the value to every reader.
+  if (!isPublicValue({ ...field, value: replaced })) {
+    return undefined;
+  }
+  const { value = '' } = field;
   const [revision] = artifactRevisions(artifact);
   // The steps may write text around the version, as in `?ref=v1.2.0`.
   const [prefix, suffix] = value.split(revision);

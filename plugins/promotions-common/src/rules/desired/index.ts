@@ -2,5 +2,6 @@ export * from './actualVersion';
 export * from './declaredWrites';
 export * from './fieldChanges';
 export * from './outsideChanges';
+export * from './publicValues';
 export * from './targetFacts';
 export * from './versionsHeld';

@@ -22,6 +22,7 @@ import {
   VersionField,
 } from '../../model';
 import { withJoinedDigests } from './fieldChanges';
+import { isPublicValue } from './publicValues';
 
 /** The versions of a pipeline, and where they were promoted. */
 export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
@@ -142,6 +143,9 @@ function describeValues(fields: VersionField[]): string {
   const values = fields.flatMap(field => {
     if (isFileHash(field)) {
       return 'other contents';
+    }
+    if (field.value && !isPublicValue(field)) {
+      return 'a hidden value';
     }
     return field.value ?? (field.origin === undefined ? [] : 'no value');
   });

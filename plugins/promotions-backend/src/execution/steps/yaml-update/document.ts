@@ -73,7 +73,9 @@ export function parseDocument(text: string): Document {
   const [error] = document.errors;
   if (error || next) {
     throw new YamlSyntaxError(
-      error?.message ?? 'Unexpected start of another document',
+      // After a colon, the parser quotes the file, which readers may not see.
+      error?.message.replace(/(?<=\w): .*/s, '') ??
+        'Unexpected start of another document',
       error?.pos[0] ?? next.range[0],
     );
   }
