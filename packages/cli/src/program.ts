@@ -55,6 +55,7 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
     .option('--approvers <group>', 'group that approves production')
     .option('--pull-request', 'change production through a pull request')
     .option('--catalog <file>', 'catalog file of the component')
+    .option('--location <url>', 'repository that has the catalog file')
     .option('--merge-into <file>', 'add the configuration to this app-config')
     .option('-o, --output <folder>', 'folder for new files', '.')
     .option('--force', 'overwrite existing files')
@@ -72,6 +73,7 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
       '--entity <ref>',
       'catalog entity that gets the grants and policies',
     )
+    .option('--location <url>', "repository that has the entity's catalog file")
     .option(
       '--merge-into <file>',
       'add the configuration to an existing app-config file',

@@ -5,6 +5,8 @@ export interface GeneratedPipeline {
   needs: Needs;
 }
 
+export const WHOLE_REPOSITORY = '';
+
 /** Something that administrators must grant or configure for a pipeline. */
 export type Need = (
   | {
@@ -13,6 +15,8 @@ export type Need = (
       url: string;
       /** Branches that the stage pushes to, or merges into. */
       branches?: string[];
+      /** Files and folders that steps change. Without any, it is read-only. */
+      paths?: string[];
       /** Whether a step pushes images or charts to it. */
       registryPush?: boolean;
     }

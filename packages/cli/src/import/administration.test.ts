@@ -75,16 +75,60 @@ describe('grants', () => {
 
     expect(granted).toEqual({
       repositories: [
-        { url: `https://${IMAGE}` },
-        { url: 'https://docker.io/library/nginx' },
-        { url: 'https://registry.example.com/charts/db' },
-        { url: 'https://charts.example.com' },
+        { url: `https://${IMAGE}`, paths: [] },
+        { url: 'https://docker.io/library/nginx', paths: [] },
+        { url: 'https://registry.example.com/charts/db', paths: [] },
+        { url: 'https://charts.example.com', paths: [] },
       ],
       clusters: [
         { cluster: 'main', namespaces: ['argocd'], names: ['web'] },
         { cluster: 'main', namespaces: ['data'], names: ['db'] },
       ],
     });
+  });
+
+  it.each([
+    [
+      'yaml-update',
+      {
+        path: './src/web/${{ ctx.stage }}.yaml',
+        updates: [{ key: 'a', value: 'b' }],
+      },
+      ['web/dev.yaml'],
+    ],
+    [
+      'kustomize-set-image',
+      { path: 'src/web/dev' },
+      ['web/dev/[Kk]ustomization*'],
+    ],
+    [
+      'copy',
+      { inPath: 'src/a', outPath: 'src/web/${{ ctx.targetFreight.alias }}/a' },
+      ['web'],
+    ],
+    ['git-clear', { path: './src' }, undefined],
+  ])('limits the repository to what %s writes', (uses, config, paths) => {
+    const clone = (repoURL: string, path: string) => ({
+      uses: 'git-clone',
+      config: { repoURL, checkout: [{ branch: 'main', path }] },
+    });
+    const { granted, configuration } = importSteps(
+      [
+        clone(REPOSITORY, './src'),
+        clone('https://git.example.com/charts.git', './charts'),
+        { uses: 'delete', config: { path: './charts/a' } },
+        { uses, config },
+        { uses: 'git-commit', config: { path: './src', message: 'Update' } },
+        { uses: 'git-push', config: { path: './src' } },
+      ],
+      [{ image: { repoURL: IMAGE } }],
+    );
+
+    expect(granted.repositories.slice(1)).toEqual([
+      { url: REPOSITORY, paths },
+      { url: 'https://git.example.com/charts.git', paths: [] },
+    ]);
+    expect(configuration.includes('write anywhere')).toBe(!paths);
   });
 
   it('grants nothing for a step that was not imported', () => {

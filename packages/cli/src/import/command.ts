@@ -1,8 +1,10 @@
-import { basename, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { CliError, ExitCode } from '../exitCodes';
 import { Io, print, printJson } from '../io';
-import { Entity } from '../generate/administration';
-import { findConfigurationFile } from '../generate/appConfig';
+import { Entity, locationIn } from '../generate/administration/entities';
+import { APP_CONFIG, findConfigurationFile } from '../generate/appConfig';
+import { remoteLocation } from '../generate/catalogLocations';
 import { FORMATS } from './formats';
 import { importPipelines } from './importPipelines';
 import { prerequisitesOf } from '../generate/prerequisites';
@@ -13,6 +15,7 @@ import { writeFiles } from '../generate/writeFiles';
 export interface ImportOptions {
   output?: string;
   entity?: string;
+  location?: string;
   mergeInto?: string;
   force?: boolean;
   json?: boolean;
@@ -22,7 +25,7 @@ const ENTITY_REF = /^(?:([a-z][a-z0-9]*):)?(?:([\w.-]+)\/)?([\w.-]+)$/i;
 
 export async function run(
   paths: string[],
-  { output = '.', entity, mergeInto, force, json }: ImportOptions,
+  { output = '.', entity, location, mergeInto, force, json }: ImportOptions,
   io: Io,
 ): Promise<number> {
   const owner = entity === undefined ? undefined : parseEntity(entity);
@@ -34,6 +37,7 @@ export async function run(
     await readInputs(paths, io),
     owner,
     existing,
+    location ? [locationIn(location)] : await guessLocations(output, io),
   );
   if (pipelines.length === 0) {
     const tools = FORMATS.map(({ name }) => name).join(', ');
@@ -92,6 +96,13 @@ export async function run(
     print(io.stdout, describeReport(report).join('\n'));
   }
   return ExitCode[report.outcome];
+}
+
+/** A catalog file beside the documents shows where they will be registered. */
+async function guessLocations(output: string, io: Io): Promise<string[]> {
+  const file = resolve(io.cwd, output, 'catalog-info.yaml');
+  const isApp = existsSync(resolve(io.cwd, output, APP_CONFIG));
+  return existsSync(file) && !isApp ? remoteLocation(file, io) : [];
 }
 
 function parseEntity(text: string): Entity {

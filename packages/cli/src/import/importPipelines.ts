@@ -1,5 +1,6 @@
 import { validateOffline } from '../validate/validateOffline';
-import { administratorsFile, Entity } from '../generate/administration';
+import { administratorsFile } from '../generate/administration';
+import { Entity } from '../generate/administration/entities';
 import { Finding, Findings } from './Findings';
 import { ImportedPipeline, Resource } from './Format';
 import { FORMATS } from './formats';
@@ -9,6 +10,7 @@ import { toName } from '../generate/names';
 import { InputFile } from '../generate/readInputs';
 import { shareSteps } from './shareSteps';
 import { toYaml } from '../generate/toYaml';
+import { addWrittenPaths } from './writtenPaths';
 
 export interface PipelineFile extends ReturnType<typeof validateOffline> {
   name: string;
@@ -35,6 +37,7 @@ export function importPipelines(
   inputs: InputFile[],
   entity?: Entity,
   appConfig?: InputFile,
+  locations?: string[],
 ): ImportResult {
   const findings = new Findings();
   const isOwned = (resource: Resource) =>
@@ -55,12 +58,14 @@ export function importPipelines(
     names.push(document.metadata.name);
     shareSteps(document);
   }
-  const entityOf = ({ document }: ImportedPipeline): Entity =>
-    entity ?? {
-      kind: 'Component',
-      namespace: 'default',
-      name: document.metadata.name,
-    };
+  imported.forEach(addWrittenPaths);
+  const entityOf = ({ document }: ImportedPipeline): Entity => ({
+    kind: 'Component',
+    namespace: 'default',
+    name: document.metadata.name,
+    ...entity,
+    locations,
+  });
 
   return {
     pipelines: imported.map(pipeline => {

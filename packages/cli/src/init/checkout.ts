@@ -18,6 +18,15 @@ export interface Checkout {
   manifests: Manifests;
 }
 
+/** Runs git in a folder. The result is undefined if git fails. */
+export function gitIn(cwd: string) {
+  return (...args: string[]) =>
+    promisify(execFile)('git', args, { cwd, maxBuffer: Infinity }).then(
+      ({ stdout }) => stdout.replace(/\n$/, ''),
+      () => undefined,
+    );
+}
+
 /** Reads the whole git repository that contains a folder. */
 export async function readCheckout(
   folder: string,
@@ -25,11 +34,7 @@ export async function readCheckout(
   io: Io,
 ): Promise<Checkout> {
   const cwd = resolve(io.cwd, folder);
-  const git = (...args: string[]) =>
-    promisify(execFile)('git', args, { cwd, maxBuffer: Infinity }).then(
-      ({ stdout }) => stdout.replace(/\n$/, ''),
-      () => undefined,
-    );
+  const git = gitIn(cwd);
   const root = await git('rev-parse', '--show-toplevel');
   if (!root) {
     throw new CliError(

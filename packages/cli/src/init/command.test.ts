@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { runCli } from '../__testUtils__/runCli';
+import { LOCATION } from '../generate/administration/entities';
 import {
   CHART,
   forEach,
@@ -193,6 +194,53 @@ describe('init', () => {
           ],
         },
       ]);
+    });
+
+    it('narrows the grant of an earlier release, and keeps its location', async () => {
+      const entities = {
+        kind: 'Component',
+        'metadata.namespace': 'default',
+        'metadata.name': 'shop',
+      };
+      await write({
+        grants: [
+          { name: 'shop', entities, repositories: [{ url: remote.url }] },
+        ],
+      });
+      await init(
+        'shop',
+        '--force',
+        '--location',
+        'https://github.com/a/shop.git',
+      );
+      await init('shop', '--force');
+
+      const [grant, ...others] = (await configured()).grants;
+      expect(others).toEqual([]);
+      expect(grant.entities).toEqual({
+        ...entities,
+        [LOCATION]: { $hasPrefix: 'url:https://github.com/a/shop/' },
+      });
+      expect(grant.repositories[0].paths).toEqual([
+        'shop/overlays/dev/kustomization.yaml',
+        'shop/overlays/prod/kustomization.yaml',
+      ]);
+    });
+
+    it("binds the grant to the disk if the app's locations list the component", async () => {
+      const locations = [{ type: 'file', target: '../../shop.yaml' }];
+      await writeFile(join(cwd, 'shop.yaml'), CATALOG);
+      await writeFile(
+        join(cwd, 'app-config.yaml'),
+        stringify({ catalog: { locations } }),
+      );
+      await write({});
+      await init('shop');
+
+      expect((await configured()).grants[0].entities).toMatchObject({
+        'metadata.namespace': 'retail',
+        [LOCATION]: { $hasPrefix: 'file:' },
+      });
     });
 
     it('adds production after the environments that own the same files', async () => {

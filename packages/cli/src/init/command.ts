@@ -2,7 +2,9 @@ import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common';
 import { relative, resolve } from 'node:path';
 import { CliError, ExitCode } from '../exitCodes';
 import { administratorsFile } from '../generate/administration';
+import { locationIn, ON_DISK } from '../generate/administration/entities';
 import { findConfigurationFile } from '../generate/appConfig';
+import { remoteLocation } from '../generate/catalogLocations';
 import { prerequisitesOf } from '../generate/prerequisites';
 import { readIfExists } from '../generate/readInputs';
 import { toYaml } from '../generate/toYaml';
@@ -28,6 +30,7 @@ interface InitOptions {
   approvers?: string;
   pullRequest?: boolean;
   catalog?: string;
+  location?: string;
   mergeInto?: string;
   output?: string;
   force?: boolean;
@@ -68,9 +71,19 @@ export async function run(
   }
   const text = toValidYaml(document);
   const { namespace } = catalog;
+  const locations = options.location
+    ? [locationIn(options.location)]
+    : await guessLocations(catalog.file, app, io);
+  if (locations.length > 0 && !options.location) {
+    guesses.push(
+      `The grant applies only if the catalog reads ${component} from a location that starts with ${locations.join(
+        ' or ',
+      )}. To name its repository, use --location.`,
+    );
+  }
   const configuration = administratorsFile(
     [{ document, needs }],
-    () => ({ kind: 'Component', namespace, name: component }),
+    () => ({ kind: 'Component', namespace, name: component, locations }),
     existing && { ...existing, replaces: force },
   );
   await writeFiles(
@@ -121,6 +134,15 @@ function toValidYaml(document: object): string {
     );
   }
   return text;
+}
+
+/** A file that the app does not list yet may be registered in either way. */
+async function guessLocations(file: string, app: AppSettings, io: Io) {
+  const isListed = app.backend && !missingLocation(file, app, io);
+  return [
+    ...(app.backend ? [ON_DISK] : []),
+    ...(isListed ? [] : await remoteLocation(file, io)),
+  ];
 }
 
 function missingLocation(file: string, app: AppSettings, { cwd }: Io) {

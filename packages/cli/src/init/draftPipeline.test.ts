@@ -67,7 +67,9 @@ describe('overlays', () => {
       })),
     });
     expect(production.owns).toEqual({
-      repositories: [{ url: URL, paths: ['overlays/production', 'base'] }],
+      repositories: [
+        { url: URL, paths: ['overlays/production', 'base', 'argocd.yaml'] },
+      ],
       clusters: [
         { cluster: 'main', namespaces: ['argocd'], names: ['shop-production'] },
       ],

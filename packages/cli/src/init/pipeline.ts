@@ -64,7 +64,10 @@ export function pipelineDocument(
 }
 
 /** Adds the grants that the pipeline needs for git and its registry. */
-export function addRepositories({ checkout, artifact }: Draft, needs: Needs) {
+export function addRepositories(
+  { checkout, artifact, stages }: Draft,
+  needs: Needs,
+) {
   const { repository, chart } = artifact;
   const url =
     chart && !repository.startsWith('oci:')
@@ -72,7 +75,11 @@ export function addRepositories({ checkout, artifact }: Draft, needs: Needs) {
       : registryUrl(
           chart ? repository.replace(/\/?$/, `/${chart}`) : repository,
         );
-  needs.add({ type: 'repository', url: checkout.url });
+  const paths = stages.map(
+    ({ fields: [{ path, manifest }] }) =>
+      (manifest ?? checkout.manifests.kustomization(path)!).file,
+  );
+  needs.add({ type: 'repository', url: checkout.url, paths });
   needs.add({ type: 'repository', url });
 }
 

@@ -56,10 +56,7 @@ export function addProduction(
   addApproval(protection, needs, guess);
 }
 
-/**
- * The policy applies to every pipeline, because a grant covers the whole
- * repository, including the production files of other components.
- */
+/** The policy applies to every pipeline, including those with wider grants. */
 function addApproval(
   { app, approvers, pullRequest, force }: Protection,
   needs: Needs,
@@ -128,7 +125,11 @@ function ownedFiles(
               manifests.some(it => it === stage.fields[0].manifest)),
         )
         .flatMap(({ folder, bases }) => [folder, ...bases]),
-      ...stage.controllers.flatMap(it => [...it.folders, ...it.valueFiles]),
+      ...stage.controllers.flatMap(it => [
+        ...it.folders,
+        ...it.valueFiles,
+        it.manifest.file,
+      ]),
     ].filter(
       path =>
         repository.manifests.files.some(file => isInside(file, path)) &&

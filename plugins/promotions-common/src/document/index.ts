@@ -1,4 +1,5 @@
 export * from './approvers';
+export { hasTemplate, renderKnown } from './checks/configuration';
 export * from './effectiveConfig';
 export * from './gates/condition/comparison';
 export * from './gitSteps';

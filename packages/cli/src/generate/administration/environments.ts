@@ -1,8 +1,7 @@
-import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-common';
 import { placesNamed } from '@promotions/backstage-plugin-promotions-common/engine';
-import { builtInKinds } from '../../validate/builtInKinds';
 import { groupBy, nonEmpty, unique } from '../lists';
 import { GeneratedPipeline } from '../Needs';
+import { parseStages } from '../parseStages';
 import { isGrantable, isGrantableCluster } from './grants';
 
 /**
@@ -86,11 +85,7 @@ export function inferEnvironments(pipelines: GeneratedPipeline[]) {
 /** The resources of each stage, as the backend finds them. */
 function describeStages(pipeline: GeneratedPipeline) {
   const { name } = pipeline.document.metadata;
-  const parsed = parsePipelineDocument(
-    JSON.stringify(pipeline.document),
-    builtInKinds(),
-  );
-  return (parsed.pipelines?.[0].stages ?? []).map(stage => ({
+  return parseStages(pipeline.document).map(stage => ({
     pipeline,
     name: stage.name,
     places: placesNamed(stage, { name, id: name, entityRef: name }),

@@ -3,7 +3,7 @@ import {
   grantedHost,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { groupBy, nonEmpty, unique } from '../lists';
-import { Needs } from '../Needs';
+import { Needs, WHOLE_REPOSITORY } from '../Needs';
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 
@@ -41,6 +41,12 @@ export function grantedResources(needs: Needs) {
   const urls = unique(repositories.map(({ url }) => url));
   const isPushedTo = (url: string) =>
     repositories.some(need => need.registryPush && need.url === url);
+  const pathsIn = (url: string) => {
+    const paths = unique(
+      repositories.flatMap(need => (need.url === url && need.paths) || []),
+    );
+    return paths.includes(WHOLE_REPOSITORY) ? undefined : paths;
+  };
   const hosts = unique(needs.ofType('host').map(({ host }) => host));
   const isHost = (host: string) =>
     isGrantable(`https://${host}`) && grantedHost.safeParse(host).success;
@@ -49,6 +55,7 @@ export function grantedResources(needs: Needs) {
     repositories: nonEmpty(
       urls.filter(isGrantable).map(url => ({
         url,
+        paths: pathsIn(url),
         ...(isPushedTo(url) && { allowRegistryPush: true }),
         ...loopback(url),
       })),

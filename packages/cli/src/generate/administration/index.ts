@@ -2,15 +2,10 @@ import { nonEmpty, unique } from '../lists';
 import { toName } from '../names';
 import { GeneratedPipeline } from '../Needs';
 import { toYaml } from '../toYaml';
+import { Entity, entityFilter, LOCATION } from './entities';
 import { inferEnvironments } from './environments';
 import { grantedResources, jobAllowances } from './grants';
 import { mergeConfiguration, MergeTarget } from './merge';
-
-export interface Entity {
-  kind: string;
-  namespace: string;
-  name: string;
-}
 
 /**
  * Writes the app-config that the pipelines need.
@@ -40,14 +35,15 @@ export function administratorsFile(
     const { needs, document } = pipeline;
     const { name } = document.metadata;
     const entity = entityOf(pipeline);
-    const entities = {
-      kind: entity.kind,
-      'metadata.namespace': entity.namespace,
-      'metadata.name': entity.name,
-    };
+    const entities = entityFilter(entity);
     const { resources, invalid } = grantedResources(needs);
     if (Object.values(resources).some(Boolean)) {
       grants.push({ name, entities, ...resources });
+      if (!entity.locations?.length) {
+        tasks.push(
+          `A component of the same name can be registered from anywhere. To exclude it, add \`${LOCATION}: { $hasPrefix: 'url:<its repository>/' }\` to \`entities\`, or use --location.`,
+        );
+      }
     }
     for (const [type, suffix] of [
       ['autoPromotion', 'promote'],
@@ -135,6 +131,12 @@ function grantTasks(
   return [
     repositories.length > 0 &&
       'Add `credentials` to private repositories whose host has no integration.',
+    ...repositories
+      .filter(({ paths }) => !paths)
+      .map(
+        ({ url }) =>
+          `The steps need to write anywhere in ${url}. If other teams use it, move the files to a folder, and list that in \`paths\`.`,
+      ),
     ...clusters.map(
       ({ cluster }) =>
         `Declare the cluster \`${cluster}\` in the Kubernetes plugin, or rename it here and in the pipeline.`,

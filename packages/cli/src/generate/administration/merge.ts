@@ -4,6 +4,7 @@ import { CliError } from '../../exitCodes';
 import { namesProduction, wordsOf } from '../environmentNames';
 import { toName } from '../names';
 import { InputFile } from '../readInputs';
+import { LOCATION } from './entities';
 import { toComment, toYaml } from '../toYaml';
 
 const ENVIRONMENTS = 'promotions.environments';
@@ -114,6 +115,9 @@ function mergeEntries(
     const namesake = name && entries.find(entry => nameOf(entry) === name);
     if (namesake && replaces && hasSameEntities(namesake, item)) {
       keepRepositories(namesake, item);
+      if (hasLocation(namesake) && !hasLocation(item)) {
+        item.set('entities', namesake.get('entities'));
+      }
       target.items[target.items.indexOf(namesake)] = item;
       continue;
     }
@@ -132,9 +136,11 @@ function keepRepositories(earlier: YAMLMap, grant: YAMLMap): void {
   const [before, after] = [earlier, grant].map(it => it.get('repositories'));
   if (isSeq(before) && isSeq(after)) {
     const urlOf = (item: unknown) => isMap(item) && item.get('url');
-    after.items = after.items.map(
-      item => before.items.find(it => urlOf(it) === urlOf(item)) ?? item,
-    );
+    for (const item of after.items.filter(isMap)) {
+      const old = before.items.find(it => urlOf(it) === urlOf(item));
+      const added = isMap(old) ? old.items : [];
+      item.items.push(...added.filter(({ key }) => !item.has(`${key}`)));
+    }
     after.flow = false;
   }
 }
@@ -148,8 +154,17 @@ function nameOf(item: unknown): string | undefined {
   return isMap(item) && item.has('name') ? `${item.get('name')}` : undefined;
 }
 
+function hasLocation(entry: YAMLMap): boolean {
+  return `${entry.get('entities')}`.includes(LOCATION);
+}
+
+/** Ignores the location, which the entry of an earlier run may lack. */
 function hasSameEntities(a: YAMLMap, b: YAMLMap): boolean {
-  return isDeepStrictEqual(a.toJSON().entities, b.toJSON().entities);
+  const [first, second] = [a, b].map(entry => {
+    const { entities } = entry.toJSON();
+    return { ...(entities?.$any?.[0] ?? entities), [LOCATION]: undefined };
+  });
+  return isDeepStrictEqual(first, second);
 }
 
 /** Whether the map has a key such as `$include`, or a merge key. */

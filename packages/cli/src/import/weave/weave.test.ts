@@ -99,7 +99,9 @@ describe('the import of a Weave GitOps Pipeline', () => {
     });
     expect(granted.policies).toMatchObject([{ autoPromotion: true }]);
     expect(granted.grants[0].clusters).toHaveLength(4);
-    expect(granted.grants[0].repositories).toEqual([{ url: URL }]);
+    expect(granted.grants[0].repositories).toEqual([
+      { url: URL, paths: ['staging/shop.yaml'] },
+    ]);
     expect(configuration).toContain('git-token');
     expect(changed).toEqual([
       expect.stringMatching(/^pipeline.yaml:8: The webhook secret/),
