@@ -7,6 +7,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
     {
       // These scenarios combine the test helpers of several packages.
       files: [
+        'guards/**',
         'import/**',
         'journeys/**',
         'docs/{prometheus,recipe}.integration.test.ts',

@@ -3,7 +3,6 @@ import { Entity } from '@backstage/catalog-model';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   documentReader,
-  documentUrlOf,
   provideService,
   RunningBackend,
   startBackend,
@@ -16,6 +15,7 @@ import { TestGitea } from '../../plugins/promotions-backend-module-gitea/src/__t
 import { TestRepository } from '../../plugins/promotions-backend-module-gitea/src/__testUtils__/TestRepository';
 import { ArgoCd } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ArgoCd';
 import { proxyRequest } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/proxyRequest';
+import { until } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/until';
 import { readPage } from './lib/pages';
 import { MODULES } from './lib/registry';
 
@@ -103,13 +103,17 @@ async function createApplications() {
       stringData: { url: gitops.url, username: 'admin', password: gitea.token },
     },
   );
-  for (const stage of STAGES) {
-    const { metadata, spec } = parse(
-      blockWith('kind: Application')
+  const resource = (kind: string, stage: string) =>
+    parse(
+      blockWith(`kind: ${kind}`)
         .replaceAll('prod', stage)
         .replace(`https://${HOST}`, gitea.url),
     );
+  for (const stage of STAGES) {
+    const project = resource('AppProject', stage);
+    const { metadata, spec } = resource('Application', stage);
     await plane.namespace(spec.destination.namespace);
+    await argoCd.createProject(project.metadata.name, project.spec);
     await argoCd.createApplication(metadata, spec);
   }
 }
@@ -158,10 +162,7 @@ beforeAll(async () => {
       .replace('${CLUSTER_TOKEN}', await createAccount()),
   );
   const component = parse(blockWith('kind: Component'));
-  const location = documentUrlOf('orders').replace(
-    'promotions',
-    'catalog-info',
-  );
+  const location = `https://${HOST}/acme/orders/src/branch/main/catalog-info.yaml`;
   component.metadata.annotations[
     'backstage.io/managed-by-location'
   ] = `url:${location}`;
@@ -173,7 +174,9 @@ beforeAll(async () => {
       provideService(coreServices.discovery, argoCd.plane.discovery),
       provideService(
         coreServices.urlReader,
-        documentReader({ orders: blockWith('kind: Pipeline') }),
+        documentReader({ orders: blockWith('kind: Pipeline') }, () =>
+          location.replace('catalog-info', 'promotions'),
+        ),
       ),
     ],
     entities: [component, RELEASE_GROUP],
@@ -271,4 +274,24 @@ it('releases an image to a protected production, and notices an edit by hand', a
   await backend.runTask('poll-desired-state');
   const staging = await stageWhen('staging', ({ holds }) => holds.length > 0);
   expect(staging.desired).toMatchObject([{ change: { commit } }]);
+});
+
+it("keeps the dev overlay out of production's namespace", async () => {
+  const running = await imageIn('prod');
+  await gitops.commit({
+    'orders/dev/kustomization.yaml': `namespace: orders-prod\n${overlay(
+      '6.6.6',
+    )}`,
+  });
+  await argoCd.refresh('orders-dev');
+  await argoCd.patchApplication('orders-dev', { operation: { sync: {} } });
+
+  const { status } = await until(async () => {
+    const application = await argoCd.application('orders-dev');
+    return !application.operation && application;
+  });
+  expect(JSON.stringify(status?.operationState)).toContain(
+    "namespace orders-prod is not permitted in project 'orders-dev'",
+  );
+  expect(await imageIn('prod')).toEqual(running);
 });

@@ -24,7 +24,7 @@ export interface Notification {
 const GROUPS: Record<string, string[]> = {
   v1: ['Secret', 'ConfigMap'],
   'notification.toolkit.fluxcd.io/v1beta3': ['Provider', 'Alert'],
-  'argoproj.io/v1alpha1': ['Application'],
+  'argoproj.io/v1alpha1': ['Application', 'AppProject'],
   'rbac.authorization.k8s.io/v1': [
     'ClusterRole',
     'ClusterRoleBinding',

@@ -13,11 +13,12 @@ const unsupported = async () => {
 /** Reads pipeline documents from memory, by component name. */
 export function documentReader(
   documents: Record<string, string>,
+  urlOf = documentUrlOf,
 ): UrlReaderService {
   return {
     async readUrl(url) {
       const name = Object.keys(documents).find(
-        component => documentUrlOf(component) === url,
+        component => urlOf(component) === url,
       );
       if (name === undefined) {
         throw new NotFoundError(`No document at ${url}`);
