@@ -1,3 +1,4 @@
+import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -67,20 +68,4 @@ export async function readCheckout(
       'main',
     manifests: new Manifests(await readInputs(files, { ...io, cwd: root })),
   };
-}
-
-/** Removes credentials, and converts an SSH address as the common forges do. */
-export function toHttpUrl(remote: string): string | undefined {
-  if (/^https?:\/\//.test(remote)) {
-    return remote.replace(/\/\/[^/]*@/, '//').replace(/\/$/, '');
-  }
-  const [, host, path] =
-    /^ssh:\/\/(?:[^@/]+@)?([^:/]+)(?::\d+)?\/(.+)$/.exec(remote) ??
-    /^[^@/]+@([^:/]+):(.+)$/.exec(remote) ??
-    [];
-  if (host === 'ssh.dev.azure.com') {
-    const [, organization, project, name] = path.split('/');
-    return `https://dev.azure.com/${organization}/${project}/_git/${name}`;
-  }
-  return host && `https://${host}/${path}`;
 }

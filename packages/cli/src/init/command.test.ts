@@ -16,7 +16,6 @@ import {
   overlays,
   textsOf,
 } from './__testUtils__/repositories';
-import { toHttpUrl } from './checkout';
 
 const CATALOG = `# The shop.
 apiVersion: backstage.io/v1alpha1
@@ -297,13 +296,5 @@ describe('init', () => {
   it('refuses a folder that is not a checkout', async () => {
     const { stderr } = await runCli(['init', 'shop'], { cwd });
     expect(stderr).toContain('is not a git checkout');
-  });
-
-  it.each([
-    ['git@github.com:acme/gitops.git', 'https://github.com/acme/gitops.git'],
-    ['ssh://git@example.com:2222/a/b', 'https://example.com/a/b'],
-    ['git@ssh.dev.azure.com:v3/a/b/c', 'https://dev.azure.com/a/b/_git/c'],
-  ])('converts the remote %s', (address, url) => {
-    expect(toHttpUrl(address)).toBe(url);
   });
 });

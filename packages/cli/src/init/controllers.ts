@@ -1,6 +1,6 @@
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { generatedApplications } from './applicationSets';
-import { Checkout, toHttpUrl } from './checkout';
+import { Checkout } from './checkout';
 import {
   Fields,
   joinPath,
@@ -74,10 +74,8 @@ function applicationPaths(application: Fields, url: string) {
   const single = valueAt(application, 'spec', 'source');
   const sources = single ? [single] : listAt(application, 'spec', 'sources');
   const inGit = sources.filter(source => !textAt(source, 'chart'));
-  const own = inGit.find(
-    source =>
-      repositoryKey(toHttpUrl(textAt(source, 'repoURL') ?? '') ?? '') ===
-      repositoryKey(url),
+  const own = inGit.find(source =>
+    isSameRepository(textAt(source, 'repoURL') ?? '', url),
   );
   const revision = textAt(own ?? inGit[0], 'targetRevision');
   return {

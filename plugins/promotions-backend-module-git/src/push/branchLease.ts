@@ -1,4 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ResourceLease,
   StepContext,
@@ -6,9 +7,7 @@ import {
 
 /** Identifies a branch, however its repository URL is spelled. */
 export function branchKey(url: string, branch: string): string {
-  const { host, pathname } = new URL(url);
-  const path = pathname.replace(/(\.git)?\/*$/, '').toLowerCase();
-  return `git ${host}${path} ${branch}`;
+  return `git ${repositoryKey(url)} ${branch}`;
 }
 
 /**

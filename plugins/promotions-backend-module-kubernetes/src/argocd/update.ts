@@ -1,8 +1,8 @@
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { isSameRepository } from '../gitops/promoted';
 import { Application, Source, sourcesOf } from './application';
 
 const word = z

@@ -1,7 +1,7 @@
 import {
   commitOf,
+  isSameRepository,
   outsideLikeness,
-  repositoryName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   OutsideRevision,
@@ -119,11 +119,6 @@ function namesBranch({ ref }: TrackedSource): boolean {
 /** A push often edits the manifest that pins a source, so the source cannot contain it. */
 function isPinned({ ref = '' }: TrackedSource): boolean {
   return commitOf(ref) !== undefined || VERSION.test(ref);
-}
-
-/** Ignores the host: controllers often use SSH, or an internal address. */
-export function isSameRepository(a: string, b: string): boolean {
-  return repositoryName(a).toLowerCase() === repositoryName(b).toLowerCase();
 }
 
 /** Returns a promoted revision that none of the `revisions` of the sources has. */

@@ -1,12 +1,10 @@
+import { toHttpUrl as convert } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SourceNode } from '../SourceNode';
 
 /** Converts an SSH address to HTTPS, removes credentials, and reports either. */
 export function toHttpUrl(written: string, node: SourceNode): string {
-  const url = written
-    .replace(/^ssh:\/\/(?:[^@/]+@)?([^:/]+)(?::\d+)?\//, 'https://$1/')
-    .replace(/^[\w.-]+@([^:/]+):\/?/, 'https://$1/')
-    .replace(/^(https?:\/\/)[^/]*@/, '$1');
-  if (url !== written) {
+  const url = convert(written) ?? written;
+  if (url !== written.replace(/\/$/, '')) {
     node.changed(
       `SSH and credentials in URLs are not supported, so ${url} is used. Put a token in the grant's \`credentials\`.`,
     );

@@ -48,7 +48,7 @@ export async function recordedWriters(
   return writers;
 }
 
-export function isSameRepository(a: unknown, b: string): boolean {
+export function hasRepositoryKeyOf(a: unknown, b: string): boolean {
   return typeof a === 'string' && repositoryKey(a) === repositoryKey(b);
 }
 
@@ -63,13 +63,13 @@ function wrote(step: WritingStep, found: FoundRevision): boolean {
       left =>
         left.revision === (tag ?? commit) &&
         isPublished(left) &&
-        isSameRepository(left.repository, repository),
+        hasRepositoryKeyOf(left.repository, repository),
     ) ||
     // A poll can see the merge before any step does.
     step.healthChecks.some(
       ({ config }) =>
         String(config.number) === changeRequest &&
-        isSameRepository(config.repository, repository),
+        hasRepositoryKeyOf(config.repository, repository),
     )
   );
 }

@@ -5,7 +5,7 @@ import {
 import { Store } from '../../database/Store';
 import { stagesOf } from '../../outbound';
 import { QueryContext, querySource } from '../watcher/querySource';
-import { isSameRepository } from './recordedWriters';
+import { hasRepositoryKeyOf } from './recordedWriters';
 
 export type AttributingPipeline = Pick<
   PipelineSnapshot,
@@ -43,7 +43,7 @@ export async function unrecordedMerges(
         .filter(({ about }) => about === url)
         .map(watch => ({ writer, ...watch })),
     );
-    if (!found || !isSameRepository(found.config.repository, repository)) {
+    if (!found || !hasRepositoryKeyOf(found.config.repository, repository)) {
       continue;
     }
     const result = await querySource(forges, {

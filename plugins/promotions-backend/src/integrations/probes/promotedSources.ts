@@ -1,12 +1,9 @@
-import {
-  Freight,
-  repositoryName,
-  Stage,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   commitOf,
   freightMatchesRevision,
   GIT_STEP,
+  isSameRepository,
   outsideLikeness,
   PipelineSnapshot,
   PromotedRevision,
@@ -84,12 +81,11 @@ function inRepository(
   sources: DeployedSource[],
   { repository }: PromotedRevision,
 ) {
-  const nameOf = (url: string) => repositoryName(url).toLowerCase();
   return sources.find(
     item =>
       repository &&
       item.repository &&
       commitOf(item.revision) &&
-      nameOf(item.repository) === nameOf(repository),
+      isSameRepository(item.repository, repository),
   );
 }

@@ -2,3 +2,4 @@ export * from './addresses';
 export * from './changeRequests';
 export * from './links';
 export * from './repositoryName';
+export * from './sameRepository';

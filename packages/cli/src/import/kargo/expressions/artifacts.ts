@@ -1,3 +1,4 @@
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StageContext, Subscription } from '../context';
 import { Untranslatable } from './Untranslatable';
 import { has, literal, missing, object, path, textPath, Value } from './Value';
@@ -36,14 +37,13 @@ export function knownText(value: Value, what: string): string {
   return value.known;
 }
 
-/** Reduces the spellings of a repository's address to one. */
+/** Reduces the spellings of an image or chart repository to one. */
 export function normalizeRepository(url: string): string {
   return url
     .trim()
     .toLowerCase()
     .replace(/^[a-z]+:\/\//, '')
-    .replace(/^[^/@]+@([^/:]+):?\/?/, '$1/')
-    .replace(/(\.git)?\/*$/, '');
+    .replace(/\/+$/, '');
 }
 
 /** Translates `imageFrom`, `commitFrom` and `chartFrom`. */
@@ -58,8 +58,10 @@ export function findArtifact(
   const matches = context.subscriptions.filter(
     subscription =>
       subscription.kind === query.kind &&
-      normalizeRepository(subscription.repoURL) ===
-        normalizeRepository(repoURL) &&
+      (query.kind === 'git'
+        ? isSameRepository(subscription.repoURL, repoURL)
+        : normalizeRepository(subscription.repoURL) ===
+          normalizeRepository(repoURL)) &&
       (!chart || !subscription.chart || subscription.chart === chart) &&
       (!warehouse || subscription.warehouse === warehouse),
   );
