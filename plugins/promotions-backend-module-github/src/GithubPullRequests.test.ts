@@ -226,6 +226,26 @@ describe('a pull request is not merged', () => {
         route.includes('/check-runs') ? { status: 403 } : undefined;
     });
 
+    it.each([false, true])(
+      'and says so if a check is required (bypass: %s)',
+      async bypass => {
+        failed();
+        repo.statuses = [];
+        repo.mergeableState = 'blocked';
+        repo.requiredChecks = { protection: [], ruleset: ['build'] };
+        const call = forgeCall(github);
+        const { number, head } = await provider.get(call, 1);
+        expect(
+          await provider.merge(call, { number, head, method: 'merge', bypass }),
+        ).toMatchObject({
+          state: 'waiting',
+          message: expect.stringContaining(
+            'is blocked, possibly by the required checks (build). The credentials cannot read checks.',
+          ),
+        });
+      },
+    );
+
     it('while it is blocked, or a status is pending', async () => {
       repo.mergeableState = 'blocked';
       expect(await merge()).toMatchObject({

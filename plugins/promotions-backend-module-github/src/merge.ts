@@ -145,7 +145,7 @@ async function blocked(
   const checks = await readChecks(api, pull.head.sha);
   const { failed, reported, incomplete } = checks;
   const required =
-    failed.length > 0 || bypass
+    failed.length > 0 || bypass || incomplete
       ? await requiredChecks(api, pull.base.ref)
       : undefined;
   const failedRequired = failed.filter(name => required?.includes(name));
@@ -164,24 +164,28 @@ async function blocked(
       ` Another possible cause: ${list(failed)} failed.`,
     );
   }
+  if (!bypass && (await hasQueueRule(api, pull.base.ref))) {
+    return undefined;
+  }
+  const missing = required?.filter(name => !reported.includes(name));
+  if (incomplete && missing?.length !== 0) {
+    const names = missing
+      ? `the required checks (${list(missing)})`
+      : 'a check';
+    return waiting(pull, `is blocked, possibly by ${names}. ${incomplete}`);
+  }
   if (!bypass) {
-    return (await hasQueueRule(api, pull.base.ref))
-      ? undefined
-      : waitingForRule(pull);
+    return waitingForRule(pull);
   }
   // GitHub would bypass the checks as well.
-  if (!required) {
+  if (!missing) {
     return waitingForRule(
       pull,
       ' It is not bypassed, because the credentials cannot read the required checks.',
     );
   }
-  const missing = required.filter(name => !reported.includes(name));
   return missing.length > 0
-    ? waiting(
-        pull,
-        `is waiting for ${list(missing)} to start. ${incomplete ?? ''}`.trim(),
-      )
+    ? waiting(pull, `is waiting for ${list(missing)} to start.`)
     : undefined;
 }
 
