@@ -212,6 +212,27 @@ describeSqlite('the documented cluster setup', databases => {
     },
   );
 
+  it.each(['latest', '2026.1.7'])(
+    'matches an artifact tagged %s by its commit',
+    async tag => {
+      const { state, post, isVerified } = await promoted(
+        withFluxSecret(sendersNamed('flux-eu')[0]),
+        PUSHED,
+        ['dev', 'dev'],
+      );
+      const object = { name: 'podinfo-dev', namespace: 'apps' };
+      const revision = `${tag}@sha256:${'b'.repeat(64)}`;
+      for (const event of appliedKustomization(object, revision, state.now)) {
+        const metadata = {
+          ...event.metadata,
+          'kustomize.toolkit.fluxcd.io/originRevision': `main@sha1:${COMMIT}`,
+        };
+        await post(forwardedByFlux(objects, { ...event, metadata })!);
+      }
+      expect(await isVerified()).toBe(true);
+    },
+  );
+
   it('verifies pushed freight through a Flux Kustomization', async () => {
     const [sender] = sendersNamed('flux-eu');
     const { state, post, isVerified, target } = await promoted(

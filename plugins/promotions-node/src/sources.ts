@@ -82,7 +82,7 @@ export interface SeenDeployment {
   sources?: DeployedSource[];
   /**
    * Other names of `revisions`. An alias is reported if it matches freight and
-   * its revision does not.
+   * its revision does not. An alias can have an alias of its own.
    */
   aliases?: Record<string, string>;
   /**

@@ -42,23 +42,31 @@ export function remainingSteps(
 }
 
 function annotationStep({ stages, report: { entityRef } }: Generated) {
+  const component = entityRef.replace(/.*\//, '').toLowerCase();
   const lines = stages.flatMap(({ name: stage, object }) => {
     if (!object) {
       return [];
     }
     const { kind, name, manifest } = object.controller;
-    const has = (key: string, value: string) =>
-      textAt(manifest.value, 'metadata', 'annotations', key) === value;
-    return has('promotions.entityRef', entityRef) &&
-      has('promotions.stage', stage)
+    const annotation = (key: string) =>
+      textAt(manifest.value, 'metadata', 'annotations', `promotions.${key}`);
+    const isAllowed =
+      annotation('entityRef') === entityRef ||
+      annotation('sharedWith')
+        ?.split(/[\s,]+/)
+        .includes(entityRef);
+    // A Kustomization with another name, such as `apps`, deploys several components.
+    const entity =
+      kind === 'Kustomization' && !name.includes(component)
+        ? `${entityRef} in the comma-separated list promotions.sharedWith`
+        : `promotions.entityRef: ${entityRef}`;
+    return isAllowed && annotation('stage') === stage
       ? []
-      : `\n  ${kind} ${name} in ${manifest.file}: promotions.stage: ${stage}`;
+      : `\n  ${kind} ${name} in ${manifest.file}: ${entity}, and promotions.stage: ${stage}`;
   });
   return (
     lines.length > 0 &&
-    `Allow the stages to sync their objects. Give each the annotation \`promotions.entityRef: ${entityRef}\`, and:${lines.join(
-      '',
-    )}`
+    `Allow the stages to sync their objects. Annotate them:${lines.join('')}`
   );
 }
 

@@ -75,3 +75,35 @@ export function failed(commit: string, reason: string, message?: string) {
     lastAttemptedRevision: `main@sha1:${commit}`,
   };
 }
+
+/** The revision of an OCI artifact at `latest`, or of a generated one. */
+export function latest(content: string) {
+  return `latest@sha256:${content.repeat(64)}`;
+}
+
+/** Status of an OCIRepository or an ExternalArtifact. The latter has no `observedGeneration`. */
+export function built(content: string, commit?: string, url?: string) {
+  return {
+    conditions: ready('True', 'Succeeded').conditions,
+    artifact: {
+      revision: latest(content),
+      metadata: {
+        'org.opencontainers.image.revision': commit && `main@sha1:${commit}`,
+        'org.opencontainers.image.source': url,
+      },
+    },
+  };
+}
+
+/** Status of a Kustomization after it has applied such an artifact. */
+export function appliedArtifact(content: string, commit: string) {
+  return {
+    ...ready('True', 'ReconciliationSucceeded'),
+    lastAttemptedRevision: latest(content),
+    lastAppliedRevision: latest(content),
+    lastAppliedOriginRevision: `main@sha1:${commit}`,
+  };
+}
+
+/** Status of an ArtifactGenerator after a success. */
+export const generated = { conditions: ready('True', 'Succeeded').conditions };

@@ -1,8 +1,9 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { controllerText } from '../watch/objects';
 import { assertActive, Link } from './chain';
 import { retriesForever } from './helmRelease';
-import { currentCondition, DeployingKind } from './objects';
-import { PromotedCheck } from './promoted';
+import { artifactOf, currentCondition, DeployingKind } from './objects';
+import { PromotedCheck, withOriginIn } from './promoted';
 import { currentReading, fluxState } from './state';
 
 /** Why a step cannot proceed. Undefined if it can. */
@@ -21,7 +22,7 @@ const AFTER_APPLY = ['PruneFailed', 'HealthCheckFailed'];
  * stalls.
  */
 export async function findSourceBlocker(
-  { label, object }: Link,
+  { kind, label, object }: Link,
   findMissing?: PromotedCheck,
 ): Promise<Blocker> {
   const ready = currentCondition(object, 'Ready');
@@ -31,22 +32,39 @@ export async function findSourceBlocker(
       ? failure(label, ready?.message ?? stalled.message)
       : { action: 'wait', message: controllerText(ready?.message) };
   }
-  const { revision } = object.status?.artifact ?? {};
-  const missing = await findMissing?.(revision);
-  return missing
-    ? {
-        action: 'fail',
-        message: `${label} is at ${revision}, which does not contain the promoted revision ${missing}. Set its ref to the branch that the promotion pushes to.`,
-      }
-    : undefined;
+  const { revision = '', origin } = artifactOf(object);
+  const missing = await findMissing?.(revision, origin);
+  if (!missing) {
+    return undefined;
+  }
+  const behind = `is at ${
+    origin ?? revision
+  }, which does not contain the promoted revision ${missing}.`;
+  if (kind === 'GitRepository') {
+    return {
+      action: 'fail',
+      message: `${label} ${behind} Set its ref to the branch that the promotion pushes to.`,
+    };
+  }
+  if (kind === 'ExternalArtifact' && !origin && !commitOf(revision)) {
+    return {
+      action: 'fail',
+      message: `${label} names no commit. Set its originRevision in the ArtifactGenerator, and retry.`,
+    };
+  }
+  // CI or a generator has yet to build the artifact.
+  return { action: 'retry', message: `It ${behind}`, pollMs: HISTORY_POLL_MS };
 }
 
-/** @param isFetched - whether its source is known to have the promoted revision */
+/**
+ * @param source - its direct source, if the stage may read it
+ * @param isFetched - whether that is known to have the promoted revision
+ */
 export async function findDeploymentBlocker(
   kind: DeployingKind,
   { label, object }: Link,
   findMissing: PromotedCheck | undefined,
-  isFetched: boolean,
+  { source, isFetched }: { source?: Link; isFetched: boolean },
 ): Promise<Blocker> {
   const reading = currentReading(kind, object);
   if (!reading) {
@@ -54,20 +72,25 @@ export async function findDeploymentBlocker(
   }
   const { meaning, message, deployment } = reading;
   const { applied = {}, deployed } = fluxState(kind, object);
-  const behind = async (...revisions: string[]): Promise<Blocker> => {
-    const missing = await findMissing?.(...revisions);
+  const behind = async (
+    revisions: Record<string, string>,
+    check = findMissing,
+  ): Promise<Blocker> => {
+    const missing = await check?.(...Object.values(revisions));
+    const { originRevision, revision = 'no revision' } = revisions;
     return missing
       ? {
-          action: 'wait',
+          // A commit that leaves the artifact unchanged triggers no reconciliation.
+          action: meaning === 'succeeded' && originRevision ? 'retry' : 'wait',
           message: `It is at ${
-            revisions[0] ?? 'no revision'
+            originRevision ?? revision
           }, which does not contain the promoted revision ${missing}.`,
           pollMs: HISTORY_POLL_MS,
         }
       : undefined;
   };
   if (meaning === 'succeeded') {
-    return behind(...Object.values(applied));
+    return behind(applied);
   }
   const isFinal =
     meaning === 'misconfigured' ||
@@ -81,10 +104,10 @@ export async function findDeploymentBlocker(
     retriesForever(object)
   ) {
     // The failure may be that of the release which the promotion replaces.
-    const { lastAttemptedRevision = '' } = object.status ?? {};
-    const names = Object.values(deployed?.revisions ?? {});
+    const { lastAttemptedRevision: revision = '' } = object.status ?? {};
     return (
-      (await behind(lastAttemptedRevision, ...names)) ?? failure(label, message)
+      (await behind({ ...deployed?.revisions, revision })) ??
+      failure(label, message)
     );
   }
   // Other failures of a HelmRelease are retried until it stalls.
@@ -96,33 +119,56 @@ export async function findDeploymentBlocker(
       message: controllerText(message),
     };
   }
-  if (deployment && findMissing && !(await behind(...Object.values(applied)))) {
+  if (deployment && findMissing && !(await behind(applied))) {
     // The promoted commit was applied before a later one failed.
     return undefined;
   }
-  const attempted = deployment?.revisions.revision ?? applied.revision;
-  return (!isFetched && (await behind(attempted))) || failure(label, message);
+  const attempted = deployment?.revisions ?? applied;
+  const check = findMissing && withOriginIn(source, findMissing);
+  // Flux can handle a request before its cache has the new artifact.
+  const mayBeEarlier = !isFetched || deployment;
+  return (
+    (mayBeEarlier && (await behind(attempted, check))) ||
+    failure(label, message)
+  );
 }
 
 /**
  * Checks the Kustomization that must apply the promoted commit to a
- * HelmRelease.
+ * HelmRelease or a pinned source.
  */
 export async function findOwnerBlocker(
   owner: Link,
+  source: Link | undefined,
   findMissing: PromotedCheck,
 ): Promise<Blocker> {
-  const { reason = '', deployment } =
-    currentReading('Kustomization', owner.object) ?? {};
-  // The health of its other objects does not matter here.
-  const revision =
-    (AFTER_APPLY.includes(reason) && deployment?.revisions.revision) ||
-    owner.object.status?.lastAppliedRevision;
-  if (!(await findMissing(revision))) {
+  const {
+    meaning,
+    reason = '',
+    deployment,
+  } = currentReading('Kustomization', owner.object) ?? {};
+  const { status = {} } = owner.object;
+  const revisions = [
+    status.lastAppliedRevision,
+    status.lastAppliedOriginRevision,
+  ];
+  // The health of its other objects does not matter here. A rollback restores
+  // the last applied digest, so only a finished attempt proves anything by it.
+  const missing =
+    meaning === 'succeeded' || AFTER_APPLY.includes(reason)
+      ? await withOriginIn(source, findMissing)(
+          status.lastAttemptedRevision,
+          deployment?.revisions.originRevision,
+        )
+      : await findMissing(...revisions);
+  if (!missing) {
     return undefined;
   }
   assertActive(owner);
-  return findDeploymentBlocker('Kustomization', owner, findMissing, false);
+  return findDeploymentBlocker('Kustomization', owner, findMissing, {
+    source,
+    isFetched: false,
+  });
 }
 
 function failure(label: string, message: string | undefined): Blocker {

@@ -1,3 +1,4 @@
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
   TerminalError,
@@ -15,8 +16,8 @@ export interface Link {
   cluster: Cluster;
 }
 
-/** A repository, a chart and its release. */
-const MAX_LENGTH = 3;
+/** Ends cycles. A generator can read a chart, or the artifact of another generator. */
+const MAX_DEPTH = 6;
 
 /**
  * Returns the step's object, preceded by its sources.
@@ -28,37 +29,57 @@ export async function chainOf(
   context: ReconcileContext,
 ): Promise<Link[]> {
   const { config } = context;
-  const chain = [await linkOf(clusters, context, config)];
-  assertOwnedByStage(config.kind, chain[0].object, context);
-  try {
-    let source = config.source && sourceOf(chain[0].object);
-    while (source && chain.length < MAX_LENGTH) {
-      chain.unshift(await linkOf(clusters, context, source));
-      source = sourceOf(chain[0].object);
-    }
-  } catch (error) {
-    throw isTerminal(error)
-      ? new TerminalError(
-          `${(error as Error).message} It is the source of ${
-            chain[0].label
-          }; set "source: false" to skip it.`,
-        )
-      : error;
-  }
-  // Flux does not reconcile an OCI HelmRepository.
-  return chain.filter(({ object }) => object.spec?.type !== 'oci');
+  const link = await read(clusters, context, config);
+  assertActive(link);
+  assertOwnedByStage(config.kind, link.object, context);
+  const sources = config.source
+    ? await sourcesOf([link], async (reference, consumer) => {
+        try {
+          const source = await read(clusters, context, reference);
+          assertActive(source);
+          return source;
+        } catch (error) {
+          throw isTerminal(error)
+            ? new TerminalError(
+                `${(error as Error).message} It is the source of ${
+                  consumer.label
+                }; set "source: false" to skip it.`,
+              )
+            : error;
+        }
+      })
+    : [];
+  return [...sources, link];
 }
 
-/** The GitRepository of a Kustomization, if it has one that the stage may read. */
-export async function readGitSource(
+/** The sources of an object that the stage may read, each after its own sources. */
+export function readSources(
   clusters: Clusters,
   context: ReconcileContext,
-  kustomization: FluxObject,
-): Promise<Link | undefined> {
-  const source = sourceOf(kustomization);
-  return source?.kind === 'GitRepository'
-    ? read(clusters, context, source).catch(ignoreTerminal)
-    : undefined;
+  link: Link,
+): Promise<Link[]> {
+  return sourcesOf([link], reference =>
+    read(clusters, context, reference).catch(ignoreTerminal),
+  );
+}
+
+/** @param path - an object, followed by the objects that consume it */
+async function sourcesOf(
+  path: Link[],
+  readSource: (
+    reference: Required<Reference>,
+    consumer: Link,
+  ) => Promise<Link | undefined>,
+): Promise<Link[]> {
+  const found: Link[] = [];
+  for (const reference of path.length < MAX_DEPTH ? referencesOf(path) : []) {
+    const source = await readSource(reference, path[0]);
+    // Flux does not reconcile an OCI HelmRepository.
+    if (source && source.object.spec?.type !== 'oci') {
+      found.push(...(await sourcesOf([source, ...path], readSource)), source);
+    }
+  }
+  return found;
 }
 
 /** The Kustomization that applies an object, if there is one that the stage may read. */
@@ -78,24 +99,20 @@ export async function readOwner(
 
 /** @throws TerminalError if Flux would ignore a request to reconcile it */
 export function assertActive({ label, object }: Link) {
-  if (object.spec?.suspend) {
+  const mode =
+    object.metadata.annotations?.['source.extensions.fluxcd.io/reconcile'];
+  if (object.spec?.suspend || mode?.toLowerCase() === 'disabled') {
     throw new TerminalError(
       `${label} is suspended. Resume it, and promote again.`,
     );
   }
 }
 
-function ignoreTerminal(error: unknown): undefined {
+export function ignoreTerminal(error: unknown): undefined {
   if (!isTerminal(error)) {
     throw error;
   }
   return undefined;
-}
-
-async function linkOf(...args: Parameters<typeof read>): Promise<Link> {
-  const link = await read(...args);
-  assertActive(link);
-  return link;
 }
 
 async function read(
@@ -122,15 +139,39 @@ function isKnown(kind: string): kind is Link['kind'] {
   return Object.hasOwn(FLUX_KINDS, kind);
 }
 
-function sourceOf({
-  metadata,
-  spec,
-  status,
-}: FluxObject): Required<Reference> | undefined {
-  const named = spec?.sourceRef ?? spec?.chartRef;
-  if (named) {
-    return { ...named, namespace: named.namespace || metadata.namespace! };
-  }
+function referencesOf([{ kind, object }, consumer]: Link[]): Array<
+  Required<Reference>
+> {
+  const { metadata, spec, status } = object;
   const [namespace, name] = status?.helmChart?.split('/') ?? [];
-  return name ? { kind: 'HelmChart', namespace, name } : undefined;
+  const named =
+    spec?.sourceRef ??
+    spec?.chartRef ??
+    (name ? { kind: 'HelmChart', namespace, name } : []);
+  return (
+    (
+      kind === 'ArtifactGenerator'
+        ? inputsOf(object, consumer.object)
+        : [named].flat()
+    )
+      // Any controller can publish an ExternalArtifact.
+      .filter(item => kind !== 'ExternalArtifact' || isKnown(item.kind))
+      .map(item => ({
+        ...item,
+        namespace: item.namespace || metadata.namespace!,
+      }))
+  );
+}
+
+/** The sources from which a generator builds one of its artifacts. */
+function inputsOf({ spec }: FluxObject, { metadata }: FluxObject): Reference[] {
+  const paths = (spec?.artifacts ?? [])
+    // With `pathPattern`, a name has placeholders such as `{app}`.
+    .filter(({ name }) =>
+      matchesGlob(name.replace(/\{[^}]*\}/g, '*'), metadata.name),
+    )
+    .flatMap(({ copy = [] }) => copy.map(({ from }) => from));
+  return (spec?.sources ?? []).filter(({ alias }) =>
+    paths.some(path => path.startsWith(`@${alias}/`)),
+  );
 }

@@ -60,19 +60,31 @@ export function fluxCondition(watches: Watches) {
 }
 
 export function fluxReport(
-  { report, deployed }: FluxState,
+  { report, deployed, isShared }: FluxState,
   config: FluxConditionConfig,
 ): ConditionReport {
   if (!deployed) {
     return report;
   }
-  const { phase, revisions } = deployed;
+  const { phase, revisions, isOriginUnknown } = deployed;
   const fields = [config.revisionFrom].flat();
   const found = fields.flatMap(from => revisions[from] ?? []);
   const missing = fields.find(from => !revisions[from]);
+  const aliases = fluxAliases(revisions.revision, revisions.originRevision);
+  if (
+    phase === 'Failed' &&
+    (isShared || isOriginUnknown) &&
+    fields.length > 0
+  ) {
+    const suspects = [
+      revisions.revision ?? [],
+      found,
+      Object.values(aliases ?? {}),
+    ].flat();
+    return { ...report, deployment: suspectedAt(config, suspects) };
+  }
   // A failure lists only the revisions that are not running yet.
   if (!missing || (phase === 'Failed' && found.length > 0)) {
-    const aliases = fluxAliases(revisions.revision);
     return {
       ...report,
       deployment: { ...seenAt(config, phase, found), aliases },

@@ -36,8 +36,15 @@ export function healthCheckOf(
         ),
       ) ?? [],
   );
+  const isBuiltFromCommit =
+    !isCommit &&
+    matching.length === 0 &&
+    commitOf(applied.originRevision ?? '');
+  const commitKey = isBuiltFromCommit
+    ? 'originRevision'
+    : isCommit && 'revision';
   const pinned =
-    isCommit && found.inObject ? ['revision'] : [...new Set(matching)];
+    commitKey && found.inObject ? [commitKey] : [...new Set(matching)];
   const isIdentified = pinned.length > 0 || found.inObject || found.inOwner;
   if (kind === 'HelmRelease' && !isIdentified) {
     return undefined;

@@ -18,6 +18,11 @@ export const FLUX_KINDS = {
   Bucket: { apiVersion: SOURCE, plural: 'buckets' },
   HelmRepository: { apiVersion: SOURCE, plural: 'helmrepositories' },
   HelmChart: { apiVersion: SOURCE, plural: 'helmcharts' },
+  ExternalArtifact: { apiVersion: SOURCE, plural: 'externalartifacts' },
+  ArtifactGenerator: {
+    apiVersion: 'source.extensions.fluxcd.io/v1beta1',
+    plural: 'artifactgenerators',
+  },
 };
 
 export const fluxFields = {
@@ -51,7 +56,10 @@ export interface FluxObject extends KubeObject {
     suspend?: boolean;
     type?: string;
     url?: string;
+    ref?: { tag?: string; semver?: string; digest?: string };
     sourceRef?: Reference;
+    sources?: Array<Reference & { alias: string }>;
+    artifacts?: Array<{ name: string; copy?: Array<{ from: string }> }>;
     chartRef?: Reference;
     values?: unknown;
     install?: HelmAction;
@@ -64,7 +72,10 @@ export interface FluxObject extends KubeObject {
     lastAttemptedRevision?: string;
     lastAppliedRevision?: string;
     lastAppliedOriginRevision?: string;
-    artifact?: { revision?: string };
+    artifact?: {
+      revision?: string;
+      metadata?: Partial<Record<string, string>>;
+    };
     lastAttemptedConfigDigest?: string;
     lastAttemptedReleaseAction?: 'install' | 'upgrade';
     failures?: number;
@@ -89,9 +100,20 @@ export function currentCondition(
 ): FluxCondition | undefined {
   const found = status.conditions?.find(item => item.type === type);
   // `status.observedGeneration` is written last and may lag after a failure.
+  // Generators and their artifacts do not have it.
   const generation =
     type === 'Ready' && found?.status === 'True'
-      ? status.observedGeneration
+      ? status.observedGeneration ?? found.observedGeneration
       : found?.observedGeneration ?? status.observedGeneration;
   return generation === metadata.generation ? found : undefined;
+}
+
+/** The artifact of a source, and the commit and repository that it was built from. */
+export function artifactOf({ status }: FluxObject) {
+  const { revision, metadata = {} } = status?.artifact ?? {};
+  return {
+    revision,
+    origin: metadata['org.opencontainers.image.revision'],
+    originUrl: metadata['org.opencontainers.image.source'],
+  };
 }

@@ -1,5 +1,8 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { expectPushed, findMissing } from '../gitops/promoted';
+import { Link } from './chain';
 import { ReconcileContext } from './context';
+import { artifactOf, FluxObject } from './objects';
 
 /**
  * Takes the revision names of one artifact, and returns the promoted revision
@@ -14,7 +17,7 @@ export type PromotedCheck = (
  *
  * @param source - its URL if it is a git repository, and any revision of it
  */
-export function promotedCheck(
+function promotedCheck(
   context: ReconcileContext,
   source: { url?: string; revision?: string },
 ): PromotedCheck | undefined {
@@ -39,11 +42,89 @@ export function promotedCheck(
   };
 }
 
+/** The check for the artifact of a repository. */
+export function sourceCheckOf(
+  { kind, object }: Link,
+  context: ReconcileContext,
+): PromotedCheck | undefined {
+  const { config, freight } = context;
+  const { revision, origin = '', originUrl } = artifactOf(object);
+  // The `revision` of a HelmRelease is a version, not a commit of its source.
+  if (config.kind === 'HelmRelease' && config.revision) {
+    return undefined;
+  }
+  if (kind === 'GitRepository') {
+    return promotedCheck(context, { url: object.spec?.url, revision });
+  }
+  const { digest, semver, tag = 'latest' } = object.spec?.ref ?? {};
+  // A push often edits the reference that pins an artifact, which then cannot contain it.
+  const isMoving = semver
+    ? /[*x^~<>]/.test(semver)
+    : !/^v?\d+\.\d+\./.test(tag) &&
+      !freight.some(({ artifacts }) =>
+        artifacts.some(item => item.kind === 'image' && item.tag === tag),
+      );
+  return kind === 'OCIRepository' && !digest && isMoving && commitOf(origin)
+    ? promotedCheck(context, {
+        url: originUrl ?? pushedRepository(context, origin),
+        revision: refOf(origin) && origin,
+      })
+    : undefined;
+}
+
 /**
- * Fallback for an unreadable source: the repository in which a step pushed to a
+ * The check for the revision of the step's own object.
+ *
+ * @param sources - those that the stage may read
+ */
+export function objectCheckOf(
+  object: FluxObject,
+  sources: Link[],
+  context: ReconcileContext,
+): PromotedCheck | undefined {
+  if (context.config.kind === 'HelmRelease') {
+    return promotedCheck(context, {});
+  }
+  if (sources.some(({ kind }) => kind.endsWith('Repository'))) {
+    return repositoryCheckOf(sources, context) ?? promotedCheck(context, {});
+  }
+  const { lastAppliedRevision: applied, lastAppliedOriginRevision } =
+    object.status ?? {};
+  const revision = applied?.startsWith('latest@sha256:')
+    ? lastAppliedOriginRevision
+    : applied;
+  return promotedCheck(context, {
+    url: commitOf(revision ?? '') && pushedRepository(context, revision),
+    revision,
+  });
+}
+
+/** The check for the first of the sources that should receive the promoted revision. */
+export function repositoryCheckOf(
+  sources: Link[],
+  context: ReconcileContext,
+): PromotedCheck | undefined {
+  return sources.map(link => sourceCheckOf(link, context)).find(Boolean);
+}
+
+/** Extends a check to the commit from which the current artifact of a source was built. */
+export function withOriginIn(
+  source: Link | undefined,
+  check: PromotedCheck,
+): PromotedCheck {
+  if (!source) {
+    return check;
+  }
+  const { revision, origin } = artifactOf(source.object);
+  return (...names) =>
+    check(...names, ...(origin && names.includes(revision) ? [origin] : []));
+}
+
+/**
+ * Fallback for an unknown URL: the repository in which a step pushed to a
  * branch of the same name.
  */
-export function pushedRepository(
+function pushedRepository(
   { left = [] }: ReconcileContext,
   revision: string | undefined,
 ): string | undefined {

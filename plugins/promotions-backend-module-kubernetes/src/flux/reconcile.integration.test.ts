@@ -1,5 +1,6 @@
 import { coreServices } from '@backstage/backend-plugin-api';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   createMockOutbound,
   createMockStepContext,
@@ -11,8 +12,12 @@ import { installKinds, ready, released } from '../__testUtils__/controllers';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import {
   applied,
+  appliedArtifact,
+  built,
   failed,
   fetched,
+  generated,
+  latest,
   SimulatedFlux,
 } from '../__testUtils__/SimulatedFlux';
 import { until } from '../__testUtils__/until';
@@ -52,6 +57,32 @@ const create = (
     spec,
   });
 const sourceRef = { kind: 'GitRepository', name: 'shop' };
+
+const appliedBy = (name: string) => ({
+  'kustomize.toolkit.fluxcd.io/name': name,
+  'kustomize.toolkit.fluxcd.io/namespace': namespace,
+});
+const artifactRef = { kind: 'ExternalArtifact', name: 'apps-dev' };
+
+/** Splits the GitRepository into artifacts, as Flux's example of a monorepo does. */
+async function createGenerator() {
+  const generator = await create('ArtifactGenerator', {
+    sources: [
+      { ...sourceRef, alias: 'repo' },
+      { kind: 'Bucket', name: 'missing', alias: 'repo2' },
+    ],
+    artifacts: [
+      { name: 'infrastructure', copy: [{ from: '@repo2/**' }] },
+      { name: 'apps-{env}', copy: [{ from: '@repo/apps/{env}/**' }] },
+    ],
+  });
+  const artifact = await create(
+    'ExternalArtifact',
+    { sourceRef: { kind: 'ArtifactGenerator', name: generator.name } },
+    { name: artifactRef.name },
+  );
+  return { generator, artifact };
+}
 
 describe('flux-reconcile after a push', () => {
   let git: SimulatedFlux;
@@ -138,6 +169,15 @@ describe('flux-reconcile after a push', () => {
     expect((await after(shop, status)).status).toBe('Succeeded');
   });
 
+  it('ignores the failure of an earlier commit, which Flux read from its cache', async () => {
+    const { run, after } = stepOf();
+    await after(git, fetched(OURS));
+    const earlier = failed('d'.repeat(40), 'BuildFailed');
+    expect((await after(shop, earlier)).status).toBe('Running');
+    await shop.setStatus(applied(OURS));
+    expect((await run()).status).toBe('Succeeded');
+  });
+
   it('does not reconcile if the source tracks another branch', async () => {
     expect(await stepOf().after(git, fetched(OLD, 'release'))).toMatchObject({
       status: 'Failed',
@@ -173,18 +213,269 @@ describe('flux-reconcile after a push', () => {
   });
 
   it('waits for the Kustomization that applies a HelmRelease', async () => {
-    const labels = {
-      'kustomize.toolkit.fluxcd.io/name': 'shop',
-      'kustomize.toolkit.fluxcd.io/namespace': namespace,
-    };
-    const release = await create('HelmRelease', {}, { labels });
-    const { run, after } = stepOf({ kind: 'HelmRelease' });
-    expect((await run()).message).toMatch(/Kustomization .* does not contain/);
+    const release = await create(
+      'HelmRelease',
+      {},
+      { labels: appliedBy('shop') },
+    );
+    const { after } = stepOf({ kind: 'HelmRelease' });
+    expect((await after(git, fetched(OURS))).message).toMatch(
+      /Kustomization .* does not contain/,
+    );
+    expect(await shop.request()).toBeUndefined();
     expect(await release.request()).toBeUndefined();
     await shop.setStatus(applied(OURS));
     expect(await after(release, released('9.0.0'))).toMatchObject({
       status: 'Succeeded',
       healthChecks: [{ with: { promoted: { reportAs: OURS } } }],
+    });
+  });
+
+  it.each(['source: false', 'a denied write'])(
+    "does not fetch the source of a HelmRelease's Kustomization with %s",
+    async obstacle => {
+      await create('HelmRelease', {}, { labels: appliedBy('shop') });
+      const source = obstacle !== 'source: false';
+      const { context, run } = stepOf({ kind: 'HelmRelease', source });
+      context.outbound.cluster = async (_, options) => {
+        if (source && options?.write) {
+          throw new TerminalError('It belongs to another environment.');
+        }
+      };
+      expect((await run()).message).toMatch(
+        /Kustomization .* does not contain/,
+      );
+      expect(await git.request()).toBeUndefined();
+    },
+  );
+
+  it.each([
+    [
+      { sharedWith: 'component:default/a, Component:default/Example' },
+      /Waiting/,
+    ],
+    [{ sharedWith: 'component:default/*', stage: 'dev' }, /Waiting/],
+    [
+      { sharedWith: '*', entityRef: 'component:default/a', pipeline: 'a' },
+      /Waiting/,
+    ],
+    [{ sharedWith: '*', stage: 'prod' }, /"promotions.stage: dev"/],
+    [
+      { sharedWith: 'component:other/example' },
+      /add .* "promotions.sharedWith"/,
+    ],
+    [
+      { entityRef: 'component:default/a', stage: 'dev' },
+      /add .* "promotions.sharedWith"/,
+    ],
+    [{ entityRef: '*', stage: 'dev' }, /does not belong/],
+  ])('checks the annotations %j', async (values, expected) => {
+    const all = Object.entries(values).map(([key, value]) => [
+      `promotions.${key}`,
+      value,
+    ]);
+    await create(
+      'Kustomization',
+      { sourceRef },
+      { name: 'apps', annotations: Object.fromEntries(all) },
+    );
+    const { message } = await stepOf({ name: 'apps' })
+      .run()
+      .catch(error => error);
+    expect(message).toMatch(expected);
+  });
+
+  describe('with a generated artifact', () => {
+    let generator: SimulatedFlux;
+    let artifact: SimulatedFlux;
+    let apps: SimulatedFlux;
+
+    beforeEach(async () => {
+      ({ generator, artifact } = await createGenerator());
+      apps = await create(
+        'Kustomization',
+        { sourceRef: artifactRef },
+        { name: 'apps' },
+      );
+      await artifact.setStatus(built('1', OLD));
+      await apps.setStatus(appliedArtifact('1', OLD));
+    });
+
+    it('reconciles only once the artifact has the commit, even if its content is unchanged', async () => {
+      const { run, after } = stepOf({ name: 'apps' });
+      await after(git, fetched(OURS));
+      expect((await after(generator, generated)).message).toMatch(
+        /ExternalArtifact .* does not contain/,
+      );
+      expect(await apps.request()).toBeUndefined();
+      await artifact.setStatus(built('1', OURS));
+      await run();
+      expect(await artifact.request()).toBeUndefined();
+      expect(await after(apps, appliedArtifact('1', OURS))).toMatchObject({
+        status: 'Succeeded',
+        healthChecks: [{ with: { revisionFrom: ['originRevision'] } }],
+      });
+    });
+
+    it('repeats its request if it may not fetch, and the content is unchanged', async () => {
+      const { context, run, after } = stepOf({ name: 'apps', source: false });
+      await after(apps, appliedArtifact('1', OLD));
+      await artifact.setStatus(built('1', OURS));
+      context.now = () => new Date(Date.parse(context.startedAt) + 60_000);
+      expect((await run()).status).toBe('Running');
+      expect((await after(apps, appliedArtifact('1', OURS))).status).toBe(
+        'Succeeded',
+      );
+    });
+
+    it('fails on a failed build of the artifact that has the commit', async () => {
+      const { run, after } = stepOf({ name: 'apps', source: false });
+      const status = {
+        ...ready('False', 'BuildFailed'),
+        lastAttemptedRevision: latest('2'),
+      };
+      expect((await after(apps, status)).status).toBe('Running');
+      await artifact.setStatus(built('2', OURS));
+      expect((await run()).status).toBe('Failed');
+    });
+
+    it('waits until a rollback to the last applied content is applied again', async () => {
+      const release = await create(
+        'HelmRelease',
+        {},
+        { labels: appliedBy('apps') },
+      );
+      await artifact.setStatus(built('1', OURS));
+      const { run } = stepOf({ kind: 'HelmRelease', source: false });
+      for (const status of [
+        {
+          ...ready('False', 'HealthCheckFailed'),
+          lastAttemptedRevision: latest('2'),
+        },
+        {
+          ...ready('Unknown', 'Progressing'),
+          lastAttemptedRevision: latest('1'),
+        },
+      ]) {
+        await apps.setStatus(status);
+        expect((await run()).message).toContain('reconcile Kustomization');
+      }
+      await apps.setStatus(appliedArtifact('1', OURS));
+      await run();
+      expect(await release.request()).toBeDefined();
+    });
+
+    it('names the error of the generator', async () => {
+      const { after } = stepOf({ name: 'apps' });
+      await after(git, fetched(OURS));
+      const status = ready('False', 'BuildFailed', 'source does not exist');
+      expect((await after(generator, status)).message).toMatch(
+        /ArtifactGenerator .* source does not exist/,
+      );
+    });
+
+    it('names the setting if the artifact has no commit', async () => {
+      await artifact.setStatus({ artifact: { metadata: null } });
+      const { after } = stepOf({ name: 'apps' });
+      await after(git, fetched(OURS));
+      expect(await after(generator, generated)).toMatchObject({
+        status: 'Failed',
+        message: expect.stringContaining('Set its originRevision'),
+      });
+    });
+
+    it.each([
+      ['unchanged content', '1', {}],
+      ['new content', '2', appliedArtifact('2', OURS)],
+      [
+        'another app that is unhealthy',
+        '2',
+        {
+          ...ready('False', 'HealthCheckFailed'),
+          lastAttemptedRevision: latest('2'),
+        },
+      ],
+    ])(
+      'releases a HelmRelease from it, with %s',
+      async (_, content, status) => {
+        const release = await create(
+          'HelmRelease',
+          {},
+          { labels: appliedBy('apps') },
+        );
+        const { after } = stepOf({ kind: 'HelmRelease' });
+        await after(git, fetched(OURS));
+        await after(generator, generated);
+        expect(await release.request()).toBeUndefined();
+        await artifact.setStatus(built(content, OURS));
+        await apps.setStatus(status);
+        expect(await after(release, released('9.0.0'))).toMatchObject({
+          status: 'Succeeded',
+          healthChecks: [{ with: { promoted: { reportAs: OURS } } }],
+        });
+      },
+    );
+  });
+
+  describe('with an OCI artifact', () => {
+    async function setUp(
+      ref: NonNullable<FluxObject['spec']>['ref'],
+      labels = {},
+    ) {
+      const oci = await create('OCIRepository', { ref }, { labels });
+      const apps = await create(
+        'Kustomization',
+        { sourceRef: { ...sourceRef, kind: 'OCIRepository' } },
+        { name: 'apps' },
+      );
+      return { oci, apps, ...stepOf({ name: 'apps' }) };
+    }
+
+    it.each([{ tag: 'latest' }, { semver: '>=1.0.0' }])(
+      'fetches %j until CI has built the commit',
+      async ref => {
+        const { oci, apps, context, run, after } = await setUp(ref);
+        const url = 'git@git.example.com:acme/deploy.git';
+        expect((await after(oci, built('1', OLD, url))).message).toContain(
+          `It is at main@sha1:${OLD}`,
+        );
+        context.now = () => new Date(Date.parse(context.startedAt) + 60_000);
+        await run();
+        await after(oci, built('2', LATER, url));
+        expect(await after(apps, appliedArtifact('2', LATER))).toMatchObject({
+          status: 'Succeeded',
+          healthChecks: [
+            { with: { promoted: { revisions: [`main@sha1:${LATER}`] } } },
+          ],
+        });
+      },
+    );
+
+    it('waits for the Kustomization that pins it', async () => {
+      const { oci, apps, after } = await setUp(
+        { tag: '1.4.2' },
+        appliedBy('shop'),
+      );
+      await after(git, fetched(OURS));
+      expect(await oci.request()).toBeUndefined();
+      await shop.setStatus(applied(OURS));
+      await after(oci, built('2'));
+      expect((await after(apps, appliedArtifact('2', OLD))).status).toBe(
+        'Succeeded',
+      );
+    });
+
+    it.each([
+      [{ tag: '1.4.2' }, REPOSITORY],
+      [{ semver: '1.4.2' }, REPOSITORY],
+      [{ digest: 'sha256:1' }, REPOSITORY],
+      [{ tag: 'latest' }, 'https://git.example.com/acme/shop.git'],
+    ])('expects no commit of %j from %s', async (ref, url) => {
+      const { oci, apps, after } = await setUp(ref);
+      await after(oci, built('1', OLD, url));
+      expect((await after(apps, appliedArtifact('1', OLD))).status).toBe(
+        'Succeeded',
+      );
     });
   });
 
@@ -291,17 +582,23 @@ describe('verification in a backend', () => {
   async function promote(
     targets: string[],
     declared: string[],
-    kind: 'GitRepository' | 'OCIRepository' = 'GitRepository',
+    kind:
+      | 'GitRepository'
+      | 'OCIRepository'
+      | 'ExternalArtifact' = 'GitRepository',
   ) {
     const names = ['eu', 'us'];
     const remote = await Remote.start({}, { 'values.yaml': 'tag: none\n' });
     running.push(remote);
-    const git = await create(kind, { url: remote.url });
+    const isGenerated = kind === 'ExternalArtifact';
+    const git = await create(isGenerated ? 'GitRepository' : kind, {
+      url: remote.url,
+    });
     const objects = await Promise.all(
       names.map(name =>
         create(
           'Kustomization',
-          { sourceRef: { ...sourceRef, kind } },
+          { sourceRef: isGenerated ? artifactRef : { ...sourceRef, kind } },
           { name, annotations: { ...annotations, 'promotions.target': name } },
         ),
       ),
@@ -403,6 +700,27 @@ describe('verification in a backend', () => {
       expect(await becomes('Verified', 'True')).toBeDefined();
     },
   );
+
+  it('verifies a generated artifact by its commit, through the step and a condition', async () => {
+    const { generator, artifact } = await createGenerator();
+    const { remote, git, objects, head, becomes } = await promote(
+      ['eu', 'us'],
+      ['eu'],
+      'ExternalArtifact',
+    );
+    // The second reconciliation finds a commit that leaves the content unchanged.
+    const commits = [
+      await head(),
+      await remote.commit('Unrelated', { 'other.yaml': 'a: 1\n' }),
+    ];
+    for (const [index, commit] of commits.entries()) {
+      await git.handle(fetched(commit));
+      await artifact.setStatus(built('2', commit));
+      await generator.handle(generated);
+      await objects[index].handle(appliedArtifact('2', commit));
+    }
+    expect(await becomes('Verified', 'True')).toBeDefined();
+  });
 
   it.each<[string, string[], string[]]>([
     ['no targets', [], []],

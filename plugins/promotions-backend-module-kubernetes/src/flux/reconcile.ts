@@ -5,7 +5,14 @@ import {
 import { z } from 'zod';
 import { Clusters, retryWhileUnavailable } from '../cluster';
 import { needsObject } from '../watch/objects';
-import { chainOf, Link, readGitSource, readOwner } from './chain';
+import {
+  assertActive,
+  chainOf,
+  ignoreTerminal,
+  Link,
+  readOwner,
+  readSources,
+} from './chain';
 import { reconcileConfig, ReconcileContext } from './context';
 import { healthCheckOf } from './healthCheck';
 import {
@@ -14,17 +21,23 @@ import {
   findOwnerBlocker,
   findSourceBlocker,
 } from './blockers';
-import { promotedCheck, pushedRepository } from './promoted';
+import { objectCheckOf, repositoryCheckOf, sourceCheckOf } from './promoted';
 import { request, retry } from './requests';
 import { fluxState } from './state';
 
 const POLL_MS = 2_000;
 
-const output = z.object({
-  revision: z.string().optional().describe('Revision that Flux applied'),
+const requests = z.object({
   reconciled: z.array(z.string()).default([]),
   requested: z.string().optional(),
   retriedAt: z.string().optional(),
+});
+
+const output = z.object({
+  revision: z.string().optional().describe('Revision that Flux applied'),
+  ...requests.shape,
+  /** The requests to the sources of the Kustomization that applies the edited object. */
+  owner: requests.optional(),
   /** The promoted commit, once a Kustomization has applied it to the HelmRelease. */
   ownerCommit: z.string().optional(),
 });
@@ -55,33 +68,42 @@ async function reconcile(
   const chain = await chainOf(clusters, context);
   const last = chain[chain.length - 1];
   const progress = output.parse(context.lastOutput ?? {});
-  if (kind === 'HelmRelease' && !progress.requested) {
-    const result = await awaitOwner(clusters, context, last, progress);
+  const sources =
+    kind === 'Kustomization' && !context.config.source
+      ? await readSources(clusters, context, last)
+      : chain.slice(0, -1);
+  const findMissing = objectCheckOf(last.object, sources, context);
+  const source = sources.at(-1);
+  if (!findMissing && !progress.requested) {
+    const edited = kind === 'Kustomization' && source ? source : last;
+    const result = await awaitOwner(clusters, context, edited, progress);
     if (result) {
       return result;
     }
   }
-  const findMissing = await checkOf(clusters, context, chain);
-  for (const link of chain) {
-    if (progress.reconciled.includes(link.label)) {
-      continue;
+  const blocked = await reconcileInOrder(chain, context, progress, link => {
+    if (link === last) {
+      return findDeploymentBlocker(kind, link, findMissing, {
+        source,
+        isFetched: chain.length > 1,
+      });
     }
-    const blocker =
-      (await request(link, context, progress)) ??
-      (link === last
-        ? await findDeploymentBlocker(kind, link, findMissing, chain.length > 1)
-        : await findSourceBlocker(link, sourceCheckOf(link, context)));
-    if (blocker?.action === 'retry') {
-      await retry(link, context, progress);
-    }
-    if (blocker) {
-      return resultOf(link, blocker, progress);
-    }
-    progress.reconciled.push(link.label);
+    const isOwnArtifact =
+      kind === 'Kustomization' &&
+      link === source &&
+      link.kind === 'ExternalArtifact';
+    return findSourceBlocker(
+      link,
+      isOwnArtifact ? findMissing : sourceCheckOf(link, context),
+    );
+  });
+  if (blocked) {
+    return resultOf(...blocked, progress);
   }
   const found = {
     inObject: findMissing !== undefined,
-    inOwner: progress.ownerCommit,
+    // A Kustomization has a revision of its own to report.
+    inOwner: kind === 'HelmRelease' ? progress.ownerCommit : undefined,
   };
   const check = healthCheckOf(last.object, found, context);
   const isUnchecked =
@@ -104,63 +126,75 @@ async function reconcile(
   };
 }
 
-/** A HelmRelease names no commit, so the step waits for the Kustomization that applies it. */
+/** Requests each object once the previous one is ready, and returns the first that is not. */
+async function reconcileInOrder(
+  links: Link[],
+  context: ReconcileContext,
+  progress: z.output<typeof requests>,
+  findBlocker: (link: Link) => Promise<Blocker>,
+): Promise<[Link, NonNullable<Blocker>] | undefined> {
+  for (const link of links) {
+    if (progress.reconciled.includes(link.label)) {
+      continue;
+    }
+    const blocker =
+      (await request(link, context, progress)) ?? (await findBlocker(link));
+    if (blocker?.action === 'retry') {
+      await retry(link, context, progress);
+    }
+    if (blocker) {
+      return [link, blocker];
+    }
+    progress.reconciled.push(link.label);
+  }
+  return undefined;
+}
+
+/**
+ * A HelmRelease or a pinned source does not have the promoted commit, so the
+ * step waits for the Kustomization that applies it.
+ */
 async function awaitOwner(
   clusters: Clusters,
   context: ReconcileContext,
-  release: Link,
+  edited: Link,
   progress: Progress,
 ): Promise<Result | undefined> {
   if (context.config.revision !== undefined || !context.left?.length) {
     return undefined;
   }
-  const owner = await readOwner(clusters, context, release.object);
-  const source =
-    owner && (await readGitSource(clusters, context, owner.object));
-  const findMissing = source && sourceCheckOf(source, context);
-  if (!findMissing) {
+  const owner = await readOwner(clusters, context, edited.object);
+  const sources = owner ? await readSources(clusters, context, owner) : [];
+  const findMissing = repositoryCheckOf(sources, context);
+  if (!owner || !findMissing) {
     return undefined;
   }
-  const blocker = await findOwnerBlocker(owner, findMissing);
-  if (blocker) {
+  const source = sources.at(-1);
+  const blocker = await findOwnerBlocker(owner, source, findMissing);
+  if (!blocker) {
+    // Without a revision to search, the check returns the promoted commit.
+    progress.ownerCommit = await findMissing();
+    return undefined;
+  }
+  if (!context.config.source || blocker.action === 'fail') {
     return resultOf(owner, blocker, progress);
   }
-  // Without a revision to search, the check returns the promoted commit.
-  progress.ownerCommit = await findMissing();
-  return undefined;
-}
-
-/** The check for the revision of the step's own object. */
-async function checkOf(
-  clusters: Clusters,
-  context: ReconcileContext,
-  chain: Link[],
-) {
-  const { object } = chain[chain.length - 1];
-  if (object.spec?.sourceRef?.kind !== 'GitRepository') {
-    return promotedCheck(context, {});
-  }
-  const source =
-    chain.at(-2) ?? (await readGitSource(clusters, context, object));
-  const revision = object.status?.lastAppliedRevision;
-  return source
-    ? sourceCheckOf(source, context)
-    : promotedCheck(context, {
-        url: pushedRepository(context, revision),
-        revision,
-      });
-}
-
-function sourceCheckOf({ kind, object }: Link, context: ReconcileContext) {
-  const { config } = context;
-  // The `revision` of a HelmRelease is a version, not a commit of its source.
-  return kind !== 'GitRepository' ||
-    (config.kind === 'HelmRelease' && config.revision)
-    ? undefined
-    : promotedCheck(context, {
-        url: object.spec?.url,
-        revision: object.status?.artifact?.revision,
-      });
+  sources.forEach(assertActive);
+  progress.owner ??= { reconciled: [] };
+  // The Kustomization reacts to a new artifact by itself. Without write access, so do its sources.
+  const blocked = await reconcileInOrder(
+    sources,
+    context,
+    progress.owner,
+    link =>
+      findSourceBlocker(
+        link,
+        link === source ? findMissing : sourceCheckOf(link, context),
+      ),
+  ).catch(ignoreTerminal);
+  return blocked
+    ? resultOf(...blocked, progress)
+    : resultOf(owner, blocker, progress);
 }
 
 function resultOf(

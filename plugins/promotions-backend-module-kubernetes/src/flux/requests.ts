@@ -20,6 +20,10 @@ export async function request(
   context: ReconcileContext,
   requests: Requests,
 ): Promise<Blocker> {
+  if (link.kind === 'ExternalArtifact') {
+    // No controller handles requests for it.
+    return undefined;
+  }
   const { metadata, status } = link.object;
   const newest = metadata.annotations?.[REQUESTED_AT];
   if (requests.requested !== link.label || !newest) {
@@ -44,7 +48,7 @@ export async function retry(
 ) {
   const now = context.now();
   const last = Date.parse(requests.retriedAt ?? context.startedAt);
-  if (now.getTime() - last >= RETRY_MS) {
+  if (link.kind !== 'ExternalArtifact' && now.getTime() - last >= RETRY_MS) {
     requests.retriedAt = now.toISOString();
     await annotate(link, context, requests);
   }

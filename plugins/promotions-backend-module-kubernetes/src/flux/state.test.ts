@@ -1,4 +1,5 @@
 import { ready, released } from '../__testUtils__/controllers';
+import { appliedArtifact, latest } from '../__testUtils__/SimulatedFlux';
 import { fluxReport, promotedReport } from './condition';
 import { DeployingKind, FluxObject } from './objects';
 import { fluxState } from './state';
@@ -99,6 +100,65 @@ describe('a Kustomization', () => {
         'originRevision',
       ).deployment,
     ).toMatchObject({ phase: 'Failed', revisions: [], suspects: ['b'] });
+  });
+});
+
+describe('a Kustomization of a built artifact', () => {
+  const attempt = (status: string, reason: string, more = {}) => ({
+    status: {
+      ...appliedArtifact('1', 'a'.repeat(40)),
+      ...ready(status, reason),
+      lastAttemptedRevision: latest('2'),
+      ...more,
+    },
+  });
+
+  it('reports no drift while the commit of an attempt is unknown', () => {
+    expect(
+      read('Kustomization', attempt('Unknown', 'Progressing')).deployment,
+    ).toBeUndefined();
+    expect(
+      read('Kustomization', attempt('False', 'BuildFailed')).deployment,
+    ).toMatchObject({
+      revisions: [],
+      suspects: expect.arrayContaining([latest('2')]),
+    });
+  });
+
+  it('finds the commit of a failure in the history', () => {
+    const originRevision = `main@sha1:${'b'.repeat(40)}`;
+    const history = [{ metadata: { revision: latest('2'), originRevision } }];
+    expect(
+      read('Kustomization', attempt('False', 'HealthCheckFailed', { history }))
+        .deployment,
+    ).toMatchObject({
+      phase: 'Failed',
+      aliases: { [latest('2')]: originRevision },
+    });
+  });
+});
+
+describe('a shared Kustomization', () => {
+  const metadata = {
+    name: 'apps',
+    generation: 1,
+    annotations: { 'promotions.sharedWith': '*' },
+  };
+
+  it('does not blame the running version for a failure', () => {
+    const failure = (revision: string) =>
+      read('Kustomization', {
+        metadata,
+        ...tried(revision, 'False', 'HealthCheckFailed'),
+      });
+    expect(failure('a')).toMatchObject({
+      status: 'False',
+      reason: 'OtherChange',
+    });
+    expect(failure('b').deployment).toMatchObject({
+      revisions: [],
+      suspects: expect.arrayContaining(['b']),
+    });
   });
 });
 

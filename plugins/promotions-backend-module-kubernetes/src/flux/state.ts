@@ -1,10 +1,11 @@
+import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   FluxMeaning,
   FluxReading,
   readFluxStatus,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { controllerText } from '../watch/objects';
+import { controllerText, sharedWith } from '../watch/objects';
 import { currentCondition, DeployingKind, FluxObject } from './objects';
 
 /** Other values may be secrets, and are neither cached nor reported. */
@@ -19,6 +20,8 @@ export interface FluxState {
   applied?: Record<string, string>;
   /** A later revision failed before it changed anything of a healthy one. */
   isUntouched?: boolean;
+  /** It also deploys other components, which can cause its failures. */
+  isShared?: boolean;
 }
 
 /** Other outcomes say nothing about the running workload. */
@@ -62,22 +65,24 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   }
   const { meaning, reason, message, deployment } = reading;
   const deployed = deployment && {
-    phase: deployment.phase,
+    ...deployment,
     revisions: {
       ...deployment.revisions,
       ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
         Object.fromEntries(versionsIn(object.spec?.values, 'values'))),
     },
   };
+  const isShared = sharedWith(object).length > 0;
   return {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
-      reason,
+      reason: isShared && meaning === 'unhealthy' ? OTHER_CHANGE : reason,
       message: `${label}: ${controllerText(message)}`,
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },
     deployed,
+    isShared,
     applied:
       meaning === 'succeeded' ? deployed?.revisions : lastApplied(object),
     isUntouched:

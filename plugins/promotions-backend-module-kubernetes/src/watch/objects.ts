@@ -1,3 +1,4 @@
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   OutboundNeeds,
@@ -83,6 +84,11 @@ export function annotationOf(
   );
 }
 
+/** The patterns of the entities that may wait for a Flux object, besides its owner. */
+export function sharedWith(object: KubeObject): string[] {
+  return annotationOf(object, 'sharedWith')?.match(/[^\s,]+/g) ?? [];
+}
+
 /**
  * Checks that an object's annotations name this stage. Teams often share a
  * namespace, and therefore a grant. Events use the same annotations.
@@ -96,12 +102,30 @@ export function assertOwnedByStage(
 ) {
   const { namespace, name } = object.metadata;
   const annotation = (key: string) => annotationOf(object, key);
+  const entityRef = pipeline.entityRef.toLowerCase();
+  const isOwner = annotation('entityRef')?.toLowerCase() === entityRef;
+  // Requesting a reconciliation changes nothing that Flux would not do anyway.
+  const mayShare = kind !== 'Application';
+  const isGuest =
+    mayShare &&
+    sharedWith(object).some(pattern =>
+      matchesGlob(pattern.toLowerCase(), entityRef),
+    );
+  const shouldShare =
+    mayShare && (annotation('entityRef') || annotation('sharedWith'));
+  if (!isOwner && !isGuest && shouldShare) {
+    throw new TerminalError(
+      `${kind} ${namespace}/${name} does not belong to this stage. If it deploys several components, add ${pipeline.entityRef} to its annotation "promotions.sharedWith".`,
+    );
+  }
   const missing = [
-    annotation('entityRef')?.toLowerCase() !==
-      pipeline.entityRef.toLowerCase() &&
-      `promotions.entityRef: ${pipeline.entityRef}`,
-    annotation('stage') !== stage.name && `promotions.stage: ${stage.name}`,
-    ![undefined, pipeline.name, pipeline.id].includes(annotation('pipeline')) &&
+    !isOwner && !isGuest && `promotions.entityRef: ${pipeline.entityRef}`,
+    (annotation('stage') ?? (isGuest && stage.name)) !== stage.name &&
+      `promotions.stage: ${stage.name}`,
+    (isOwner || !isGuest) &&
+      ![undefined, pipeline.name, pipeline.id].includes(
+        annotation('pipeline'),
+      ) &&
       `promotions.pipeline: ${pipeline.name}`,
   ].filter(Boolean);
   if (missing.length > 0) {

@@ -1,3 +1,4 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import type { SeenDeployment } from '../sources';
 import { FluxMeaning, fluxMeaning } from './fluxReasons';
@@ -12,12 +13,14 @@ const condition = z.looseObject({
   message: text,
 });
 
+/** An entry in the history of a HelmRelease or, with `metadata`, of a Kustomization. */
 const release = z.looseObject({
   version: z.number().default(0),
   status: text,
   chartVersion: text,
   appVersion: text,
   ociDigest: text,
+  metadata: z.record(z.string(), z.string()).optional(),
 });
 
 const fluxStatus = z
@@ -49,6 +52,8 @@ export interface FluxReading {
      * running.
      */
     revisions: Record<string, string>;
+    /** The artifact was built from a commit that the status does not name. */
+    isOriginUnknown?: boolean;
   };
 }
 
@@ -108,12 +113,21 @@ export function fluxOutcome(
 }
 
 /**
- * Maps the revision of an OCI artifact to its version tag. The digest is that of
- * the manifests, which differs from the digest of an image with the same tag.
+ * Maps the digest of an artifact to its version tag, and that to the commit that
+ * it was built from. The digest is that of the manifests, which differs from
+ * the digest of an image with the same tag.
  */
-export function fluxAliases(revision = ''): SeenDeployment['aliases'] {
+export function fluxAliases(
+  revision = '',
+  origin = '',
+): SeenDeployment['aliases'] {
   const [, tag] = /^(v?\d[\w.-]*)@sha256:/.exec(revision) ?? [];
-  return tag ? { [revision]: tag } : undefined;
+  const aliases = {
+    ...(tag && { [revision]: tag }),
+    ...(commitOf(origin) &&
+      !commitOf(revision) && { [tag ?? revision]: origin }),
+  };
+  return Object.keys(aliases).length > 0 ? aliases : undefined;
 }
 
 /** The condition that explains the state. `Ready` may only name a consequence. */
@@ -174,10 +188,22 @@ function readKustomization(cause: FluxReading, status: Status): FluxReading {
   if (!revision || revision === applied) {
     return cause;
   }
-  const revisions = { revision };
+  // Flux 2.7 and later record an attempt once its manifests are built.
+  const { originRevision } =
+    status.history.find(item => item.metadata?.revision === revision)
+      ?.metadata ?? {};
+  const attempt = {
+    revisions: present({ revision, originRevision }),
+    ...(lastAppliedOriginRevision &&
+      !commitOf(revision) &&
+      !fluxAliases(revision, originRevision) && { isOriginUnknown: true }),
+  };
   switch (cause.meaning) {
     case 'progressing':
-      return { ...cause, deployment: { phase: 'Started', revisions } };
+      // A digest that matches no version would be reported as drift.
+      return attempt.isOriginUnknown
+        ? cause
+        : { ...cause, deployment: { phase: 'Started', ...attempt } };
     case 'failed':
     case 'unhealthy':
       // A new revision that never became healthy is no evidence against the
@@ -185,7 +211,7 @@ function readKustomization(cause: FluxReading, status: Status): FluxReading {
       return {
         ...cause,
         meaning: 'failed',
-        deployment: { phase: 'Failed', revisions },
+        deployment: { phase: 'Failed', ...attempt },
       };
     default:
       return cause;

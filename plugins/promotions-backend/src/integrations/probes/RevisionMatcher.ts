@@ -286,13 +286,17 @@ export class RevisionMatcher {
       CURRENT_TTL_MS,
       () =>
         this.#query(place, revisions, (snapshot, at) => {
-          const isKnown = (revision: string) =>
-            resolveRevision(snapshot, at, revision).kind !== 'unknown';
-          return revisions.map(
-            revision =>
-              [revision, aliases?.[revision] ?? revision].find(isKnown) ??
-              revision,
-          );
+          const isKnown = (revision: string) => {
+            const meaning = resolveRevision(snapshot, at, revision);
+            return meaning.kind !== 'unknown' || meaning.value !== undefined;
+          };
+          return revisions.map(revision => {
+            const alias = aliases?.[revision] ?? revision;
+            return (
+              [revision, alias, aliases?.[alias] ?? alias].find(isKnown) ??
+              revision
+            );
+          });
         }),
     );
     return selected ?? revisions;

@@ -50,6 +50,9 @@ export const AWAIT_TESTS = 'promotions.awaitTests';
 const BEFORE_TESTS = ['InstallSucceeded', 'UpgradeSucceeded'];
 const AFTER_TESTS = ['TestSucceeded', 'TestFailed'];
 
+/** Metadata of a polled failure whose commit only the notification names. */
+export const ORIGIN_UNKNOWN = 'promotions.originUnknown';
+
 /** Ends each line in which a deleted Kustomization lists one of its objects. */
 const REMOVED_OBJECT = / (deleted|skipped)$/;
 const DELETION_FAILED =
@@ -70,13 +73,16 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
     metadata,
   );
   const revision = revisionOf(metadata, revisionFrom);
-  const aliases = fluxAliases(revision);
+  const aliases = fluxAliases(revision, metadata.originRevision);
   const hint =
     AFTER_TESTS.includes(reason) && !metadata[AWAIT_TESTS]
       ? `Verification did not wait for the Helm tests. Add \`${AWAIT_TESTS}: 'true'\` to the Alert's eventMetadata. `
       : '';
   return {
     ...(aliases && { candidates: { phase, revisions: [revision], aliases } }),
+    ...(metadata[ORIGIN_UNKNOWN] && {
+      candidates: { phase, revisions: [], suspects: [revision] },
+    }),
     event: {
       ...place,
       id: stableId(

@@ -52,6 +52,20 @@ describeSqlite('polling Flux', databases => {
       `Failed ${newer}`,
     ],
     [
+      'has failed, and names no commit',
+      {
+        ...kustomization(['False', 'BuildFailed']),
+        status: {
+          conditions: [
+            { type: 'Ready', status: 'False', reason: 'BuildFailed' },
+          ],
+          lastAttemptedRevision: `latest@sha256:${'b'.repeat(64)}`,
+          lastAppliedOriginRevision: applied,
+        },
+      },
+      undefined,
+    ],
+    [
       'fails after it was applied',
       kustomization(['False', 'ReconciliationFailed']),
       undefined,

@@ -1,6 +1,7 @@
 import { fluxOutcome } from '@promotions/backstage-plugin-promotions-node';
+import { readFluxStatus } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
-import { AWAIT_TESTS } from '../formats/flux';
+import { AWAIT_TESTS, ORIGIN_UNKNOWN } from '../formats/flux';
 import { PollConfig } from '../Sender';
 import { alertMetadataFor, parseAlerts } from './alerts';
 import { list, NoSuchListError } from './list';
@@ -84,6 +85,9 @@ function eventsOf(
   const annotated = Object.entries(annotations).filter(([key]) =>
     key.startsWith(ANNOTATION_PREFIX),
   );
+  const isOriginUnknown =
+    outcome.failed &&
+    readFluxStatus(kind, data.status)?.deployment?.isOriginUnknown;
   return alertMetadataFor({ kind, ...data.metadata }, alerts).map(added => ({
     involvedObject: { kind, namespace, name, uid },
     severity: outcome.failed ? 'error' : 'info',
@@ -95,6 +99,7 @@ function eventsOf(
       ...added,
       // `Ready` already includes the result of the tests.
       [AWAIT_TESTS]: 'false',
+      ...(isOriginUnknown && { [ORIGIN_UNKNOWN]: 'true' }),
       ...Object.fromEntries(
         Object.entries(outcome.revisions).map(([key, value]) => [
           `${group}/${key}`,
