@@ -26,6 +26,7 @@ import {
 import { RenderError } from './errors';
 import { formatIssues } from './json';
 import { replacedRevisions } from './replacedRevisions';
+import { checkConfiguredTags, checkPushedTags } from './signedTags';
 import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
 import { WorkPass } from '../worker/pass';
@@ -145,9 +146,9 @@ export async function runStep(
     try {
       const workDir = pass.workDirs.of(pass.steps[index]);
       await flow.trackFiles(workDir.path, workDir.secretPaths);
-      const result = await runner.run(
-        createStepContext(pass, { ...options, trace }),
-      );
+      const context = createStepContext(pass, { ...options, trace });
+      await checkConfiguredTags(pass, context, options);
+      const result = await runner.run(context);
       const parsed = parseStepResult(
         result,
         runner,
@@ -268,7 +269,10 @@ export function createStepContext(
       return isReplaced ? held.filter(commit => !isOwn(commit)) : held;
     },
     ...(guard && {
-      beforePush: push => guard.beforePush(pass, options, push),
+      beforePush: async push => {
+        await checkPushedTags(pass, context, push);
+        await guard.beforePush(pass, options, push);
+      },
       beforeUpdate: update => guard.beforeUpdate(pass, options.index, update),
     }),
   };

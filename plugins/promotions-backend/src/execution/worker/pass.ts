@@ -21,6 +21,10 @@ import {
   StepContext,
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  TaggedImage,
+  TagTarget,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { GrantedSecrets } from '../../outbound';
 import { LogLimits } from '../../database/promotions/stepLogs';
 import { TaskProgress } from '../../engine/commands/stageRuns/saveTaskProgress';
@@ -114,6 +118,11 @@ export interface WorkHost {
   checkAbort?(): Promise<void>;
   /** Absent in previews, which push nothing. */
   guard?: Pick<PushGuard, 'beforePush' | 'beforeUpdate' | 'holdsVersions'>;
+  /** Absent in previews. */
+  lookUpTag?(
+    pipelineId: string,
+    image: TaggedImage,
+  ): Promise<TagTarget | undefined>;
   /** The lease owner, for steps that write to the pipeline. */
   holder?: LeaseRef;
   /** Absent in previews, which have no side effects. */

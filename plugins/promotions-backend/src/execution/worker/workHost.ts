@@ -67,6 +67,7 @@ export interface WorkDependencies {
   secretsFor: Outbounds['secretsFor'];
   /** Optional. Without it, the desired state of stages stays unknown. */
   guard?: PushGuard;
+  lookUpTag?: WorkHost['lookUpTag'];
   /** Returns the commits that a promotion ships. */
   shippedChanges?(promotionId: string): Promise<FreightChanges[]>;
   /** Called after steps of the pipeline are stored. */
@@ -225,6 +226,7 @@ export function workHost(
       beforeUpdate: (...args) => guard.beforeUpdate(...args).catch(endPass),
       holdsVersions: (...args) => guard.holdsVersions(...args).catch(endPass),
     },
+    lookUpTag: dependencies.lookUpTag,
     checkAbort: async () => {
       await renewer.check();
       await renewer.confirm();

@@ -13,12 +13,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findWarnings,
+  PipelineSnapshot,
   editorSchema,
   validateDocument,
   withExcerpts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { DocumentFilesOptions } from '../../catalog/DocumentFiles';
 import { findEntity } from '../../catalog/entities';
 import { isTemplateRef } from '../../database/identity/matching/locations';
@@ -34,11 +35,12 @@ export interface DocumentValidatorOptions
   catalog: CatalogService;
   auth: AuthService;
   store: Pick<Store, 'getPipelineDocument'>;
+  mandatoryGates?(id: string): Promise<PipelineSnapshot['mandatoryGates']>;
 }
 
 /** Checks documents with the installed steps and sources. Stores nothing. */
 export class DocumentValidator {
-  /** Keyed by a hash of the pipeline's name and source. */
+  /** Keyed by a hash of the pipeline's name, signed stages and source. */
   readonly #warnings = new LRUCache<string, Promise<DocumentError[]>>({
     max: 200,
   });
@@ -78,10 +80,22 @@ export class DocumentValidator {
     if (source === undefined) {
       return [];
     }
-    const key = createHash('sha256').update(`${name}\n${source}`).digest('hex');
+    const mandatory = (await this.options.mandatoryGates?.(id)) ?? {};
+    const signedStages = Object.keys(mandatory).filter(stage =>
+      mandatory[stage].some(
+        ({ gate }) => gate.kind === 'check' && gate.uses === 'signature',
+      ),
+    );
+    const key = hash('sha256', `${name}\n${signedStages}\n${source}`);
     const pending =
       this.#warnings.get(key) ??
-      runInSlices(findWarnings(source, registry, { maxBytes, pipeline: name }));
+      runInSlices(
+        findWarnings(source, registry, {
+          maxBytes,
+          pipeline: name,
+          signedStages,
+        }),
+      );
     this.#warnings.set(key, pending);
     const warnings = await pending;
     // The source of a rendered template has no lines that users can see.

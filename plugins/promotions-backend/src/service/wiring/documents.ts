@@ -2,6 +2,7 @@ import { bitbucketServerBaseUrl } from '@promotions/backstage-plugin-promotions-
 import { PipelineCatalog } from '../../catalog';
 import { RepositoryPushes } from '../../catalog/RepositoryPushes';
 import { createTemplates } from '../../catalog/templates/createTemplates';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { DocumentValidator } from '../validation/DocumentValidator';
 import { GrantAudit } from '../validation/GrantAudit';
 import { Core } from './core';
@@ -54,6 +55,9 @@ export function createDocuments(parts: Core & Watching) {
 
   const validator = new DocumentValidator({
     ...{ catalog, auth, store, registry, environments },
+    mandatoryGates: async id =>
+      (await readSnapshotIfDeclared(parts.access, id, { partial: true }))
+        ?.mandatoryGates ?? {},
     reachFor: outbounds.reachFor,
     maxBytes: config.documents.maxBytes,
   });

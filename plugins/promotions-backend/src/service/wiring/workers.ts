@@ -1,4 +1,6 @@
 import { promotionChanges } from '../../integrations/comparison/promotionChanges';
+import { lookUpTag } from '../../integrations/discovery/queryRegistry';
+import { readSnapshot } from '../../engine/changePipeline';
 import { createOutboxSender } from '../../integrations/outbox/createOutboxSender';
 import { HistoryArchiver } from '../../integrations/outbox/HistoryArchiver';
 import { announce } from '../../integrations/outbox/signals';
@@ -26,6 +28,12 @@ export function createWorkers(parts: Core) {
     ...stepOptions,
     engine,
     guard: new PushGuard(store, parts.stepObserver),
+    lookUpTag: async (id, image) =>
+      lookUpTag(
+        { ...stepOptions, source: uses => registry.freightSources.get(uses) },
+        await readSnapshot(access, id, { partial: true }),
+        image,
+      ),
     reachFor: outbounds.reachFor,
     shippedChanges: async id => (await promotionChanges(parts, id)).source,
     traced: (work, step, run) => telemetry.attempt(work, step, run),

@@ -26,6 +26,7 @@ import {
   Shape,
 } from './shapes';
 import { missingGitSteps } from './stepOrder';
+import { findTagOnly, WRITES_ONLY_TAG } from './tagOnly';
 import { Accesses, accessesOf, unknownFields } from './unknownFields';
 
 type Variables = ReadonlyMap<string, Shape>;
@@ -42,6 +43,7 @@ export class PipelineLinter {
     private readonly registry: DocumentRegistry,
     private readonly options: {
       allowCustomKinds?: boolean;
+      signedStages?: string[];
       warn(path: Path, message: string): void;
     },
   ) {
@@ -93,6 +95,13 @@ export class PipelineLinter {
       } else {
         yield* this.#expression(source.get('expect'));
       }
+    }
+    const isSigned =
+      gates.some(gate => gate.get('check').get('uses').text === 'signature') ||
+      this.options.signedStages?.includes(stage.get('name').text ?? '');
+    const tagOnly = isSigned && findTagOnly(stage, this.spec);
+    if (tagOnly) {
+      this.options.warn(tagOnly, WRITES_ONLY_TAG);
     }
     const promotion = stage.get('promotion');
     const variables = new Map(this.#variables).set(

@@ -12,7 +12,10 @@ const registry: DocumentRegistry = {
     ['http', { schema: { config } }],
     ['compose-output', { schema: { config } }],
   ]),
-  conditionSources: new Map([['http', { schema: config }]]),
+  conditionSources: new Map([
+    ['http', { schema: config }],
+    ['signature', { schema: config }],
+  ]),
   freightSources: new Map([
     ['image', { schema: config }],
     ['git', { schema: config }],
@@ -258,4 +261,22 @@ ${bundles.join('')}`;
   expect(runToEnd(validateDocument(text, registry)).errors).toMatchObject([
     { message: expect.stringContaining('more than 100 bundles') },
   ]);
+});
+
+describe('a stage that requires a signature', () => {
+  const gates = [{ name: 'signed', check: { uses: 'signature', with: {} } }];
+  const tag = '${{ freight.version }}';
+  const writing = (values: object) => ({
+    promotion: { steps: [{ uses: 'push', with: values }] },
+  });
+
+  it.each([
+    [{ tag }, 1],
+    [{ tag: '${{ freight.images.shop.tag }}' }, 1],
+    [{ tag, digest: '${{ freight.images.shop.digest }}' }, 0],
+    [{ message: tag }, 0],
+  ])('and writes %j has %i warnings', (values, count) => {
+    expect(warningsOf({ gates, ...writing(values) })).toHaveLength(count);
+    expect(warningsOf(writing(values))).toEqual([]);
+  });
 });

@@ -26,6 +26,8 @@ export function* findWarnings(
     maxBytes?: number;
     allowCustomKinds?: boolean;
     pipeline?: string;
+    /** The stages in which a policy requires a signature. */
+    signedStages?: string[];
   } = {},
 ): Generator<void, DocumentError[]> {
   const { maxBytes = DEFAULT_MAX_BYTES, allowCustomKinds, pipeline } = options;
@@ -56,6 +58,7 @@ export function* findWarnings(
       }
       yield* new PipelineLinter(expanded, registry, {
         allowCustomKinds,
+        signedStages: options.signedStages,
         warn,
       }).run();
     }
