@@ -47,6 +47,7 @@ export * from './rules/gates/freeze';
 export * from './rules/gates/window';
 export * from './rules/releasePlan';
 export * from './rules/rollbackMarks';
+export { copyDestinations } from './rules/withdrawal';
 export * from './versions';
 export * from './versions/tags';
 export * from './views/delivery';

@@ -29,6 +29,12 @@ export interface SourceContext<TConfig> {
   freight?: Freight[];
   /** In a `check` gate: the freight that is to enter the stage. */
   candidate?: Freight;
+  /**
+   * In a `check` gate: the repositories to which the pipeline copies images.
+   *
+   * @internal
+   */
+  copies?: string[];
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;

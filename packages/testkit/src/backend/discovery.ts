@@ -103,6 +103,6 @@ function viewOf(board: Board) {
       )?.freight,
     ),
     /** The version that is suggested for prod. */
-    suggested: versionOf(board.stages[1].suggestion?.freight),
+    suggested: versionOf(board.stages[1]?.suggestion?.freight),
   };
 }

@@ -37,7 +37,13 @@ export class ArtifactCopy {
       );
     }
     for (const child of content.manifests ?? []) {
-      await this.copy(await requireManifest(this.source, child.digest));
+      // Retention rules can delete the platforms of an index that they keep.
+      const isOnlyCopied =
+        !(await this.source.digestOf(child.digest)) &&
+        (await this.destination.digestOf(child.digest));
+      if (!isOnlyCopied) {
+        await this.copy(await requireManifest(this.source, child.digest));
+      }
     }
     if (!(await this.destination.digestOf(digest))) {
       await this.#copyBlobs(manifest);

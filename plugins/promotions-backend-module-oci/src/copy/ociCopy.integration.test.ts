@@ -167,12 +167,12 @@ it("copies the version's image by digest, with all platforms and signatures, and
   const [from, to] = [build, release].map(proxy => nameOf(proxy, 'multi'));
   await cosign.sign(`${from}@${digest}`, 'bundle');
   await cosign.sign(`${from}@${manifests[1].digest}`, 'tag');
+  const freight = await createVersion(
+    { from: `http://${from}`, to: `http://${to}` },
+    { kind: 'image', repository: from, tag: '1.0.0', digest },
+  );
   await source.image('1.0.0');
-  const run = () =>
-    copy(
-      { from: `http://${from}`, to: `http://${to}` },
-      { kind: 'image', repository: from, tag: '1.0.0', digest },
-    );
+  const run = () => promote('untagged', freight);
 
   expect(await run()).toMatchObject({
     state: 'Succeeded',
@@ -189,6 +189,31 @@ it("copies the version's image by digest, with all platforms and signatures, and
   expect(await run()).toMatchObject({ state: 'Succeeded', left: [] });
   expect(writesTo(release)).toEqual([]);
 }, 60_000);
+
+it('uses an earlier copy if the source has lost the image, or is down', async () => {
+  const source = repositoryOf(build, 'expired');
+  const platform = await source.image(undefined);
+  const { digest } = await source.manifest('1.0.0', { manifests: [platform] });
+  const repository = nameOf(build, 'expired');
+  const image = { kind: 'image', repository, tag: '1.0.0', digest } as const;
+  const config = { from: `${build.url}/expired`, to: `${release.url}/expired` };
+  const state = async (more: object = {}) =>
+    (await copy({ ...config, ...more }, image)).state;
+  expect(await state()).toBe('Succeeded');
+
+  build.intercept = ({ url }) =>
+    url.pathname.endsWith(platform.digest) && { status: 404 };
+  expect(await state()).toBe('Succeeded');
+  build.intercept = () => ({ status: 502 });
+  expect(await state()).toBe('Succeeded');
+  expect(await state({ tag: 'stable' })).toBe('Errored');
+  build.intercept = () => ({ status: 404 });
+  expect(await state({ tag: 'stable' })).toBe('Succeeded');
+  expect(await crane('digest', nameOf(release, 'expired:stable'))).toBe(digest);
+  expect(await state({ from: `${config.from}:1.0.0` })).toBe('Succeeded');
+  expect(await state({ from: `${config.from}:stable` })).toBe('Errored');
+  expect(await state({ to: `${release.url}/never-copied` })).toBe('Errored');
+});
 
 it('keeps the signatures that only the destination has', async () => {
   const { digest } = await repositoryOf(build, 'merged').image('1.0.0');

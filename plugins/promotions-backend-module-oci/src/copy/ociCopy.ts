@@ -1,6 +1,7 @@
 import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
+  isTerminal,
   StepContext,
   StepResult,
   StepRunner,
@@ -18,7 +19,7 @@ import { readReference } from '../registry/reference';
 import { Repository } from '../registry/Repository';
 import { ArtifactCopy, requireManifest } from './ArtifactCopy';
 import { Destination } from './Destination';
-import { resolveReference } from './resolveReference';
+import { ResolvedReference, resolveReference } from './resolveReference';
 
 const configSchema = z.strictObject({
   from: z
@@ -100,14 +101,19 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
     await registries.open(from.address.url, context),
     from.address,
   );
-  const manifest = await requireManifest(source, from.digest ?? from.tag!);
+  const destination = await openDestination(registries, context, source);
+  const { manifest, repository: found } = await readManifest(
+    from,
+    tag,
+    source,
+    destination,
+  );
   const { digest } = manifest;
   const image = [withoutScheme(from.address.url), from.tag].filter(Boolean);
   await (context as PushContext).beforeUpdate?.({
     name: config.to,
     after: { [tag ?? 'digest']: `${image.join(':')}@${digest}` },
   });
-  const destination = await openDestination(registries, context, source);
   destination.assertWritable(tag ?? digest);
   const repository = withoutScheme(destination.address.url);
   const name = tag ? `${repository}:${tag}` : repository;
@@ -127,7 +133,7 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
   if (isTaken(before)) {
     return conflict(before);
   }
-  if (destination.address.url !== source.address.url) {
+  if (destination.address.url !== found.address.url) {
     await new ArtifactCopy(source, destination).copy(manifest);
   }
   // The tag comes last, so that it never names an incomplete or unsigned image.
@@ -150,6 +156,33 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
         }
       : { message: `${reference} is up to date.`, ...unchanged }),
   };
+}
+
+/**
+ * Falls back to an earlier copy, so that a rollback does not depend on the
+ * retention or the availability of the build registry.
+ */
+async function readManifest(
+  from: ResolvedReference,
+  tag: string | undefined,
+  source: Repository,
+  destination: Repository,
+) {
+  try {
+    const manifest = await requireManifest(source, from.digest ?? from.tag!);
+    return { manifest, repository: source };
+  } catch (error) {
+    const manifest = from.copy && (await destination.manifest(from.copy));
+    // An untagged copy may have been interrupted before its signatures.
+    if (
+      manifest &&
+      (isTerminal(error) ||
+        (tag && (await destination.digestOf(tag)) === manifest.digest))
+    ) {
+      return { manifest, repository: destination };
+    }
+    throw error;
+  }
 }
 
 async function openDestination(

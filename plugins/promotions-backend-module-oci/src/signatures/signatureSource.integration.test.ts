@@ -98,6 +98,20 @@ beforeAll(async () => {
         document(name, { gates: [gate(settings)] }),
       ]),
     ),
+    expired: document('expired', {
+      gates: [gate(KEY)],
+      promotion: {
+        steps: [
+          {
+            uses: 'oci-copy',
+            with: {
+              from: `${proxy.url}/acme/expired`,
+              to: `${proxy.url}/acme/prod`,
+            },
+          },
+        ],
+      },
+    }),
     // Its own requirement has the name of the policy's.
     mandatory: document('mandatory', {
       environment: 'production',
@@ -113,7 +127,13 @@ beforeAll(async () => {
       publicKey: publicKey.export({ type: 'spki', format: 'pem' }).toString(),
     })),
   ];
-  const repositories = [{ url: `${proxy.url}/acme/*`, allowLoopback: true }];
+  const repositories = [
+    {
+      url: `${proxy.url}/acme/*`,
+      allowLoopback: true,
+      allowRegistryPush: true,
+    },
+  ];
   backend = await startBackend({
     features: [ociModule],
     documents,
@@ -282,6 +302,17 @@ it('checks every image, and rejects the signature of another digest', async () =
   const version = await createVersion('copied', signed.artifact, artifact);
   const { message } = await version.unmet('it is for another digest');
   expect(message).not.toContain('original');
+});
+
+it('finds the signature in the repository that the stage copies to', async () => {
+  const { artifact, digest } = await pushImage('prod');
+  const version = await createVersion('expired', {
+    ...artifact,
+    repository: nameOf('expired'),
+  });
+  await version.unmet('is not signed');
+  await release.sign(`${nameOf('prod')}@${digest}`, 'bundle');
+  expect((await version.met()).message).toContain('Signed by');
 });
 
 it('reads a signature again whose blob was missing', async () => {

@@ -10,7 +10,11 @@ import {
   SourceContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  Address,
+  readAddress,
+  Registries,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { openRepository } from '../registry/openRepository';
 import { readReference, referenceOf } from '../registry/reference';
 import { signatureConfig, SignatureConfig } from './config';
@@ -109,20 +113,28 @@ async function findProblem(
   if (!reference) {
     throw new TerminalError('Its name is invalid.');
   }
-  const opened = await openRepository(registries, reference.address, context);
-  // Charts are installed by version, so their tag is resolved every time.
-  const digest =
-    reference.digest ?? (await opened.repository.digestOf(reference.tag!));
-  if (!digest) {
-    return 'was not found in the registry';
+  const { config, copies = [] } = context;
+  const problemIn = async (address: Address) => {
+    const opened = await openRepository(registries, address, context);
+    // Charts are installed by version, so their tag is resolved every time.
+    const digest =
+      reference.digest ?? (await opened.repository.digestOf(reference.tag!));
+    return digest
+      ? new SignatureCheck({ ...opened, digest, signer, config }).findProblem()
+      : 'was not found in the registry';
+  };
+  const atSource = problemIn(reference.address);
+  // The signature of a digest is valid in a copy, which can outlive the source.
+  if (reference.digest && (await atSource.catch(Boolean))) {
+    for (const address of [...new Set(copies)].flatMap(
+      it => readAddress(it) ?? [],
+    )) {
+      if (!(await problemIn(address).catch(Boolean))) {
+        return undefined;
+      }
+    }
   }
-  const { config } = context;
-  return new SignatureCheck({
-    ...opened,
-    digest,
-    signer,
-    config,
-  }).findProblem();
+  return atSource;
 }
 
 function nameOf(artifact: Signable): string {

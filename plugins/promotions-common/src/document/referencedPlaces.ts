@@ -23,6 +23,8 @@ export interface NamedPlaces {
   targets: readonly string[];
   /** From configurations with `cluster` and `namespace` keys. */
   clusters?: readonly ClusterPlace[];
+  /** The registry repositories that the stage copies to. */
+  copies?: string[];
 }
 
 /** Keys that hold content rather than a location. */
@@ -49,6 +51,7 @@ export function placesNamed(
   const branches = new Set<string>();
   const secrets = new Set<string>();
   const clusters: ClusterPlace[] = [];
+  const copies: string[] = [];
   const known = knownValues(stage, pipeline, entity);
   const add = (value: unknown, values: Record<string, unknown> = known) => {
     const filled = renderKnown(value, values);
@@ -76,7 +79,7 @@ export function placesNamed(
       const values = stepValues(step, known, target);
       add(step.with, values);
       if (step.uses === 'oci-copy') {
-        addresses.add(registryUrl(String(renderKnown(step.with.to, values))));
+        copies.push(registryUrl(String(renderKnown(step.with.to, values))));
       }
     }
     for (let { bundle } = step; bundle; bundle = bundle.parent) {
@@ -97,7 +100,8 @@ export function placesNamed(
   }
   stage.gates.forEach(gate => gate.kind === 'check' && add(gate.config));
   return {
-    addresses,
+    addresses: new Set([...addresses, ...copies]),
+    copies,
     paths,
     branches,
     secrets,

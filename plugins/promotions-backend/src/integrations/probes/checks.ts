@@ -4,6 +4,7 @@ import {
   CheckRequest,
   CheckQuery,
   CheckReply,
+  copyDestinations,
   findCheckQuery,
   gateContext,
   PipelineSnapshot,
@@ -91,6 +92,9 @@ async function queryCheck(
         stage: { name, description, labels, targets },
         freight: [freight],
         candidate: freight,
+        copies: snapshot.pipeline.stages.flatMap(it =>
+          copyDestinations(snapshot, it),
+        ),
       },
     });
     return 'error' in result ? result : { reply: replyOf(result.report) };

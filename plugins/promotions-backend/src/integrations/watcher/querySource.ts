@@ -43,7 +43,7 @@ export interface SourceQuery {
 export interface Requester
   extends Pick<
     SourceContext<unknown>,
-    'stage' | 'target' | 'freight' | 'candidate'
+    'stage' | 'target' | 'freight' | 'candidate' | 'copies'
   > {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;

@@ -17,6 +17,7 @@ import {
   Gate,
   PipelineSnapshot,
   StageRun,
+  StepDefinition,
 } from '../../model';
 import { runs } from '../__testUtils__/line';
 import { incidentsOf } from './incidents';
@@ -45,8 +46,10 @@ function back(
   freight: FreightWithStatus[],
   more: Partial<PipelineSnapshot> = {},
   stage: Parameters<typeof aStage>[1] = {},
+  steps: object[] = [],
 ) {
   const prod = aStage('prod', stage);
+  prod.promotion.steps.push(...(steps as StepDefinition[]));
   const snapshot = aSnapshot([aStage('dev'), prod], {
     freight: [verified('bad', 2), ...freight],
     current: [entry],
@@ -170,6 +173,12 @@ describe('the rollback target', () => {
     expect(back([{ ...good, withdrawn }, verified('old', 20)])).toBe(
       'alias-good was withdrawn. Gone.',
     );
+  });
+
+  it('is a withdrawn version if the stage has copied it', () => {
+    const withdrawn = { at: minutesAgo(7), reason: 'Gone.' };
+    const steps = [{ uses: 'oci-copy', with: { to: 'registry.example/shop' } }];
+    expect(back([{ ...good, withdrawn }], {}, {}, steps)).toBe('good');
   });
 
   it('is refused in a manual stage', () => {

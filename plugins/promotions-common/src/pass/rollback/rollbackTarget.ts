@@ -4,6 +4,7 @@ import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import { localRequirementMessage } from '../../rules/decision/redactedMessage';
 import { runningOn } from '../../execution/lifecycle/targetReports';
 import { whyProtected } from '../../rules/desired';
+import { withdrawalIn } from '../../rules/withdrawal';
 import { freightVersion, originName, versionsIn } from '../../versions';
 import { isVerifiedIn } from '../../execution/lifecycle';
 import {
@@ -70,7 +71,8 @@ export function chooseRollbackTarget(
   // Skipping it would take the stage further back than the failure justifies.
   const suspect = members.find(
     member =>
-      (member.withdrawn || index.rollbacks(member).length > 0) &&
+      (withdrawalIn(snapshot, stage, member) ||
+        index.rollbacks(member).length > 0) &&
       !isRunning(snapshot, incident, member),
   );
   if (suspect) {

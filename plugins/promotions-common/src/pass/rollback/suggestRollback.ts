@@ -13,6 +13,7 @@ import {
   Stage,
 } from '../../model';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { withdrawalIn } from '../../rules/withdrawal';
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { isRunOf } from '../context';
@@ -78,7 +79,7 @@ export function suggestRollback(options: {
       snapshot,
       entry,
       freight =>
-        !freight.withdrawn &&
+        !withdrawalIn(snapshot, stage, freight) &&
         precedes(snapshot, freight, entry) &&
         !avoid?.(freight),
     ) ?? baseline(entry);

@@ -84,7 +84,7 @@ export function createDecider(
       at: atInstant,
       verdict,
       requirements,
-      ...warningsOf(index, freight),
+      ...warningsOf(index, stage, freight),
       ...(overwrites !== undefined && { overwrites }),
       nextChangeAt: nextChange(requirements),
       eligibleAt:

@@ -1,11 +1,13 @@
-import { Decision, FreightWithStatus } from '../../model';
+import { Decision, FreightWithStatus, Stage } from '../../model';
 import { personName, sentence } from '../../lib/sentences';
 import { SnapshotIndex, StageRollback } from './SnapshotIndex';
 import { TARGET_ACTOR } from '../rollbackMarks';
+import { withdrawalIn } from '../withdrawal';
 
 /** Warns of a withdrawal, and of each stage that was rolled back from it. */
 export function warningsOf(
   index: SnapshotIndex,
+  target: Stage,
   freight: FreightWithStatus,
 ): Pick<Decision, 'warnings'> | undefined {
   const warnings: NonNullable<Decision['warnings']> = index
@@ -16,8 +18,9 @@ export function warningsOf(
       ...(rollback.ineffective && { ineffective: true }),
       message: describe(rollback),
     }));
-  if (freight.withdrawn) {
-    warnings.unshift({ kind: 'withdrawn', message: freight.withdrawn.reason });
+  const withdrawal = withdrawalIn(index.snapshot, target, freight);
+  if (withdrawal) {
+    warnings.unshift({ kind: 'withdrawn', message: withdrawal.reason });
   }
   return warnings.length > 0 ? { warnings } : undefined;
 }
