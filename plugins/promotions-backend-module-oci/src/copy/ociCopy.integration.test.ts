@@ -418,7 +418,7 @@ describe('a repository that an environment owns', () => {
         .filter(it => it.environment)
         .map(({ name }) => name)
         .sort(),
-    ).toEqual(['named', 'prod']);
+    ).toEqual(['guarded', 'named', 'prod']);
   });
 
   it("does not receive another version under the approved version's tag", async () => {
