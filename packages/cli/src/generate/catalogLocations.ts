@@ -1,8 +1,9 @@
+import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Io } from '../io';
 import { locationIn } from './administration/entities';
-import { gitIn, toHttpUrl } from '../init/checkout';
+import { gitIn } from '../init/checkout';
 
 /** The location prefix of the checkout that has the file, if it has a remote. */
 export async function remoteLocation(file: string, io: Io): Promise<string[]> {
