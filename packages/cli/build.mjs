@@ -78,8 +78,9 @@ const options = {
   plugins: [linkBundles, definitionsOnly, withoutUnusedCode],
   logLevel: 'warning',
   banner: {
-    // CommonJS dependencies require the modules of Node.js.
-    js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url);",
+    // CommonJS dependencies require the modules of Node.js, and the editor of
+    // large YAML files starts its own file as a worker.
+    js: "import{createRequire as __createRequire}from'node:module';import{fileURLToPath as __toPath}from'node:url';const require=__createRequire(import.meta.url),__filename=__toPath(import.meta.url);",
   },
 };
 const results = await Promise.all(

@@ -7,6 +7,9 @@ import ts from 'typescript';
 const BACKEND_FILE = /plugins[\\/]promotions-(backend[\w-]*|node)[\\/]src[\\/]/;
 const FACTORY = /\bcreate(StepRunner|ConditionSource|FreightSource)\b/;
 
+/** The steps that `init` runs to try its pipeline. */
+const COMPLETE = /[\\/](kustomizeSetImage|yamlUpdate)\.ts$/;
+
 /** The members that validation uses. */
 const DEFINITION = [
   'uses',
@@ -20,14 +23,14 @@ const DEFINITION = [
 
 /** The packages that definitions and configuration readers can use. */
 const PACKAGES =
-  /^(@promotions\/|(@backstage\/(catalog-model|config|errors|filter-predicates|types)|lru-cache|minimatch|zod|semver|yaml)(\/|$))/;
+  /^(@promotions\/|(@backstage\/(catalog-model|config|errors|filter-predicates|types)|jsonc-parser|lru-cache|minimatch|p-limit|zod|semver|yaml)(\/|$))/;
 
 export const definitionsOnly = {
   name: 'definitions-only',
   setup(build) {
     build.onLoad({ filter: BACKEND_FILE }, ({ path }) => {
       const text = readFileSync(path, 'utf8');
-      return FACTORY.test(text)
+      return FACTORY.test(text) && !COMPLETE.test(path)
         ? { contents: withoutImplementations(path, text), loader: 'ts' }
         : undefined;
     });

@@ -1,6 +1,7 @@
 import { TestServer } from '@promotions/testkit/net';
 import { execFileSync } from 'node:child_process';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import manifest from '../package.json';
 import { useBundle } from './__testUtils__/useBundle';
@@ -69,6 +70,23 @@ it('reports a usage error of a command from the second bundle', async () => {
       stderr: 'Cannot read none.yaml: it does not exist.\n',
     },
   );
+});
+
+it('tries a pipeline with the real steps, which edit a large file in a worker', async () => {
+  const cwd = await mkdtemp(join(tmpdir(), 'gitops-'));
+  const values = `image: acme/shop:1.0.0\n${'# Padding\n'.repeat(4000)}`;
+  await writeFile(join(cwd, 'prod.yaml'), values);
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  execFileSync('git', ['add', '.'], { cwd });
+  const options = ['-o', cwd, '--repository', 'https://git.example.com/a'];
+
+  const { stdout } = await bundle
+    .run(['init', 'shop', cwd, ...options], {
+      PATH: process.env.PATH,
+    })
+    .finally(() => rm(cwd, { recursive: true }));
+
+  expect(stdout).toContain('+ image: acme/shop:999.0.0-trial');
 });
 
 it('ships the JSON Schema of the built-in steps and sources', async () => {

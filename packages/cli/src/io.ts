@@ -8,7 +8,7 @@ export interface Output {
 
 /** A command's access to its process. Tests provide their own. */
 export interface Io {
-  stdin: AsyncIterable<string | Uint8Array>;
+  stdin: AsyncIterable<string | Uint8Array> & { isTTY?: boolean };
   /** Results. With `--json`, only JSON. */
   stdout: Output;
   /** Progress and errors. */

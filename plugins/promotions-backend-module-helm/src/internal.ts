@@ -1,6 +1,6 @@
 /**
  * The factories of the steps and sources, from which the command line takes
- * their schemas. This entry point is not published.
+ * their schemas, and the code with which it renders offline. This entry point is not published.
  *
  * @packageDocumentation
  */
@@ -9,6 +9,11 @@ import { readProgramOptions } from './programs/options';
 import { createHelmTemplateRunner } from './steps/helmTemplate';
 import { createHelmUpdateChartRunner } from './steps/helmUpdateChart';
 import { createKustomizeBuildRunner } from './steps/kustomizeBuild';
+
+/** @internal */
+export { KustomizationCopy } from './kustomize/KustomizationCopy';
+/** @internal */
+export { isolatedEnvironment } from './programs/environment';
 
 /** @internal */
 export const helmFactories = {

@@ -17,7 +17,9 @@ export function startCli(argv: string[], options: CliOptions = {}) {
   });
   const interruption = new AbortController();
   const result = runProgram(argv, {
-    stdin: Readable.from([options.stdin ?? '']),
+    stdin: Object.assign(Readable.from([options.stdin ?? '']), {
+      isTTY: options.isTTY,
+    }),
     stdout: capture('stdout'),
     stderr: capture('stderr'),
     env: options.env ?? {},

@@ -10,7 +10,8 @@ const RANKS = [
 export const PRODUCTION_RANK = RANKS.length - 1;
 
 /** Words of a file name that do not distinguish environments. */
-const FILLER = /^(values?|env|overlay|ya?ml|app|application|release|patch)$/;
+export const FILLER =
+  /^(values?|env|overlay|ya?ml|gotmpl|app|application|release|patch)$/;
 
 export function wordsOf(text: string): string[] {
   return text

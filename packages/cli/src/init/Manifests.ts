@@ -45,9 +45,9 @@ export class Manifests {
   readonly all: Manifest[];
   readonly #byFile = new Map<string, Manifest[]>();
 
-  constructor(files: InputFile[]) {
-    for (const { file, text } of files) {
-      this.#byFile.set(file, parse(file, text));
+  constructor(readonly inputs: InputFile[], maxLength = MAX_FILE_LENGTH) {
+    for (const { file, text } of inputs) {
+      this.#byFile.set(file, text.length > maxLength ? [] : parse(file, text));
     }
     this.all = [...this.#byFile.values()].flat();
   }
@@ -77,7 +77,7 @@ export class Manifests {
 /** Returns nothing for a file that is not YAML, such as a Helm template. */
 function parse(file: string, text: string): Manifest[] {
   const isTemplate = /(^|\/)templates\//.test(file) && text.includes('{{');
-  if (isTemplate || text.length > MAX_FILE_LENGTH) {
+  if (isTemplate) {
     return [];
   }
   // The failsafe schema keeps the tag `1.10` from becoming the number 1.1.

@@ -5,6 +5,8 @@ import { Manifest } from './Manifests';
 export interface VersionField extends ImageValue {
   /** The file, or the folder of the overlay that it belongs to. */
   path: string;
+  /** The file that a promotion changes. */
+  file: string;
   /** The document that has `key`. Absent for the `images` of an overlay. */
   manifest?: Manifest;
   /** The name of the image in the overlay's resources. */

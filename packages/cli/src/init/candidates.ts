@@ -1,16 +1,20 @@
 import { posix } from 'node:path';
 import { Controller } from './controllers';
 import { Environment, environmentOf } from '../generate/environmentNames';
+import { unique } from '../generate/lists';
 import { isInside } from './Manifests';
 import { VersionField } from './VersionField';
 import { Repository } from './versionFields';
 
-/** A version field that belongs to one environment. */
-export interface Candidate {
+/** A version field, and the objects that deploy it. */
+export interface Place {
   field: VersionField;
-  environment: Environment;
-  /** The objects that deploy the field. */
   controllers: Controller[];
+}
+
+/** A place that belongs to one environment. */
+export interface Candidate extends Place {
+  environment: Environment;
 }
 
 /** A stage as `--stage` gives it. */
@@ -19,23 +23,29 @@ export interface NamedStage {
   path: string;
 }
 
+export function toPlace(field: VersionField, repository: Repository): Place {
+  const controllers = repository.controllers.filter(controller =>
+    deploys(controller, field, repository),
+  );
+  return { field, controllers };
+}
+
 /**
  * Assigns fields to environments: to the given stages, or else by the words in
  * their paths or in the names of their controllers.
  */
 export function toCandidates(
-  fields: VersionField[],
-  repository: Repository,
+  places: Place[],
   { component, stages }: { component: string; stages: NamedStage[] },
 ): Candidate[] {
-  return fields.flatMap((field): Candidate[] => {
-    const controllers = repository.controllers.filter(controller =>
-      deploys(controller, field, repository),
-    );
+  const names = unique(stages.map(({ name }) => name));
+  const innerFirst = [...stages].sort((a, b) => b.path.length - a.path.length);
+  return places.flatMap(({ field, controllers }): Candidate[] => {
     if (stages.length > 0) {
-      const rank = stages.findIndex(({ path }) => isInside(field.path, path));
-      const words = [stages[rank]?.name];
-      const environment = { rank, words, parent: '', rest: [] };
+      const { name = '' } =
+        innerFirst.find(({ path }) => isInside(field.file, path)) ?? {};
+      const rank = names.indexOf(name);
+      const environment = { rank, words: [name], parent: '', rest: [] };
       return rank < 0 ? [] : [{ field, environment, controllers }];
     }
     const byPath = environmentOf(field.path, component);
@@ -71,8 +81,12 @@ export function withoutOverridden(
     overlays
       .find(({ folder }) => folder === outer.field.path)
       ?.bases.includes(inner.field.path);
-  const winsIn = (controller: Controller, { field }: Candidate) => {
+  const winsIn = (
+    controller: Controller,
+    { field, environment }: Candidate,
+  ) => {
     const layers = candidates
+      .filter(other => other.environment.rank === environment.rank)
       .map(other => other.field)
       .filter(other => layerOf(controller, other) >= 0)
       .sort((a, b) => layerOf(controller, a) - layerOf(controller, b));

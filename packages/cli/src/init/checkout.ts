@@ -1,12 +1,14 @@
 import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { CliError } from '../exitCodes';
 import { readInputs } from '../generate/readInputs';
 import { Io } from '../io';
 import { joinPath, Manifests } from './Manifests';
+
+const YAML_FILE = /\.ya?ml(\.gotmpl)?$/;
 
 export interface Checkout {
   root: string;
@@ -16,6 +18,8 @@ export interface Checkout {
   url: string;
   /** The remote's default branch, or else the current one. */
   branch: string;
+  /** The files that git tracks. */
+  files: string[];
   manifests: Manifests;
 }
 
@@ -28,10 +32,15 @@ export function gitIn(cwd: string) {
     );
 }
 
-/** Reads the whole git repository that contains a folder. */
+/**
+ * Reads the whole git repository that contains a folder.
+ *
+ * @param names - of files to read as YAML, whatever their extension
+ */
 export async function readCheckout(
   folder: string,
   url: string | undefined,
+  names: string[],
   io: Io,
 ): Promise<Checkout> {
   const cwd = resolve(io.cwd, folder);
@@ -52,10 +61,14 @@ export async function readCheckout(
     );
   }
   const head = await git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
-  const listing = await git('-C', root, 'ls-files', '-z', '*.yaml', '*.yml');
+  const listing = await git('-C', root, 'ls-files', '-z');
   const files = (listing ?? '')
     .split('\0')
-    .filter(file => file && existsSync(resolve(root, file)))
+    .filter(file =>
+      statSync(resolve(root, file), { throwIfNoEntry: false })?.isFile(),
+    );
+  const yaml = files
+    .filter(file => YAML_FILE.test(file) || names.includes(basename(file)))
     // The manifests that install Flux.
     .filter(file => !file.endsWith('gotk-components.yaml'));
   return {
@@ -66,6 +79,7 @@ export async function readCheckout(
       head?.replace('origin/', '') ||
       (await git('branch', '--show-current')) ||
       'main',
-    manifests: new Manifests(await readInputs(files, { ...io, cwd: root })),
+    files,
+    manifests: new Manifests(await readInputs(yaml, { ...io, cwd: root })),
   };
 }

@@ -1,7 +1,8 @@
 import { CliError } from '../exitCodes';
-import { Candidate } from './candidates';
-import { mentions } from '../generate/environmentNames';
+import { mentions, rankOf, wordsOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
+import { Candidate, NamedStage, Place } from './candidates';
+import { Question } from './question';
 import { VersionField } from './VersionField';
 
 export interface Artifact {
@@ -10,133 +11,177 @@ export interface Artifact {
   chart?: string;
 }
 
-const MAX_LISTED = 20;
-
-export function listLines(lines: string[]): string {
-  const more = lines.length - MAX_LISTED;
-  return [
-    ...lines.slice(0, MAX_LISTED),
-    ...(more > 0 ? [`and ${more} more`] : []),
-  ]
-    .map(line => `\n  ${line}`)
-    .join('');
+export interface Search {
+  component: string;
+  image?: string;
+  stages: NamedStage[];
 }
 
-const lastSegment = (repository: string) => repository.split('/').at(-1)!;
+export const lastSegment = (repository: string) =>
+  repository.split('/').at(-1)!;
 
 /** Environments can pull one image from different registries. */
-function nameOf({
-  chart,
-  overlayImage,
-  repository,
-  key,
-}: VersionField): string {
-  const image = overlayImage ?? repository;
-  return chart ?? (image ? lastSegment(image) : key.join('.'));
+function nameOf({ field }: Place): string {
+  const image = field.overlayImage ?? field.repository;
+  return field.chart ?? (image ? lastSegment(image) : field.key.join('.'));
 }
 
-/** Selects the fields of the component's image, or else of its chart. */
-export function chooseArtifact(
-  all: Candidate[],
-  { component, image }: { component: string; image?: string },
-  guess: (text: string) => void,
-): { artifact: Artifact; candidates: Candidate[] } {
-  const wanted = image ? lastSegment(image) : component;
-  const inKey = ({ field }: Candidate) =>
-    [wanted, component].some(name => mentions(field.key.join('.'), name));
-  const inPlace = ({ field, controllers }: Candidate) =>
-    [field.path, ...controllers.map(({ name }) => name)].some(text =>
-      mentions(text, component),
-    );
-  const isMain = ({ field }: Candidate) =>
-    Boolean(field.overlayImage) ||
-    /^(spec\.values\.)?image/.test(field.key.join('.'));
-  const images = all.filter(({ field }) => !field.chart);
-  const unnamed = images.filter(({ field }) => !field.repository);
-  const others = image ? unnamed : images;
-  const isWanted = (field: VersionField) =>
-    [field.overlayImage, field.repository].some(
-      name => name && lastSegment(name) === wanted,
-    );
+/** Keeps the places that are named after the component, or else mention it. */
+export function namedAfter<T extends Place>(places: T[], name: string): T[] {
+  const namesOf = ({ field, controllers }: Place) => [
+    ...field.path.split('/'),
+    ...controllers.map(it => it.name),
+  ];
+  const bare = (text: string) =>
+    wordsOf(text.replace(/\..*/, ''))
+      .filter(word => rankOf([word]) < 0)
+      .join();
+  const mentioning = places.filter(place =>
+    namesOf(place).some(text => mentions(text, name)),
+  );
+  const exact = mentioning.filter(place =>
+    namesOf(place).some(text => bare(text) === bare(name)),
+  );
+  return exact.length > 0 ? exact : mentioning;
+}
+
+const isMain = ({ field }: Place) =>
+  Boolean(field.overlayImage) ||
+  /^(spec\.values\.)?image/.test(field.key.join('.'));
+
+/** The places that names relate to the component, from the strongest evidence down. */
+function related(places: Place[], all: Place[], { component, image }: Search) {
+  const wanted = lastSegment(image ?? component);
+  const images = places.filter(({ field }) => !field.chart);
   // The same image can have another name in the other environments.
   const aliases = images
-    .filter(({ field }) => isWanted(field))
-    .map(({ field }) => nameOf(field));
-  const exact = images.filter(({ field }) => aliases.includes(nameOf(field)));
-  const likely = [
-    others.filter(({ field }) => mentions(field.repository ?? '', wanted)),
-    others.filter(inKey),
-    others.filter(inPlace).filter(isMain),
-    all.filter(({ field }) => !image && field.chart === wanted),
-    others.filter(inPlace),
-    others.filter(isMain),
-    others,
+    .filter(({ field }) =>
+      [field.overlayImage, field.repository].some(
+        name => name && lastSegment(name) === wanted,
+      ),
+    )
+    .map(nameOf);
+  const open = places.filter(({ field }) => !image || !field.repository);
+  const named = namedAfter(all, component).map(({ field }) => field);
+  const own = open.filter(({ field }) => named.includes(field));
+  return [
+    images.filter(place => aliases.includes(nameOf(place))),
+    open.filter(({ field }) => field.chart === wanted),
+    (named.length > 0 ? own : open).filter(
+      ({ field }) => !field.chart && mentions(field.repository ?? '', wanted),
+    ),
+    open.filter(({ field }) => mentions(field.key.join('.'), component)),
+    own.filter(({ field }) => mentions(field.chart ?? '', component)),
+    own.filter(isMain),
+    own,
   ];
-  const candidates = [exact, ...likely].find(tier => tier.length > 0) ?? [];
-  const names =
-    candidates === exact
-      ? [wanted]
-      : unique(candidates.map(({ field }) => nameOf(field)));
-  if (names.length !== 1) {
-    const found = (names.length > 1 ? candidates : images).map(
-      ({ field }) =>
-        field.repository ?? `${field.key.join('.')} in ${field.path}`,
-    );
-    throw new CliError(
-      'usage',
-      `${
-        names.length > 1
-          ? `Several images could be that of ${component}`
-          : `No environment runs ${image ?? component}`
-      }. Set --image to one of these:${listLines(unique(found).sort())}`,
-    );
-  }
+}
 
-  const [{ field }] = [...candidates].sort(
+/**
+ * Finds the component's image, or else its chart, and every place that has it.
+ *
+ * @param candidates - the places that belong to an environment
+ * @param search - `isScoped` if the folder or repository is the component's own
+ */
+export function chooseArtifact(
+  all: Place[],
+  candidates: Candidate[],
+  search: Search & { isScoped: boolean },
+  guess: (text: string) => void,
+): { artifact: Artifact; places: Place[] } {
+  const { component, image, stages } = search;
+  const byRank = [...candidates].sort(
     (a, b) => a.environment.rank - b.environment.rank,
   );
-  const repository = image ?? field.repository;
+  // No name is needed if the user gave the paths, or there is only one image.
+  const given = stages.length > 0 ? byRank : [];
+  const only = unique(all.map(nameOf)).length === 1 ? [...byRank, ...all] : [];
+  const ranks = unique(byRank.map(({ environment }) => environment.rank));
+  const isOpen = ({ field }: Place) => !image || !field.repository;
+  const found = [
+    ...related(byRank, stages.length > 0 ? byRank : all, search),
+    given.filter(isOpen).filter(isMain),
+    given.filter(isOpen),
+    ...related(all, all, search),
+    only.filter(it => isOpen(it) && (it.field.repository || ranks.length > 1)),
+    byRank.filter(it => search.isScoped && !it.field.repository && isMain(it)),
+  ].find(places => places.length > 0);
+
+  // A values file can omit the repository that another one has for that key.
+  const own = namedAfter(all, component);
+  const isLike = (a: Place, b: Place) =>
+    a.field.repository
+      ? nameOf(a) === nameOf(b) && !a.field.chart === !b.field.chart
+      : `${a.field.key}` === `${b.field.key}`;
+  const hasName = ({ field }: Place) =>
+    !field.chart &&
+    lastSegment(field.repository ?? '') === lastSegment(image ?? component);
+  const exact = found?.find(hasName);
+  const first = exact ?? found?.find(it => it.field.repository) ?? found?.[0];
+  if (!found || !first || (!exact && !found.every(it => isLike(it, first)))) {
+    throw whichImage(found && [...found, ...own], all, search);
+  }
+
+  const { field } = first;
+  const repository =
+    image ?? field.repository ?? all.find(hasName)?.field.repository;
   if (!repository) {
     throw new CliError(
       'usage',
-      `${field.path} sets ${names[0]}, but not the image's repository. Set --image.`,
+      `${field.path} sets ${field.key.join(
+        '.',
+      )}, but not the image's repository. Set --image.`,
     );
   }
-  if (candidates !== exact) {
-    guess(
-      field.chart
-        ? `${component} is released as the chart ${field.chart}. To release an image, set --image.`
-        : `The version of ${component} is the tag of ${repository}${
-            field.repository
-              ? '. To change that, set --image'
-              : `, in ${names[0]}`
-          }.`,
-    );
+  if (!exact) {
+    guess(describeChoice(field, component, repository));
   }
-  return {
-    artifact: { repository, chart: field.chart },
-    candidates: withoutOtherComponents(candidates, inPlace, guess),
-  };
+  const isOwn = (place: Place) =>
+    own.includes(place) ||
+    given.some(it => it.field === place.field) ||
+    found.some(
+      it =>
+        it.field.repository && it.field.repository === place.field.repository,
+    );
+  const places = all.filter(place =>
+    found.some(
+      it => it.field === place.field || (isLike(place, it) && isOwn(place)),
+    ),
+  );
+  return { artifact: { repository, chart: field.chart }, places };
 }
 
-/** Components can share an image, each in folders of its own. */
-function withoutOtherComponents(
-  candidates: Candidate[],
-  isOwn: (candidate: Candidate) => boolean,
-  guess: (text: string) => void,
-): Candidate[] {
-  const own = candidates.filter(isOwn);
-  const ranks = unique(own.map(({ environment }) => environment.rank));
-  const isCertain =
-    ranks.length > 1 || own.some(it => it.controllers.length > 0);
-  const others = candidates.filter(
-    it => isCertain && !own.includes(it) && ranks.includes(it.environment.rank),
-  );
-  if (others.length > 0) {
-    const paths = unique(others.map(({ field }) => field.path)).join(', ');
-    guess(
-      `These also set the image, and are left out: ${paths}. If they generate the stages' files, name them with --stage.`,
-    );
+function describeChoice(field: VersionField, name: string, image: string) {
+  if (field.chart) {
+    return `${name} is released as the chart ${field.chart}. To release an image, set --image.`;
   }
-  return candidates.filter(it => !others.includes(it));
+  return field.repository
+    ? `The version of ${name} is the tag of ${image}. To change that, set --image.`
+    : `The version of ${name} is the tag of ${image}, in ${field.key.join(
+        '.',
+      )}.`;
+}
+
+function whichImage(found: Place[] | undefined, all: Place[], it: Search) {
+  const images = unique(
+    (found ?? all).flatMap(({ field }) =>
+      field.chart ? [] : field.repository ?? [],
+    ),
+  );
+  const sharedWords = (image: string) =>
+    wordsOf(image).filter(word => mentions(it.component, word)).length;
+  const problem = found
+    ? `Several images or versions could be that of ${it.component}.`
+    : `No version of ${it.image ?? it.component} found.`;
+  return images.length > 0 && !it.image
+    ? new Question(
+        problem,
+        images
+          .sort((a, b) => sharedWords(b) - sharedWords(a))
+          .map(image => ({ image })),
+      )
+    : new CliError(
+        'usage',
+        `${problem} The command reads image tags and chart versions in YAML files. Check the name, or write the pipeline by hand.`,
+      );
 }

@@ -279,7 +279,7 @@ describe('init', () => {
   });
 
   it.each([
-    [['other'], 'Set --image to one of these'],
+    [['other'], 'No version of other found'],
     [['two words'], 'is not the name of a component'],
     [['shop', '--approvers', 'two words'], 'must be a group or user'],
     [['shop', '--stage', 'dev'], 'such as dev=overlays/dev'],

@@ -15,10 +15,11 @@ import { validateOffline } from '../validate/validateOffline';
 import { AppSettings, readAppSettings } from './appSettings';
 import { NamedStage } from './candidates';
 import { catalogFile } from './catalogFile';
+import { checkedPipeline } from './checkedPipeline';
 import { Checkout, readCheckout } from './checkout';
-import { draftPipeline } from './draftPipeline';
 import { parseReference } from './imageValues';
 import { joinPath } from './Manifests';
+import { prompt, Question } from './question';
 import { remainingSteps } from './remainingSteps';
 import { describeReport, Report, summarizeStage } from './report';
 
@@ -40,24 +41,53 @@ interface InitOptions {
 const ENTITY_NAME = /^[a-z0-9]([\w.-]{0,61}[a-z0-9])?$/i;
 
 export async function run(
-  [subject, folder = '.']: [string, string?] & string[],
+  args: [string, string?] & string[],
+  options: InitOptions,
+  io: Io,
+): Promise<number> {
+  const [subject, folder = '.'] = args;
+  const { component } = parseSubject(subject, options.image);
+  const names = (options.stage ?? []).map(text => text.replace(/.*[=/]/, ''));
+  const checkout = await readCheckout(
+    folder,
+    options.repository,
+    [component, ...names],
+    io,
+  );
+  for (let answered = options; ; ) {
+    try {
+      return await initialize(subject, checkout, answered, io);
+    } catch (error) {
+      if (!(error instanceof Question)) {
+        throw error;
+      }
+      const call = { args, options: answered, folder: checkout.folder };
+      answered = await prompt(error, call, io);
+    }
+  }
+}
+
+async function initialize(
+  subject: string,
+  checkout: Checkout,
   options: InitOptions,
   io: Io,
 ): Promise<number> {
   const { output = '.', force } = options;
   const { component, image } = parseSubject(subject, options.image);
-  const checkout = await readCheckout(folder, options.repository, io);
   const { file, existing = await readIfExists(file, io) } =
     await findConfigurationFile(options, io);
   const app = await readAppSettings({ file, existing }, io);
-  const { document, needs, stages, guesses } = draftPipeline(checkout, {
+  const request = {
     ...options,
     app,
     component,
     image,
     stages: (options.stage ?? []).map(text => parseStage(text, checkout)),
     approvers: options.approvers ? parseMembers(options.approvers) : undefined,
-  });
+  };
+  const { document, needs, stages, checks, leftOut, guesses } =
+    await checkedPipeline(checkout, request, io);
   const catalog = await catalogFile(
     component,
     checkout,
@@ -99,7 +129,8 @@ export async function run(
     outcome: 'ok',
     entityRef: `component:${namespace}/${component}`,
     pipeline: document.metadata.name,
-    stages: stages.map(summarizeStage),
+    stages: stages.map((stage, index) => summarizeStage(stage, checks[index])),
+    leftOut,
     guesses,
     files: {
       document: catalog.document,

@@ -1,4 +1,5 @@
 import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { posix } from 'node:path';
 import { generatedApplications } from './applicationSets';
 import { Checkout } from './checkout';
 import {
@@ -6,6 +7,7 @@ import {
   joinPath,
   listAt,
   Manifest,
+  Manifests,
   textAt,
   valueAt,
 } from './Manifests';
@@ -21,15 +23,24 @@ export interface Controller {
   folders: string[];
   /** Helm values files. Later ones take precedence. */
   valueFiles: string[];
+  /** Helm values in the object itself, as maps or YAML texts. */
+  values: unknown[];
+  /** Helm parameters, as `name=value`. */
+  parameters: string[];
   /** The branch, tag or commit that it follows, unless that is `HEAD`. */
   revision?: string;
   /** Another repository that it reads those paths from. */
   otherRepository?: string;
 }
 
-export function findControllers({ manifests, url }: Checkout): Controller[] {
+export function findControllers({
+  manifests,
+  url,
+}: Pick<Checkout, 'manifests' | 'url'>): Controller[] {
   const common = (manifest: Manifest, value = manifest.value) => ({
     manifest,
+    values: [valueAt(value, 'spec', 'values') ?? []].flat(),
+    parameters: [],
     name: textAt(value, 'metadata', 'name') ?? '',
     namespace: textAt(value, 'metadata', 'namespace'),
   });
@@ -54,6 +65,7 @@ export function findControllers({ manifests, url }: Checkout): Controller[] {
       ...common(manifest),
       folders: [joinPath(textAt(manifest.value, 'spec', 'path') ?? '')],
       valueFiles: [],
+      revision: fluxRevision(manifest, manifests),
     })),
     ...manifests.ofKind('HelmRelease', 'fluxcd.io').map(manifest => {
       const chart = valueAt(manifest.value, 'spec', 'chart', 'spec');
@@ -68,6 +80,29 @@ export function findControllers({ manifests, url }: Checkout): Controller[] {
       };
     }),
   ];
+}
+
+/** The `ref` of a Kustomization's GitRepository. */
+function fluxRevision({ file, value }: Manifest, manifests: Manifests) {
+  const source = valueAt(value, 'spec', 'sourceRef');
+  const namespace =
+    textAt(source, 'namespace') ?? textAt(value, 'metadata', 'namespace');
+  // Each cluster can have its own source of that name.
+  const distance = (other: Manifest) =>
+    posix.relative(file, other.file).split('../').length;
+  const [repository] = manifests
+    .ofKind('GitRepository', 'fluxcd.io')
+    .filter(
+      it =>
+        it.value.kind === textAt(source, 'kind') &&
+        textAt(it.value, 'metadata', 'name') === textAt(source, 'name') &&
+        (textAt(it.value, 'metadata', 'namespace') ?? namespace) === namespace,
+    )
+    .sort((a, b) => distance(a) - distance(b));
+  const ref = (key: string) => textAt(repository?.value, 'spec', 'ref', key);
+  const name = ref('name')?.replace('refs/heads/', '');
+  const tag = ref('semver') ?? ref('tag');
+  return ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch'));
 }
 
 function applicationPaths(application: Fields, url: string) {
@@ -91,6 +126,15 @@ function applicationPaths(application: Fields, url: string) {
           : joinPath(textAt(source, 'path') ?? '', `${file}`),
       ),
     ),
+    values: sources.flatMap(
+      it =>
+        valueAt(it, 'helm', 'valuesObject') ??
+        valueAt(it, 'helm', 'values') ??
+        [],
+    ),
+    parameters: sources
+      .flatMap(source => listAt(source, 'helm', 'parameters'))
+      .map(it => `${textAt(it, 'name')}=${textAt(it, 'value') ?? ''}`),
     revision: revision === 'HEAD' ? undefined : revision,
     otherRepository: own ? undefined : textAt(inGit[0], 'repoURL'),
   };

@@ -14,6 +14,7 @@ import {
 } from './__testUtils__/repositories';
 import { draftPipeline, Request } from './draftPipeline';
 import { Manifests } from './Manifests';
+import { Question } from './question';
 
 const VERSION = '${{ freight.version }}';
 const BOTH = ['dev', 'prod'];
@@ -23,7 +24,14 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     Object.entries(textsOf(files)).map(([file, text]) => ({ file, text })),
   );
   const { document, guesses, needs } = draftPipeline(
-    { root: '/', folder, url: URL, branch: 'main', manifests },
+    {
+      root: '/',
+      folder,
+      url: URL,
+      branch: 'main',
+      files: Object.keys(files),
+      manifests,
+    },
     {
       component: 'shop',
       stages: [],
@@ -42,8 +50,21 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     names: document.spec.stages.map(({ name }) => name),
     prod: spec.stages.at(-1).promotion,
     guesses: guesses.join('\n'),
+    granted: needs.ofType('repository')[0].paths,
     production: needs.ofType('environment')[0],
   };
+}
+
+/** The options that would settle the question, as text. */
+function answersTo(...args: Parameters<typeof draft>) {
+  try {
+    return draft(...args);
+  } catch (error) {
+    return (error as Question).answers.map(
+      ({ image, stages }) =>
+        image ?? stages?.map(({ name, path }) => `${name}=${path}`).join(' '),
+    );
+  }
 }
 
 describe('overlays', () => {
@@ -129,7 +150,9 @@ describe('overlays', () => {
     expect(prod.update).toEqual({
       path: 'prod/version.yaml',
       document: { kind: 'Deployment', 'metadata.name': 'web' },
-      set: { 'spec.template.spec.containers[0].image': `${IMAGE}:${VERSION}` },
+      set: {
+        'spec.template.spec.containers[0].image': `${IMAGE}:${VERSION}`,
+      },
     });
   });
 
@@ -317,6 +340,87 @@ describe('Helm values', () => {
   });
 });
 
+describe('edits', () => {
+  const DIGEST = "${{ freight.images['shop'].digest }}";
+  const values = (value: object) =>
+    forEach(BOTH, name => ({ [`${name}/values.yaml`]: value }));
+
+  it.each([
+    [
+      { image: `${IMAGE}:1.0.0@sha256:ab` },
+      { image: `${IMAGE}:${VERSION}@${DIGEST}` },
+    ],
+    [
+      { image: { repository: IMAGE, tag: '1.0.0@sha256:ab' } },
+      { 'image.tag': `${VERSION}@${DIGEST}` },
+    ],
+    [
+      { image: { repository: IMAGE, digest: 'sha256:ab' } },
+      { 'image.digest': DIGEST },
+    ],
+  ])('keeps the digest pin of %j', (value, set) => {
+    expect(draft(values(value)).prod.update.set).toEqual(set);
+  });
+
+  it('changes every file of a stage in one commit', () => {
+    const { prod, production, granted } = draft(
+      forEach(BOTH, name => ({
+        [`${name}/web.yaml`]: deployment('web', `${IMAGE}:1.0.0`),
+        [`${name}/worker.yaml`]: deployment('worker', `${IMAGE}:1.0.0`),
+      })),
+    );
+    expect(prod.steps).toMatchObject([
+      { uses: 'git-clone' },
+      { with: { path: 'prod/web.yaml' } },
+      { with: { path: 'prod/worker.yaml' } },
+      { uses: 'git-commit' },
+      { uses: 'git-push' },
+    ]);
+    expect(granted).toHaveLength(4);
+    expect(production.owns).toMatchObject({
+      repositories: [{ paths: ['prod/web.yaml', 'prod/worker.yaml'] }],
+    });
+  });
+
+  it('updates the lock file of a chart with its dependency', () => {
+    const dependency = {
+      name: 'shop',
+      repository: 'https://charts.example.com',
+    };
+    const { prod } = draft(
+      forEach(BOTH, name => ({
+        [`${name}/Chart.yaml`]: {
+          dependencies: [{ ...dependency, version: '1.0.0' }],
+        },
+        [`${name}/Chart.lock`]: '',
+      })),
+    );
+    expect(prod.steps[1]).toEqual({
+      uses: 'helm-update-chart',
+      with: {
+        path: 'prod',
+        charts: [{ ...dependency, version: VERSION }],
+        keepLocked: true,
+      },
+    });
+  });
+
+  it('releases the chart of a Flux OCIRepository', () => {
+    const { prod } = draft(
+      forEach(BOTH, name => ({
+        [`${name}/source.yaml`]: {
+          kind: 'OCIRepository',
+          spec: {
+            url: 'oci://ghcr.io/acme/charts/shop',
+            ref: { tag: '1.0.0' },
+          },
+        },
+      })),
+    );
+    expect(prod.update.set).toEqual({ 'spec.ref.tag': VERSION });
+  });
+});
+
 describe('doubts', () => {
   const twoImages = {
     ...overlays(BOTH, 'a/', 'acme/cart'),
@@ -331,21 +435,21 @@ describe('doubts', () => {
   });
 
   it('stops if several images could be meant, until one is named', () => {
-    expect(() => draft(twoImages)).toThrow(
-      /Set --image to one of these:\n {2}acme\/cart\n {2}acme\/search/,
-    );
+    expect(answersTo(twoImages)).toEqual(['acme/cart', 'acme/search']);
     expect(draft(twoImages, { image: 'acme/search' }).prod.kustomize.path).toBe(
       'b/overlays/prod',
     );
     expect(() => draft(twoImages, { image: 'acme/other' })).toThrow(
-      'No environment runs acme/other',
+      'No version of acme/other found',
     );
   });
 
   it('stops if two folders have the same environments, until one is named', () => {
-    expect(() => draft(twoFolders)).toThrow(
-      /same environments[^]*aws\/overlays\/dev/,
-    );
+    expect(answersTo(twoFolders)).toEqual([
+      'dev=aws/overlays/dev prod=aws/overlays/prod',
+      'dev=gcp/overlays/dev prod=gcp/overlays/prod',
+      'aws-dev=aws/overlays/dev gcp-dev=gcp/overlays/dev aws-prod=aws/overlays/prod gcp-prod=gcp/overlays/prod',
+    ]);
     expect(draft(twoFolders, {}, 'gcp').prod.kustomize.path).toBe(
       'gcp/overlays/prod',
     );
@@ -353,9 +457,7 @@ describe('doubts', () => {
 
   it('leaves out another component that shares the image', () => {
     const files = { ...overlays(BOTH, 'shop/'), ...overlays(BOTH, 'worker/') };
-    const { prod, guesses } = draft(files);
-    expect(prod.kustomize.path).toBe('shop/overlays/prod');
-    expect(guesses).toContain('are left out: worker/overlays/dev');
+    expect(draft(files).prod.kustomize.path).toBe('shop/overlays/prod');
   });
 
   it('stops at unknown names, until the stages are listed', () => {
@@ -364,7 +466,9 @@ describe('doubts', () => {
       name,
       path: `overlays/${name}`,
     }));
-    expect(() => draft(files)).toThrow('List the stages in order with --stage');
+    expect(answersTo(files)).toEqual([
+      'blue=overlays/blue green=overlays/green',
+    ]);
     expect(draft(files, { stages })).toMatchObject({
       names: ['green', 'blue'],
       production: {
@@ -374,6 +478,32 @@ describe('doubts', () => {
     expect(() =>
       draft(files, { stages: [...stages, { name: 'red', path: 'red' }] }),
     ).toThrow(`red sets no version of ${IMAGE}`);
+  });
+
+  it('orders names that only end in an environment, for the user to confirm', () => {
+    expect(answersTo(overlays(['eastprod', 'demo', 'eastdev']))).toEqual([
+      'east-dev=overlays/eastdev demo=overlays/demo east-prod=overlays/eastprod',
+    ]);
+  });
+
+  it("never takes another image because the component's has no environment", () => {
+    const files = { ...overlays([]), ...overlays(BOTH, 'logs/', 'acme/agent') };
+    expect(() => draft(files)).toThrow('No environment found');
+  });
+
+  it('prefers files with the name of the component to an image that contains it', () => {
+    const files = forEach(BOTH, name => ({
+      [`${name}/shop.yaml`]: { image: { tag: '1.0.0' } },
+      [`${name}/shop-admin.yaml`]: {
+        image: { repository: 'acme/shop-admin', tag: '2.0.0' },
+      },
+    }));
+    expect(() => draft(files)).toThrow(
+      "dev/shop.yaml sets image.tag, but not the image's repository",
+    );
+    expect(draft(files, { image: IMAGE }).prod.update.path).toBe(
+      'prod/shop.yaml',
+    );
   });
 
   it("does not take a word of the component's name for an environment", () => {

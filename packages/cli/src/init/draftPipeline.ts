@@ -1,30 +1,26 @@
-import { CliError } from '../exitCodes';
+import { namesProduction, wordsOf } from '../generate/environmentNames';
+import { unique } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Needs } from '../generate/Needs';
-import { NamedStage, toCandidates, withoutOverridden } from './candidates';
 import { Checkout } from './checkout';
-import { Artifact, chooseArtifact } from './chooseArtifact';
+import { Artifact, Search } from './chooseArtifact';
 import { findControllers } from './controllers';
 import { controllersOf, deployingObject, namespaceOf } from './deployingObject';
-import { namesProduction, wordsOf } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
-import { isInside } from './Manifests';
+import { otherRepositories } from './edits';
+import { findStages } from './findStages';
 import { findOverlays } from './overlays';
 import { addRepositories, pipelineDocument, PipelineStage } from './pipeline';
 import { addProduction, Protection } from './production';
-import { Stage, toStages } from './stages';
-import { Repository, versionFields } from './versionFields';
+import { Stage } from './stages';
+import { Repository } from './versionFields';
 
-export interface Request extends Protection {
-  component: string;
-  image?: string;
-  stages: NamedStage[];
+export interface Request extends Protection, Search {
   /** Without a cluster, no stage syncs its controller. `false` also omits the hint. */
   cluster?: string | false;
 }
 
 /** Hashes and version tags, to which no promotion can push. */
-const PINNED = /^([0-9a-f]{7,64}|v?\d+\.\d+.*)$|[*{]/;
+const PINNED = /^([0-9a-f]{7,64}|v?\d+\.\d+.*)$|^refs\/tags\/|[*{]/;
 
 /** Finds a component's environments, and describes them as a pipeline. */
 export function draftPipeline(checkout: Checkout, request: Request) {
@@ -35,7 +31,8 @@ export function draftPipeline(checkout: Checkout, request: Request) {
     controllers: findControllers(checkout),
     overlays: findOverlays(checkout.manifests),
   };
-  const { artifact, stages } = findStages(checkout, repository, request, guess);
+  const found = findStages(checkout, repository, request, guess);
+  const { artifact, stages } = found;
   stages.forEach(stage => doubtsAbout(stage, artifact).forEach(guess));
   if (hasImageAutomation(repository, stages)) {
     guess(
@@ -65,59 +62,26 @@ export function draftPipeline(checkout: Checkout, request: Request) {
   }
   addProduction(draft, repository, request, needs, guess);
   const document = pipelineDocument(draft, guess);
-  return { document, needs, stages: draft.stages, guesses: unique(guesses) };
+  return {
+    document,
+    needs,
+    draft,
+    repository,
+    found,
+    guesses: unique(guesses),
+  };
 }
 
-function findStages(
-  { folder }: Checkout,
-  repository: Repository,
-  request: Request,
-  guess: (text: string) => void,
-) {
-  const fields = versionFields(repository).filter(({ path }) =>
-    isInside(path, folder),
-  );
-  const all = toCandidates(fields, repository, request);
-  if (all.length === 0) {
-    throw new CliError(
-      'usage',
-      'No environment found: no overlay, values file, Application or HelmRelease with an image has a name such as dev, staging or prod. List the stages in order with --stage name=path.',
-    );
-  }
-  const { artifact, candidates } = chooseArtifact(all, request, guess);
-  const stages = toStages(withoutOverridden(candidates, repository), guess);
-  const missing = request.stages.find(
-    (_, index) => !stages.some(({ rank }) => rank === index),
-  );
-  if (missing) {
-    throw new CliError(
-      'usage',
-      `${missing.path} sets no version of ${
-        artifact.chart ?? artifact.repository
-      }. Correct --stage ${missing.name}.`,
-    );
-  }
-  if (request.stages.length === 0) {
-    const order = groupBy(stages, ({ rank }) => `${rank}`).map(group =>
-      group.map(({ name }) => name).join(' and '),
-    );
-    guess(
-      `The stages are ${order.join(
-        ', then ',
-      )}, judging by their names. To change that, use --stage.`,
-    );
-  }
-  return { artifact, stages };
-}
-
-function doubtsAbout({ name, fields }: Stage, artifact: Artifact): string[] {
-  const [{ path, repository, tag = '', chart, isInherited }] = fields;
+function doubtsAbout(stage: Stage, artifact: Artifact): string[] {
+  const { name, fields } = stage;
+  const [{ path, tag = '', chart, isInherited }] = fields;
   return [
     isInherited &&
       `${name} inherits its version. The first promotion sets it in ${path}.`,
-    repository &&
-      repository !== artifact.repository &&
-      `${name} pulls from ${repository}, which is assumed to have the same versions as ${artifact.repository}.`,
+    ...otherRepositories(stage, artifact).map(
+      repository =>
+        `${name} pulls from ${repository}, so its promotions copy the image there, which needs push access. If that registry is a mirror, remove the \`oci-copy\` step.`,
+    ),
     chart &&
       /[<>^~*x ]/.test(tag) &&
       `The first promotion to ${name} replaces the range ${tag} with a fixed version.`,
@@ -168,7 +132,7 @@ function completeStages(
       guess(
         branch === revision
           ? `${stage.name} is deployed from the branch ${branch}, which is assumed to have the same files.`
-          : `${stage.name} is deployed from ${revision}, so a commit to ${branch} does not reach it until you change \`targetRevision\`.`,
+          : `${stage.name} is deployed from ${revision}, so a commit to ${branch} does not reach it until you change that revision.`,
       );
     }
     return {
@@ -182,7 +146,8 @@ function completeStages(
           namespaceOf(controller, repository),
         ),
       isProduction:
-        namesProduction(wordsOf(stage.name)) || stage.rank === named.length - 1,
+        namesProduction(wordsOf(stage.name)) ||
+        stage.name === named.at(-1)?.name,
     };
   });
 }

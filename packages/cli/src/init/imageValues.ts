@@ -11,8 +11,10 @@ export interface ImageValue {
   tag?: string;
   /** The text before the tag, if the value is a whole reference. */
   prefix?: string;
-  /** Whether a digest beside the tag selects the image. */
-  hasDigest?: boolean;
+  /** The digest that selects the image, if it is pinned. */
+  digest?: string;
+  /** The key of the digest, unless it follows the tag. Equals `key` if there is no tag. */
+  digestKey?: Key;
 }
 
 const REPOSITORY = /^[a-z0-9][\w.-]*(:\d+(?=\/))?(\/[\w.-]+)*$/i;
@@ -20,9 +22,9 @@ const TAG_KEY = /^(\w*image_?(tag|version))$/i;
 
 /** Returns undefined if the text is not an image reference. */
 export function parseReference(text = '') {
-  const { repository, tag } = splitImage(text);
+  const { repository, tag, digest } = splitImage(text);
   return REPOSITORY.test(repository) && /^[\w.-]*$/.test(tag ?? '')
-    ? { repository, tag }
+    ? { repository, tag, digest }
     : undefined;
 }
 
@@ -46,7 +48,10 @@ export function imageValues(value: unknown, key: Key = []): ImageValue[] {
   const isOverride = key.slice(-3, -1).join('.') === 'kustomize.images';
   const [, alias = '', text] = /^(.*=)?(.*)$/s.exec(`${value}`)!;
   const image = parseReference(text);
-  return image && (isOverride || /image$/i.test(`${key.at(-1)}`))
+  // Keys such as `diskImage` also name machine images, which have no tag.
+  const name = `${key.at(-1)}`;
+  const isImageKey = name === 'image' || (/image$/i.test(name) && image?.tag);
+  return image && (isOverride || isImageKey)
     ? [{ key, ...image, prefix: `${alias}${image.repository}:` }]
     : [];
 }
@@ -72,17 +77,23 @@ function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
         (/^(tag|newTag)$/.test(field) && (isImage || name)) ||
         (field === 'version' && isImage)),
   );
-  if (!tagKey) {
+  const digestKey = ['digest', 'sha', 'imageDigest'].find(field =>
+    textAt(map, field)?.startsWith('sha256:'),
+  );
+  const field = tagKey ?? (name && digestKey);
+  if (!field) {
     return undefined;
   }
+  const [tag, digest] = textAt(map, tagKey ?? '')?.split('@') ?? [];
   const registry = textAt(map, 'registry');
   return {
-    key: [...key, tagKey],
+    key: [...key, field],
     repository:
       name &&
       parseReference(registry ? `${registry}/${name}` : name)?.repository,
-    tag: textAt(map, tagKey),
-    hasDigest: textAt(map, 'digest')?.includes(':'),
+    tag,
+    digest: digestKey ? textAt(map, digestKey) : digest,
+    digestKey: digestKey ? [...key, digestKey] : undefined,
   };
 }
 

@@ -15,6 +15,14 @@ const INCLUDES = [
   ...['patchesStrategicMerge', 'patches'],
 ];
 
+/** Fields that add documents, or other places for images. */
+const OPEN_FIELDS = [
+  'helmCharts',
+  'generators',
+  'configurations',
+  'patchesJson6902',
+];
+
 /** A kustomization with its resolved bases, documents and images. */
 export interface Overlay {
   folder: string;
@@ -23,8 +31,12 @@ export interface Overlay {
   manifests: Manifest[];
   /** Its bases and components, at any depth. */
   bases: string[];
+  /** The files of `manifests`, and the kustomizations. */
+  files: string[];
   /** The images that it renders. */
-  images: { repository: string; tag?: string }[];
+  images: { repository: string; tag?: string; digest?: string }[];
+  /** Whether it can render documents that `manifests` lacks. */
+  isOpen: boolean;
   fields: VersionField[];
 }
 
@@ -37,11 +49,19 @@ export function findOverlays(manifests: Manifests): Overlay[] {
       // Ends a cycle of bases.
       overlays.set(folder, undefined);
       const paths = INCLUDES.flatMap(key => listAt(kustomization.value, key))
-        .map(entry => textAt(entry) ?? textAt(entry, 'path') ?? '')
+        .flatMap(entry => textAt(entry) ?? textAt(entry, 'path') ?? [])
         .map(path => joinPath(folder, path));
       const bases = paths.flatMap(path => overlayAt(path) ?? []);
       const own = paths.flatMap(path => manifests.inFile(path));
-      overlays.set(folder, describe(folder, kustomization, own, bases));
+      const { value } = kustomization;
+      const isOpen =
+        value.kind === 'Component' ||
+        OPEN_FIELDS.some(key => value[key]) ||
+        bases.some(base => base.isOpen) ||
+        paths.some(
+          path => !overlays.has(path) && manifests.inFile(path).length === 0,
+        );
+      overlays.set(folder, describe(folder, kustomization, own, bases, isOpen));
     }
     return overlays.get(folder);
   }
@@ -55,6 +75,7 @@ function describe(
   kustomization: Manifest,
   own: Manifest[],
   bases: Overlay[],
+  isOpen: boolean,
 ): Overlay {
   // Kustomize changes only the images of containers.
   const containers = own.flatMap(manifest =>
@@ -66,7 +87,8 @@ function describe(
   const inputs = [...bases.flatMap(base => base.images), ...containers];
   const names = new Set([
     ...inputs.map(({ repository }) => repository),
-    ...entries.map(entry => textAt(entry, 'name')),
+    // An entry that matches no container has no effect.
+    ...(isOpen ? entries.map(entry => textAt(entry, 'name')) : []),
   ]);
   const fields = [...names].flatMap((name): VersionField[] => {
     const entry = entries.findLast(item => textAt(item, 'name') === name);
@@ -75,17 +97,21 @@ function describe(
     if (!entry && patches.length === 1 && patches[0].tag) {
       const [patch] = patches;
       if (posix.dirname(patch.manifest.file) === folder) {
-        return [{ ...patch, path: folder }];
+        return [{ ...patch, path: folder, file: patch.manifest.file }];
       }
     }
     const input = inputs.findLast(({ repository }) => repository === name);
     return [
       {
         path: folder,
+        file: kustomization.file,
         key: [],
         overlayImage: name,
         repository: textAt(entry, 'newName') ?? name,
         tag: textAt(entry, 'newTag') ?? input?.tag,
+        digest: textAt(entry, 'newTag')
+          ? textAt(entry, 'digest')
+          : textAt(entry, 'digest') ?? input?.digest,
         isInherited: !valueAt(entry, 'newTag') && !valueAt(entry, 'digest'),
       },
     ];
@@ -95,9 +121,14 @@ function describe(
     kustomization,
     manifests: [...bases.flatMap(base => base.manifests), ...own],
     bases: bases.flatMap(base => [base.folder, ...base.bases]),
-    images: fields.flatMap(({ repository, tag }) =>
-      repository ? [{ repository, tag }] : [],
+    files: [
+      ...bases.flatMap(base => base.files),
+      ...[...own, kustomization].map(({ file }) => file),
+    ],
+    images: fields.flatMap(({ repository, tag, digest }) =>
+      repository ? [{ repository, tag, digest }] : [],
     ),
+    isOpen,
     fields,
   };
 }

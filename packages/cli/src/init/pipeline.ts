@@ -1,18 +1,22 @@
 import { PipelineDocument } from '@promotions/backstage-plugin-promotions-common';
-import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engine';
-import { keyPath } from '../generate/keyPath';
-import { groupBy, unique } from '../generate/lists';
+import {
+  registryUrl,
+  strategySteps,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { groupBy } from '../generate/lists';
 import { Needs } from '../generate/Needs';
 import { Checkout } from './checkout';
 import { Artifact } from './chooseArtifact';
 import { DeployingObject } from './deployingObject';
-import { Manifests, textAt, valueAt } from './Manifests';
+import { editsOf, lockedFiles, otherRepositories } from './edits';
 import { Stage } from './stages';
-import { VersionField } from './VersionField';
+import { ORIGIN, subscription } from './subscription';
 
-const VERSION = '${{ freight.version }}';
-const ORIGIN = 'default';
-const SEMVER = /^v?\d+\.\d+\.\d+$/;
+/** The keys of a strategy that stand for a step. */
+const STRATEGY_KEYS: Record<string, string | undefined> = {
+  'kustomize-set-image': 'kustomize',
+  'yaml-update': 'update',
+};
 
 export interface PipelineStage extends Stage {
   branch: string;
@@ -33,30 +37,26 @@ export function pipelineDocument(
   draft: Draft,
   guess: (text: string) => void,
 ): PipelineDocument {
-  const { name, checkout, stages, pullRequest } = draft;
+  const { name, checkout, stages } = draft;
   const ranks = groupBy(stages, ({ rank }) => `${rank}`);
+  const usesStrategy = stages.some(it => !promotionOf(it, draft).steps);
+  const defaults = {
+    strategy: 'commit' as const,
+    repository: checkout.url,
+    branch: checkout.branch === 'main' ? undefined : checkout.branch,
+  };
   return {
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',
     metadata: { name },
     spec: {
       ...subscription(draft, guess),
-      promotion: {
-        strategy: 'commit',
-        repository: checkout.url,
-        branch: checkout.branch === 'main' ? undefined : checkout.branch,
-      },
+      promotion: usesStrategy ? defaults : undefined,
       stages: ranks.flatMap((group, index) =>
         group.map(stage => ({
           name: stage.name,
           freight: upstream(group, ranks[index - 1]),
-          promotion: {
-            strategy:
-              pullRequest && stage.isProduction ? 'pull-request' : undefined,
-            branch: stage.branch === checkout.branch ? undefined : stage.branch,
-            ...change(stage.fields, draft),
-            ...stage.object?.keys,
-          },
+          promotion: promotionOf(stage, draft),
         })),
       ),
     },
@@ -75,33 +75,18 @@ export function addRepositories(
       : registryUrl(
           chart ? repository.replace(/\/?$/, `/${chart}`) : repository,
         );
-  const paths = stages.map(
-    ({ fields: [{ path, manifest }] }) =>
-      (manifest ?? checkout.manifests.kustomization(path)!).file,
-  );
+  const paths = stages
+    .flatMap(({ fields }) => fields)
+    .flatMap(field => [field.file, ...lockedFiles(field, checkout.files)]);
   needs.add({ type: 'repository', url: checkout.url, paths });
   needs.add({ type: 'repository', url });
-}
-
-function subscription(
-  { artifact, stages }: Draft,
-  guess: (text: string) => void,
-) {
-  const { repository, chart } = artifact;
-  if (chart) {
-    const config = repository.startsWith('oci://')
-      ? { repository: `${repository.replace(/\/$/, '')}/${chart}` }
-      : { repository, chart };
-    return { origins: [{ name: ORIGIN, subscriptions: [{ chart: config }] }] };
+  for (const copy of stages.flatMap(it => otherRepositories(it, artifact))) {
+    needs.add({
+      type: 'repository',
+      url: registryUrl(copy),
+      registryPush: true,
+    });
   }
-  const tags = stages.flatMap(({ fields }) => fields[0].tag ?? []);
-  if (tags.some(tag => SEMVER.test(tag))) {
-    return { image: repository };
-  }
-  guess(
-    `No environment has a tag such as 1.2.3, so every new build of ${repository} becomes a version. Exclude tags that move with \`ignore\`.`,
-  );
-  return { image: { repository, select: 'newest-build' } };
 }
 
 /** Without `freight`, a stage follows the one before it in the document. */
@@ -118,47 +103,32 @@ function upstream(group: Stage[], previous: Stage[] = []) {
   return [{ origin: ORIGIN, sources }];
 }
 
-function change(fields: VersionField[], { artifact, checkout }: Draft) {
-  const [{ path, manifest }] = fields;
-  if (!manifest) {
-    const images = fields.map(field => ({
-      name: field.overlayImage!,
-      tag: VERSION,
-    }));
-    const isDefault = images.every(({ name }) => name === artifact.repository);
-    return { kustomize: { path, ...(!isDefault && { images }) } };
+/** Uses a strategy if one edit is enough, and otherwise lists the steps. */
+function promotionOf(stage: PipelineStage, draft: Draft) {
+  const { checkout, artifact, pullRequest } = draft;
+  const { branch, object, isProduction } = stage;
+  const strategy =
+    pullRequest && isProduction ? ('pull-request' as const) : undefined;
+  const copies = otherRepositories(stage, artifact).map(to => ({
+    uses: 'oci-copy',
+    with: { from: artifact.repository, to },
+  }));
+  const edits = editsOf(stage, draft);
+  const key = STRATEGY_KEYS[edits[0].uses];
+  if (key && edits.length === 1 && copies.length === 0) {
+    return {
+      strategy,
+      branch: branch === checkout.branch ? undefined : branch,
+      [key]: edits[0].with,
+      ...object?.keys,
+    };
   }
-  const digest = `\${{ freight.images['${artifact.repository
-    .split('/')
-    .at(-1)}'].digest }}`;
-  const values = fields.flatMap(({ key, prefix = '', hasDigest }) => [
-    [keyPath(key), `${prefix}${VERSION}`],
-    ...(hasDigest ? [[keyPath([...key.slice(0, -1), 'digest']), digest]] : []),
-  ]);
-  return {
-    update: {
-      path: manifest.file,
-      document: documentSelector(fields[0], checkout.manifests),
-      set: Object.fromEntries(values),
-      create: fields.some(({ isInherited }) => isInherited) || undefined,
-    },
-  };
-}
-
-/** Prefers names to a position, which changes when a document is added. */
-function documentSelector({ manifest }: VersionField, manifests: Manifests) {
-  const { file, value, index } = manifest!;
-  const documents = manifests.inFile(file);
-  if (documents.length === 1) {
-    return undefined;
-  }
-  const identity = (document: unknown) => ({
-    kind: textAt(document, 'kind') ?? '',
-    'metadata.name': textAt(document, 'metadata', 'name') ?? '',
+  const [clone, ...rest] = strategySteps({
+    strategy: strategy ?? 'commit',
+    repository: checkout.url,
+    branch,
+    // Keys without a value would hide the defaults.
+    ...JSON.parse(JSON.stringify(object?.keys ?? {})),
   });
-  const identities = documents.map(it => JSON.stringify(identity(it.value)));
-  return valueAt(value, 'kind') &&
-    unique(identities).length === documents.length
-    ? identity(value)
-    : index;
+  return { steps: [...copies, clone, ...edits, ...rest] };
 }

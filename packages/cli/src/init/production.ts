@@ -1,8 +1,10 @@
+import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isGrantableCluster } from '../generate/administration/grants';
 import { Needs } from '../generate/Needs';
 import { AppSettings } from './appSettings';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
 import { groupBy, nonEmpty, unique } from '../generate/lists';
+import { otherRepositories } from './edits';
 import { isInside } from './Manifests';
 import { Draft, PipelineStage } from './pipeline';
 import { Repository } from './versionFields';
@@ -18,6 +20,7 @@ export interface Protection {
 }
 
 const fileOf = ({ fields: [field] }: PipelineStage) => field.path;
+const pathsOf = ({ fields }: PipelineStage) => fields.map(({ path }) => path);
 
 /** Protects the production stages with an environment and an approval. */
 export function addProduction(
@@ -49,7 +52,10 @@ export function addProduction(
     type: 'environment',
     name: protection.app.environment,
     owns: {
-      repositories: ownedFiles(production, draft, repository, guess),
+      repositories: [
+        ...ownedFiles(production, draft, repository, guess),
+        ...ownedRegistries(draft),
+      ],
       clusters: nonEmpty(clusters),
     },
   });
@@ -86,6 +92,17 @@ function addApproval(
   }
 }
 
+/** The image repositories that only production copies to. */
+function ownedRegistries({ stages, artifact }: Draft) {
+  const copies = (isProduction: boolean) =>
+    stages
+      .filter(stage => stage.isProduction === isProduction)
+      .flatMap(stage => otherRepositories(stage, artifact));
+  return unique(copies(true))
+    .filter(image => !copies(false).includes(image))
+    .map(image => ({ url: registryUrl(image), branches: ['*'] }));
+}
+
 /** The branches and paths that production reads, and no other stage writes. */
 function ownedFiles(
   production: PipelineStage[],
@@ -109,7 +126,7 @@ function ownedFiles(
   }
   // A stage that writes to a base or a chart also changes production.
   const otherPaths = [
-    ...others.map(fileOf),
+    ...others.flatMap(pathsOf),
     ...repository.manifests.files.filter(
       file =>
         (environmentOf(file, name)?.rank ?? PRODUCTION_RANK) < PRODUCTION_RANK,
@@ -137,7 +154,7 @@ function ownedFiles(
     );
   return groupBy(production, ({ branch }) => branch).map(group => {
     const paths = unique(
-      group.flatMap(stage => [fileOf(stage), ...inputsOf(stage)]),
+      group.flatMap(stage => [...pathsOf(stage), ...inputsOf(stage)]),
     );
     const isOwnBranch = others.some(({ branch }) => branch !== group[0].branch);
     return {

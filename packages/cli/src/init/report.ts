@@ -1,6 +1,8 @@
 import { Prerequisites } from '../generate/prerequisites';
 import { nextSteps } from '../generate/nextSteps';
+import { LeftOut } from './leftOut';
 import { PipelineStage } from './pipeline';
+import { StageCheck } from './trial/tryPipeline';
 
 /** The result of the command, which is also its `--json` output. */
 export interface Report {
@@ -14,7 +16,9 @@ export interface Report {
     /** The version that it has today. */
     version?: string;
     object?: { kind: string; name: string; file: string };
+    check: StageCheck;
   }[];
+  leftOut: LeftOut[];
   guesses: string[];
   files: { document: string; catalog: string; configuration: string };
   /** The target that the app's `catalog.locations` lack for the catalog file. */
@@ -23,15 +27,15 @@ export interface Report {
   nextSteps: string[];
 }
 
-export function summarizeStage({
-  name,
-  fields: [field],
-  object,
-}: PipelineStage): Report['stages'][number] {
+export function summarizeStage(
+  { name, fields: [field], object }: PipelineStage,
+  check: StageCheck,
+): Report['stages'][number] {
   return {
     name,
     path: field.manifest?.file ?? field.path,
-    version: field.tag,
+    version: field.tag ?? field.digest,
+    check,
     object: object && {
       kind: object.controller.kind,
       name: object.controller.name,
@@ -40,16 +44,26 @@ export function summarizeStage({
   };
 }
 
+function describeStage(stage: Report['stages'][number]): string[] {
+  const { name, path, version = 'no version', object, check } = stage;
+  const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
+  return [
+    `  ${name}: ${version} in ${path}${deployer}`,
+    `    ${check.status === 'proven' ? 'Proven' : 'Not checked'}: ${
+      check.reason
+    }`,
+    ...check.changes.flatMap(({ file, lines }) => [
+      `    ${file}`,
+      ...lines.map(line => `      ${line}`),
+    ]),
+  ];
+}
+
 export function describeReport(report: Report): string[] {
   const { entityRef, stages, guesses, files } = report;
   return [
     `Stages of ${entityRef}:`,
-    ...stages.map(({ name, path, version = 'no version', object }) => {
-      const deployer = object
-        ? `, deployed by ${object.kind} ${object.name}`
-        : '';
-      return `  ${name}: ${version} in ${path}${deployer}`;
-    }),
+    ...stages.flatMap(describeStage),
     '',
     ...(guesses.length > 0
       ? ['Check these guesses:', ...guesses.map(guess => `  - ${guess}`), '']

@@ -28,15 +28,53 @@ export function versionFields(repository: Repository): VersionField[] {
     if (value.kind === 'HelmRelease' || value.kind === 'Application') {
       return releaseFields(manifest, repository);
     }
+    if (value.kind === 'OCIRepository') {
+      const url = textAt(value, 'spec', 'url') ?? '';
+      const [, registry, chart] = /^(.+)\/(.+)$/.exec(url) ?? [];
+      return chartField(manifest, ['spec', 'ref', 'tag'], chart, registry);
+    }
+    if (value.helmCharts || posix.basename(file) === 'Chart.yaml') {
+      return listedCharts(manifest);
+    }
     if (value.kind) {
-      const isWorkload = valueAt(value, 'spec') && !inOverlays.has(manifest);
-      return isWorkload ? fieldsIn(manifest, ['spec'], []) : [];
+      // A Flux Kustomization overrides the images of what it deploys.
+      const isOwn = value.kind === 'Kustomization' || !inOverlays.has(manifest);
+      return isOwn ? fieldsIn(manifest, ['spec'], []) : [];
     }
     return isValuesFile(file, repository)
       ? fieldsIn(manifest, [], defaultValues(file, repository))
       : [];
   });
   return [...overlays.flatMap(overlay => overlay.fields), ...fields];
+}
+
+function chartField(
+  manifest: Manifest,
+  key: Key,
+  chart?: string,
+  repository?: string,
+  inherited?: string,
+): VersionField[] {
+  const { file, value } = manifest;
+  const isInherited = !textAt(value, ...key);
+  const tag = textAt(value, ...key) ?? inherited;
+  return chart && tag && repository && /^(https?|oci):/.test(repository)
+    ? [{ path: file, file, manifest, key, chart, repository, tag, isInherited }]
+    : [];
+}
+
+/** The dependencies of a chart, or the `helmCharts` of a kustomization. */
+function listedCharts(manifest: Manifest): VersionField[] {
+  const list = manifest.value.helmCharts ? 'helmCharts' : 'dependencies';
+  return listAt(manifest.value, list).flatMap((item, index) => [
+    ...fieldsIn(manifest, [list, index, 'valuesInline'], []),
+    ...chartField(
+      manifest,
+      [list, index, 'version'],
+      textAt(item, 'name'),
+      textAt(item, 'repository') ?? textAt(item, 'repo'),
+    ),
+  ]);
 }
 
 function isValuesFile(file: string, { controllers }: Repository): boolean {
@@ -57,8 +95,10 @@ function fieldsIn(
     .map(image => ({
       ...image,
       path: manifest.file,
+      file: manifest.file,
       manifest,
       key: [...root, ...image.key],
+      digestKey: image.digestKey && [...root, ...image.digestKey],
       isInherited: valueAt(own, ...image.key) === undefined,
     }))
     .filter(
@@ -80,18 +120,7 @@ function defaultValues(file: string, repository: Repository): unknown[] {
       manifests,
     );
   }
-  if (!/values/i.test(file)) {
-    return [];
-  }
-  const charts = manifests.files
-    .filter(path => posix.basename(path) === 'Chart.yaml')
-    .map(path => posix.dirname(path));
-  const near = charts.filter(
-    chart =>
-      file.startsWith(`${chart}/`) ||
-      file.split(/[/.]/).includes(posix.basename(chart)),
-  );
-  const candidates = near.length > 0 ? near : charts;
+  const candidates = likelyCharts(file, manifests);
   return candidates.length === 1
     ? chartValues(candidates, [], manifests)
     : // The values of an umbrella chart have a key for each subchart.
@@ -102,6 +131,25 @@ function defaultValues(file: string, repository: Repository): unknown[] {
         .map(chart => ({
           [posix.basename(chart)]: chartValues([chart], [], manifests)[0],
         }));
+}
+
+/** The charts that a values file can be for, if no controller names one. */
+export function likelyCharts(file: string, manifests: Manifests): string[] {
+  if (!/values/i.test(file)) {
+    return [];
+  }
+  const charts = manifests.files
+    .filter(path => posix.basename(path) === 'Chart.yaml')
+    .map(path => posix.dirname(path));
+  const tiers = [
+    charts.filter(chart => chart === posix.dirname(file)),
+    charts.filter(
+      chart =>
+        file.startsWith(`${chart}/`) ||
+        file.split(/[/.]/).includes(posix.basename(chart)),
+    ),
+  ];
+  return tiers.find(tier => tier.length > 0) ?? charts;
 }
 
 function chartValues(charts: string[], files: string[], manifests: Manifests) {
@@ -115,13 +163,7 @@ function releaseFields(
   manifest: Manifest,
   { manifests, controllers, overlays }: Repository,
 ): VersionField[] {
-  const { file, value } = manifest;
-  const chartField = (key: Key, chart?: string, repository?: string) => {
-    const tag = textAt(value, ...key);
-    return chart && repository && tag
-      ? [{ path: file, manifest, key, chart, repository, tag }]
-      : [];
-  };
+  const { value } = manifest;
   if (value.kind === 'Application') {
     const sources: Key[] = valueAt(value, 'spec', 'source')
       ? [['spec', 'source']]
@@ -130,6 +172,7 @@ function releaseFields(
       ...fieldsIn(manifest, ['spec'], []),
       ...sources.flatMap(source =>
         chartField(
+          manifest,
           [...source, 'targetRevision'],
           textAt(value, ...source, 'chart'),
           textAt(value, ...source, 'repoURL')?.replace(/^(?!\w+:)/, 'oci://'),
@@ -170,9 +213,11 @@ function releaseFields(
       ],
     ),
     ...chartField(
+      manifest,
       ['spec', 'chart', 'spec', 'version'],
       textAt(chart, 'chart'),
       textAt(source?.value, 'spec', 'url'),
+      textAt(chart, 'version'),
     ),
   ];
 }

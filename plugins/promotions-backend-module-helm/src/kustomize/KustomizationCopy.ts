@@ -48,7 +48,7 @@ export class KustomizationCopy {
 
   /** @param shared - by the copies of the working directory and remote bases */
   constructor(
-    private readonly sandbox: Sandbox,
+    private readonly sandbox: Omit<Sandbox, 'logger' | 'withoutSecrets'>,
     private readonly tools: CopyTools,
     private readonly shared = {
       files: 0,

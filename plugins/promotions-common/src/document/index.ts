@@ -14,4 +14,5 @@ export * from './registry';
 export * from './renderSteps';
 export * from './schema/pipeline';
 export * from './schema/pullRequests';
+export { strategySteps } from './strategies';
 export * from './tagPattern';

@@ -1,0 +1,226 @@
+import { posix } from 'node:path';
+import { CliError } from '../exitCodes';
+import {
+  mentions,
+  namesProduction,
+  wordsOf,
+} from '../generate/environmentNames';
+import { groupBy, unique } from '../generate/lists';
+import {
+  Candidate,
+  NamedStage,
+  Place,
+  toCandidates,
+  toPlace,
+  withoutOverridden,
+} from './candidates';
+import { Checkout } from './checkout';
+import { Artifact, chooseArtifact, namedAfter, Search } from './chooseArtifact';
+import { isInside } from './Manifests';
+import { Question } from './question';
+import {
+  proposeStages,
+  Stage,
+  toNamedStages,
+  toStages,
+  withOneLayout,
+} from './stages';
+import { Repository, versionFields } from './versionFields';
+
+/**
+ * Finds the component's stages, and the other places that have its version.
+ *
+ * @throws Question if the names in the repository do not decide
+ */
+export function findStages(
+  checkout: Checkout,
+  repository: Repository,
+  search: Search,
+  guess: (text: string) => void,
+) {
+  const { component, stages: named } = search;
+  const { folder, url } = checkout;
+  const everywhere = versionFields(repository).map(field =>
+    toPlace(field, repository),
+  );
+  const inFolder = everywhere.filter(it => isInside(it.field.path, folder));
+  const candidates = toCandidates(inFolder, search);
+  named.forEach(stage => assertReadable(stage, checkout));
+  const { artifact, places } = chooseArtifact(
+    inFolder,
+    candidates,
+    {
+      ...search,
+      isScoped: folder !== '.' || mentions(posix.basename(url), component),
+    },
+    guess,
+  );
+  const matching = candidates.filter(({ field }) =>
+    places.some(place => place.field === field),
+  );
+  const own = withoutOverridden(
+    named.length > 0 ? matching : withoutOtherComponents(matching, search),
+    repository,
+  );
+  const stages = toStages(withOneLayout(own, guess));
+  const images = stages.flatMap(it => it.fields.map(f => f.repository));
+  const outside = everywhere.filter(
+    it => !inFolder.includes(it) && it.field.repository === artifact.repository,
+  );
+  const ownPlaces = namedAfter(places, component);
+  // Another team's image can have the same last segment.
+  const others = otherPlaces(
+    [...places, ...outside],
+    stages,
+    repository,
+  ).filter(
+    it =>
+      stages.length === 0 ||
+      ownPlaces.includes(it) ||
+      images.includes(it.field.repository) ||
+      it.field.repository === artifact.repository,
+  );
+
+  if (named.length > 0) {
+    assertComplete(named, stages, artifact);
+  } else {
+    const isUnassigned = ({ field }: Place) =>
+      !matching.some(it => it.field === field);
+    const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
+      isUnassigned,
+    );
+    assertCertain(stages, unassigned, others, artifact);
+    const order = groupBy(stages, ({ rank }) => `${rank}`).map(group =>
+      group.map(({ name }) => name).join(' and '),
+    );
+    guess(
+      `The stages are ${order.join(
+        ', then ',
+      )}, judging by their names. To change that, use --stage.`,
+    );
+  }
+  return { artifact, stages, places: [...places, ...outside], others };
+}
+
+/** Components can share an image, each in folders of its own. */
+function withoutOtherComponents(
+  candidates: Candidate[],
+  { component, image }: Search,
+) {
+  const named = namedAfter(candidates, component);
+  const own =
+    named.length > 0
+      ? named
+      : candidates.filter(it => it.field.repository === image);
+  const ranks = unique(own.map(({ environment }) => environment.rank));
+  const isCertain =
+    ranks.length > 1 || own.some(it => it.controllers.length > 0);
+  return candidates.filter(
+    it =>
+      !isCertain || own.includes(it) || !ranks.includes(it.environment.rank),
+  );
+}
+
+/** The places that are neither a stage, nor an input of one, nor part of a wrapper. */
+function otherPlaces(places: Place[], stages: Stage[], repository: Repository) {
+  const inputsOf = ({ field, controllers }: Place) => [
+    ...(repository.overlays.find(it => it.folder === field.path)?.files ?? []),
+    ...repository.overlays
+      .filter(it => field.path === field.file && it.files.includes(field.file))
+      .flatMap(({ files }) => files.slice(0, files.indexOf(field.file))),
+    ...controllers
+      .filter(
+        it =>
+          it.valueFiles.includes(field.file) || it.manifest === field.manifest,
+      )
+      .flatMap(it => [
+        ...it.valueFiles,
+        ...it.folders.map(path => `${path}/values.yaml`),
+      ]),
+  ];
+  const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
+  const inputs = new Set(
+    places.flatMap(place =>
+      inputsOf(place).filter(file => file !== place.field.file),
+    ),
+  );
+  const isChartDefault = (file: string) =>
+    posix.basename(file) === 'values.yaml' &&
+    repository.manifests.inFile(posix.join(file, '../Chart.yaml')).length > 0;
+  return places.filter(
+    ({ field }) =>
+      !written.includes(field.file) &&
+      !inputs.has(field.file) &&
+      !isChartDefault(field.file),
+  );
+}
+
+/** Stops if a place with an unknown name is likely to be a missing stage. */
+function assertCertain(
+  stages: Stage[],
+  unassigned: Place[],
+  others: Place[],
+  { chart, repository }: Artifact,
+) {
+  const hasProduction = stages.some(it => namesProduction(wordsOf(it.name)));
+  // Production can also be the base of the other environments.
+  const isDeployable = (place: Place) =>
+    !/\b(bases?|common|shared)\b/.test(place.field.path) &&
+    (others.includes(place) ||
+      (!hasProduction &&
+        stages.length > 0 &&
+        place.field.tag &&
+        place.field.path !== place.field.file) ||
+      (!hasProduction && stages.length === 1 && place.field.tag));
+  const paths = unique(
+    unassigned.filter(isDeployable).map(it => it.field.path),
+  );
+  if (stages.length === 0 && paths.length === 0) {
+    const shared = unique(unassigned.map(({ field }) => field.path)).join(', ');
+    throw new CliError(
+      'usage',
+      `No environment found. Only a base or the defaults of a chart set the version: ${shared}. Set it in a YAML file or overlay for each environment.`,
+    );
+  }
+  if (
+    paths.length === 0 ||
+    (hasProduction && stages.length > 1 && paths.length <= stages.length)
+  ) {
+    return;
+  }
+  const known = toNamedStages(stages);
+  const all = proposeStages(paths, known);
+  throw new Question(
+    `Cannot tell the stages from their names. No name such as dev, staging or prod is in these paths, which have ${
+      chart ?? repository
+    }: ${paths.join(', ')}.`,
+    [all, known]
+      .filter(list => list.length > 0)
+      .map(list => ({ stages: list })),
+  );
+}
+
+function assertReadable({ name, path }: NamedStage, checkout: Checkout) {
+  const { files, manifests } = checkout;
+  if (files.includes(path) && manifests.inFile(path).length === 0) {
+    throw new CliError(
+      'usage',
+      `Cannot read ${path}: it is not plain YAML. Move the version of ${name} to a YAML file, or write the pipeline by hand.`,
+    );
+  }
+}
+
+function assertComplete(named: NamedStage[], stages: Stage[], it: Artifact) {
+  const missing = named.find(
+    ({ path }) =>
+      !stages.some(({ fields }) => fields.some(f => isInside(f.file, path))),
+  );
+  if (missing) {
+    throw new CliError(
+      'usage',
+      `${missing.path} sets no version of ${
+        it.chart ?? it.repository
+      }. Correct --stage ${missing.name}.`,
+    );
+  }
+}

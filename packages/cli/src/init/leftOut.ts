@@ -1,0 +1,78 @@
+import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { environmentOf } from '../generate/environmentNames';
+import { unique } from '../generate/lists';
+import { Place } from './candidates';
+import { gitIn } from './checkout';
+import { imageValues } from './imageValues';
+import { Draft } from './pipeline';
+import { Repository } from './versionFields';
+
+/** A path that has the component's image or chart, but is not a stage. */
+export interface LeftOut {
+  path: string;
+  reason: string;
+}
+
+/** Documentation, CI workflows and Flux's image scans deploy nothing. */
+const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
+
+/**
+ * Lists the other places, and the files that only a text search finds.
+ *
+ * @param places - all that have the version, of which `others` are in no stage
+ */
+export async function findLeftOut(
+  { name: component, checkout, artifact, stages }: Draft,
+  { overlays, manifests }: Repository,
+  { places, others }: { places: Place[]; others: Place[] },
+): Promise<LeftOut[]> {
+  const describe = ({ field }: Place): LeftOut[] => {
+    const { path, isInherited, tag, digest } = field;
+    const inputs = overlays.find(it => it.folder === path)?.files ?? [];
+    const base = stages.find(it =>
+      it.fields.some(f => inputs.includes(f.file)),
+    );
+    if (!base || !isInherited) {
+      return [{ path, reason: `has ${tag ?? digest ?? 'no version'}` }];
+    }
+    // The trial has checked that an overlay with such a name is part of the stage.
+    return environmentOf(path, component)
+      ? []
+      : [{ path, reason: `inherits its version from ${base.name}` }];
+  };
+  const name = fullImageName(artifact.repository).replace(
+    /^docker\.io\/(library\/)?/,
+    '',
+  );
+  const pattern = `${name.replaceAll('.', '\\.')}([^[:alnum:]_./-]|$)`;
+  const found = artifact.chart
+    ? undefined
+    : await gitIn(checkout.root)(
+        'grep',
+        '-zlIE',
+        '-e',
+        pattern,
+        '--',
+        ...IGNORED,
+      );
+  const known = new Set(places.map(({ field }) => field.file));
+  const isInput = (file: string) =>
+    overlays.some(
+      it => known.has(it.kustomization.file) && it.files.includes(file),
+    ) &&
+    manifests
+      .inFile(file)
+      .some(({ value }) =>
+        imageValues(value).some(it => it.repository?.endsWith(name)),
+      );
+  const isScan = (file: string) =>
+    manifests.inFile(file).some(it => it.value.kind === 'ImageRepository');
+  const mentions = (found ?? '')
+    .split('\0')
+    .filter(file => file && !known.has(file) && !isInput(file) && !isScan(file))
+    .map(path => ({ path, reason: 'mentions the image' }));
+  const all = [...others.flatMap(describe), ...mentions];
+  return unique(all.map(({ path }) => path)).map(
+    path => all.find(it => it.path === path)!,
+  );
+}

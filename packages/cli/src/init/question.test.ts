@@ -1,0 +1,53 @@
+import { overlays } from './__testUtils__/repositories';
+import { useInit } from './__testUtils__/useInit';
+
+const { commit, read, run } = useInit();
+const files = {
+  ...overlays(['dev', 'prod'], 'a/', 'acme/cart'),
+  ...overlays(['dev', 'prod'], 'b/', 'acme/search'),
+};
+
+it('prints complete commands outside a terminal', async () => {
+  await commit(files);
+  const { code, stderr } = await run(
+    ['init', 'shop', 'gitops', '--no-cluster', '-o', "it's new"],
+    { stdin: '1\n', env: { npm_config_user_agent: 'yarn/4.4.1' } },
+  );
+
+  expect(code).toBe(2);
+  expect(stderr).toContain(
+    String.raw`  yarn promotions init shop gitops --output 'it'\''s new' --no-cluster --image acme/search`,
+  );
+});
+
+it('prompts in a terminal', async () => {
+  await commit(files);
+  const { code, stderr } = await run(['init', 'shop', 'gitops'], {
+    isTTY: true,
+    stdin: '2\n',
+  });
+
+  expect(stderr).toContain('2. --image acme/search');
+  expect(code).toBe(0);
+  expect((await read('promotions.yaml')).spec.image).toBe('acme/search');
+});
+
+it.each(['', '\n', '3\n'])('stops at the reply %j', async stdin => {
+  await commit(files);
+
+  expect(
+    await run(['init', 'shop', 'gitops'], { isTTY: true, stdin }),
+  ).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('promotions init shop gitops --image'),
+  });
+});
+
+it('shows the changed lines without Kustomize, but proves nothing', async () => {
+  await commit(files);
+  const { stdout } = await run(['init', 'acme/cart', 'gitops']);
+
+  expect(stdout).toMatch(
+    /Not checked: kustomize is not installed\n +a\/overlays\/dev\/kustomization.yaml\n +- +newTag: 1.0.0\n +\+ +newTag: 999.0.0-trial/,
+  );
+});

@@ -1,0 +1,164 @@
+import {
+  isolatedEnvironment,
+  KustomizationCopy,
+} from '@promotions/backstage-plugin-promotions-backend-module-helm/internal';
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { cp, mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { stringify } from 'yaml';
+import { Io } from '../../io';
+import { Checkout } from '../checkout';
+import { findControllers } from '../controllers';
+import { joinPath, listAt, Manifest, Manifests, textAt } from '../Manifests';
+import { Release, Target } from './targets';
+
+const TIMEOUT_MS = 60_000;
+
+/** The documents that were rendered, and why others are missing. */
+export interface Rendering {
+  documents: Manifest[];
+  problem?: string;
+}
+
+/** Renders a copy of the checkout without network access or plugins. */
+export class Renderer {
+  constructor(
+    private readonly checkout: Checkout,
+    private readonly folders: { workDir: string; scratch: string },
+    private readonly releaseName: string,
+    private readonly io: Io,
+  ) {}
+
+  /** @param objects - names of HelmReleases and Applications whose charts to render too */
+  async render(target: Target, objects: string[]): Promise<Rendering> {
+    const { path, release, isOverlay } = target;
+    const documents: Manifest[] = [];
+    const add = (text: string) => {
+      const manifests = new Manifests([{ file: '', text }], Infinity);
+      documents.push(...manifests.all);
+      return findControllers({ manifests, url: this.checkout.url });
+    };
+    try {
+      if (release) {
+        add(await this.#helm(release));
+        return { documents };
+      }
+      const controllers = add(
+        isOverlay
+          ? await this.#kustomize(path)
+          : await readFile(join(this.folders.workDir, path), 'utf8'),
+      );
+      for (const controller of controllers) {
+        if (objects.includes(controller.name)) {
+          add(await this.#helm(controller));
+        }
+      }
+      return { documents };
+    } catch (error) {
+      return { documents, problem: (error as Error).message };
+    }
+  }
+
+  async #kustomize(path: string): Promise<string> {
+    const folder = await this.#newFolder();
+    const { workDir } = this.folders;
+    const copy = new KustomizationCopy(
+      { folder, workDir, names: new Map(), signal: this.io.signal },
+      {
+        checkOut: async ({ url }) => {
+          throw new Error(`${path} has the remote base ${url}`);
+        },
+      },
+    );
+    // The advice in the later sentences is for the `kustomize-build` step.
+    const root = await copy.add(path).catch((error: Error) => {
+      throw new Error(error.message.replace(/\. [A-Z].*/s, ''));
+    });
+    return this.#run('kustomize', ['build', root], folder);
+  }
+
+  async #helm({ folders, valueFiles, values, parameters }: Release) {
+    const { workDir } = this.folders;
+    const source = folders.find(it => this.#chartAt(it));
+    if (!source) {
+      throw new Error(
+        'rendering needs a chart that was not found in this repository',
+      );
+    }
+    const folder = await this.#newFolder();
+    await this.#copyChart(source, join(folder, 'chart'));
+    const files = valueFiles
+      .filter(file => this.checkout.files.includes(file))
+      .map(file => join(workDir, file));
+    for (const [index, value] of values.entries()) {
+      files.push(join(folder, `values-${index}.yaml`));
+      // Scalars were read as strings. Unquoted, they get their types back.
+      const text = textAt(value) ?? stringify(value, { schema: 'failsafe' });
+      await writeFile(files.at(-1)!, text);
+    }
+    const args = [
+      ...['template', this.releaseName, join(folder, 'chart')],
+      // A schema can refer to URLs.
+      '--skip-schema-validation',
+      ...files.map(file => `--values=${file}`),
+      ...parameters.map(parameter => `--set=${parameter}`),
+    ];
+    return this.#run('helm', args, folder);
+  }
+
+  #chartAt(folder: string): Manifest | undefined {
+    return this.checkout.manifests.inFile(joinPath(folder, 'Chart.yaml'))[0];
+  }
+
+  /** Adds the local dependencies, and drops those that need a download. */
+  async #copyChart(source: string, copy: string, parents: string[] = []) {
+    await cp(join(this.folders.workDir, source), copy, { recursive: true });
+    const charts = join(copy, 'charts');
+    const vendored = existsSync(charts) ? await readdir(charts) : [];
+    const { value } = this.#chartAt(source)!;
+    const dependencies = [];
+    for (const dependency of listAt(value, 'dependencies')) {
+      const [, path] = textAt(dependency, 'repository')?.split('file://') ?? [];
+      const local = path && joinPath(source, path);
+      if (vendored.some(it => it.startsWith(`${textAt(dependency, 'name')}`))) {
+        dependencies.push(dependency);
+      } else if (local && this.#chartAt(local) && !parents.includes(local)) {
+        const target = join(charts, `local-${dependencies.length}`);
+        await this.#copyChart(local, target, [...parents, source]);
+        dependencies.push(dependency);
+      }
+    }
+    await writeFile(
+      join(copy, 'Chart.yaml'),
+      stringify({ ...value, dependencies }, { schema: 'failsafe' }),
+    );
+  }
+
+  #newFolder(): Promise<string> {
+    return mkdtemp(join(this.folders.scratch, 'render-'));
+  }
+
+  async #run(program: string, args: string[], cwd: string): Promise<string> {
+    const { env, signal } = this.io;
+    try {
+      const { stdout } = await promisify(execFile)(program, args, {
+        cwd,
+        env: { ...isolatedEnvironment(cwd), PATH: env.PATH ?? '' },
+        signal,
+        timeout: TIMEOUT_MS,
+        maxBuffer: Infinity,
+      });
+      return stdout;
+    } catch (error) {
+      const { code, stderr = '' } = error as { code?: string; stderr?: string };
+      const cause = /^Error: (.*)/m.exec(stderr)?.[1].replaceAll(cwd, '');
+      throw new Error(
+        code === 'ENOENT'
+          ? `${program} is not installed`
+          : `${program} failed: ${cause?.slice(0, 300) ?? 'no result'}`,
+      );
+    }
+  }
+}

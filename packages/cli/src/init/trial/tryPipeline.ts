@@ -1,0 +1,187 @@
+import { builtInSteps } from '@promotions/backstage-plugin-promotions-backend/internal';
+import {
+  Freight,
+  freightContext,
+  renderTemplate,
+} from '@promotions/backstage-plugin-promotions-common';
+import { StepContext } from '@promotions/backstage-plugin-promotions-node';
+import { cp, mkdtemp, readFile, realpath, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CliError } from '../../exitCodes';
+import { unique } from '../../generate/lists';
+import { Io } from '../../io';
+import { lastSegment } from '../chooseArtifact';
+import { editsOf } from '../edits';
+import { textAt } from '../Manifests';
+import { Draft, PipelineStage } from '../pipeline';
+import { Repository } from '../versionFields';
+import { Renderer } from './Renderer';
+import { Target, targetsOf, wrappersOf } from './targets';
+import { judgeOther, judgeOwn, TRIAL, Verdict } from './verdict';
+
+export interface StageCheck extends Verdict {
+  /** The lines that the trial version removes (`-`) and adds (`+`). */
+  changes: { file: string; lines: string[] }[];
+}
+
+interface Trial {
+  draft: Draft;
+  repository: Repository;
+  workDir: string;
+  renderer: Renderer;
+  signal: AbortSignal;
+}
+
+/** Promotes a trial version to each stage, in a temporary copy of the checkout. */
+export async function tryPipeline(
+  draft: Draft,
+  repository: Repository,
+  io: Io,
+): Promise<StageCheck[]> {
+  const { checkout, name, stages } = draft;
+  const scratch = await realpath(await mkdtemp(join(tmpdir(), 'promotions-')));
+  const workDir = join(scratch, 'checkout');
+  const renderer = new Renderer(checkout, { workDir, scratch }, name, io);
+  const trial = { draft, repository, workDir, renderer, signal: io.signal };
+  try {
+    await copyFiles(checkout.files, trial);
+    const checks = [];
+    for (const stage of stages) {
+      checks.push(await tryStage(stage, trial));
+      if (io.signal.aborted) {
+        throw new CliError('interrupted', 'Interrupted.');
+      }
+    }
+    return checks;
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+async function copyFiles(files: string[], { draft, workDir }: Trial) {
+  for (const file of files) {
+    await cp(join(draft.checkout.root, file), join(workDir, file), {
+      verbatimSymlinks: true,
+    });
+  }
+}
+
+async function tryStage(
+  stage: PipelineStage,
+  trial: Trial,
+): Promise<StageCheck> {
+  const { draft, repository, workDir, renderer } = trial;
+  const files = unique(stage.fields.map(({ file }) => file));
+  const others = draft.stages.filter(
+    it => it !== stage && it.branch === stage.branch,
+  );
+  const wrappers = wrappersOf(stage, others, repository, draft.name);
+  const own = targetsOf(stage, repository);
+  const targets: Target[] = [
+    ...own,
+    ...wrappers.map(({ target }) => target),
+    ...others
+      .flatMap(other => targetsOf(other, repository))
+      .filter(({ inputs }) => inputs.some(file => files.includes(file))),
+  ];
+  const objects = stage.fields.flatMap(
+    it => textAt(it.manifest?.value, 'metadata', 'name') ?? [],
+  );
+  const snapshot = () =>
+    Promise.all([
+      Promise.all(files.map(file => readFile(join(workDir, file), 'utf8'))),
+      Promise.all(targets.map(target => renderer.render(target, objects))),
+    ]);
+
+  const [oldTexts, before] = await snapshot();
+  const failure = await applyEdits(stage, trial);
+  const [newTexts, after] = await snapshot();
+  await copyFiles(files, trial);
+
+  const subject = { component: draft.name, image: draft.artifact.repository };
+  const verdicts = targets.flatMap((target, index) => {
+    const comparison = { target, before: before[index], after: after[index] };
+    const wrapper = wrappers.find(it => it.target === target);
+    if (own.includes(target)) {
+      return judgeOwn(comparison, stage, subject);
+    }
+    // An outer overlay often has remote bases of other components.
+    return wrapper?.isOwn
+      ? [judgeOwn(comparison, stage, subject)].filter(
+          it => it.status === 'disproven',
+        )
+      : judgeOther(comparison);
+  });
+  const verdict = failure ??
+    verdicts.find(({ status }) => status === 'disproven') ??
+    verdicts.find(({ status }) => status === 'not-checked') ?? {
+      ...verdicts[0],
+      reason: unique(verdicts.map(it => it.reason)).join('; '),
+    };
+  const changes = files
+    .map((file, index) => ({
+      file,
+      lines: changedLines(oldTexts[index], newTexts[index]),
+    }))
+    .filter(({ lines }) => lines.length > 0);
+  return stage.branch === draft.checkout.branch || verdict.status !== 'proven'
+    ? { ...verdict, changes }
+    : {
+        status: 'not-checked',
+        reason: `the files of the branch ${stage.branch} can differ`,
+        changes,
+      };
+}
+
+/** Runs the backend's own steps. Returns a verdict if one cannot run. */
+async function applyEdits(
+  stage: PipelineStage,
+  { draft, workDir, signal }: Trial,
+): Promise<Verdict | undefined> {
+  const { repository, chart } = draft.artifact;
+  const name = chart ?? lastSegment(repository);
+  const artifact = chart
+    ? { kind: 'chart', name, repository, version: TRIAL.tag }
+    : { kind: 'image', name, repository, ...TRIAL };
+  const freight = [{ origin: 'default', artifacts: [artifact] } as Freight];
+  for (const step of editsOf(stage, draft)) {
+    const runner = builtInSteps.find(({ uses }) => uses === step.uses);
+    if (!runner) {
+      return {
+        status: 'not-checked',
+        reason: `${step.uses} downloads the chart`,
+      };
+    }
+    try {
+      const config = runner.schema!.config!.parse(
+        renderTemplate(JSON.parse(JSON.stringify(step.with)), {
+          freight: freightContext(freight),
+        }),
+      );
+      await runner.run({
+        workDir,
+        freight,
+        config,
+        signal,
+      } as StepContext<unknown>);
+    } catch (error) {
+      const reason = (error as Error).message.replace(/\.$/, '');
+      return { status: 'disproven', reason: `the edit fails: ${reason}` };
+    }
+  }
+  return undefined;
+}
+
+/** Lists the lines that only one of the texts has, counting repetitions. */
+function changedLines(before: string, after: string): string[] {
+  const [old, next] = [before, after].map(text => text.split(/\r?\n/));
+  const without = (lines: string[], others: string[], sign: string) => {
+    const rest = [...others];
+    return lines.flatMap(line => {
+      const index = rest.indexOf(line);
+      return index >= 0 && rest.splice(index, 1) ? [] : `${sign} ${line}`;
+    });
+  };
+  return [...without(old, next, '-'), ...without(next, old, '+')];
+}
