@@ -15,7 +15,7 @@ export function copyDestinations(
 
 /**
  * Returns the withdrawal that concerns a stage. One that has verified its own
- * copy of the version no longer depends on the build registry.
+ * copy of each artifact no longer depends on the build registry.
  */
 export function withdrawalIn(
   snapshot: PipelineSnapshot,
@@ -25,9 +25,20 @@ export function withdrawalIn(
   const hasCopy =
     freight.withdrawn &&
     own(freight.status.verifiedIn, stage.name) &&
-    copyDestinations(snapshot, stage).length > 0 &&
+    copiesEachArtifact(snapshot, stage, freight) &&
     snapshot.pipeline.origins
       .find(({ name }) => name === declaredOrigin(freight))
       ?.subscriptions.every(({ uses }) => uses === 'image' || uses === 'chart');
   return hasCopy ? undefined : freight.withdrawn;
+}
+
+/** A step's source is known only when it runs, so this counts destinations. */
+function copiesEachArtifact(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  { artifacts }: FreightWithStatus,
+): boolean {
+  const { size } = new Set(copyDestinations(snapshot, stage));
+  const stored = artifacts.filter(it => ['image', 'chart'].includes(it.kind));
+  return size > 0 && size >= stored.length;
 }

@@ -178,7 +178,17 @@ describe('the rollback target', () => {
   it('is a withdrawn version if the stage has copied it', () => {
     const withdrawn = { at: minutesAgo(7), reason: 'Gone.' };
     const steps = [{ uses: 'oci-copy', with: { to: 'registry.example/shop' } }];
+    const artifacts = ['shop', 'worker'].map(name => ({
+      kind: 'image' as const,
+      name,
+      repository: `build.example/${name}`,
+      tag: '1.0.0',
+    }));
+
     expect(back([{ ...good, withdrawn }], {}, {}, steps)).toBe('good');
+    expect(back([{ ...good, withdrawn, artifacts }], {}, {}, steps)).toContain(
+      'was withdrawn',
+    );
   });
 
   it('is refused in a manual stage', () => {

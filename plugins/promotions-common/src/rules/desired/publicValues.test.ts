@@ -8,6 +8,8 @@ describe('isPublicValue', () => {
     ['release', '1.2.0-alpine', true],
     ['resources.0', 'https://git.example.com/base?ref=v1.2.0', true],
     ['database.password', 'hunter2', false],
+    ['users.marsha', 'hunter2', false],
+    ['gitSha', '1a2b3c4', true],
     ['image.password', 'hunter2', false],
     ['env.name=TOKEN.value', '0123456789abcdef0123456789abcdef', false],
     ['database.host', '10.0.0.1', false],

@@ -2,7 +2,7 @@ import { DesiredState, VersionField } from '../../model';
 
 /** A key such as `newTag` or `APP_VERSION`, or an image of a kustomization. */
 const VERSION_KEY =
-  /(^images name=.*|tag|version|image|digest|revision|commit|sha)( value)?\W*$/i;
+  /(^images name=.*|tag|version|image|digest|revision|commit|(\b|_|git|commit|image)sha)( value)?\W*$/i;
 /** A tag, digest or image. Excludes URLs, which can contain credentials. */
 const REFERENCE = /^(?!.*:\/\/)[\w.+:/@-]*$/;
 /** A number such as 1.2 or 1.2.3, alone or as the tag or `ref` of an address. */
