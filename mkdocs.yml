@@ -63,6 +63,7 @@ nav:
       - Configure the backend: operations/configuration.md
       - Set permissions, grants and policies: operations/permissions.md
       - Protect production: operations/environments.md
+      - Know what the recommended set-up guarantees: operations/guarantees.md
       - Use a proxy or private CA: operations/network.md
       - Back up and restore: operations/database.md
       - Restart and run replicas: operations/scaling.md
