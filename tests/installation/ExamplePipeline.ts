@@ -34,11 +34,4 @@ export class ExamplePipeline {
     );
     return new ExamplePipeline(api, id);
   }
-
-  async waitUntilVerified(freight: string, stage: string): Promise<void> {
-    await until(`${stage} to verify the version`, async () => {
-      const { status } = await this.api.getFreight(this.id, freight);
-      return Boolean(status.verifiedIn[stage]);
-    });
-  }
 }

@@ -14,7 +14,7 @@ const NAME = 'promotions.git';
 
 /** Serves the committed state of this repository over HTTP. */
 export class GitSource implements PackageSource {
-  readonly installOptions = '--no-vendor --modules git';
+  readonly installOptions = '--no-vendor --modules oci';
 
   private constructor(
     private readonly folder: string,

@@ -125,8 +125,8 @@ export class NewApp {
     );
   }
 
-  /** Runs shell commands in the root folder of the app. */
-  async shell(commands: string): Promise<void> {
+  /** Runs shell commands in the root folder of the app, and returns their output. */
+  async shell(commands: string): Promise<string> {
     const { runDownloading } = await importScript(
       'scripts/lib/runDownloading.mjs',
     );
@@ -143,6 +143,7 @@ export class NewApp {
     if (!succeeded) {
       throw new Error(['Failed:', commands, ...lines.slice(-60)].join('\n'));
     }
+    return lines.join('\n');
   }
 
   start(): void {

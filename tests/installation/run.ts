@@ -57,13 +57,16 @@ async function testApp(kind: AppKind, source: PackageSource) {
       addToOldFrontend(app);
     }
     console.log('✓ step 1: the command installs the plugin, and can run again');
-    guide.addPipeline();
-    guide.protectProduction();
+    await guide.generatePipeline();
+    console.log(
+      '✓ step 2: init lists what is missing, and its files are valid',
+    );
     await app.shell('yarn workspace app build');
     await guide.start();
-    console.log('✓ steps 2 to 4: the files are valid, and the app starts');
-    await guide.promoteToProduction(await guide.promoteInBrowser());
-    console.log('✓ step 5: an owner reaches production only with approval');
+    console.log('✓ step 3: the app starts');
+    await guide.requestPromotion();
+    await guide.approveAndRollBack();
+    console.log('✓ steps 4 and 5: production needs approval, and rolls back');
     for (const diff of blocksOf(INSTALL, 'Docker image', 'diff')) {
       app.patch('packages/backend/Dockerfile', diff);
     }
