@@ -4,6 +4,7 @@ import path from 'node:path';
 import { chromium } from 'playwright-core';
 import { Remote } from '@promotions/testkit/git';
 import { TestServer } from '@promotions/testkit/net';
+import { readPage } from '../docs/lib/pages';
 import { Browser, Person } from '../e2e/Browser';
 import { until } from '../e2e/Demo';
 import { ExamplePipeline } from './ExamplePipeline';
@@ -44,9 +45,8 @@ export class GettingStarted {
   static async create(app: NewApp): Promise<GettingStarted> {
     const credentials = { username: 'promotions', password: randomUUID() };
     const registry = await TestServer.start(() => ({ status: 404 }));
-    const [example] = blocksOf(PAGE, 'Getting started', 'yaml');
-    const { host } = new URL(registry.url);
-    const values = `${example.replace(EXAMPLE_REGISTRY, host)}\n`;
+    const [example] = /(?<=`)image: [^`]+/.exec(readPage(PAGE).text)!;
+    const values = `${example.replace(EXAMPLE_REGISTRY, registry.host)}\n`;
     const remote = await Remote.start(
       { credentials },
       { 'dev/values.yaml': values, 'prod/values.yaml': values },

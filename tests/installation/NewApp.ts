@@ -112,16 +112,16 @@ export class NewApp {
     this.write(file, `${this.read(file).trimEnd()}\n${text}\n`);
   }
 
-  /** Applies a `diff` block of the manual. */
+  /** Applies a `diff` block of the manual, whose indentation must match. */
   patch(file: string, diff: string): void {
     const { before, after } = sidesOf(diff);
     const text = this.read(file);
-    if (!text.includes(before)) {
+    if (!text.includes(`\n${before}`)) {
       throw new Error(`${file} does not contain:\n${before}`);
     }
     this.write(
       file,
-      text.replace(before, () => after),
+      text.replace(`\n${before}`, () => `\n${after}`),
     );
   }
 

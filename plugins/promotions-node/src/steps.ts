@@ -405,6 +405,22 @@ export interface StepRunner<
    */
   problems?(config: TConfig, place: StepPlace): StepProblem[];
   /**
+   * Checks, without side effects, that the step could run now. It is called
+   * before a promotion, and only if the resources in `needs` are known by then.
+   *
+   * @returns a problem that an earlier step could resolve, such as a missing
+   * object
+   * @throws a terminal error for any other problem. Other errors count as an
+   * outage, and are ignored.
+   * @internal
+   */
+  preflight?(
+    context: Pick<
+      StepContext<TConfig>,
+      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal'
+    >,
+  ): Promise<string | void>;
+  /**
    * @throws any error: counts towards the error threshold, unless terminal.
    */
   run(context: StepContext<TConfig>): Promise<StepResult<TOutput>>;

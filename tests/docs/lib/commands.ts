@@ -6,7 +6,9 @@ const BUILT_IN = ['config', 'install'];
 
 /** Whether the block has only npm and Yarn commands. */
 export function isPackageCommands({ text }: Block): boolean {
-  return commandsOf(text).every(line => /^(npm|yarn) (?!promotions )/.test(line));
+  return commandsOf(text).every(line =>
+    /^(npm|yarn) (?!promotions )/.test(line),
+  );
 }
 
 /**

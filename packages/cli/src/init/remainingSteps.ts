@@ -109,7 +109,7 @@ function credentialsStep(
     .flatMap(repository => valueAt(repository, 'credentials') ?? []);
   const sources = granted.length > 0 ? granted : app.integrationsFor(url);
   if (sources.length === 0) {
-    return `In ${report.files.configuration}, add your user name and a token below \`url: ${url}\`, and set GIT_TOKEN:\n  credentials: { username: promotions, password: '\${GIT_TOKEN}' }`;
+    return `In ${report.files.configuration}, add this to the grant ${report.pipeline}, below \`url: ${url}\`. Use your user name, and set GIT_TOKEN to a token:\n  credentials: { username: promotions, password: '\${GIT_TOKEN}' }`;
   }
   const unset = sources.map(app.unsetVariablesIn);
   return (

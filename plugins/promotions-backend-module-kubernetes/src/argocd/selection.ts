@@ -5,6 +5,7 @@ import {
 import { z } from 'zod';
 import { objectName, locationFields } from '../cluster';
 import { labelSelector } from '../watch/labelSelector';
+import { notFound } from '../watch/objects';
 
 /** Each match gets a health check, and is read every time a step polls. */
 const MAX_MATCHES = 20;
@@ -35,20 +36,26 @@ export function needsSelection({
   return { clusters: [{ cluster, namespace, name, selector }] };
 }
 
-/** @throws TerminalError if the selector matches no Applications or too many */
-export function assertMatches(
-  { cluster, namespace, selector }: Selection,
+/** @throws TerminalError if the selection matches no Application, or too many */
+export function assertMatches(selection: Selection, count: number) {
+  const mismatch = findMismatch(selection, count);
+  if (mismatch) {
+    throw new TerminalError(mismatch);
+  }
+}
+
+/** Describes a selection that matches no Application, or too many. */
+export function findMismatch(
+  { cluster, namespace, name, selector }: Selection,
   count: number,
-) {
+): string | undefined {
   const place = `in namespace ${namespace} of cluster ${cluster}`;
   if (count === 0) {
-    throw new TerminalError(
-      `No Application ${place} matches the selector "${selector}". Check the selector and the labels.`,
-    );
+    return name
+      ? notFound('Application', { cluster, namespace, name }).message
+      : `No Application ${place} matches the selector "${selector}". Check the selector and the labels.`;
   }
-  if (count > MAX_MATCHES) {
-    throw new TerminalError(
-      `${count} Applications ${place} match the selector "${selector}". The limit is ${MAX_MATCHES}; use a narrower selector.`,
-    );
-  }
+  return count > MAX_MATCHES
+    ? `${count} Applications ${place} match the selector "${selector}". The limit is ${MAX_MATCHES}; use a narrower selector.`
+    : undefined;
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { Clusters } from '../cluster';
 import { syncFields } from './context';
 import { NAME_OR_SELECTOR, needsSelection } from './selection';
-import { stopSync, sync, syncOutput as output } from './sync';
+import { preflight, stopSync, sync, syncOutput as output } from './sync';
 import { sourceUpdate } from './update';
 
 const defaults = { timeout: 30 * 60_000 };
@@ -19,6 +19,7 @@ export function argoCdSync(clusters: Clusters) {
     },
     defaults,
     needs: config => needsSelection(config),
+    preflight: context => preflight(clusters, context),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),
@@ -45,6 +46,7 @@ export function argoCdUpdate(clusters: Clusters) {
     },
     defaults,
     needs: config => needsSelection(config),
+    preflight: context => preflight(clusters, context),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),

@@ -1,7 +1,6 @@
 import {
   isTerminal,
   StepResult,
-  TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,7 +11,8 @@ import {
   Clusters,
   retryWhileUnavailable,
 } from '../cluster';
-import { assertOwnedByStage, notFound } from '../watch/objects';
+import { findUnassigned, PreflightContext } from '../gitops/preflight';
+import { assertOwnedByStage } from '../watch/objects';
 import {
   Application,
   APPLICATIONS,
@@ -23,7 +23,7 @@ import {
 import { SyncContext } from './context';
 import { healthCheckOf, updateRevision } from './healthCheck';
 import { attemptSchema, cancellation, nextAction, Progress } from './operation';
-import { assertMatches } from './selection';
+import { assertMatches, findMismatch, Selection } from './selection';
 import { isSyncingPromoted, termination } from './termination';
 import { hasUpdates, updatedSpec } from './update';
 
@@ -118,10 +118,6 @@ async function syncAll(
 ): Promise<Result> {
   const { config } = context;
   const { cluster, applications } = await select(clusters, context);
-  if (config.name && applications.length === 0) {
-    const place = { ...config, name: config.name };
-    throw new TerminalError(notFound('Application', place).message);
-  }
   assertMatches(config, applications.length);
   const assertAllowed = async (application: Application) => {
     await assertWritable(application, context);
@@ -201,7 +197,22 @@ async function syncAll(
   };
 }
 
-async function select(clusters: Clusters, context: SyncContext) {
+/** Checks that the selected Applications exist, and belong to the stage. */
+export async function preflight(
+  clusters: Clusters,
+  context: PreflightContext<Selection>,
+) {
+  const { applications } = await select(clusters, context);
+  return (
+    findMismatch(context.config, applications.length) ??
+    findUnassigned('Application', applications, context)
+  );
+}
+
+async function select(
+  clusters: Clusters,
+  context: PreflightContext<Selection>,
+) {
   const { name, selector } = context.config;
   const cluster = await clusters.connect(context, context.config);
   const found = name

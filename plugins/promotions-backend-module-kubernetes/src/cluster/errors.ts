@@ -117,7 +117,7 @@ export function toClusterError(
   if (status === 404 && !kubeStatus?.details?.name) {
     return new ClusterError(
       body === ''
-        ? `Cluster ${cluster} cannot be reached without Backstage's Kubernetes plugin. Ask an administrator to install and configure @backstage/plugin-kubernetes-backend.`
+        ? `Cluster ${cluster} is not configured in Backstage. Ask an administrator to add it to \`kubernetes.clusterLocatorMethods\`, the configuration of @backstage/plugin-kubernetes-backend.`
         : `Cluster ${cluster} does not serve ${about}. Install the controller that provides them, or check the cluster URL.`,
       details,
     );

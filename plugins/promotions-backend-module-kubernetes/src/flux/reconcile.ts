@@ -4,7 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters, retryWhileUnavailable } from '../cluster';
-import { needsObject } from '../watch/objects';
+import { findUnassigned } from '../gitops/preflight';
+import { needsObject, notFound } from '../watch/objects';
 import {
   assertActive,
   chainOf,
@@ -21,6 +22,7 @@ import {
   findOwnerBlocker,
   findSourceBlocker,
 } from './blockers';
+import { FLUX_KINDS } from './objects';
 import { objectCheckOf, repositoryCheckOf, sourceCheckOf } from './promoted';
 import { request, retry } from './requests';
 import { fluxState } from './state';
@@ -54,6 +56,14 @@ export function fluxReconcile(clusters: Clusters) {
     schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
+    async preflight(context) {
+      const { kind, ...place } = context.config;
+      const cluster = await clusters.connect(context, place);
+      const object = await cluster.get(FLUX_KINDS[kind], place.name);
+      return object
+        ? findUnassigned(kind, [object], context)
+        : notFound(kind, place).message;
+    },
     run: context =>
       retryWhileUnavailable(context, () => reconcile(clusters, context)),
   });

@@ -48,6 +48,11 @@ export function kubernetesJob(
     needs: ({ cluster, namespace }) => ({ clusters: [{ cluster, namespace }] }),
     problems: config =>
       config.cluster.includes('${{') ? [] : findDisallowed(allowances, config),
+    async preflight(context) {
+      const cluster = await clusters.connect(context, context.config);
+      // Any read fails if the cluster is not configured, or denies access.
+      await cluster.get(JOBS, 'preflight');
+    },
     run: context =>
       retryWhileUnavailable(context, async () => {
         const cluster = await clusters.connect(context, context.config);

@@ -76,6 +76,10 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: Planned): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
+  /** Returns the cached reasons why promotions would fail. */
+  setupProblems?(
+    snapshot: EngineSnapshot,
+  ): Promise<PipelineSnapshot['setupProblems']>;
 }
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
@@ -116,13 +120,13 @@ export async function readSnapshotIfDeclared(
     ...options,
     administrationGates: administrationGates(access),
   });
-  return (
-    stored && {
-      ...(await withRules(access, stored, access.now())),
-      readings: access.readings?.(pipelineId),
-      readOptions: options,
-    }
-  );
+  const snapshot = stored && {
+    ...(await withRules(access, stored, access.now())),
+    readings: access.readings?.(pipelineId),
+    readOptions: options,
+  };
+  const setupProblems = snapshot && (await access.setupProblems?.(snapshot));
+  return setupProblems ? { ...snapshot, setupProblems } : snapshot;
 }
 
 /**

@@ -50,8 +50,18 @@ export interface Outbounds {
       onOwnedWrite?: () => void;
     },
   ): Outbound;
-  /** Grant checks for validating documents, without network access. */
-  reachFor(entity: Record<string, unknown>): DocumentReach;
+  /**
+   * Grant checks without network access.
+   *
+   * @param stage - Optional. Defaults to the grants of all environments.
+   */
+  reachFor(
+    entity: Record<string, unknown>,
+    stage?: Stage,
+  ): DocumentReach & {
+    /** Why a file of a granted git repository may not be changed. */
+    file?(repository: string, path: string): string | undefined;
+  };
   /**
    * The granted name pattern under which a stage of the environment reports
    * deployments to the repository.
@@ -157,8 +167,6 @@ export function createOutbounds(options: {
   const limits = new HostLimits(config.limits.callsPerHost);
   const connections = new Connections();
   const credentialsOf = integrationCredentials(integrations);
-  const permissionsOf = (entity: Record<string, unknown>) =>
-    permissionsFor(entity, { ...config, integrations });
 
   /** Resolves the grants and environments that apply to the stages. */
   async function resolveAccess(
@@ -311,11 +319,25 @@ export function createOutbounds(options: {
           : limits.run(url.host, send, request.signal);
       },
     }),
-    reachFor: entity => {
-      const permissions = permissionsOf(entity);
+    reachFor: (entity, stage) => {
+      const permissions = permissionsFor(entity, {
+        ...config,
+        integrations,
+        environments:
+          stage && cachedEnvironments().withAliases([stage.environment]),
+      });
       return {
         repository: url => refusalOf(permissions.repository(url)),
         url: url => refusalOf(permissions.url(url)),
+        file: (text, path) => {
+          const granted = permissions.repository(text);
+          return 'url' in granted
+            ? permissions.changeRefusal(granted.url, {
+                branch: '',
+                paths: [path],
+              })
+            : undefined;
+        },
         secret: permissions.secretRefusal,
         topic: permissions.topicRefusal,
         cluster: permissions.clusterRefusal,

@@ -1,5 +1,10 @@
 export * from './approvers';
-export { hasTemplate, renderKnown } from './checks/configuration';
+export {
+  hasTemplate,
+  missingGrants,
+  renderKnown,
+} from './checks/configuration';
+export { unknownKind } from './checks/resolveKind';
 export * from './effectiveConfig';
 export * from './gates/condition/comparison';
 export * from './gitSteps';

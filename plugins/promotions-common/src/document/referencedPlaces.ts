@@ -135,6 +135,20 @@ export function stepValues(
   return { ...values, ...(parameters && { parameters }) };
 }
 
+/** Lists the promotion steps for each target, with known expressions evaluated. */
+export function knownSteps(
+  stage: Stage,
+  known: Record<string, unknown>,
+): Array<{ step: StepDefinition; target?: string; config: unknown }> {
+  return stage.promotion.steps.flatMap(step =>
+    targetsOf(step, stage).map(target => ({
+      step,
+      target: target?.name,
+      config: renderKnown(step.with, stepValues(step, known, target)),
+    })),
+  );
+}
+
 /** The targets that a step runs for. */
 function targetsOf(
   { target: own }: StepDefinition,

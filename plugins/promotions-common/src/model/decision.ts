@@ -192,6 +192,11 @@ export const memberDecisionFields = {
     .describe(
       'Describes the change made outside Promotions that a promotion would overwrite. It does not change the verdict.',
     ),
+  setupWarning: text
+    .optional()
+    .describe(
+      'Why a step may fail, such as an Application that does not exist yet. It does not change the verdict.',
+    ),
   nextChangeAt: timestamp
     .nullable()
     .describe(

@@ -171,6 +171,11 @@ export interface PipelineSnapshot {
   >;
   /** Names of the registered steps that are `passive`. */
   passiveSteps?: string[];
+  /**
+   * By stage name, why a promotion's steps would fail. A problem that does not
+   * block is a warning.
+   */
+  setupProblems?: Record<string, Array<{ message: string; blocks: boolean }>>;
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
   /** Running steps that request approval. Defaults to none. */

@@ -39,6 +39,7 @@ export function membersWithWarnings(decision: Decision): string[] {
 export function needsConfirmation(decision: Decision): boolean {
   return (
     decision.overwrites !== undefined ||
+    decision.setupWarning !== undefined ||
     membersWithWarnings(decision).length > 0
   );
 }

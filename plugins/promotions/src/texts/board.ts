@@ -248,6 +248,7 @@ export const boardTexts = {
     nothingPromoted: 'Nothing promoted yet.',
     tagEditedBy: 'Tag edited by {{author}} in',
     setBy: 'Set by {{author}} in',
+    setupWarning: 'This promotion may fail',
     overwrites: 'This overwrites a change made outside Promotions',
   },
   arrival: {
@@ -328,6 +329,7 @@ export const boardTexts = {
       allPaused: 'All automation paused',
       manual: 'Manual promotion required',
       origin: 'No new versions can arrive',
+      setup: 'Setup incomplete',
     },
     menuOf: 'Actions for {{stage}}',
     verifyAgain: 'Verify again',

@@ -23,6 +23,7 @@ import { loggedLookup } from '../../outbound/lookup';
 import { createQueue } from '../../queue/createQueue';
 import { SharedJobs } from '../../queue/SharedJobs';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
+import { SetupChecker } from '../../execution/preflight/SetupChecker';
 import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
 import { Store } from '../../database/Store';
@@ -183,6 +184,15 @@ export async function createCore(
   registry.addStepRunner(
     ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),
   );
+  // Only now are all steps registered.
+  const setupChecker = new SetupChecker({
+    steps: registry.steps,
+    outbounds,
+    now,
+    logger,
+    wake: id => queue.wake({ kind: 'pipeline', id }),
+  });
+  access.setupProblems = snapshot => setupChecker.problemsOf(snapshot);
   return {
     services,
     registry,
@@ -200,6 +210,7 @@ export async function createCore(
     outbounds,
     reporter,
     histories,
+    setupChecker,
     observer,
     /** Separate, because it keeps running while steps finish at shutdown. */
     stepObserver: createObserver(),

@@ -129,6 +129,7 @@ export function runInBackground(
     histories.stop();
     desiredStates.stop();
     previewer.stop();
+    parts.setupChecker.stop();
     await forges.stop();
     await engine.drainEvents();
     // Steps use these until they have finished or are halted.

@@ -159,12 +159,16 @@ function checkNeeds(
   if (!needs || !reach) {
     return;
   }
-  const {
-    repositories = [],
-    urls = [],
-    topics = [],
-    clusters = [],
-  } = needs(data);
+  for (const { url, message } of missingGrants(needs(data), reach)) {
+    report.add(errorPath(check, findText(value, url) ?? []), message);
+  }
+}
+
+/** Returns the refusal of each resource whose name has no expression. */
+export function missingGrants(
+  { repositories = [], urls = [], topics = [], clusters = [] }: DocumentNeeds,
+  reach: DocumentReach,
+): Array<{ url: string; message: string }> {
   const refusals = [
     ...repositories.map(url => ({
       url,
@@ -180,11 +184,9 @@ function checkNeeds(
       message: hasTemplate(place) ? undefined : reach.cluster?.(place),
     })),
   ];
-  for (const { url, message } of refusals) {
-    if (message !== undefined) {
-      report.add(errorPath(check, findText(value, url) ?? []), message);
-    }
-  }
+  return refusals.flatMap(({ url, message }) =>
+    message === undefined ? [] : [{ url, message }],
+  );
 }
 
 function errorPath(

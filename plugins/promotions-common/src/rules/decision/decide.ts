@@ -11,6 +11,7 @@ import { hideStages } from './hideStages';
 import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { overwrittenChange } from '../desired/outsideChanges';
+import { describeSetup, isSetupProblem } from '../gates/setup';
 import { warningsOf } from './warnings';
 
 /**
@@ -78,6 +79,7 @@ export function createDecider(
     const requirements = evaluator.requirementsAt(at, 'full');
     const verdict = verdictOf(requirements);
     const overwrites = overwrittenChange(snapshot, stage, freight);
+    const setupWarning = describeSetup(snapshot, stage);
     const decision: Decision = {
       stage: stage.name,
       freight: freight.id,
@@ -86,6 +88,8 @@ export function createDecider(
       requirements,
       ...warningsOf(index, stage, freight),
       ...(overwrites !== undefined && { overwrites }),
+      ...(setupWarning &&
+        !requirements.some(isSetupProblem) && { setupWarning }),
       nextChangeAt: nextChange(requirements),
       eligibleAt:
         verdict === 'Eligible'

@@ -7,6 +7,7 @@ import {
   GateRule,
 } from '../gates/GateRule';
 import { ruleOf } from '../gates/ruleOf';
+import { blockingSetup, setupRule } from '../gates/setup';
 import {
   Freeze,
   Gate,
@@ -26,7 +27,7 @@ export interface StageGate {
   /** ID of the requirement. Unique within the stage. */
   readonly id: string;
   readonly kind: RequirementKind;
-  /** Unset for a freeze. */
+  /** Unset for a freeze, and for the check of the stage's setup. */
   readonly gate?: Gate;
   readonly freeze?: Freeze;
   /** Name of the policy that adds it. */
@@ -56,7 +57,10 @@ const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
  * @public
  */
 export function stageGates(
-  snapshot: Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes'>,
+  snapshot: Pick<
+    PipelineSnapshot,
+    'mandatoryGates' | 'freezes' | 'setupProblems'
+  >,
   stage: Stage,
 ): StageGate[] {
   return ruledGates(snapshot, stage);
@@ -64,10 +68,14 @@ export function stageGates(
 
 /** Like {@link stageGates}, but includes the rules. */
 export function ruledGates(
-  snapshot: Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes'>,
+  snapshot: Pick<
+    PipelineSnapshot,
+    'mandatoryGates' | 'freezes' | 'setupProblems'
+  >,
   stage: Stage,
 ): RuledGate[] {
   const taken = new Set(RESERVED);
+  const setup = blockingSetup(snapshot, stage);
   const all = [
     ...stage.gates.map(gate => fromGate(unique(gate.name, taken), gate)),
     ...(own(snapshot.mandatoryGates, stage.name) ?? []).map(
@@ -77,6 +85,7 @@ export function ruledGates(
     ...(own(snapshot.freezes, stage.name) ?? []).map(freeze =>
       fromFreeze(unique(`freeze/${freeze.name}`, taken), freeze),
     ),
+    ...(setup ? [fromSetup(unique('setup', taken), setup)] : []),
   ];
   return EVALUATION_CLASSES.flatMap(group =>
     all.filter(gate => gate.class === group),
@@ -127,6 +136,16 @@ function fromFreeze(id: string, freeze: Freeze): RuledGate {
     get fingerprint() {
       return freezeFingerprint(freeze);
     },
+  };
+}
+
+/** As a `check`, it can be overridden, and does not stop a rollback. */
+function fromSetup(id: string, message: string): RuledGate {
+  return {
+    id,
+    kind: 'check',
+    fingerprint: 'setup',
+    ...bindRule(message, setupRule),
   };
 }
 

@@ -3,11 +3,20 @@ import { findExpectedWait } from '../../execution/lifecycle';
 import { AUTOMATION_PAUSED } from '../../lib/pause';
 import { parenthetical, personName, sentence } from '../../lib/sentences';
 import { Hold, isManualHold, permissionToLift } from '../../model';
+import { isSetupProblem } from '../../rules/gates/setup';
+import { FIX_SETUP } from './causeTexts';
 import { promotionSituation } from './situationOf';
 
 /** A reason why a stage does not move, apart from a version's requirements. */
 export interface Blocker {
-  kind: 'syncWindow' | 'waiting' | 'paused' | 'allPaused' | 'manual' | 'origin';
+  kind:
+    | 'syncWindow'
+    | 'waiting'
+    | 'paused'
+    | 'allPaused'
+    | 'manual'
+    | 'origin'
+    | 'setup';
   summary: string;
   action: string;
 }
@@ -34,6 +43,7 @@ export function stageBlockers(
 ): Blocker[] {
   return [
     ...expectedWaits(stage),
+    ...setupBlockers(stage),
     ...automationBlockers(stage),
     ...(board.automationPaused ? [ALL_PAUSED] : []),
     ...(board.originNotes ?? [])
@@ -81,6 +91,13 @@ function expectedWaits(stage: BoardStage): Blocker[] {
       action: WAIT_ACTIONS[wait.waitingFor ?? 'time'],
     },
   ];
+}
+
+function setupBlockers({ suggestion }: BoardStage): Blocker[] {
+  const summary =
+    suggestion?.setupWarning ??
+    suggestion?.requirements.find(isSetupProblem)?.message;
+  return summary ? [{ kind: 'setup', summary, action: FIX_SETUP }] : [];
 }
 
 /** Why a policy that promotes to the stage does not. */

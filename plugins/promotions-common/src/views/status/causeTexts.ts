@@ -4,6 +4,7 @@ import { entityName, formatList, instantName } from '../../lib/sentences';
 import { needsOverride } from '../../rules/decision';
 import { RootCause } from './rootCauses';
 import { withCause } from './situations';
+import { isSetupProblem } from '../../rules/gates/setup';
 
 /** Describes a cause and its fix, for clients that have no texts of their own. */
 export function describeCause(
@@ -91,11 +92,17 @@ export function requestAction(requirement: Requirement, stage: string): string {
     : `The request starts automatically once the requirement ${id} of ${stage} is met.`;
 }
 
+export const FIX_SETUP = 'Fix the setup. It is checked again within a minute.';
+
 /** The fix for an open requirement that has no cause in another stage. */
 export function requirementAction(
-  { id, kind, status, until, approval }: Requirement,
+  requirement: Requirement,
   stage: string,
 ): string {
+  const { id, kind, status, until, approval } = requirement;
+  if (isSetupProblem(requirement)) {
+    return FIX_SETUP;
+  }
   if (approval?.unattainable) {
     return `The requirement ${id} of ${stage} needs more approvers, a requester who is not one of them, or an override.`;
   }

@@ -136,7 +136,10 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   const blockers = [
     ...upstream,
     ...(stage.promotion ? problems : []),
-    ...located(stage),
+    // A blocking setup problem is already among the causes.
+    ...located(stage).filter(
+      it => !causes.some(cause => cause.summary.includes(it.summary)),
+    ),
   ];
   const main = causes.length === 0 ? blockers.at(0) : undefined;
   return {

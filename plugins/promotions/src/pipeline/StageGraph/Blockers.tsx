@@ -33,7 +33,10 @@ export function Blockers(
     <>
       {blockers.map(({ kind, summary }) => (
         <div key={summary} title={summary} data-testid="blocker">
-          <StatusBadge tone={kind === 'origin' ? 'warning' : 'waiting'} plain>
+          <StatusBadge
+            tone={kind === 'origin' || kind === 'setup' ? 'warning' : 'waiting'}
+            plain
+          >
             {t(`stageCard.blocker.${kind}`)}
           </StatusBadge>
           {!isCompact && kind !== 'origin' && kind !== 'allPaused' && (

@@ -5,25 +5,29 @@ import { DO_NOT_SHIP } from './doNotShip';
 import { Sentence } from '../../ui';
 
 /**
- * One alert for an outside change, and one for each version that was withdrawn
- * or rolled back.
+ * One alert for an outside change, one for a setup problem, and one for each
+ * version that was withdrawn or rolled back.
  */
 export function DecisionWarnings(props: {
   decisions: MemberDecision[];
   nameOf(freight: string): string;
 }) {
   const t = useTexts();
-  const overwrites = props.decisions.at(0)?.overwrites;
+  const first = props.decisions.at(0);
   return (
     <>
-      {overwrites && (
-        <Alert
-          role="status"
-          status="warning"
-          icon
-          title={t('facts.overwrites')}
-          description={overwrites}
-        />
+      {(['overwrites', 'setupWarning'] as const).map(
+        key =>
+          first?.[key] && (
+            <Alert
+              key={key}
+              role="status"
+              status="warning"
+              icon
+              title={t(`facts.${key}`)}
+              description={first[key]}
+            />
+          ),
       )}
       {props.decisions.map(
         ({ freight, warnings = [] }) =>

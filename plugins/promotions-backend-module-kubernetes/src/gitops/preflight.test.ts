@@ -1,0 +1,211 @@
+import { coreServices } from '@backstage/backend-plugin-api';
+import { mockServices } from '@backstage/backend-test-utils';
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  provideService,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import kubernetesModule from '..';
+
+const PLACE = { cluster: 'main', namespace: 'apps', name: 'shop' };
+const SYNC = { uses: 'argocd-sync', with: PLACE };
+const RECONCILE = {
+  uses: 'flux-reconcile',
+  with: { ...PLACE, kind: 'Kustomization' },
+};
+const SET_VERSION = {
+  uses: 'yaml-update',
+  with: { path: 'values.yaml', set: { tag: '${{ freight.version }}' } },
+};
+const WRITE_FILE = {
+  uses: 'file-write',
+  with: { path: 'application.yaml', content: 'kind: Application' },
+};
+const GRANT = {
+  name: 'shop',
+  entities: { 'metadata.name': 'shop' },
+  clusters: [{ cluster: 'main', namespaces: ['apps'] }],
+};
+
+const json = (status: number, body: object) => ({
+  status,
+  body: JSON.stringify(body),
+});
+const objectOf = (stage: string) =>
+  json(200, {
+    metadata: {
+      ...PLACE,
+      annotations: {
+        'promotions.entityRef': 'component:default/shop',
+        'promotions.stage': stage,
+      },
+    },
+  });
+const ABSENT = json(404, {
+  kind: 'Status',
+  reason: 'NotFound',
+  details: { name: 'shop' },
+});
+/** Without configuration, the Kubernetes plugin has no routes. */
+const UNCONFIGURED = { status: 404 };
+
+let plugin: TestServer;
+let response: TestResponse | undefined;
+let backend: RunningBackend;
+
+beforeEach(async () => {
+  const items = [{ name: 'main', authProvider: 'serviceAccount' }];
+  plugin = await TestServer.start(({ path }) =>
+    path.endsWith('/clusters') && response !== UNCONFIGURED
+      ? json(200, { items })
+      : response,
+  );
+});
+afterEach(async () => {
+  await backend.stop();
+  await plugin.stop();
+});
+
+async function start(
+  steps: object[],
+  { promotions = {}, modules = [kubernetesModule], config = {} } = {},
+) {
+  const discovery = mockServices.discovery.mock({
+    getBaseUrl: async id => `${plugin.url}/api/${id}`,
+  });
+  backend = await startBackend({
+    features: [...modules, provideService(coreServices.discovery, discovery)],
+    config: { ...config, promotions: { grants: [GRANT], ...promotions } },
+    documents: {
+      shop: JSON.stringify({
+        apiVersion: 'promotions/v1alpha1',
+        kind: 'Pipeline',
+        metadata: { name: 'shop' },
+        spec: { stages: [{ name: 'dev', promotion: { steps } }] },
+      }),
+    },
+  });
+  return backend.client.createFreight('shop', {
+    artifacts: [{ kind: 'image', repository: 'acme/shop', tag: '1.0.0' }],
+  });
+}
+
+async function why() {
+  const board = await backend.client.getBoard('shop');
+  const [stage] = board.stages;
+  return { ...explainStage({ board, stage }), decision: stage.suggestion };
+}
+
+const blockedBy = (text: string) => ({
+  status: 'Blocked',
+  causes: [
+    {
+      summary: expect.stringContaining(text),
+      action: expect.stringContaining('Fix the setup'),
+    },
+  ],
+});
+
+it('refuses manual and automatic promotions without a cluster, until an override', async () => {
+  response = UNCONFIGURED;
+  const policies = [{ name: 'auto', stages: ['dev'], autoPromotion: true }];
+  const { id: freight } = await start([SYNC], { promotions: { policies } });
+  const { client } = backend;
+
+  expect(await why()).toMatchObject(blockedBy('main is not configured'));
+  await expect(
+    client.createPromotion('shop', { stage: 'dev', freight }),
+  ).rejects.toThrow('main is not configured');
+  expect((await client.listPromotions('shop', {})).items).toEqual([]);
+
+  await client.overrideGates('shop', {
+    stage: 'dev',
+    freight,
+    gates: ['setup'],
+    reason: 'The cluster follows.',
+    expiresAt: new Date(Date.now() + 600_000).toISOString(),
+  });
+  expect((await client.listPromotions('shop', {})).items).toHaveLength(1);
+});
+
+it.each([
+  ['an absent Application', SYNC, ABSENT, 'Application apps/shop not found'],
+  ['a wrong annotation', SYNC, objectOf('prod'), '"promotions.stage: dev"'],
+  ['an absent Flux object', RECONCILE, ABSENT, 'Kustomization apps/shop not'],
+  ['a Flux annotation', RECONCILE, objectOf('prod'), '"promotions.stage: dev"'],
+])('blocks a version change on %s', async (_, step, found, text) => {
+  response = found;
+  await start([SET_VERSION, step]);
+
+  expect(await why()).toMatchObject(blockedBy(text));
+});
+
+it('only warns of an Application that an earlier step may create', async () => {
+  response = ABSENT;
+  await start([WRITE_FILE, SYNC]);
+  const summary = 'Application apps/shop not found in cluster main.';
+
+  expect(await why()).toMatchObject({
+    status: 'Ready',
+    causes: [{ summary }],
+    decision: { verdict: 'Eligible', setupWarning: summary },
+  });
+});
+
+it("warns of a file that the grant's paths omit", async () => {
+  response = UNCONFIGURED;
+  const url = `${plugin.url}/deploy.git`;
+  const repositories = [{ url, paths: ['other'], allowLoopback: true }];
+  await start(
+    [{ uses: 'git-clone', with: { url } }, SET_VERSION, { uses: 'git-push' }],
+    {
+      modules: [gitModule],
+      promotions: { grants: [{ ...GRANT, repositories }] },
+    },
+  );
+
+  expect((await why()).decision?.setupWarning).toContain(
+    'may not change values.yaml',
+  );
+});
+
+it.each([
+  ['a correct setup', SYNC, objectOf('dev')],
+  ['an outage', SYNC, { status: 502 }],
+  ['a cluster that hangs', SYNC, undefined],
+  ['a step that may be skipped', { ...SYNC, if: 'false' }, ABSENT],
+])('is ready with %s, and calls the cluster once', async (_, step, found) => {
+  response = found;
+  await start([step]);
+  await why();
+
+  expect(await why()).toMatchObject({ status: 'Ready', causes: [] });
+  expect(
+    plugin.recorded.filter(({ path }) => path.includes('/proxy')),
+  ).toHaveLength('if' in step ? 0 : 1);
+});
+
+it.each([
+  ['module', { modules: [] }, 'module-kubernetes'],
+  ['grant', { promotions: { grants: [] } }, 'namespace apps'],
+])('blocks a stored pipeline whose %s was removed', async (_, change, text) => {
+  response = objectOf('dev');
+  const directory = await mkdtemp(join(tmpdir(), 'preflight-'));
+  const database = { client: 'better-sqlite3', connection: { directory } };
+  const config = { backend: { database } };
+  try {
+    await start([SYNC], { config });
+    await backend.stop();
+    await start([SYNC], { config, ...change });
+
+    expect(await why()).toMatchObject(blockedBy(text));
+  } finally {
+    await rm(directory, { recursive: true });
+  }
+});
