@@ -87,6 +87,7 @@ nav:
               - reference/steps/compose-output.md
               - reference/steps/copy.md
               - reference/steps/delete.md
+              - reference/steps/env-update.md
               - reference/steps/fail.md
               - reference/steps/file-write.md
               - reference/steps/flux-reconcile.md
@@ -108,9 +109,13 @@ nav:
               - reference/steps/kustomize-set-image.md
               - reference/steps/notify.md
               - reference/steps/oci-copy.md
+              - reference/steps/properties-update.md
               - reference/steps/publish-event.md
               - reference/steps/set-alias.md
               - reference/steps/set-metadata.md
+              - reference/steps/tfvars-update.md
+              - reference/steps/toml-parse.md
+              - reference/steps/toml-update.md
               - reference/steps/wait.md
               - reference/steps/wait-for-approval.md
               - reference/steps/wait-for-condition.md

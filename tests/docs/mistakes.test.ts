@@ -138,6 +138,16 @@ describe('text in a strategy or step', () => {
     },
   );
 
+  it('warns about an invalid key, and accepts an item by name', () => {
+    const keys = { 'a[name=b].c': 1, 'a[name=b.c': 1 };
+    expect(withUpdate({ set: keys })).toEqual(
+      matching(
+        /with.set.* Invalid key 'a\[name=b.c'/,
+        /update.set.* Invalid key/,
+      ),
+    );
+  });
+
   it.each(['../a.yaml', 'a/../b.yaml', '/a.yaml', '${{ vars.up }}/a.yaml'])(
     '%s is a path that the step refuses',
     path => {

@@ -20,6 +20,7 @@ export * from './lib/csv';
 export * from './lib/describeMissingTls';
 export * from './lib/forges';
 export * from './lib/isRecord';
+export * from './lib/keyPath';
 export * from './lib/memoize';
 export * from './lib/pause';
 export * from './lib/sentences';

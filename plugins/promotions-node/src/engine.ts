@@ -24,6 +24,7 @@ export * from './controllers/fluxReasons';
 export { isOutage } from './controllers/outage';
 export * from './createForgeModule';
 export * from './files/linkTargets';
+export { openTextFile } from './files/textFile';
 export * from './forgeRefusal';
 export type { CommitStatus, CommitStatuses } from './forges';
 export { forgeStatusOf, isUnreadable } from './forgeStatus';

@@ -11,7 +11,14 @@ export * from './durationField';
 export * from './errors';
 export * from './extensions';
 export * from './files/folders';
-export * from './files/textFile';
+export {
+  changeOutput,
+  MAX_FILE,
+  noSuchFile,
+  readTextFile,
+  type TextFile,
+  writeTextFile,
+} from './files/textFile';
 export * from './files/walk';
 export * from './forges';
 export * from './ForgeApi';

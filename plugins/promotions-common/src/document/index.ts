@@ -21,3 +21,4 @@ export * from './schema/pipeline';
 export * from './schema/pullRequests';
 export { strategySteps } from './strategies';
 export * from './tagPattern';
+export { formatOfFile } from './updateStep';

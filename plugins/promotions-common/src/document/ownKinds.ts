@@ -7,6 +7,8 @@ const BUILT_IN_STEPS = [
   ...['json-parse', 'json-update', 'kustomize-set-image', 'notify'],
   ...['publish-event', 'set-alias', 'set-metadata', 'wait'],
   ...['wait-for-approval', 'wait-for-condition', 'wait-for-deployment'],
+  ...['env-update', 'properties-update', 'tfvars-update'],
+  ...['toml-parse', 'toml-update'],
   ...['yaml-merge', 'yaml-parse', 'yaml-update'],
 ];
 

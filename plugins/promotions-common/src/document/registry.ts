@@ -51,6 +51,8 @@ export interface StepProblem {
 export interface StepVersionField {
   /** The file, relative to the working directory. */
   path: string;
+  /** Optional. Defaults to YAML or JSON. */
+  format?: 'env' | 'properties' | 'tfvars' | 'toml';
   /** Selects a document of the file, as in `yaml-update`. */
   document?: number | Record<string, unknown>;
   /** A key path, as in `yaml-update`. */

@@ -1,5 +1,6 @@
 import { PromotionDocument } from './schema/promotion';
 import { StepDocument } from './schema/steps';
+import { updateStep } from './updateStep';
 
 /** Directories of the source and of the stage branch. */
 const SOURCE = 'src';
@@ -42,15 +43,7 @@ export function renderSteps(
       id: 'clear',
       with: { path: RENDERED, ...(keep && { keep }) },
     },
-    ...(update
-      ? [
-          {
-            uses: 'yaml-update',
-            id: 'update',
-            with: { ...update, path: inSource(update.path) },
-          },
-        ]
-      : []),
+    ...(update ? [withPathInSource(updateStep(promotion))] : []),
     ...helmSteps(promotion),
     ...kustomizeSteps(promotion),
   ];
@@ -107,6 +100,10 @@ function outputOf({ outPath, outLayout = 'flat' }: Record<string, unknown>) {
   return outPath === undefined
     ? { outPath: RENDERED, outLayout }
     : { outPath: inDirectory(RENDERED, outPath) };
+}
+
+function withPathInSource(step: StepDocument): StepDocument {
+  return { ...step, with: { ...step.with, path: inSource(step.with?.path) } };
 }
 
 function inSource(path: unknown) {

@@ -244,7 +244,7 @@ describe('reports a strategy error when', () => {
         expect.stringMatching(
           /^spec\.stages\[0\]\.promotion\.message 8:86 Unknown variable 'nothing'\./,
         ),
-        'spec.stages[0].promotion.update.sets 8:123 Unknown key `sets`. Did you mean `set`? Valid keys: `path`, `set`, `create` and `document`.',
+        'spec.stages[0].promotion.update.sets 8:123 Unknown key `sets`. Did you mean `set`? Valid keys: `path`, `format`, `set`, `create` and `document`.',
         expect.stringMatching(
           /^spec\.stages\[0\]\.promotion\.update\.set\.a 8:143 Unknown variable 'parameters'\./,
         ),

@@ -4,6 +4,7 @@ import { RENDERED, renderSteps } from './renderSteps';
 import { PromotionDocument } from './schema/promotion';
 import { MERGE_KEYS, PULL_REQUEST_KEYS } from './schema/pullRequests';
 import { StepDocument } from './schema/steps';
+import { updateStep } from './updateStep';
 
 const DEFAULT_BRANCH = 'main';
 const ALIAS = '${{ freight.alias }}';
@@ -59,9 +60,7 @@ function commitSteps(promotion: PromotionDocument): StepDocument[] {
   } = promotion;
   return [
     { uses: 'git-clone', id: 'clone', with: { url: repository, branch } },
-    ...(update
-      ? [{ uses: 'yaml-update', id: 'update', with: { ...update } }]
-      : []),
+    ...(update ? [updateStep(promotion)] : []),
     ...(kustomize
       ? [
           {

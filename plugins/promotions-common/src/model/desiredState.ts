@@ -4,6 +4,11 @@ import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 /** @public */
 export const versionFieldFields = {
   path: text.describe('Path of the file in the repository.'),
+  format: text
+    .optional()
+    .describe(
+      '`env`, `properties`, `tfvars` or `toml`. Absent for YAML and JSON.',
+    ),
   document: z
     .union([z.number(), jsonObject])
     .optional()
@@ -12,11 +17,11 @@ export const versionFieldFields = {
     .array(text)
     .optional()
     .describe(
-      'Path of the key in a YAML or JSON file. In a list, `name=x` selects an item by its name.',
+      'Path of the key. In a list, `name=x` selects an item by its name.',
     ),
   linePrefix: text
     .optional()
-    .describe('In any other file, the text that precedes the value.'),
+    .describe('In a file without keys, the text that precedes the value.'),
   value: text
     .optional()
     .describe(

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
@@ -49,6 +50,28 @@ export async function readTextFile(
 ): Promise<TextFile> {
   const file = await followLinks(workDir, path);
   return { file, text: decoded(await readBytes(file, path), path) };
+}
+
+/**
+ * Reads a text file for editing. `save` keeps its encoding.
+ *
+ * @param options - `allowLatin1` reads a file that is not UTF-8 as ISO 8859-1
+ * @throws TerminalError if the path or the file is invalid
+ */
+export async function openTextFile(
+  workDir: string,
+  path: string,
+  { allowLatin1 }: { allowLatin1?: boolean },
+): Promise<{ text: string; save(text: string): Promise<void> }> {
+  const file = await followLinks(workDir, path);
+  const bytes = await readBytes(file, path);
+  // Null bytes indicate UTF-16.
+  const isLatin1 = allowLatin1 && !isUtf8(bytes) && !bytes.includes(0);
+  return {
+    text: isLatin1 ? bytes.toString('latin1') : decoded(bytes, path),
+    save: text =>
+      replace(file, Buffer.from(text, isLatin1 ? 'latin1' : 'utf8')),
+  };
 }
 
 async function readBytes(file: string, path: string): Promise<Buffer> {
@@ -143,7 +166,7 @@ async function compare(
     : 'other';
 }
 
-async function replace(file: string, text: string): Promise<void> {
+async function replace(file: string, text: string | Buffer): Promise<void> {
   // A fixed name, so that a retry cleans up after a crash.
   const draft = join(dirname(file), `.${basename(file)}.promotions`);
   const mode = await stat(file).then(

@@ -3,7 +3,7 @@ export const UNKNOWN_FIELD = 'is unknown, also to Kargo. Correct or remove it.';
 
 /** Kargo's own steps and kinds that are not imported. */
 const OTHER_STEPS =
-  /^(gh|gha|hcl|jfrog|oci|snow|tf|toml)-|^(get-user-input|http-download|jira|record-audit-event|send-message|tar|untar|wait-for-approval)$/;
+  /^(gh|gha|hcl|jfrog|oci|snow|tf)-|^(get-user-input|http-download|jira|record-audit-event|send-message|tar|untar|wait-for-approval)$/;
 const OTHER_KINDS =
   /^(ClusterConfig|CustomPromotionStep|EventRouter|(Cluster)?MessageChannel|PromotionPolicy|PromotionRequest|Target)$/;
 

@@ -22,6 +22,8 @@ export const RECENT_PROMOTIONS = 20;
 export interface WrittenField extends VersionField {
   /** Whether the steps name it. */
   declared?: boolean;
+  /** Replaces `declared` if the steps name it by this other key. */
+  declaredKey?: string[];
   /** For a whole file, its hash before the promotion. */
   replacedHash?: string;
   /** The value before the push, or empty. Absent in records of 1.0.0. */

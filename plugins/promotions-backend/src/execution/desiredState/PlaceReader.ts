@@ -11,6 +11,7 @@ import {
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { completeWrites } from './completeWrites';
 import { distinctFields, hasValue, pathsOf, withValues } from './fieldValues';
+import { declaredId } from './namedFields';
 import { WrittenValues } from './recordWrite';
 import { coversStage, Write } from './writes';
 
@@ -104,10 +105,14 @@ export class PlaceReader {
     if (!write && !own.some(({ path }) => files.has(path))) {
       return undefined;
     }
+    const covered = own.map(declaredId);
     // An origin that was never promoted has only its declared fields.
     const unwritten = coversStage((write ?? this.expected)?.values, stage)
       ? []
-      : await withValues(declared, files);
+      : await withValues(
+          declared.filter(it => !covered.includes(fieldId(it))),
+          files,
+        );
     const reading = {
       fields: distinctFields([...(write?.values.fields ?? own), ...unwritten])
         .filter(({ path, origin }) => files.has(path) || origin !== undefined)
@@ -137,6 +142,16 @@ export class PlaceReader {
 
 export function publicField(field: VersionField): VersionField {
   const { path, document, key, linePrefix, value, image, origin } = field;
-  const { ineffective } = field;
-  return { path, document, key, linePrefix, value, image, origin, ineffective };
+  const { format, ineffective } = field;
+  return {
+    path,
+    format,
+    document,
+    key,
+    linePrefix,
+    value,
+    image,
+    origin,
+    ineffective,
+  };
 }

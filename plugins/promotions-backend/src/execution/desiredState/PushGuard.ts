@@ -21,6 +21,7 @@ import { declaredPushes } from './declaredPushes';
 import { DesiredStateObserver } from './DesiredStateObserver';
 import { pushesToGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
+import { MovedItemError } from './namedFields';
 import { publicField } from './PlaceReader';
 import { recordWrite } from './recordWrite';
 import { VersionCheck } from './VersionCheck';
@@ -108,7 +109,10 @@ export class PushGuard {
     if (!written) {
       return;
     }
-    const { before, versions } = written;
+    const { before, versions, refusal } = written;
+    if (refusal) {
+      throw new MovedItemError(refusal);
+    }
     const fields = written.fields.map(field => {
       const { origin = members[0].origin } = field;
       return members.some(it => it.origin === origin)

@@ -11,6 +11,7 @@ import {
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseKey } from '../steps/files/keyPath';
+import { keyInFormat } from '../steps/formats/formats';
 
 /** A `git-push` step, with the version fields that earlier steps name. */
 export type DeclaredPush = Omit<DeclaredWrite, 'fields'> & {
@@ -46,7 +47,8 @@ export function declaredPushes(
 
 function parseField({ key: keyPath, below = [], ...field }: StepVersionField) {
   try {
-    const key = [...parseKey(keyPath).map(segment => segment.key), ...below];
+    const segments = keyInFormat(field.format, parseKey(keyPath));
+    const key = [...segments.map(segment => segment.key), ...below];
     return [{ ...field, key }];
   } catch {
     // The step reports an invalid key.

@@ -1,7 +1,6 @@
 import {
   fieldId,
   isFileHash,
-  isRecord,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
@@ -9,7 +8,10 @@ import { CommittedFile } from '@promotions/backstage-plugin-promotions-node/engi
 import { LRUCache } from 'lru-cache';
 import { withPathInErrors } from '../steps/files/errors';
 import { parseKey } from '../steps/files/keyPath';
-import { readYamlDocuments } from '../steps/yaml';
+import { AS_WRITTEN } from '../steps/files/numbers';
+import { isFormat } from '../steps/formats/formats';
+import { readFileVariables, readYamlDocuments } from '../steps/yaml';
+import { nodeAt, textAt, textOf, withActualEntry } from './fieldKeys';
 
 export type Files = ReadonlyMap<string, CommittedFile>;
 
@@ -76,24 +78,48 @@ export async function withValues<Field extends VersionField>(
   return result;
 }
 
-/** Parses YAML or JSON. Numbers keep their spelling, such as `1.20`. */
+/**
+ * Parses a file, by default as YAML or JSON. Numbers keep their spelling, such
+ * as `1.20`.
+ */
 export function documentsOf(
   path: string,
   { hash, text }: CommittedFile,
+  format?: string,
 ): Promise<unknown[]> {
+  const id = `${hash} ${format}`;
   return withPathInErrors(path, () => {
-    let documents = parsed.get(hash);
+    let documents = parsed.get(id);
     if (!documents) {
-      documents = readYamlDocuments(text, { asWritten: true });
-      parsed.set(hash, documents, { size: text.length + ENTRY_OVERHEAD });
+      documents = isFormat(format)
+        ? readFileVariables(format, text, true).then(({ variables }) => [
+            nodeAt(variables, [AS_WRITTEN, 'document']),
+          ])
+        : readYamlDocuments(text, { asWritten: true });
+      parsed.set(id, documents, { size: text.length + ENTRY_OVERHEAD });
       documents.catch(error => {
         if (!(error instanceof TerminalError)) {
-          parsed.delete(hash);
+          parsed.delete(id);
         }
       });
     }
     return documents;
   });
+}
+
+/** Returns the first document of a file in which a field is set. */
+export async function documentOf(
+  { path, format, document, key = [] }: VersionField,
+  file: CommittedFile,
+): Promise<unknown> {
+  const documents = await documentsOf(path, file, format);
+  return withPathInErrors(path, () =>
+    documents.find(
+      (root, index) =>
+        isSelected(root, index, document) &&
+        textAt(root, withActualEntry(root, key)) !== undefined,
+    ),
+  );
 }
 
 /** The lines of a file, with their spacing normalized. */
@@ -104,8 +130,8 @@ export function linesOf({ text }: CommittedFile): string[] {
 async function readField(
   field: VersionField,
   file: CommittedFile,
-): Promise<Pick<VersionField, 'value' | 'image'> | undefined> {
-  const { path, document, key = [], linePrefix } = field;
+): Promise<Pick<VersionField, 'value' | 'image'>> {
+  const { linePrefix } = field;
   if (isFileHash(field)) {
     return { value: file.hash };
   }
@@ -113,13 +139,9 @@ async function readField(
     const line = linesOf(file).find(each => each.startsWith(linePrefix));
     return { value: line?.slice(linePrefix.length).match(WORD)?.[0] };
   }
-  return (await documentsOf(path, file))
-    .filter((each, index) => isSelected(each, index, document))
-    .map(each => ({
-      value: textOf(nodeAt(each, key)),
-      image: imageBeside(each, key),
-    }))
-    .find(({ value }) => value !== undefined);
+  const root = await documentOf(field, file);
+  const key = withActualEntry(root, field.key ?? []);
+  return { value: textAt(root, key), image: imageBeside(root, key) };
 }
 
 /** The `newName` of a kustomization's image, or the `repository` beside a tag. */
@@ -142,29 +164,4 @@ function isSelected(
     const key = parseKey(path).map(segment => segment.key);
     return textOf(nodeAt(document, key)) === textOf(value);
   });
-}
-
-function nodeAt(root: unknown, key: string[]): unknown {
-  return key.reduce((node, segment) => {
-    if (Array.isArray(node)) {
-      return segment.startsWith('name=')
-        ? node.find(item => isRecord(item) && `name=${item.name}` === segment)
-        : node[Number(segment)];
-    }
-    return isRecord(node) && Object.hasOwn(node, segment)
-      ? node[segment]
-      : undefined;
-  }, root);
-}
-
-function textOf(node: unknown): string | undefined {
-  if (node === undefined || node === null) {
-    return undefined;
-  }
-  if (typeof node !== 'object') {
-    return String(node);
-  }
-  // In an image of a kustomization, the digest overrides the tag.
-  const { newTag, digest } = node as Record<string, unknown>;
-  return [newTag, digest].filter(Boolean).join('@') || undefined;
 }

@@ -1,5 +1,6 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
+  fieldId,
   likenessOfValue,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -16,6 +17,11 @@ import {
   withValues,
 } from './fieldValues';
 import { findReferences } from './findReferences';
+import {
+  changedImageEntries,
+  movedItemMessage,
+  namedFields,
+} from './namedFields';
 
 /** Maximum number of fields that are recorded, and of files that are searched. */
 const MAX_FIELDS = 100;
@@ -38,12 +44,13 @@ export interface Change {
  * Determines the version fields of a change and their values. The result also
  * has those of the stage's other origins, so that it describes the whole stage.
  *
- * @returns `before`: the previous fields, with their values at the base
+ * @returns `before`: the previous fields, with their values at the base.
+ * `refusal`: why the change must not be pushed
  * @throws TerminalError if a file with a known field cannot be parsed
  */
 export async function recordWrite(
   change: Change,
-): Promise<WrittenValues & { before: VersionField[] }> {
+): Promise<WrittenValues & { before: VersionField[]; refusal?: string }> {
   const { reader, base, head, members, declared, previous } = change;
   const known = previous?.fields ?? [];
   const changed = (await reader.changedPaths(base, head))
@@ -61,13 +68,17 @@ export async function recordWrite(
   const others = known
     .map((field, n) => (before[n].value === after[n].value ? field : after[n]))
     .filter(isOfOtherOrigin);
-  const isSet = ({ value }: VersionField) => value !== undefined;
-  const kept = after.filter(field => !isOfOtherOrigin(field) && isSet(field));
-  const stated = (await withValues(declared, files))
-    .filter(isSet)
-    .map((field): WrittenField => ({ ...field, declared: true }));
+  const declaredIds = declared.map(fieldId);
+  const kept = after.filter(
+    field =>
+      !isOfOtherOrigin(field) &&
+      field.value !== undefined &&
+      !declaredIds.includes(fieldId(field)),
+  );
+  const stated = await namedFields(declared, files);
   const named = [
     ...stated,
+    ...(await changedImageEntries(declared, old, files)),
     ...(await changedReferences(changed, { old, files }, members)),
     ...kept,
   ].flatMap(field => {
@@ -102,6 +113,7 @@ export async function recordWrite(
       ]).slice(0, MAX_FIELDS),
     ),
     before,
+    refusal: await movedItemMessage(known, stated, old),
   };
 }
 

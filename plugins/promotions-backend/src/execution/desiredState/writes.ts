@@ -8,6 +8,7 @@ import {
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
+import { declaredId } from './namedFields';
 import { WrittenValues } from './recordWrite';
 
 /** A completed or pending write to a branch by one promotion. */
@@ -47,7 +48,10 @@ export function writesTo(
     const values = record && {
       versions: record.versions,
       fields: record.fields.filter(
-        field => !field.declared || (ids?.has(fieldId(field)) ?? true),
+        field =>
+          !(ids && (field.declared || field.declaredKey)) ||
+          ids.has(fieldId(field)) ||
+          ids.has(declaredId(field)),
       ),
     };
     const { revision: commit, unchanged, step } = left ?? {};

@@ -329,3 +329,19 @@ it.each([
     expect(received).toEqual(['Wv9K']);
   },
 );
+
+it('keeps a resource with a secret out of the check of an overlay', async () => {
+  const file = (path: string, content: string) => ({
+    ...write(path),
+    with: { path, content },
+  });
+  const host = await run(
+    file('pod.yaml', 'containers: [{ image: a/${{ secrets.token }} }]'),
+    file('kustomization.yaml', 'resources: [pod.yaml]'),
+    {
+      uses: 'kustomize-set-image',
+      with: { images: [{ name: 'b', tag: '1' }] },
+    },
+  );
+  expect(host.finished?.phase).toBe('Succeeded');
+});

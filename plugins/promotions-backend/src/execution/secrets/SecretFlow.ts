@@ -30,6 +30,7 @@ export class SecretFlow {
   #exposed: boolean;
   /** Set for a runner that does not declare its files. */
   #undeclared?: SecretPaths;
+  #paths?: SecretPaths;
   #writesFiles = false;
   #readsIntactFiles = false;
   #publicKeys: string[] = [];
@@ -47,6 +48,7 @@ export class SecretFlow {
 
   /** Call before the step runs, once the working directory is built. */
   async trackFiles(workDir: string, paths: SecretPaths): Promise<void> {
+    this.#paths = paths;
     const files = this.runner.files?.(this.config);
     if (!files) {
       this.#undeclared = paths;
@@ -87,6 +89,11 @@ export class SecretFlow {
     if (this.#exposed && this.#readsIntactFiles) {
       this.#publicKeys = await find();
     }
+  }
+
+  /** Whether the step can read a file beyond those that it declares. */
+  mayRead(path: string): boolean {
+    return this.#exposed || !this.#paths?.overlaps(path);
   }
 
   /** A runner that uses the directory without declaring files may use them all. */

@@ -4,10 +4,12 @@ import { copyRunner } from './copy/copy';
 import { deleteRunner } from './delete/delete';
 import { failRunner } from './fail/fail';
 import { fileWriteRunner } from './file-write/fileWrite';
+import { formatUpdateRunners } from './formats/formatUpdate';
 import { httpRunner } from './http/http';
 import { jsonParseRunner } from './json-parse/jsonParse';
 import { jsonUpdateRunner } from './json-update/jsonUpdate';
 import { kustomizeSetImageRunner } from './kustomize-set-image/kustomizeSetImage';
+import { tomlParseRunner } from './toml-parse/tomlParse';
 import { waitRunner } from './wait/wait';
 import { yamlMergeRunner } from './yaml-merge/yamlMerge';
 import { yamlParseRunner } from './yaml-parse/yamlParse';
@@ -20,10 +22,12 @@ export const builtInSteps: StepRunner[] = [
   deleteRunner,
   failRunner,
   fileWriteRunner,
+  ...formatUpdateRunners,
   httpRunner,
   jsonParseRunner,
   jsonUpdateRunner,
   kustomizeSetImageRunner,
+  tomlParseRunner,
   waitRunner,
   yamlMergeRunner,
   yamlParseRunner,

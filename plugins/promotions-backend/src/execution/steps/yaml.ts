@@ -1,4 +1,7 @@
 import { OffloadedFunctions } from '../../lib/OffloadedFunctions';
+import { KeyUpdate } from './files/updates';
+import { editFormat } from './formats/editFormat';
+import { FormatName, readFormat } from './formats/formats';
 import { mergeFiles, YamlFile } from './yaml-merge/mergeYaml';
 import { readDocuments, readVariables } from './yaml-parse/readYaml';
 import { applyChanges, Change } from './yaml-update/applyChanges';
@@ -14,7 +17,14 @@ const MAX_HEAP_MB = 512;
 const TIMEOUT_MS = 60_000;
 const TIMEOUT_PER_PARSE_MS = 10_000;
 
-const functions = { applyChanges, mergeFiles, readDocuments, readVariables };
+const functions = {
+  applyChanges,
+  editFormat,
+  mergeFiles,
+  readDocuments,
+  readFormat,
+  readVariables,
+};
 const worker = new OffloadedFunctions(__filename, functions, MAX_HEAP_MB);
 
 type Functions = typeof functions;
@@ -76,4 +86,26 @@ export function mergeYaml(
 ): Promise<string> {
   const length = files.reduce((sum, { text }) => sum + text.length, 0);
   return run('mergeFiles', files, length, signal, files.length);
+}
+
+/** Like `editYaml`, for the formats whose scalars are replaced in place. */
+export function editFile(
+  format: FormatName,
+  text: string,
+  updates: KeyUpdate[],
+  signal: AbortSignal,
+): Promise<string> {
+  const edit = { format, text, updates };
+  return run('editFormat', edit, text.length, signal, updates.length);
+}
+
+/** Like `readYamlVariables`, for those formats. */
+export function readFileVariables(
+  format: FormatName,
+  text: string,
+  withAsWritten: boolean,
+  signal?: AbortSignal,
+) {
+  const input = { format, text, withAsWritten };
+  return run('readFormat', input, text.length, signal);
 }

@@ -19,6 +19,7 @@ import { Engine } from '../../engine/createEngine';
 import { Registry } from '../../engine/registry';
 import { readFacts, withPinnedInputs } from '../../engine/work/facts';
 import { PushGuard, UnreadableChangeError } from '../desiredState/PushGuard';
+import { MovedItemError } from '../desiredState/namedFields';
 import { VersionCheckError } from '../desiredState/VersionCheck';
 import { secretNames } from '../secrets/secrets';
 import { writeUntilStored } from './writeUntilStored';
@@ -111,6 +112,7 @@ export function workHost(
   // the lease has expired.
   const endPass = (error: Error): never => {
     const isRefusal =
+      error instanceof MovedItemError ||
       error instanceof UnreadableChangeError ||
       error instanceof VersionCheckError;
     if (!renewer.signal.aborted && !isRefusal) {

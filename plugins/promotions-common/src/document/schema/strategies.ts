@@ -20,10 +20,18 @@ export type Strategy = (typeof STRATEGIES)[number];
 
 const updateSchema = z
   .strictObject({
-    path: z.string().describe('Path of the YAML file in the repository.'),
+    path: z.string().describe('Path of the file in the repository.'),
+    format: z
+      .enum(['yaml', 'env', 'properties', 'tfvars', 'toml'])
+      .describe(
+        'Format of the file. Default: by its name, or else `yaml`, which includes JSON.',
+      )
+      .optional(),
     set: z
       .record(z.string(), z.json())
-      .describe('Keys, such as `image.tag`, and their new values.'),
+      .describe(
+        'Keys, such as `image.tag` or `releases[name=shop].version`, and their new values.',
+      ),
     create: z
       .boolean()
       .describe('Whether to add missing keys instead of failing.')

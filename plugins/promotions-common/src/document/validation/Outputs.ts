@@ -18,6 +18,7 @@ const CONFIGURED_OUTPUTS = new Map<string, (config: Cursor) => Shape>([
   ['compose-output', config => literalShape(config.value)],
   ['http', config => namedOutputs(config, 'status')],
   ['json-parse', config => namedOutputs(config)],
+  ['toml-parse', config => namedOutputs(config)],
   ['yaml-parse', config => namedOutputs(config)],
 ]);
 

@@ -15,7 +15,7 @@ import {
   clearsDefaultBranchWarning,
   rendersOverDefaultBranch,
 } from './defaultBranch';
-import { foreignExpressions, refusedPaths } from './literals';
+import { foreignExpressions, invalidKeys, refusedPaths } from './literals';
 import { Outputs } from './Outputs';
 import { RUNS_AFTER_FAILURE, runsAfterFailure } from './runsAfterFailure';
 import {
@@ -158,7 +158,10 @@ export class PipelineLinter {
   *#paths(steps: StepCursor[], vars: unknown): Work {
     for (const { step, place } of steps) {
       yield;
-      for (const { path, message } of refusedPaths(step, vars)) {
+      for (const { path, message } of [
+        ...refusedPaths(step, vars),
+        ...invalidKeys(step),
+      ]) {
         this.options.warn(place(path), message);
       }
     }

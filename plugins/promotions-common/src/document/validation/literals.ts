@@ -1,9 +1,11 @@
-import { renderKnown } from '../checks/configuration';
+import { hasTemplate, renderKnown } from '../checks/configuration';
 import { Cursor } from '../Cursor';
 import { isCustomStep } from '../ownKinds';
 import { Path } from '../path';
 import { formatValue } from '../../lib/suggest';
 import { chargeNode } from '../../lib/budget';
+import { invalidKeyMessage, splitKey } from '../../lib/keyPath';
+import { UPDATES } from './stepOrder';
 
 /* Warnings about text that is used as it is written. */
 
@@ -54,6 +56,26 @@ export function refusedPaths(step: Cursor, vars: unknown): Warning[] {
       message:
         'The step fails, because a path cannot be absolute or contain `..`. Write it relative to the root of the clone or working directory, not to this document.',
     }));
+}
+
+/** Finds keys that an update step refuses. Their positions are relative to it. */
+export function invalidKeys(step: Cursor): Warning[] {
+  if (!UPDATES.includes(step.get('uses').text ?? '')) {
+    return [];
+  }
+  const config = new Cursor(step.get('with').value, ['with']);
+  const listed = config
+    .get('updates')
+    .items()
+    .map(item => item.get('key'));
+  return [
+    ...config.get('set').entries(),
+    ...listed.map(it => [it.text, it] as const),
+  ].flatMap(([key, { path }]) =>
+    key === undefined || hasTemplate(key) || splitKey(key)
+      ? []
+      : { path, message: invalidKeyMessage(key) },
+  );
 }
 
 function stringsIn(cursor: Cursor): Cursor[] {

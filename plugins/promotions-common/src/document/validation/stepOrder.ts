@@ -5,15 +5,25 @@ import { MAX_NESTING } from '../normalizeSteps';
 import { isCustomStep } from '../ownKinds';
 import { Path } from '../path';
 
+/** Steps that set values by key. */
+export const UPDATES = [
+  'env',
+  'json',
+  'properties',
+  'tfvars',
+  'toml',
+  'yaml',
+].map(format => `${format}-update`);
 /** Steps that change a file that must already exist. */
-const EDITS = [
-  'helm-update-chart',
-  'json-update',
-  'kustomize-set-image',
-  'yaml-update',
-];
+const EDITS = [...UPDATES, 'helm-update-chart', 'kustomize-set-image'];
 const NEED_CLONE = ['git-clear', 'git-commit', 'git-push', 'git-tag'];
-const NEED_FILES = [...EDITS, 'json-parse', 'yaml-parse', 'kustomize-build'];
+const NEED_FILES = [
+  ...EDITS,
+  'json-parse',
+  'toml-parse',
+  'yaml-parse',
+  'kustomize-build',
+];
 const CREATE_FILES = ['git-clone', 'file-write', 'helm-template'];
 
 /**

@@ -102,6 +102,8 @@ export const FILE_STEPS: Record<string, StepTranslator> = {
   'yaml-update': update('yaml-update'),
   // Unlike its YAML counterpart, Kargo's step adds missing keys.
   'json-update': update('json-update', true),
+  'toml-update': update('toml-update'),
+  'toml-parse': parse('toml-parse'),
   'yaml-parse': parse('yaml-parse'),
   'json-parse': parse('json-parse'),
   'yaml-merge': config =>

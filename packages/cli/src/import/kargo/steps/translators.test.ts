@@ -103,6 +103,16 @@ describe('translators', () => {
       { path: 'a.json', outputs: { tag: 'document.apps[0].tag' } },
     ],
     [
+      'toml-update',
+      { path: 'a.toml', updates: [{ key: 'apps.0.a\\.b', value: TAG }] },
+      { path: 'a.toml', set: { 'apps[0].a\\.b': IMPORTED_TAG } },
+    ],
+    [
+      'toml-parse',
+      { path: 'a.toml', outputs: [{ name: 'tag', fromExpression: 'a.tag' }] },
+      { path: 'a.toml', outputs: { tag: 'document.a.tag' } },
+    ],
+    [
       'yaml-parse',
       {
         path: 'a.yaml',

@@ -30,7 +30,7 @@ export function keyNotFound(
   );
 }
 
-function describeExisting(existing: string[] | number): string {
+export function describeExisting(existing: string[] | number): string {
   if (typeof existing === 'number') {
     return `${existing} elements`;
   }

@@ -1,9 +1,8 @@
 import {
   changeOutput,
-  readTextFile,
   StepResult,
-  writeTextFile,
 } from '@promotions/backstage-plugin-promotions-node';
+import { openTextFile } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { KeySegment, parseKey } from './keyPath';
 import { Value } from './value';
@@ -60,6 +59,7 @@ export async function updateValues(
     config: z.output<z.ZodObject<typeof updateFields>>;
   },
   edit: (text: string, settings: KeyUpdate[]) => Promise<string>,
+  encodings: { allowLatin1?: boolean } = {},
 ): Promise<FileUpdateResult> {
   const { path, set, updates, create } = context.config;
   const entries = [
@@ -67,6 +67,7 @@ export async function updateValues(
     ...(updates ?? []).map(({ key, value }) => [key, value] as const),
   ];
   return transformFile(context.workDir, path, {
+    ...encodings,
     to: text =>
       edit(
         text,
@@ -85,13 +86,14 @@ export async function transformFile(
     to(text: string): Promise<string>;
     done: string;
     already: string;
+    allowLatin1?: boolean;
   },
 ): Promise<FileUpdateResult> {
-  const { text } = await readTextFile(workDir, path);
+  const { text, save } = await openTextFile(workDir, path, options);
   const after = await withPathInErrors(path, () => options.to(text));
   const changed = after !== text;
   if (changed) {
-    await writeTextFile(workDir, path, after);
+    await save(after);
   }
   return {
     status: 'Succeeded',

@@ -1,10 +1,11 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { Node } from 'jsonc-parser';
+import { findNodeAtLocation, Node } from 'jsonc-parser';
 import { isDeepStrictEqual } from 'node:util';
 import { appendItem, Span } from '../files/brackets';
 import { runInSlices } from '../../../lib/timeSlices';
 import { membersOf, readJson, valueOf } from '../files/json';
 import { formatKey, KeySegment } from '../files/keyPath';
+import { assertMap, itemIndex } from '../files/listItems';
 import {
   nestValue,
   keyNotFound,
@@ -120,25 +121,22 @@ function locate(text: string, root: Node, key: KeySegment[]): KeyLocation {
 function stepInto(
   text: string,
   node: Node,
-  { key, index }: KeySegment,
+  segment: KeySegment,
   path: string,
 ): Node | undefined {
+  const { key } = segment;
   if (node.type === 'array') {
-    if (!/^\d+$/.test(key)) {
-      throw new TerminalError(
-        `'${path}' is a list. Select an element by index, such as ${path}[0].`,
-      );
-    }
-    return node.children?.[Number(key)];
+    const items = node.children ?? [];
+    return items[
+      itemIndex(items, key, path, (item, field) => {
+        const found = findNodeAtLocation(item, field);
+        return found?.type === 'number'
+          ? textOf(text, found)
+          : found?.value?.toString();
+      })
+    ];
   }
-  if (node.type !== 'object') {
-    throw new TerminalError(`'${path}' is a scalar and has no key '${key}'.`);
-  }
-  if (index) {
-    throw new TerminalError(
-      `'${path}' is not a list and has no element [${key}].`,
-    );
-  }
+  assertMap(node.type === 'object', segment, path);
   const found = membersOf(node).filter(member => member.key === key);
   if (found.length > 1) {
     throw new TerminalError(

@@ -1,23 +1,26 @@
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   changeOutput,
   createStepRunner,
-  kindOf,
-  TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
-import { join } from 'node:path';
 import { z } from 'zod';
+import { secretFlows } from '../../secrets/SecretFlow';
 import { transformFile } from '../files/updates';
+import { FILE_NAMES, findKustomization } from './findKustomization';
 import { freightImages } from './freightImages';
-import { setImage } from './setImage';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
-
-/** File names that kustomize recognizes. */
-const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+import { recordsIn } from './imageUses';
+import { OverlayReader } from './OverlayReader';
+import { planChanges } from './planChanges';
+import { readEntries, setImage } from './setImage';
 
 const image = z
   .strictObject({
-    name: z.string().min(1).describe('Image name, as used in the manifests'),
+    name: z
+      .string()
+      .min(1)
+      .describe(
+        'Image name in the manifests, or its repository in any spelling',
+      ),
     newName: z.string().min(1).optional().describe('Replacement image name'),
     tag: z
       .string()
@@ -92,49 +95,30 @@ export const kustomizeSetImageRunner = createStepRunner({
   schema: { config, output: changeOutput },
   buildsWorkDir: true,
   preview: true,
-  async run({ workDir, freight, signal, config: { path, ...given } }) {
+  async run(context) {
+    const { workDir, freight, signal, config: given } = context;
     const images = given.images ?? freightImages(freight);
-    const file = await findKustomization(workDir, path);
-    return transformFile(workDir, file, {
+    const file = await findKustomization(workDir, given.path);
+    const mayRead = (path: string) =>
+      secretFlows.get(context)?.mayRead(path) ?? true;
+    const warnings: string[] = [];
+    const result = await transformFile(workDir, file, {
       to: async text => {
+        const entries = recordsIn(await readEntries(text, signal));
+        const overlay = await new OverlayReader(context, mayRead).read(file);
+        const { changes, unused } = planChanges(overlay, entries, images);
+        warnings.push(
+          ...unused.map(name => `Warning: the overlay does not use ${name}.`),
+        );
         let changed = text;
-        for (const imageChange of images) {
-          changed = await setImage(changed, imageChange, signal);
+        for (const change of changes) {
+          changed = await setImage(changed, change, signal);
         }
         return changed;
       },
       done: `Set ${images.map(({ name }) => name).join(', ')} in ${file}.`,
       already: `${file} already has these images.`,
     });
+    return { ...result, message: [result.message, ...warnings].join(' ') };
   },
 });
-
-/**
- * Returns the path of a directory's kustomization file, relative to the working
- * directory.
- */
-async function findKustomization(
-  workDir: string,
-  path: string,
-): Promise<string> {
-  const directory = await followLinks(workDir, path);
-  const kinds = await Promise.all(
-    FILE_NAMES.map(name => kindOf(join(directory, name))),
-  );
-  const found = FILE_NAMES.filter((_, index) => kinds[index] !== 'nothing');
-  if (found.length === 0) {
-    throw new TerminalError(
-      `No ${FILE_NAMES.slice(0, 2).join(', ')} or ${
-        FILE_NAMES[2]
-      } found in '${path}'. Set \`path\` to the kustomization directory.`,
-    );
-  }
-  if (found.length > 1) {
-    throw new TerminalError(
-      `'${path}' contains ${found.join(
-        ' and ',
-      )}, but kustomize allows only one. Remove the others.`,
-    );
-  }
-  return path === '.' ? found[0] : `${path.replace(/\/+$/, '')}/${found[0]}`;
-}

@@ -21,8 +21,10 @@ export async function setImage(
   image: ImageChange,
   signal?: AbortSignal,
 ): Promise<string> {
-  const documents = await readYamlDocuments(text, { signal });
-  const { place, entry } = findImage(documents, image.name);
+  const { place, entry } = findImage(
+    await readEntries(text, signal),
+    image.name,
+  );
   if (!entry) {
     const value = { name: image.name, ...entryFields(image) };
     return editYaml(text, [{ key: imageKey(place), value, create: true }], {
@@ -53,13 +55,15 @@ function entryFields({ newName, tag, digest }: ImageChange) {
 }
 
 /**
- * Returns the index of the image in `images`, or the index at which to append
- * it.
+ * Returns the `images` of a kustomization.
+ *
+ * @throws TerminalError if the text is not a kustomization
  */
-function findImage(
-  [document, ...others]: unknown[],
-  name: string,
-): { place: number; entry?: object } {
+export async function readEntries(
+  text: string,
+  signal?: AbortSignal,
+): Promise<unknown[]> {
+  const [document, ...others] = await readYamlDocuments(text, { signal });
   if (others.length > 0) {
     throw new TerminalError(
       'Invalid kustomization: the file has multiple YAML documents.',
@@ -74,6 +78,17 @@ function findImage(
   if (!Array.isArray(images)) {
     throw new TerminalError('Invalid kustomization: `images` is not a list.');
   }
+  return images;
+}
+
+/**
+ * Returns the index of the image in `images`, or the index at which to append
+ * it.
+ */
+function findImage(
+  images: unknown[],
+  name: string,
+): { place: number; entry?: object } {
   const positions = images.flatMap((image, index) =>
     isRecord(image) && image.name === name ? [index] : [],
   );
@@ -83,7 +98,7 @@ function findImage(
     );
   }
   const [place = images.length] = positions;
-  return { place, entry: images[place] };
+  return { place, entry: images[place] as object | undefined };
 }
 
 function imageKey(place: number): KeySegment[] {

@@ -2,6 +2,7 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Document } from 'yaml';
 import { z } from 'zod';
 import { formatKey, KeySegment, parseKey } from '../files/keyPath';
+import { AmbiguousItemError } from '../files/listItems';
 import { isBlank } from './document';
 import { locate, resolvesTo } from './locate';
 import { Value } from '../files/value';
@@ -107,7 +108,10 @@ function matches(document: Document, { key, value }: Criterion): boolean {
     );
   } catch (error) {
     // The key path does not fit the structure of this document.
-    if (error instanceof TerminalError) {
+    if (
+      error instanceof TerminalError &&
+      !(error instanceof AmbiguousItemError)
+    ) {
       return false;
     }
     throw error;

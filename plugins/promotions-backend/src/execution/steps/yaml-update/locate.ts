@@ -10,6 +10,7 @@ import {
   YAMLSeq,
 } from 'yaml';
 import { formatKey, KeySegment } from '../files/keyPath';
+import { assertMap, itemIndex } from '../files/listItems';
 import { Value } from '../files/value';
 import { asNode, comparable, isEmpty, isMergeKey, keyText } from './document';
 
@@ -49,7 +50,7 @@ export function locate(document: Document, key: KeySegment[]): Location {
     if (isEmpty(node)) {
       return { steps, node, missing };
     }
-    const step = stepInto(node, key[position], path);
+    const step = stepInto(document, node, key[position], path);
     if (!step) {
       const merged = isMap(node)
         ? membersOf(node, document).get(key[position].key)
@@ -76,30 +77,36 @@ export function valueAt({ within, index }: PathStep): Node | undefined {
 
 /** Returns undefined if the member does not exist. */
 function stepInto(
+  document: Document,
   node: Node | undefined,
-  { key, index }: KeySegment,
+  segment: KeySegment,
   path: string,
 ): PathStep | undefined {
+  const { key } = segment;
   if (isSeq(node)) {
-    if (!/^\d+$/.test(key)) {
-      throw new TerminalError(
-        `'${path}' is a list. Select an element by index, such as ${path}[0].`,
-      );
-    }
-    return Number(key) < node.items.length
-      ? { within: node, index: Number(key) }
-      : undefined;
-  }
-  if (!isMap(node)) {
-    throw new TerminalError(`'${path}' is a scalar and has no key '${key}'.`);
-  }
-  if (index) {
-    throw new TerminalError(
-      `'${path}' is not a list and has no element [${key}].`,
+    const index = itemIndex(node.items, key, path, (item, field) =>
+      fieldText(document, item, field),
     );
+    return index < node.items.length ? { within: node, index } : undefined;
   }
+  assertMap(isMap(node), segment, path);
   const place = node.items.findIndex(item => keyText(item.key) === key);
   return place < 0 ? undefined : { within: node, index: place };
+}
+
+/** Returns a nested scalar as it is written, following aliases and merges. */
+function fieldText(
+  document: Document,
+  item: unknown,
+  [name, ...rest]: string[],
+): string | undefined {
+  const node = isAlias(item) ? item.resolve(document) : item;
+  if (name === undefined) {
+    return isScalar(node) ? node.source : undefined;
+  }
+  return isMap(node)
+    ? fieldText(document, membersOf(node, document).get(name), rest)
+    : undefined;
 }
 
 /**

@@ -1,6 +1,8 @@
+import { formatOfFile } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   changeOutput,
   createStepRunner,
+  TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { isJson } from '../files/json';
@@ -40,5 +42,12 @@ export const yamlUpdateRunner = createStepRunner({
       return !document && isJson(text)
         ? editJson(text, settings)
         : editYaml(text, settings, { document, signal: context.signal });
+    }).catch(error => {
+      const format = formatOfFile(context.config.path);
+      throw error instanceof TerminalError && format !== 'yaml'
+        ? new TerminalError(
+            `${error.message} If the file is not YAML, use \`${format}-update\`, or \`format: ${format}\` in a strategy's \`update\`.`,
+          )
+        : error;
     }),
 });

@@ -1,0 +1,92 @@
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { selectorOf } from '../steps/files/listItems';
+import { recordsIn } from '../steps/kustomize-set-image/imageUses';
+import { isSameRepository } from '../steps/kustomize-set-image/planChanges';
+
+/** Follows a key. A selector such as `name=shop` can match several items. */
+function nodesAt(node: unknown, [segment, ...rest]: string[]): unknown[] {
+  if (segment === undefined) {
+    return [node];
+  }
+  if (!Array.isArray(node)) {
+    return isRecord(node) && Object.hasOwn(node, segment)
+      ? nodesAt(node[segment], rest)
+      : [];
+  }
+  const { field, value } = selectorOf(segment) ?? {};
+  const items = field
+    ? node.filter(item => textOf(nodeAt(item, field.split('.'))) === value)
+    : [node[Number(segment)]];
+  return items.flatMap(item => nodesAt(item, rest));
+}
+
+export function nodeAt(root: unknown, key: string[]): unknown {
+  return nodesAt(root, key)[0];
+}
+
+/** @throws TerminalError if the key matches list items with different values */
+export function textAt(root: unknown, key: string[]): string | undefined {
+  const [text, ...others] = new Set(nodesAt(root, key).map(textOf));
+  if (others.length > 0) {
+    const selectors = key.filter(selectorOf).join(', ');
+    throw new TerminalError(
+      `Several list items have ${selectors}, with different values. Remove or rename all but one.`,
+    );
+  }
+  return text;
+}
+
+export function textOf(node: unknown): string | undefined {
+  if (node === undefined || node === null) {
+    return undefined;
+  }
+  if (typeof node !== 'object') {
+    return String(node);
+  }
+  // In an image of a kustomization, the digest overrides the tag.
+  const { newTag, digest } = node as Record<string, unknown>;
+  return [newTag, digest].filter(Boolean).join('@') || undefined;
+}
+
+/** Whether a key names a whole entry of a kustomization's `images`. */
+export function isImageEntry(key: string[] = []): boolean {
+  return key.length === 2 && key[0] === 'images' && key[1].startsWith('name=');
+}
+
+export function imageEntriesIn(root: unknown) {
+  return recordsIn(nodeAt(root, ['images'])).map(entry => ({
+    entry,
+    key: ['images', `name=${entry.name}`],
+  }));
+}
+
+/** Follows an image without an entry of its name to the one that stands for it. */
+export function withActualEntry(root: unknown, key: string[]): string[] {
+  if (!isImageEntry(key) || textOf(nodeAt(root, key)) !== undefined) {
+    return key;
+  }
+  const { value: image } = selectorOf(key[1])!;
+  const found = imageEntriesIn(root).filter(
+    ({ entry }) =>
+      textOf(entry) &&
+      [entry.name, entry.newName].some(it => isSameRepository(it, image)),
+  );
+  return found.at(-1)?.key ?? key;
+}
+
+/** Replaces each index with the name of its item, if that name is unique. */
+export function withItemNames(root: unknown, key: string[]): string[] {
+  const value = textOf(nodeAt(root, key));
+  return key.map((segment, depth) => {
+    const list = nodeAt(root, key.slice(0, depth));
+    const name = Array.isArray(list) && nodeAt(list, [segment, 'name']);
+    // A name that contains the version changes with it.
+    const isStable = typeof name === 'string' && !name.includes(value ?? '');
+    return isStable &&
+      !selectorOf(segment) &&
+      nodesAt(list, [`name=${name}`]).length === 1
+      ? `name=${name}`
+      : segment;
+  });
+}
