@@ -22,6 +22,7 @@ nav:
       - Verify a version: guides/verification.md
       - Choose which versions count: guides/choose-versions.md
       - Use steps: guides/steps.md
+      - Deploy through a CI job: guides/deploy-with-ci.md
       - Render manifests: guides/rendered-manifests.md
       - Copy images and charts: guides/copy-images.md
       - Promote an image and its chart together: guides/promote-together.md

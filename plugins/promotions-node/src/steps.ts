@@ -398,6 +398,13 @@ export interface StepRunner<
    * @internal
    */
   omitsMissingDigests?: boolean;
+  /**
+   * Whether the step waits for a job that an earlier step started. In a
+   * promotion, it must return `Failed` only if that job has ended.
+   *
+   * @internal
+   */
+  pollsJob?(config: Record<string, unknown>): boolean;
   /** The external resources that the step accesses with this configuration. */
   needs?(config: TConfig): OutboundNeeds;
   /**

@@ -196,6 +196,9 @@ function situationsOf(
       }),
       ...target({ phase: 'Started', running: good }),
     },
+    aborting: {
+      promotion: { ...running, abortRequestedBy: 'user:default/ada' },
+    },
     promoting: {
       promotion: running,
       waitingSteps: [

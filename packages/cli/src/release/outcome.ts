@@ -2,7 +2,10 @@ import {
   PromotionDetails,
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isRollbackPromotion,
+  stepJobUrl,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 const ENDINGS: Partial<Record<ReleaseState, string>> = {
   Succeeded: 'is released in',
@@ -37,5 +40,9 @@ export function runningStep({ steps }: PromotionDetails): string | undefined {
   }
   const position = `Step ${step.index + 1} of ${steps.length}`;
   const title = `${position} (${step.name ?? step.uses}).`;
-  return step.message ? `${title} ${step.message}` : title;
+  const job = steps
+    .filter(({ target }) => target === step.target)
+    .flatMap(each => stepJobUrl(each) ?? [])
+    .at(-1);
+  return [title, step.message, job && `Job: ${job}`].filter(Boolean).join(' ');
 }

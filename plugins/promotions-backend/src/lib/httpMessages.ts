@@ -130,7 +130,7 @@ export function freightValues(
   return facts.length > 0 ? formatList(facts) : undefined;
 }
 
-function statusText(status: number): string {
+export function statusText(status: number): string {
   const reasonPhrase = STATUS_CODES[status];
   return reasonPhrase ? `${status} (${reasonPhrase})` : String(status);
 }

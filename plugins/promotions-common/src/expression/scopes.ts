@@ -112,7 +112,7 @@ export function stepConditionScopeIn(
 ): ExpressionScope {
   return {
     ...baseStepScope(stepContext),
-    functions: ['always', 'success', 'failure', STATUS],
+    functions: ['always', 'success', 'failure', 'aborted', STATUS],
     steps: stepContext.earlier,
   };
 }

@@ -95,6 +95,25 @@ describe('a write reaches an environment only if it names the version', () => {
     expect(hasReachedEnvironment(snapshot, run)).toBe(expected);
   });
 
+  it('not in a passive step beside any request', () => {
+    const qa = aStage('qa');
+    qa.promotion.steps = ['http', 'announce'].map(uses => ({
+      id: uses,
+      uses,
+      with: {},
+      continueOnError: false,
+      retry: {},
+    }));
+    const snapshot = aSnapshot([qa], {
+      ...wrote(),
+      environmentReporters: { staging: { senders: [], targets: [] } },
+    });
+    expect(hasReachedEnvironment(snapshot, run)).toBe(true);
+    expect(
+      hasReachedEnvironment({ ...snapshot, passiveSteps: ['announce'] }, run),
+    ).toBe(false);
+  });
+
   it.each([
     [{ fromFreight: true }, true],
     [{ branch: 'main' }, false],

@@ -70,6 +70,7 @@ export const promotionTexts = {
     },
     commits: 'Git activity',
     changeRequest: 'Pull request #{{number}}',
+    job: 'View job',
     decision: 'Requirements at start',
     decisionNow: 'Current requirements',
     decisionOfRequest: 'Requirements at request',
@@ -82,7 +83,7 @@ export const promotionTexts = {
     automatically: 'Automatically',
     abortTitle: 'Abort this promotion?',
     abortHelp:
-      'Stops the current step and skips the rest. Completed steps are not reverted.',
+      'Stops the current step and skips the rest, except for cleanup steps with aborted(). Completed steps are not reverted.',
     abortConfirm: 'Abort promotion',
     keep: 'Keep running',
     abortFailed: 'Failed to abort',

@@ -257,6 +257,19 @@ describeEachDatabase('promotion leases', databases => {
     expect(await store.claimableWork(when(1), 10)).toEqual([of('P1')]);
   });
 
+  it('sleep between the steps that run after an abort', async () => {
+    const { store, change } = await withRunning();
+    await change({
+      promotionsUpdated: [{ id: 'P1', abortRequestedBy: 'user:default/ada' }],
+    });
+    const lease = await store.claimWork(of('P1'), 'a', when(0), LEASE_MS);
+    await store.releaseWork(of('P1'), lease!.fence, at(10), {
+      isAborted: true,
+    });
+    expect(await store.claimableWork(when(1), 10)).toEqual([]);
+    expect(await store.claimableWork(when(10), 10)).toEqual([of('P1')]);
+  });
+
   it('are offered longest waiting first, up to the limit', async () => {
     const { store, id, change } = await withRunning();
     await change({

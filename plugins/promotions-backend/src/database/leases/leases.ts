@@ -223,6 +223,7 @@ export async function saveSteps(
  * Releases the lease. The work is claimable again at `wakeAt`, or immediately
  * if it was woken or an abort was requested during the lease.
  *
+ * @param options - `isAborted` if the abort was requested before the lease
  * @throws LeaseLostError if the work was taken over or has finished
  */
 export async function releaseWork(
@@ -230,13 +231,15 @@ export async function releaseWork(
   work: WorkRef,
   fence: number,
   wakeAt: string,
+  { isAborted = false } = {},
 ): Promise<void> {
+  const noNewAbort = isAborted ? '' : 'abort_requested_by is null and';
   const [released] = await leasedWork(tx, work, fence)
     .update({
       lease_worker: null,
       lease_until: null,
       wake_at: tx.raw(
-        'case when abort_requested_by is null and wake_at is null then cast(? as bigint) end',
+        `case when ${noNewAbort} wake_at is null then cast(? as bigint) end`,
         [toMillis(wakeAt)],
       ),
     })

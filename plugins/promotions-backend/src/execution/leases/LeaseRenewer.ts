@@ -41,6 +41,8 @@ export class LeaseRenewer {
       /** Monotonic clock in milliseconds. Defaults to `performance.now`. */
       elapsed?: () => number;
       logger: LoggerService;
+      /** Set if the work knows of its abort, so that abort steps can run. */
+      isAborted?: boolean;
     },
   ) {}
 
@@ -78,7 +80,7 @@ export class LeaseRenewer {
         leaseMs,
       );
       this.#recordRenewal(before);
-      if (abortRequested) {
+      if (abortRequested && !this.options.isAborted) {
         this.halt('abort');
       }
     } catch (error) {

@@ -1,5 +1,6 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
+  abortDeadline,
   endAttempt,
   ExpressionError,
   isTimedOut,
@@ -100,7 +101,7 @@ async function prepare(
       await end(pass, index, 'Errored', abandoned);
       return undefined;
     }
-    const limits = stepLimits(definitionOf(pass, index), runner.defaults);
+    const limits = limitsOf(pass, index, runner);
     if (isTimedOut(step, limits, host.now())) {
       await save(pass, timeOut(step, limits, host.now()));
       return undefined;
@@ -114,6 +115,27 @@ async function prepare(
     }
     throw error;
   }
+}
+
+/** After an abort, a step times out with the other abort steps at the latest. */
+function limitsOf(
+  pass: WorkPass,
+  index: number,
+  runner: StepRunner,
+): StepLimits {
+  const limits = stepLimits(definitionOf(pass, index), runner.defaults);
+  const now = pass.host.now();
+  const deadline = abortDeadline(pass, now);
+  const { startedAt = now.toISOString() } = pass.steps[index];
+  return deadline === undefined
+    ? limits
+    : {
+        errorThreshold: limits.errorThreshold,
+        timeout: Math.min(
+          limits.timeout ?? Infinity,
+          deadline - Date.parse(startedAt),
+        ),
+      };
 }
 
 /** A failure to prepare the directory counts as a failed attempt. */

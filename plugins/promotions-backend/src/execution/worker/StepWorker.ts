@@ -179,7 +179,9 @@ export class StepWorker {
       if (result.phase !== 'Running') {
         return undefined;
       }
-      await store.releaseWork(ref, lease.fence, result.wakeAt);
+      await store.releaseWork(ref, lease.fence, result.wakeAt, {
+        isAborted: work.abortRequestedBy !== undefined,
+      });
       return result.wakeAt;
     } finally {
       renewer.stop();
@@ -222,6 +224,7 @@ export class StepWorker {
       leaseMs,
       now,
       logger,
+      isAborted: work.abortRequestedBy !== undefined,
     });
     const log = createLogSink(options, work);
     activeRun.renewer = renewer;

@@ -1,18 +1,16 @@
-import {
-  nextStep,
-  nextAction,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { nextAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import { applyAbort, prepareAbortSteps } from './abort';
 import { finish, PassResult } from './finish';
 import { haltOf, throwIfLost } from './halt';
 import {
   cancelPointlessWaits,
   leaveRequestsOpen,
 } from '../pullRequests/openRequests';
-import { end, createPass, WorkPass, WorkHost } from './pass';
+import { createPass, WorkPass, WorkHost } from './pass';
 import { nextMeasurementAt, resetPreviousMeasurement } from './repeat';
 import { runOrRetryStep } from '../retries/runOrRetryStep';
 import { closeRequestsLeftOpen } from '../pullRequests/staleRequests';
-import { nameOf, Work } from '../../engine/work/work';
+import { Work } from '../../engine/work/work';
 
 export type { PassResult } from './finish';
 export { Halt } from './halt';
@@ -35,7 +33,9 @@ export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
   const pass = await createPass(work, host);
   await resetPreviousMeasurement(pass);
   const isStarting = work.steps.every(({ state }) => state === 'Pending');
-  if (isStarting && !work.abortRequestedBy) {
+  if (work.abortRequestedBy) {
+    await prepareAbortSteps(pass);
+  } else if (isStarting) {
     await closeRequestsLeftOpen(pass);
   }
   const waiting = await runSteps(pass).finally(() => pass.leases.releaseAll());
@@ -51,17 +51,16 @@ async function runSteps(
   let last: number | undefined;
   for (;;) {
     throwIfLost(host.halt);
-    const first = nextStep(pass.steps);
-    const now = host.now();
-    const next = nextAction(pass.steps, now, last);
-    if (first === undefined || !next) {
-      return undefined;
-    }
     const halt = haltOf(host.halt);
     if (halt?.kind === 'abort' || pass.abortRequestedBy) {
-      await end(pass, first, 'Aborted', `${nameOf(pass)} was aborted.`);
-      continue;
+      await applyAbort(pass);
     }
+    const now = host.now();
+    const next = nextAction(pass.steps, now, last);
+    if (!next) {
+      return undefined;
+    }
+    // After an abort, the next pass runs the abort steps with a fresh signal.
     if (halt || host.draining?.()) {
       return { phase: 'Running', wakeAt: now.toISOString() };
     }

@@ -5,6 +5,7 @@ import {
   continuesOnError,
   formatList,
   promotionPhase,
+  stepsAfterAbort,
   supersededBy,
   targetPhases,
   targetsLeftOpen,
@@ -42,27 +43,31 @@ export type PassResult =
 export async function finish(pass: WorkPass): Promise<PassResult> {
   const { host, workDirs } = pass;
   const { promotion, requiredTargets } = pass.plan.stage;
-  const phase = promotionPhase(promotion.steps, pass.steps, requiredTargets);
+  // A failed abort step does not turn the abort into a failure.
+  const afterAbort = stepsAfterAbort(pass);
+  const phase = promotionPhase(
+    promotion.steps,
+    pass.steps.map(step =>
+      afterAbort.includes(step) ? { ...step, state: 'Skipped' } : step,
+    ),
+    requiredTargets,
+  );
   if (phase === 'Running') {
     throw new Error(`Work cannot be ${phase} after all its steps have ended`);
   }
   const message = messageFor(pass, phase);
-  const open = stepsToWithdraw(pass, phase);
   const retryNow = {
     phase: 'Running',
     wakeAt: host.now().toISOString(),
   } as const;
-  if (open.length > 0) {
+  if (stepsToWithdraw(pass, phase).length > 0) {
     if (haltOf(host.halt) && !pass.abortRequestedBy) {
       // The next pass loads who requested the abort.
       return retryNow;
     }
-    await withdraw(pass, open, withdrawalOf(pass));
+    await withdrawOpenEffects(pass, phase);
     if (haltOf(host.halt)?.kind === 'stop') {
       return retryNow;
-    }
-    for (const { index } of open.filter(step => !pass.steps.includes(step))) {
-      await host.saveSteps([pass.steps[index]]);
     }
   }
   if (phase === 'Succeeded') {
@@ -105,6 +110,15 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
     );
   }
   return end.phase === 'Running' ? end : { phase: end.phase };
+}
+
+/** Withdraws what steps left open, and stores the effects that came first. */
+export async function withdrawOpenEffects(pass: WorkPass, phase: EndPhase) {
+  const open = stepsToWithdraw(pass, phase);
+  await withdraw(pass, open, withdrawalOf(pass));
+  for (const { index } of open.filter(step => !pass.steps.includes(step))) {
+    await pass.host.saveSteps([pass.steps[index]]);
+  }
 }
 
 /** In reverse order, because a later clone may be nested in an earlier one. */
@@ -164,7 +178,13 @@ function abortReason(pass: WorkPass): string | undefined {
  */
 function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   if (phase === 'Aborted') {
-    return abortReason(pass) ?? 'It was aborted.';
+    const reason = abortReason(pass) ?? 'It was aborted.';
+    const failed = stepsAfterAbort(pass).find(
+      step => step.state !== 'Succeeded',
+    );
+    return failed
+      ? `${reason} Cleanup failed. ${stepFailureMessage(failed)}`
+      : reason;
   }
   const targets = targetPhases(pass.plan.stage.promotion.steps, pass.steps);
   if (targets.length === 0) {

@@ -1,8 +1,9 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
+import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LeaseLostError } from '../../database/Store';
 import { Bench } from './__testUtils__/bench';
-import { MemoryHost } from './__testUtils__/work';
+import { MemoryHost, StepSpec } from './__testUtils__/work';
 import { Halt } from './halt';
 
 const bench = new Bench(createMockDirectory());
@@ -77,6 +78,91 @@ describe('aborting', () => {
     const host = bench.host([]);
     host.halt('abort');
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
+  });
+});
+
+describe('steps that call aborted()', () => {
+  const cleanup = { uses: 'succeed', id: 'cleanup', if: 'aborted()' };
+
+  /** Aborts a promotion while its first step waits. */
+  async function abort(steps: StepSpec[], runners: StepRunner[] = []) {
+    const host = bench.host([{ uses: 'running' }, ...steps], { runners });
+    await host.advance();
+    const request = { abortRequestedBy: 'user:default/ada' };
+    Object.assign(host.work, request, {
+      promotion: { ...host.work.promotion, ...request },
+    });
+    bench.ran = [];
+    return host;
+  }
+
+  it.each([
+    ['aborted()', 'Succeeded'],
+    ['failure() || aborted()', 'Succeeded'],
+    ["aborted() && status('running') == 'Failed'", 'Skipped'],
+    ['always()', 'Aborted'],
+    ['failure()', 'Aborted'],
+    ['!aborted()', 'Aborted'],
+  ])('with `%s` end as %s', async (condition, state) => {
+    const host = await abort([{ ...cleanup, if: condition }, { uses: 'fail' }]);
+    expect(await host.advance()).toEqual({ phase: 'Aborted' });
+    expect(host.states).toBe(`Aborted ${state} Aborted`);
+    expect(host.finished?.message).toBe('Aborted by ada.');
+  });
+
+  it('are skipped after a failure', async () => {
+    const host = bench.host([{ uses: 'fail' }, cleanup]);
+    expect(await host.advance()).toEqual({ phase: 'Failed' });
+    expect(host.states).toBe('Failed Skipped');
+  });
+
+  it('leave the promotion aborted if they fail, and are named', async () => {
+    const host = await abort([{ ...cleanup, uses: 'error' }]);
+    expect(await host.advance()).toEqual({ phase: 'Aborted' });
+    expect(host.finished?.message).toMatch(
+      /^Aborted by ada. Cleanup failed. Step '\w+': It broke.$/,
+    );
+  });
+
+  it('have five minutes together, across passes', async () => {
+    const host = await abort([
+      { ...cleanup, uses: 'running', id: 'slow' },
+      cleanup,
+    ]);
+    const start = host.time;
+    expect(await host.untilItEnds()).toEqual({ phase: 'Aborted' });
+    expect(host.time - start).toBe(5 * 60_000);
+    expect(host.states).toBe('Aborted Errored Errored');
+    expect(host.finished?.message).toContain('timed out after 5m');
+  });
+
+  it('run after pending effects are withdrawn', async () => {
+    const withdraw = async () => {
+      bench.ran.push('withdraw');
+    };
+    const wait = () => ({ status: 'Running', retryAfterMs: 10_000 });
+    const host = await abort(
+      [cleanup],
+      [bench.runner('running', wait, { withdraw })],
+    );
+    await host.advance();
+    expect(bench.ran.slice(0, 2)).toEqual(['withdraw', 'cleanup']);
+  });
+
+  it('do not run in work from before a pause', async () => {
+    const host = await abort([cleanup]);
+    host.work.predatesPause = true;
+    await host.advance();
+    expect(host.states).toBe('Aborted Aborted');
+  });
+
+  it('do not run for a target that has not started', async () => {
+    const host = await abort([
+      { uses: 'fail', target: 'us' },
+      { ...cleanup, target: 'us' },
+    ]);
+    await host.advance();
+    expect(host.states).toBe('Aborted Aborted Aborted');
   });
 });
 

@@ -12,7 +12,7 @@ const MAX_STEPS = 100;
 
 /** The available variables depend on the step's position; see `checkSteps`. */
 const baseScope: ExpressionScope = {
-  functions: ['always', 'success', 'failure', 'status'],
+  functions: ['always', 'success', 'failure', 'aborted', 'status'],
 };
 
 export const stepSchema = z

@@ -29,6 +29,7 @@ function valueAfterFailure({ exprKind: kind }: Expr): boolean | undefined {
   const [first, second, third] = values;
   switch (kind.value.function) {
     case 'success':
+    case 'aborted':
       return false;
     case '!_':
       return first === undefined ? undefined : !first;

@@ -11,6 +11,7 @@ import {
   StepPlace,
 } from './scope';
 import { definitionsOf, StepWork, variablesForCondition } from './variables';
+import { abortedAt } from './abortSteps';
 
 /**
  * Whether a step should start.
@@ -30,8 +31,8 @@ export type StartDecision =
  * it is false, all of the bundle's steps are skipped. If it is true, they
  * consider only failures within the bundle.
  *
- * An `if` can call `always()`, `success()`, `failure()` and `status('id')`,
- * which returns the state of an earlier step or bundle.
+ * An `if` can call `always()`, `success()`, `failure()`, `aborted()` and
+ * `status('id')`, which returns the state of an earlier step or bundle.
  *
  * @public
  */
@@ -118,6 +119,7 @@ function conditionFunctions(
     always: () => true,
     success: () => !failed,
     failure: () => failed,
+    aborted: () => abortedAt(work) !== undefined,
     status: (id: unknown) => {
       const state = stateAt(definitions, work.steps, place, String(id));
       if (!state) {

@@ -1,4 +1,5 @@
 export * from './abort';
+export * from './abortSteps';
 export * from './condition';
 export * from './effects';
 export * from './limits';

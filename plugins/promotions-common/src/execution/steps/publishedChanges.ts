@@ -65,6 +65,11 @@ export function madeBySteps(steps: StepRecord[]): MadeBySteps | undefined {
     : undefined;
 }
 
+/** Returns the page of the CI job that a step reports in its `jobUrl` output. */
+export function stepJobUrl({ output }: StepRecord): string | undefined {
+  return webUrl(output?.jobUrl);
+}
+
 function text(value: unknown): string | undefined {
   return typeof value === 'string' && value ? value : undefined;
 }

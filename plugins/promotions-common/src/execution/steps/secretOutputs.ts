@@ -57,7 +57,7 @@ export function conditionReadsSecretOutput(
  * outputs.
  */
 export function readsOutput(
-  work: StepWork,
+  work: Pick<StepWork, 'plan' | 'steps'>,
   index: number,
   select: OutputSelector,
 ): boolean {
@@ -71,7 +71,7 @@ export function readsOutput(
 }
 
 function conditionReads(
-  work: StepWork,
+  work: Pick<StepWork, 'plan' | 'steps'>,
   index: number,
   select: OutputSelector,
 ): boolean {
@@ -88,7 +88,7 @@ function conditionReads(
 }
 
 function expressionsRead(
-  work: StepWork,
+  work: Pick<StepWork, 'plan' | 'steps'>,
   place: StepPlace,
   expressions: string[],
   select: OutputSelector,

@@ -43,7 +43,7 @@ export interface StepWork {
   facts: PromotionFacts;
 }
 
-export function definitionsOf(work: StepWork): StepDefinition[] {
+export function definitionsOf(work: Pick<StepWork, 'plan'>): StepDefinition[] {
   return work.plan.stage.promotion.steps;
 }
 

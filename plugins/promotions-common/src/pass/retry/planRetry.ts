@@ -22,6 +22,7 @@ import {
   reusableSteps,
   RunnerTraits,
 } from './reusableSteps';
+import { unfinishedJobs } from './jobs';
 
 /**
  * Without a known desired state, changes that bypass Promotions cannot be
@@ -59,6 +60,8 @@ export interface FailedAttempt {
 
 export interface RetryPlan {
   start: RetryStart;
+  /** Why the retry must not be created. */
+  refusal?: string;
   /** Absent if the retry starts from the beginning. */
   reuse?: {
     /** One record per step: reused, or pending. */
@@ -68,19 +71,47 @@ export interface RetryPlan {
   };
 }
 
-/**
- * Decides where a retry starts. It continues if it would run the same plan, the
- * stage is as the failure left it, and the effects of the reused steps stand.
- *
- * @param options - `failed` is absent if no earlier attempt started
- */
-export function planRetry(options: {
+interface RetryOptions {
   snapshot: PipelineSnapshot;
   retry: Pick<Promotion, 'planDigest'>;
+  /** Absent if no earlier attempt started. */
   failed: FailedAttempt | undefined;
   runnerOf(uses: string): RunnerTraits | undefined;
   now: Date;
-}): RetryPlan {
+}
+
+/**
+ * Decides where a retry starts. It continues if it would run the same plan, the
+ * stage is as the failure left it, and the effects of the reused steps stand.
+ */
+export function planRetry(options: RetryOptions): RetryPlan {
+  const { failed, runnerOf } = options;
+  const plan = planStart(options);
+  const { restartReason } = plan.start;
+  // By then the earlier job has ended, or something else has replaced its result.
+  if (
+    !failed ||
+    restartReason === 'Expired' ||
+    restartReason === 'StageChanged'
+  ) {
+    return plan;
+  }
+  const ended = { stage: failed.plan.stage, steps: failed.steps, runnerOf };
+  const repeated = unfinishedJobs(ended).find(
+    ({ index }) => !plan.reuse?.steps[index].reusedFrom,
+  );
+  const cause = restartReason ? ` because ${CAUSES[restartReason]}` : '';
+  return repeated
+    ? {
+        ...plan,
+        refusal: `The job of step '${stepName(
+          repeated,
+        )}' may still be running, and a retry would start another one${cause}. Check that it has ended, and then promote again.`,
+      }
+    : plan;
+}
+
+function planStart(options: RetryOptions): RetryPlan {
   const { snapshot, retry, failed, runnerOf, now } = options;
   if (!failed) {
     return restart('NothingToReuse');

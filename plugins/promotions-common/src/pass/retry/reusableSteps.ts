@@ -11,17 +11,19 @@ import {
 } from '../../execution/steps/phase';
 import { readsPromotionId } from './promotionId';
 import { GIT_STEP } from '../../document/gitSteps';
+import { StepDeclarations } from '../../document/registry';
+import { stepsOfJob, writesResources } from './jobs';
 
 export type RestartReason = NonNullable<RetryStart['restartReason']>;
 
 /** The fields of a step runner that decide whether its result is reusable. */
-export interface RunnerTraits {
+export interface RunnerTraits extends StepDeclarations {
   buildsWorkDir?: boolean;
   pure?: boolean;
   preview?: boolean;
   withdraw?: unknown;
   finalOnSuccess?: boolean;
-  passive?: boolean;
+  pollsJob?(config: Record<string, unknown>): boolean;
   quotesPromotionId?: boolean;
 }
 
@@ -61,7 +63,10 @@ export function reusableSteps(
     failed !== undefined &&
     (isLocal(ended, failed) ||
       (failed.state === 'Errored' && failed.attempts === 0));
-  let steps = failed ? all.slice(0, all.indexOf(failed)) : all;
+  const before = failed ? all.slice(0, all.indexOf(failed)) : all;
+  // Polling a job that has failed would fail again, so it is started again.
+  const job = failed?.state === 'Failed' ? stepsOfJob(ended, failed) : [];
+  let steps = job.length > 0 ? all.slice(0, all.indexOf(job[0])) : before;
   let reason: RestartReason | undefined;
   let previousLength: number;
   // Repeat, because a step can depend on which later ones run again.
@@ -80,6 +85,19 @@ export function reusableSteps(
     const needsFreshFiles = mayBeCausedByFiles || reason !== undefined;
     steps = withoutPreparation(ended, steps, needsFreshFiles);
   } while (steps.length < previousLength);
+  if (job.length > 0 && !reason) {
+    // Other jobs that started in between may still be running.
+    const others = before.filter(
+      step =>
+        step.index > job[0].index &&
+        step.state === 'Succeeded' &&
+        writesResources(ended, step) &&
+        !job.includes(step) &&
+        !whyNotReusable(ended, step, before, all),
+    );
+    steps = [...steps, ...others];
+    reason = 'DeploymentFailed';
+  }
   return {
     // An approval was given to one promotion and one requester.
     steps: steps.filter(({ uses }) => uses !== 'wait-for-approval'),

@@ -179,6 +179,10 @@ const CASES: Record<SituationName, [object, string, ...string[]]> = {
     'prod has drifted from 2.0.0: eu reports 9.0.0.',
     'restore v2',
   ],
+  aborting: [
+    { promotion: { ...promotion, abortRequestedBy: 'user:default/ada' } },
+    'The promotion of 3.0.0 to prod is being aborted.',
+  ],
   promoting: [{ promotion }, '3.0.0 is being promoted to prod.'],
   rollingBack: [{ promotion: rollback }, 'prod is rolling back to 1.0.0.'],
   waitingForMerge: [

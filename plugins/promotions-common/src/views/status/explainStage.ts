@@ -105,6 +105,7 @@ const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
     'rollbackStalled',
     'promoting',
     'rollingBack',
+    'aborting',
     'waitingForMerge',
     'deploying',
     'verifying',

@@ -206,6 +206,9 @@ function nameOfPromotion(
         ? stallOf(promotion)
         : 'unhealthyRollout';
     }
+    if (promotion.abortRequestedBy) {
+      return 'aborting';
+    }
     return request ? 'waitingForMerge' : progress;
   }
   if (failedPromotion(stage)) {

@@ -136,6 +136,12 @@ export const SITUATIONS = {
     sentence: '{{stage}} has drifted from {{freight}}',
     actions: ['restore'],
   },
+  aborting: {
+    label: 'Aborting',
+    tone: 'info',
+    sentence: 'The promotion of {{freight}} to {{stage}} is being aborted',
+    actions: [],
+  },
   promoting: {
     label: 'Promoting',
     tone: 'info',

@@ -24,7 +24,8 @@ export function PromotionStatus(
   const situation = promotionSituation(stage);
   const promotion = stage.promotion ?? stage.lastPromotion;
   const { name, tone, freight = [] } = situation ?? {};
-  const isWorking = name === 'promoting' || name === 'rollingBack';
+  const isWorking =
+    name === 'promoting' || name === 'rollingBack' || name === 'aborting';
   const { data } = usePromotion(
     promotion?.id ?? '',
     !isCompact && (isWorking || (tone === 'danger' && !stage.promotion)),

@@ -222,6 +222,23 @@ describe('PromotionPage', () => {
     }
   });
 
+  it('links the CI job that a step started, if it has a web URL', async () => {
+    const job = (index: number, jobUrl: string) =>
+      makeStep(index, `job${index}`, 'http', {
+        state: 'Succeeded',
+        attempts: 1,
+        output: { jobUrl },
+      });
+    openPage(
+      apiWith({
+        steps: [job(0, 'https://ci.example.com/7'), job(1, 'data:,7')],
+      }),
+    );
+    expect(
+      await screen.findByRole('link', { name: 'View job' }),
+    ).toHaveAttribute('href', 'https://ci.example.com/7');
+  });
+
   it('shows the short repository name of a commit', async () => {
     openPage(
       apiWith({

@@ -15,6 +15,7 @@ import { ReusedStep } from '../Retry';
 import { StepLog } from './LogLines';
 import { StepDetails } from './StepDetails';
 import styles from './Steps.module.css';
+import { stepJobUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Steps in these states start expanded. */
 const EXPANDED_STATES: StepState[] = [
@@ -45,6 +46,12 @@ export function Step(props: {
   }>();
   const chosen = choice?.searchState === searchState ? choice.open : undefined;
   const tone = stepTone(step.state);
+  const link = pullRequest
+    ? {
+        url: pullRequest.url,
+        label: t('run.changeRequest', { number: pullRequest.number }),
+      }
+    : { url: stepJobUrl(step), label: t('run.job') };
   const hasMore =
     step.attempts > 0 ||
     Boolean(step.message) ||
@@ -83,15 +90,15 @@ export function Step(props: {
             <StepLine step={step} />
           </div>
         )}
-        {pullRequest && (
+        {link.url && (
           <Link
             className={styles.pullRequest}
-            href={pullRequest.url}
+            href={link.url}
             target="_blank"
             rel="noopener"
             variant="body-small"
           >
-            {t('run.changeRequest', { number: pullRequest.number })}
+            {link.label}
           </Link>
         )}
         {open && (

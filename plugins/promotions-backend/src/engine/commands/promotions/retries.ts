@@ -32,7 +32,11 @@ export function rollbackOfRetry(failed: Promotion): Rollback | undefined {
   return from.length > 0 ? { from } : undefined;
 }
 
-/** Links a new promotion to the failed one, and adds the steps that it reuses. */
+/**
+ * Links a new promotion to the failed one, and adds the steps that it reuses.
+ *
+ * @throws ConflictError if it would start a job that may still be running
+ */
 export async function asRetry(
   access: PipelineAccess,
   snapshot: PipelineSnapshot,
@@ -41,7 +45,15 @@ export async function asRetry(
   now: Date,
 ): Promise<NewPromotion> {
   const retry = { ...fresh.promotion, retryOf: failed.id };
-  const { start, reuse } = await currentRetryPlan(access, snapshot, retry, now);
+  const { start, reuse, refusal } = await currentRetryPlan(
+    access,
+    snapshot,
+    retry,
+    now,
+  );
+  if (refusal) {
+    throw new ConflictError(refusal);
+  }
   const promotion = { ...retry, retryStart: start };
   if (!reuse) {
     return { ...fresh, promotion };

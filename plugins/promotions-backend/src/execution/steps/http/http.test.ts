@@ -208,6 +208,62 @@ describe('http', () => {
     expect(message).toBe(`The server responded ${expected}`);
   });
 
+  describe('while polling', () => {
+    const config = {
+      successExpression: "response.body.state == 'done'",
+      failureExpression: "response.body.state == 'broken'",
+    };
+    const html = {
+      headers: { 'content-type': 'text/html' },
+      body: '<h1>Down</h1>',
+    };
+
+    it.each<[TestResponse, string, number]>([
+      [{ ...html, status: 502 }, '502 (Bad Gateway)', 10_000],
+      [json({ state: 'unknown' }, 503), '503 (Service Unavailable)', 10_000],
+      [
+        { status: 429, headers: { 'retry-after': '60' } },
+        '429 (Too Many Requests)',
+        60_000,
+      ],
+      [
+        { status: 403, headers: { 'x-ratelimit-remaining': '0' } },
+        '403 (Forbidden)',
+        10_000,
+      ],
+      [html, '200 (OK) with an HTML page', 10_000],
+    ])('survives %j', async (response, cause, retryAfterMs) => {
+      for (const more of [{}, { expect: 200 }]) {
+        expect(await run({ ...config, ...more }, response)).toMatchObject({
+          status: 'Running',
+          message: `The server returned ${cause}. Polling continues.`,
+          retryAfterMs,
+        });
+      }
+    });
+
+    it('survives a refused connection', async () => {
+      const stopped = await TestServer.start(() => ({}));
+      const { url, host } = stopped;
+      await stopped.stop();
+      const context = createMockStepContext<unknown>({
+        config: httpRunner.schema.config.parse({ ...config, url }),
+        outbound: outboundTo(host),
+      });
+      expect(await httpRunner.run(context)).toMatchObject({
+        status: 'Running',
+        message: expect.stringMatching(/refused.*Polling continues/i),
+      });
+    });
+
+    it('names a permanent error', async () => {
+      expect(await run(config, { ...html, status: 404 })).toEqual({
+        status: 'Errored',
+        message: 'The server returned 404 (Not Found).',
+      });
+    });
+  });
+
   it('decides without polling if only one expression is set', async () => {
     const success = { successExpression: 'response.status == 200' };
     const failure = { failureExpression: 'response.status == 500' };

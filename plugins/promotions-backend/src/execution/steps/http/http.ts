@@ -1,10 +1,10 @@
 import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
+  durationField,
+  isTerminal,
   OutboundResponse,
   StepContext,
-  StepResult,
-  durationField,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { redactUrl } from '../../../outbound/urls';
@@ -24,6 +24,8 @@ import {
   describeExpectation,
 } from '../../../lib/httpMessages';
 import { secretSafeFetch } from '../../../lib/secretSafeFetch';
+import { messageOf } from '../../../lib/messageOf';
+import { HttpResult, isPolling, keepPolling, pollResult } from './polling';
 
 /**
  * Duration limits. Shorter ones overload the server; much longer ones overflow
@@ -75,14 +77,14 @@ const config = z
       ),
     timeout: duration('Timeout of each request.', '10s'),
     every: duration(
-      'Polling interval, used if both expressions are set and neither is true.',
+      'Polling interval, used if both expressions are set and neither is true. Polling continues for 10 minutes after a connection error, a rate limit, a 5xx status or an HTML page.',
       '10s',
     ),
     outputs: z
       .record(z.string(), responseExpression)
       .default({})
       .describe(
-        'Map of output names to CEL expressions over `response`. The output `status` is always set. The output `value` is shown as the value of a measurement',
+        'Map of output names to CEL expressions over `response`. The output `status` is always set. The output `value` is shown as the value of a measurement, and `jobUrl` as a link',
       ),
   })
   .superRefine(({ body, json, outputs }, context) => {
@@ -105,6 +107,9 @@ type HttpConfig = z.output<typeof config>;
 /** Default timeout of the step, including all polling. */
 const DEFAULT_TIMEOUT_MS = 60 * 60 * 1000;
 
+/** Shorter than the time that the worker gives a step to stop. */
+const WRITE_GRACE_MS = 4_000;
+
 /**
  * `http`: sends an HTTP request. Every attempt carries the same
  * `Idempotency-Key`, so that the server can deduplicate retries, and the trace
@@ -122,6 +127,7 @@ export const httpRunner = createStepRunner({
       ? 'resources'
       : undefined;
   },
+  pollsJob: isPolling,
   secretFields: ['url', 'query', 'headers', 'body', 'json'],
   schema: { config, output: z.record(z.string(), z.json()) },
   defaults: { timeout: DEFAULT_TIMEOUT_MS },
@@ -133,26 +139,47 @@ export const httpRunner = createStepRunner({
     const url = redactUrl(context.withoutSecrets(options.url));
     const request = `${options.method} ${url}`;
     const send = secretSafeFetch(outbound, context.withoutSecrets);
-    const response = await send(urlOf(options), {
-      method: options.method,
-      headers: headersOf(context),
-      body:
-        options.json === undefined
-          ? options.body
-          : JSON.stringify(options.json),
-      signal,
-      timeoutMs: options.timeout,
-    }).catch(error => {
+    const polls = isPolling(options);
+    const isRead = options.method === 'GET' || options.method === 'HEAD';
+    let response: OutboundResponse;
+    try {
+      response = await send(urlOf(options), {
+        method: options.method,
+        headers: headersOf(context),
+        body:
+          options.json === undefined
+            ? options.body
+            : JSON.stringify(options.json),
+        signal: isRead ? signal : delayed(signal),
+        timeoutMs: options.timeout,
+      });
+    } catch (error) {
       logger.warn(`${request} failed`);
-      throw error;
-    });
-    const result = resultOf(options, response);
+      if (!polls || isTerminal(error) || signal.aborted) {
+        throw error;
+      }
+      return keepPolling(context, messageOf(error));
+    }
+    const result = polls
+      ? pollResult(context, response, () => resultOf(options, response))
+      : resultOf(options, response);
     if (result.status !== 'Running') {
       logger.info(`${request} returned ${response.status}`);
     }
     return result;
   },
 });
+
+/** Aborts a little after the signal, so that a job that starts is recorded. */
+function delayed(signal: AbortSignal): AbortSignal {
+  const controller = new AbortController();
+  const abort = () => controller.abort(signal.reason);
+  signal.throwIfAborted();
+  signal.addEventListener('abort', () =>
+    setTimeout(abort, WRITE_GRACE_MS).unref(),
+  );
+  return controller.signal;
+}
 
 /** Leaves the URL's own query as written. */
 function urlOf({ url, query }: HttpConfig): string {
@@ -190,10 +217,7 @@ function headersOf({
   };
 }
 
-function resultOf(
-  options: HttpConfig,
-  response: OutboundResponse,
-): StepResult<Record<string, z.core.util.JSONType>> {
+function resultOf(options: HttpConfig, response: OutboundResponse): HttpResult {
   const { successExpression, failureExpression, expect } = options;
   const context = responseVariables(response);
   const failed = (message: string) => ({
