@@ -50,13 +50,11 @@ async function testApp(kind: AppKind, source: PackageSource) {
   try {
     await source.configure?.(app);
     await guide.install(source.installOptions);
-    const [withRoles] = blocksOf(INSTALL, 'Install it', 'sh');
-    await app.shell(`${withRoles} ${source.installOptions}`);
     expectSharedCopies(app);
     if (kind.oldFrontend) {
       addToOldFrontend(app);
     }
-    console.log('✓ step 1: the command installs the plugin, and can run again');
+    console.log('✓ step 1: the command installs the plugin');
     await guide.generatePipeline();
     console.log(
       '✓ step 2: init lists what is missing, and its files are valid',
@@ -72,6 +70,9 @@ async function testApp(kind: AppKind, source: PackageSource) {
     }
     console.log('✓ the Dockerfile changes apply');
     await app.stop();
+    const [withRoles] = blocksOf(INSTALL, 'Install it', 'sh');
+    await app.shell(`${withRoles} ${source.installOptions}`);
+    console.log('✓ the command can run again');
     // The oldest app needs Jest types that current packages no longer include.
     if (!kind.isOlder) {
       await app.shell('yarn tsc');
