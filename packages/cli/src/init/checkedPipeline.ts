@@ -3,9 +3,12 @@ import { Io } from '../io';
 import { Checkout } from './checkout';
 import { draftPipeline, Request } from './draftPipeline';
 import { findLeftOut } from './leftOut';
-import { Question } from './question';
+import { Answer, Question } from './question';
 import { toNamedStages } from './stages';
 import { tryPipeline } from './trial/tryPipeline';
+
+/** Each answer costs another search of the repository. */
+const MAX_COMPLETED = 5;
 
 /**
  * Drafts a pipeline, tries it, and accounts for the places that it leaves out.
@@ -17,7 +20,7 @@ export async function checkedPipeline(
   request: Request,
   io: Io,
 ) {
-  const { draft, repository, found, ...pipeline } = draftPipeline(
+  const { draft, repository, found, ...pipeline } = draftOrQuestion(
     checkout,
     request,
   );
@@ -56,4 +59,27 @@ export async function checkedPipeline(
     );
   }
   return { ...pipeline, stages: draft.stages, checks, leftOut };
+}
+
+/** Completes the likeliest images with their stages, so that one command decides. */
+function draftOrQuestion(checkout: Checkout, request: Request) {
+  const complete = (answer: Answer, index: number): Answer => {
+    try {
+      if (answer.image && index < MAX_COMPLETED) {
+        draftPipeline(checkout, { ...request, ...answer });
+      }
+      return answer;
+    } catch (error) {
+      return error instanceof Question
+        ? { ...answer, ...error.answers[0] }
+        : answer;
+    }
+  };
+  try {
+    return draftPipeline(checkout, request);
+  } catch (error) {
+    throw error instanceof Question
+      ? new Question(error.message, error.answers.map(complete))
+      : error;
+  }
 }

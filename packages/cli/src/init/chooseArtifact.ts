@@ -73,7 +73,12 @@ function related(places: Place[], all: Place[], { component, image }: Search) {
     open.filter(({ field }) => mentions(field.key.join('.'), component)),
     own.filter(({ field }) => mentions(field.chart ?? '', component)),
     own.filter(isMain),
-    own,
+    // A key such as `proxyImageTag` names another image.
+    own.filter(
+      ({ field }) =>
+        field.repository ||
+        !/.image_?(tag|version)$/i.test(`${field.key.at(-1)}`),
+    ),
   ];
 }
 

@@ -506,6 +506,21 @@ describe('doubts', () => {
     );
   });
 
+  it("does not take the tag of another image in the component's file", () => {
+    const files = forEach(BOTH, name => ({
+      [`${name}/shop.yaml`]: { proxyImageTag: '1.0.0' },
+      'cart.yaml': { image: 'acme/cart:1' },
+    }));
+    expect(() => draft(files, { image: IMAGE })).toThrow('No version of');
+  });
+
+  it('does not propose to replace a variable that the environments share', () => {
+    const files = {
+      'web/values.yaml': { image: { repository: IMAGE, tag: '${TAG}' } },
+    };
+    expect(() => draft(files)).toThrow('No environment found');
+  });
+
   it("does not take a word of the component's name for an environment", () => {
     const files = overlays(BOTH, 'test-runner/', 'acme/test-runner');
     expect(draft(files, { component: 'test-runner' }).names).toEqual(BOTH);

@@ -25,6 +25,7 @@ import {
   toStages,
   withOneLayout,
 } from './stages';
+import { VersionField } from './VersionField';
 import { Repository, versionFields } from './versionFields';
 
 /**
@@ -89,7 +90,7 @@ export function findStages(
     const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
       isUnassigned,
     );
-    assertCertain(stages, unassigned, others, artifact);
+    assertCertain(stages, unassigned, others, artifact, repository);
     const order = groupBy(stages, ({ rank }) => `${rank}`).map(group =>
       group.map(({ name }) => name).join(' and '),
     );
@@ -135,6 +136,9 @@ function otherPlaces(places: Place[], stages: Stage[], repository: Repository) {
       )
       .flatMap(it => [
         ...it.valueFiles,
+        ...it.folders.flatMap(
+          path => repository.overlays.find(o => o.folder === path)?.files ?? [],
+        ),
         ...it.folders.map(path => `${path}/values.yaml`),
       ]),
   ];
@@ -161,10 +165,12 @@ function assertCertain(
   unassigned: Place[],
   others: Place[],
   { chart, repository }: Artifact,
+  { overlays }: Repository,
 ) {
   const hasProduction = stages.some(it => namesProduction(wordsOf(it.name)));
   // Production can also be the base of the other environments.
   const isDeployable = (place: Place) =>
+    !place.field.tag?.includes('${') &&
     !/\b(bases?|common|shared)\b/.test(place.field.path) &&
     (others.includes(place) ||
       (!hasProduction &&
@@ -172,14 +178,22 @@ function assertCertain(
         place.field.tag &&
         place.field.path !== place.field.file) ||
       (!hasProduction && stages.length === 1 && place.field.tag));
+  const deployable = unassigned.filter(isDeployable).map(({ field }) => field);
+  const isWrapper = ({ path, isInherited }: VersionField) =>
+    isInherited &&
+    overlays
+      .find(({ folder }) => folder === path)
+      ?.bases.some(base =>
+        deployable.some(it => it.path === base && !it.isInherited),
+      );
   const paths = unique(
-    unassigned.filter(isDeployable).map(it => it.field.path),
+    deployable.filter(it => !isWrapper(it)).map(it => it.path),
   );
   if (stages.length === 0 && paths.length === 0) {
     const shared = unique(unassigned.map(({ field }) => field.path)).join(', ');
     throw new CliError(
       'usage',
-      `No environment found. Only a base or the defaults of a chart set the version: ${shared}. Set it in a YAML file or overlay for each environment.`,
+      `No environment found. Only a base, a variable or the defaults of a chart set the version: ${shared}. Set it in a YAML file or overlay for each environment.`,
     );
   }
   if (

@@ -1,4 +1,4 @@
-import { overlays } from './__testUtils__/repositories';
+import { deployment, forEach, overlays } from './__testUtils__/repositories';
 import { useInit } from './__testUtils__/useInit';
 
 const { commit, read, run } = useInit();
@@ -17,6 +17,23 @@ it('prints complete commands outside a terminal', async () => {
   expect(code).toBe(2);
   expect(stderr).toContain(
     String.raw`  yarn promotions init shop gitops --output 'it'\''s new' --no-cluster --image acme/search`,
+  );
+});
+
+it('chooses the image and its stages in one command', async () => {
+  await commit({
+    ...files,
+    ...forEach(['shop', 'shop-dev'], folder => ({
+      [`${folder}/kustomization.yaml`]: { resources: ['api', 'ui'] },
+      ...forEach(['api', 'ui'], name => ({
+        [`${folder}/${name}/web.yaml`]: deployment(name, `acme/${name}:1.0.0`),
+        [`${folder}/${name}/kustomization.yaml`]: { resources: ['web.yaml'] },
+      })),
+    })),
+  });
+
+  expect((await run(['init', 'shop', 'gitops'])).stderr).toContain(
+    '--image acme/api --stage dev=shop-dev/api --stage production=shop/api\n',
   );
 });
 

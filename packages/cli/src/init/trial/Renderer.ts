@@ -51,7 +51,10 @@ export class Renderer {
           : await readFile(join(this.folders.workDir, path), 'utf8'),
       );
       for (const controller of controllers) {
-        if (objects.includes(controller.name)) {
+        if (
+          controller.kind !== 'Kustomization' &&
+          objects.includes(controller.name)
+        ) {
           add(await this.#helm(controller));
         }
       }
