@@ -151,7 +151,7 @@ describe('overlays', () => {
       path: 'prod/version.yaml',
       document: { kind: 'Deployment', 'metadata.name': 'web' },
       set: {
-        'spec.template.spec.containers[0].image': `${IMAGE}:${VERSION}`,
+        'spec.template.spec.containers[name=web].image': `${IMAGE}:${VERSION}`,
       },
     });
   });
@@ -333,7 +333,7 @@ describe('Helm values', () => {
     expect(prod).toEqual({
       update: {
         path: 'apps/prod.yaml',
-        set: { 'spec.source.helm.parameters[0].value': VERSION },
+        set: { 'spec.source.helm.parameters[name=image.tag].value': VERSION },
       },
     });
     expect(guesses).toContain('the version is in the Application itself');

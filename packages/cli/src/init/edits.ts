@@ -69,8 +69,8 @@ function edit(fields: VersionField[], { artifact, checkout }: Draft) {
   const values = fields.flatMap(({ key, prefix = '', digestKey, ...field }) => {
     const pin = field.digest && !digestKey ? `@${digest}` : '';
     return [
-      [keyPath(key), `${prefix}${VERSION}${pin}`],
-      ...(digestKey ? [[keyPath(digestKey), digest]] : []),
+      [keyPath(key, manifest.value), `${prefix}${VERSION}${pin}`],
+      ...(digestKey ? [[keyPath(digestKey, manifest.value), digest]] : []),
     ];
   });
   return {

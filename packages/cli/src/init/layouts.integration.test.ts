@@ -238,7 +238,7 @@ it("sets the version of a chart's dependency, and takes no machine image", async
   ]);
   expect(spec.stages[1].promotion.update).toEqual({
     path: 'prod/store/Chart.yaml',
-    set: { 'dependencies[1].version': VERSION },
+    set: { 'dependencies[name=shop].version': VERSION },
   });
 });
 

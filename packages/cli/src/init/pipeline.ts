@@ -115,7 +115,12 @@ function promotionOf(stage: PipelineStage, draft: Draft) {
   }));
   const edits = editsOf(stage, draft);
   const key = STRATEGY_KEYS[edits[0].uses];
-  if (key && edits.length === 1 && copies.length === 0) {
+  // `update` chooses its step by the file's extension, which can mislead.
+  const isSame = (shorthand: object) =>
+    strategySteps({ strategy: 'commit', ...shorthand })[1].uses ===
+    edits[0].uses;
+  const isSingle = edits.length === 1 && copies.length === 0;
+  if (key && isSingle && isSame({ [key]: edits[0].with })) {
     return {
       strategy,
       branch: branch === checkout.branch ? undefined : branch,

@@ -11,6 +11,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { CliOptions, runCli } from '../../__testUtils__/runCli';
+// Loads the command before the first test's time limit starts.
+import '../command';
 import { Report } from '../report';
 import { Files, textsOf, URL } from './repositories';
 
