@@ -143,7 +143,7 @@ export class GettingStarted {
       await person.stage('prod').getByText('Verified').first().waitFor();
       await person.press(person.button('Actions for prod'));
       await page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }).click();
-      await person.press(person.button('Override requirements instead'));
+      await person.button('Override and roll back').waitFor();
       await page.getByRole('dialog').getByRole('textbox').fill('A first test.');
       await person.press(person.button('Override and roll back'));
       await this.#waitForTag('prod', '1.0.0');
