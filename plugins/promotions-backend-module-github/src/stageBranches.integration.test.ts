@@ -23,6 +23,18 @@ function stage(name: string, url: string, branch: string, last: string) {
           - { uses: ${last}, with: ${request} }`;
 }
 
+/** A stage in production that merges the branch of another stage. */
+function mergingStage(url: string) {
+  return `
+    - name: prod
+      environment: production
+      freight: [{ origin: default, sources: { direct: true } }]
+      promotion:
+        steps:
+          - { uses: git-open-pr, id: open, with: { repository: '${url}', sourceBranch: next, targetBranch: stage/live } }
+          - { uses: git-merge-pr, with: { repository: '${url}', number: '\${{ outputs.open.number }}' } }`;
+}
+
 describe('pull requests onto a rendered stage branch', () => {
   let github: TestGithub;
   let backend: Awaited<ReturnType<typeof startBackend>>;
@@ -39,8 +51,9 @@ describe('pull requests onto a rendered stage branch', () => {
       stage('eu', url, 'shared', 'git-wait-for-pr'),
       stage('us', url, 'shared', 'git-wait-for-pr'),
       stage('any', url, '${{ freight.version }}', 'git-merge-pr'),
+      mergingStage(url),
     ];
-    const repositories = [{ url, branches: ['stage/prod'] }];
+    const repositories = [{ url, branches: ['stage/prod', 'stage/live'] }];
     backend = await startBackend({
       features: [gitModule, githubModule],
       documents: {
@@ -105,6 +118,34 @@ spec:
     expect(again.steps[4].message).toContain('Nothing to push');
     expect(await github.repo.head('stage/dev')).toBe(head);
     expect(await github.repo.git('branch', '--list', '*/dev/*')).toBe('');
+  });
+
+  it('proposes and merges a branch only while it has the approved version', async () => {
+    const { repo } = github;
+    const setNext = (version: string) =>
+      repo.commit({ VERSION: version }, { branch: 'next' });
+    await repo.git('branch', 'stage/live', 'main');
+    await repo.git('branch', 'next', 'main');
+    await setNext('7.1.0');
+    repo.mergeableState = 'blocked';
+    const moved = await promote('prod', '7.1.0');
+    await until(async () => repo.pulls.find(({ head }) => head === 'next'));
+    await backend.client.createFreight(pipelineId, {
+      artifacts: [{ kind: 'generic', name: 'app', version: '7.2.0' }],
+    });
+    await setNext('7.2.0');
+    const { message } = await ended(moved);
+    repo.mergeableState = 'clean';
+    expect(message).toContain('would deploy 7.2.0 instead of 7.1.0');
+
+    const { steps } = await ended(await promote('prod', '7.0.0'));
+    expect(steps[0].message).toContain('would deploy 7.2.0 instead of 7.0.0');
+    expect(await filesOf('stage/live')).toBe('README.md');
+
+    await setNext('7.3.0');
+    expect((await ended(await promote('prod', '7.3.0'))).phase).toBe(
+      'Succeeded',
+    );
   });
 
   it('gives promotions that race for the branch a common history', async () => {

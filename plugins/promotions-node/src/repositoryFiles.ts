@@ -86,8 +86,16 @@ export interface PlannedPush {
   base: string;
   head: string;
   reader: CommitReader;
-  /** Fetches a branch into the clone. Returns its head, if it exists. */
-  fetch(branch: string): Promise<string | undefined>;
+  /** Returns `PlannedMerge.bases`, or none if no cloned commit changes the branch. */
+  basesOn(branch: string): Promise<string[]>;
+}
+
+/** A commit whose changes are about to reach another branch. */
+export interface PlannedMerge {
+  /** The merge bases, unless all files are replaced, then the branch's head. */
+  bases: string[];
+  head: string;
+  reader: CommitReader;
 }
 
 /** A change to an object outside git, as JSON. */
@@ -107,6 +115,8 @@ export interface PushContext {
    * @throws if the step must not push
    */
   beforePush?(push: PlannedPush): Promise<void>;
+  /** @throws if the change sets another version than the promoted one */
+  beforeMerge?(merge: PlannedMerge): Promise<void>;
   /** @throws if the change sets another version than the promoted one */
   beforeUpdate?(update: PlannedUpdate): Promise<void>;
 }

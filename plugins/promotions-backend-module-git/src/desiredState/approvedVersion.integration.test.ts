@@ -15,6 +15,10 @@ const update = (path: string, set: object) => ({
   with: { path, set, create: true },
 });
 const copy = { uses: 'copy', with: { from: STAGING, to: PROD } };
+const write = (path: string, content: string) => ({
+  uses: 'file-write',
+  with: { path, content },
+});
 const parse = (path: string) => ({
   id: 'read',
   uses: 'yaml-parse',
@@ -34,6 +38,10 @@ beforeAll(async () => {
     'request',
     'task',
     'branch',
+    'marker',
+    'shared',
+    'label',
+    'renamed',
     'note',
     'previous',
     'free',
@@ -96,6 +104,36 @@ beforeAll(async () => {
         pushing({ generateTargetBranch: true }, copy, commit),
       ],
       branch: [staging(), pushing({ targetBranch: 'live', force: true })],
+      marker: [
+        staging(),
+        pushing(
+          { targetBranch: 'live', force: true },
+          write('marker/prod/VERSION', VERSION),
+          commit,
+        ),
+      ],
+      shared: [
+        staging(),
+        pushing({ targetBranch: 'live', force: true }, setTag, commit),
+      ],
+      label: [
+        staging(),
+        prod(copy, update(PROD, { 'labels.version': VERSION })),
+      ],
+      renamed: [
+        staging(),
+        prod(
+          setTag,
+          {
+            uses: 'copy',
+            with: {
+              from: 'renamed/prod/job.yaml',
+              to: 'renamed/prod/tools.yaml',
+            },
+          },
+          { uses: 'delete', with: { path: 'renamed/prod/job.yaml' } },
+        ),
+      ],
       task: [
         staging(),
         {
@@ -161,20 +199,24 @@ describe('a stage in an environment', () => {
     expect((await shop.status(current)).currentlyIn).toHaveProperty('prod');
   });
 
-  it('does not call it a rollback if the copied file keeps the bad version', async () => {
-    const shop = pipelineOf('same');
-    const old = await shop.release('1.0.0', 'staging', 'prod');
-    await shop.release('1.1.0', 'staging', 'prod');
+  it.each(['same', 'label'])(
+    'does not call it a rollback if the copied file keeps the bad version (%s)',
+    async name => {
+      const shop = pipelineOf(name);
+      const old = await shop.release('1.0.0', 'staging', 'prod');
+      await shop.release('1.1.0', 'staging', 'prod');
 
-    expect((await shop.promote('prod', old)).message).toContain(
-      'would deploy 1.1.0 instead of 1.0.0',
-    );
-  });
+      expect((await shop.promote('prod', old)).message).toContain(
+        'would deploy 1.1.0 instead of 1.0.0',
+      );
+    },
+  );
 
   it.each([
     ['a value that a step has read', 'parsed'],
     ['the branch of a pull request', 'request'],
     ['a clone that replaces another branch', 'branch'],
+    ['such a clone with the approved version in a note', 'marker'],
   ])('pushes no other version through %s', async (_, name) => {
     const shop = pipelineOf(name);
     await remote.served('branch', '--force', 'live', 'main');
@@ -186,6 +228,26 @@ describe('a stage in an environment', () => {
       'would deploy 1.2.0 instead of 1.0.0',
     );
     expect(await remote.served('for-each-ref')).toEqual(refs);
+  });
+
+  it("carries staging's file to a branch on which it has its own", async () => {
+    const shop = pipelineOf('shared');
+    await remote.served('branch', '--force', 'live', 'main');
+    const approved = await shop.release('1.0.0', 'staging');
+    await shop.release('1.2.0', 'staging');
+    await shop.ship('prod', approved);
+
+    expect(
+      await remote.served('show', 'live:shared/prod/values.yaml'),
+    ).toContain('tag: 1.0.0');
+  });
+
+  it('renames a file that has another tag of the image', async () => {
+    const job = 'image: acme/shop:tools-3\n';
+    await remote.commit('Add a job', { 'renamed/prod/job.yaml': job });
+    await pipelineOf('renamed').release('1.0.0', 'staging', 'prod');
+
+    expect(await remote.file('renamed/prod/tools.yaml')).toContain('tools-3');
   });
 
   it('pushes no other version from a task', async () => {

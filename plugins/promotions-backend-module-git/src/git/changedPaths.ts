@@ -1,9 +1,14 @@
-import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  StepContext,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { LRUCache } from 'lru-cache';
+import { commitReader } from './commitReader';
 import { Access } from './environment';
 import { git, GitCall, gitOutput } from './Git';
 import { fetchRefs } from './remote';
-import { inScratchRepository } from './scratchRepository';
+import { inScratchRepository, ScratchCall } from './scratchRepository';
 import { WorkRepository } from './WorkRepository';
 
 const TARGET = 'refs/promotions/target';
@@ -13,6 +18,8 @@ const NAMES = ['--name-only', '--no-renames', '--ignore-submodules=none', '-z'];
 
 /** Cache of the files changed by recently checked pull requests. */
 const mergePathsCache = new LRUCache<string, string[]>({ max: 100 });
+/** Heads whose versions a step has checked, since it polls repeatedly. */
+const checkedHeads = new LRUCache<string, true>({ max: 1_000 });
 
 /**
  * Checks a push of a branch or a tag.
@@ -103,27 +110,61 @@ export async function assertMayMerge(
   throwIfDenied(access.refusal({ branch, paths }));
 }
 
+/** @throws TerminalError if a merge would deploy a version that is not approved */
+export async function assertMergesApprovedVersion(
+  access: Access,
+  request: { sourceBranch: string; targetBranch: string; head?: string },
+  context: StepContext<unknown> & PushContext,
+): Promise<void> {
+  const { sourceBranch, targetBranch, head } = request;
+  const key = `${context.idempotencyKey} ${targetBranch} ${head}`;
+  const isCheckedByPush = context.left?.some(
+    it => it.branch === sourceBranch && it.revision === (head ?? it.revision),
+  );
+  if (!context.stage.environment || isCheckedByPush || checkedHeads.has(key)) {
+    return;
+  }
+  await inScratchRepository(context.signal, async call => {
+    const refs = { targetBranch, head: head ?? `refs/heads/${sourceBranch}` };
+    const bases = [...(await fetchMerge(access, refs, [], call)), TARGET];
+    await context.beforeMerge?.({
+      bases,
+      head: HEAD,
+      reader: commitReader(call),
+    });
+  });
+  checkedHeads.set(key, head ? true : undefined);
+}
+
+/** Fetches both sides of a merge, and returns their merge bases. */
+async function fetchMerge(
+  access: Access,
+  { targetBranch, head }: { targetBranch: string; head: string },
+  options: string[],
+  call: ScratchCall,
+): Promise<string[]> {
+  const specs = [`+refs/heads/${targetBranch}:${TARGET}`, `+${head}:${HEAD}`];
+  if (!(await fetchRefs(access, { specs, options }, call))) {
+    throw new TerminalError(
+      `Branch "${targetBranch}" or ${head} not found in the repository. Push it first.`,
+    );
+  }
+  return mergeBases(TARGET, HEAD, call);
+}
+
 /** Lists the files that merging `head` would change. */
 export function pathsOfMerge(
   access: Access,
-  { targetBranch, head }: { targetBranch: string; head: string },
+  request: { targetBranch: string; head: string },
   signal: AbortSignal,
 ): Promise<string[]> {
   return inScratchRepository(signal, async call => {
-    const found = await fetchRefs(
+    const bases = await fetchMerge(
       access,
-      {
-        specs: [`+refs/heads/${targetBranch}:${TARGET}`, `+${head}:${HEAD}`],
-        options: ['--filter=blob:none'],
-      },
+      request,
+      ['--filter=blob:none'],
       call,
     );
-    if (!found) {
-      throw new TerminalError(
-        `Branch "${targetBranch}" or ${head} not found in the repository. Push it first.`,
-      );
-    }
-    const bases = await mergeBases(TARGET, HEAD, call);
     const paths: string[][] = [];
     // A head can revert what only one of several merge bases has.
     for (const base of bases.length > 0 ? bases : [TARGET]) {

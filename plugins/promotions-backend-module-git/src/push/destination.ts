@@ -5,8 +5,9 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { checkBranch } from '../git/arguments';
+import { mergeBases } from '../git/changedPaths';
 import { rebase } from '../git/rebase';
-import { Unpublished } from '../git/unpublished';
+import { fetchBranch, Unpublished } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
 import { generatedBranch } from '../steps/defaults';
 import { replaceFiles } from './replace';
@@ -42,6 +43,26 @@ export function pushesAllFiles({ repository, branch, context }: Push): boolean {
       repository.isCleared ||
       repository.isDetached)
   );
+}
+
+/** See `PlannedPush.basesOn`. */
+export async function basesOn(push: Push, name: string): Promise<string[]> {
+  const { repository, access } = push;
+  const { signal } = push.context;
+  const branch = checkBranch(name);
+  const tip = await fetchBranch(repository, access, { branch, signal });
+  if (!tip) {
+    return [];
+  }
+  if (branch === push.branch) {
+    // A rebase carries only the commits of the steps.
+    const carriesClone =
+      pushesAllFiles(push) ||
+      (await repository.contains(await repository.head(), tip));
+    return carriesClone ? [tip] : [];
+  }
+  const call = { cwd: repository.directory, signal };
+  return [...(await mergeBases(tip, 'HEAD', call)), tip];
 }
 
 /** Returns the commit to push, which descends from the head of the branch. */

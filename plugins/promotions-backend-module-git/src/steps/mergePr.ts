@@ -11,7 +11,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
-import { assertMayMerge } from '../git/changedPaths';
+import {
+  assertMayMerge,
+  assertMergesApprovedVersion,
+} from '../git/changedPaths';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
 import {
@@ -121,6 +124,7 @@ async function poll(
     return finishRequest(access, request, context);
   }
   await assertMayMerge(access, request, signal);
+  await assertMergesApprovedVersion(access, request, context);
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
   if (!lease) {

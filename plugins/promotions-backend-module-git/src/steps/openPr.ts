@@ -15,7 +15,10 @@ import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import { PULL_REQUEST_SOURCE } from '../forges/pullRequestSource';
 import { checkBranch } from '../git/arguments';
-import { assertMayPropose } from '../git/changedPaths';
+import {
+  assertMayPropose,
+  assertMergesApprovedVersion,
+} from '../git/changedPaths';
 import { defaultSubject, generatedBranch } from './defaults';
 import {
   conditionOf,
@@ -263,6 +266,7 @@ async function findRequest(
     return own ?? existing;
   }
   await assertMayPropose(call.repository, context.config, context.signal);
+  await assertMergesApprovedVersion(call.repository, context.config, context);
   // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = await newRequest(forge, context);
   return provider.edit(call, { number: existing.number, title, body });
@@ -272,7 +276,9 @@ async function open(
   forge: Forge,
   context: StepContext<Config>,
 ): Promise<PullRequest> {
-  await assertMayPropose(forge.call.repository, context.config, context.signal);
+  const { repository } = forge.call;
+  await assertMayPropose(repository, context.config, context.signal);
+  await assertMergesApprovedVersion(repository, context.config, context);
   const request = await newRequest(forge, context);
   await context.beforeEffect();
   try {

@@ -9,16 +9,20 @@ import {
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { checkBranch } from '../git/arguments';
 import { assertMayPush } from '../git/changedPaths';
 import { CommitterFor } from '../git/identity';
 import { resolveAccess } from '../git/remote';
 import { stepOf } from '../git/trailers';
-import { fetchBranch, findUnpublished, Unpublished } from '../git/unpublished';
+import { findUnpublished, Unpublished } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
 import { adopt, adoptPublished } from '../push/adopt';
 import { waitingForBranch } from '../push/branchLease';
-import { pushesAllFiles, targetBranchOf, tipToPush } from '../push/destination';
+import {
+  basesOn,
+  pushesAllFiles,
+  targetBranchOf,
+  tipToPush,
+} from '../push/destination';
 import {
   assertNoForeignCommits,
   createTargetBranch,
@@ -125,11 +129,7 @@ export function createGitPushRunner(
           base: repository.base,
           head: await repository.head(),
           reader: repository.reader(),
-          fetch: name =>
-            fetchBranch(repository, access, {
-              branch: checkBranch(name),
-              signal: context.signal,
-            }),
+          basesOn: name => basesOn(push, name),
         });
         const before = attemptsBefore(push);
         let canBatch =

@@ -42,8 +42,14 @@ const repositoryOf = (path: string) =>
   new ImageRepository(`${registry.url}/v2/${path}`);
 
 function documents() {
+  const clone = { uses: 'git-clone', with: { url: remote.url } };
+  const post = (path: string, json?: object) => ({
+    uses: 'http',
+    with: { method: 'POST', url: `${ci.url}${path}`, json },
+  });
+  const job = post(`/${TAG}`);
   const commit = (name: string, set: object) => [
-    { uses: 'git-clone', with: { url: remote.url } },
+    clone,
     { uses: 'yaml-update', with: { path: `${name}.yaml`, set } },
     { uses: 'git-commit', with: { message: 'Deploy' } },
     { uses: 'git-push', retry: { errorThreshold: 1 } },
@@ -51,8 +57,17 @@ function documents() {
   const copy = { from: `${proxy.url}/copied`, to: `${proxy.url}/prod/copied` };
   const steps = {
     tag: commit('tag', { 'image.tag': TAG }),
-    digest: commit('digest', { 'image.tag': `${TAG}@${DIGEST}` }),
-    job: [{ uses: 'http', with: { method: 'POST', url: `${ci.url}/${TAG}` } }],
+    digest: [
+      ...commit('digest', { 'image.tag': `${TAG}@${DIGEST}` }),
+      post('/chat', { text: TAG }),
+    ],
+    job: [job, post('/chat', { text: DIGEST })],
+    mixed: [...commit('mixed', { 'image.tag': 'none' }), job],
+    notes: [
+      clone,
+      { uses: 'file-write', with: { path: 'notes.txt', content: DIGEST } },
+      ...commit('notes', { 'image.tag': TAG }).slice(1),
+    ],
     copied: [
       { uses: 'oci-copy', with: copy },
       ...commit('copied', { 'image.tag': TAG }),
@@ -91,7 +106,12 @@ beforeAll(async () => {
   cosign = await Cosign.withNewKey(directory.resolve('cosign'));
   remote = await BareRemote.start(
     {},
-    { 'tag.yaml': EMPTY, 'digest.yaml': EMPTY, 'copied.yaml': EMPTY },
+    Object.fromEntries(
+      ['tag', 'digest', 'copied', 'mixed', 'notes'].map(it => [
+        `${it}.yaml`,
+        EMPTY,
+      ]),
+    ),
   );
   const check = { uses: 'signature', with: { key: 'release' }, ttl: '2s' };
   const repositories = [
@@ -191,11 +211,17 @@ describe('a stage that writes only the tag', () => {
     expect(await remote.file('tag.yaml')).not.toContain('2.1.0');
   });
 
-  it('does not send a tag that has moved to a CI job', async () => {
-    const { pushSigned, create, promote } = await open('job');
+  it.each([
+    ['to a CI job, although a message has the digest', 'job'],
+    ['to a CI job after a push', 'mixed'],
+    ['to git, although release notes have the digest', 'notes'],
+  ])('does not send a tag that has moved %s', async (_, name) => {
+    const { pushSigned, create, promote } = await open(name);
     const freight = await create('1.0.0', await pushSigned('1.0.0'));
-    await repositoryOf('job').image('1.0.0');
-    expect((await promote(freight)).message).toContain('job:1.0.0 points to');
+    await repositoryOf(name).image('1.0.0');
+    expect((await promote(freight)).message).toContain(
+      `${name}:1.0.0 points to`,
+    );
     expect(ci.requests).toEqual([]);
   });
 });

@@ -8,6 +8,7 @@ import {
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
+  PlannedMerge,
   PlannedPush,
   PlannedUpdate,
 } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -81,7 +82,7 @@ export class PushGuard {
     };
     const check = this.#versionCheck(pass, index);
     if (pass.task) {
-      await check?.checkPush(push, { branch: place.branch, fields: [] });
+      await check?.checkPush(push, { branch: place.branch });
       return;
     }
     const steps = await this.store.readWritingSteps(pipelineId, stage.name);
@@ -89,10 +90,12 @@ export class PushGuard {
     const last = writesTo(place, steps, declared).find(({ commit }) => commit);
     const previous =
       last?.values && withCurrentOrigins(last.values, stage, facts.freight);
-    const mustSetFields = pushes.length === 1 && declared.length === 0;
-    const unset = await check?.checkPush(push, {
+    const staleOrigins = await check?.checkPush(push, {
       branch: place.branch,
-      fields: (mustSetFields && previous?.fields) || [],
+      isOnlyPush: pushes.length === 1,
+      undeclaredPaths: pathsOf(
+        (declared.length === 0 && previous?.fields) || [],
+      ),
     });
     const members = facts.freight.filter(({ id }) => pass.freight.includes(id));
     const written = await recordWrite({
@@ -116,7 +119,7 @@ export class PushGuard {
     const fields = written.fields.map(field => {
       const { origin = members[0].origin } = field;
       return members.some(it => it.origin === origin)
-        ? { ...field, ineffective: unset?.includes(origin) || undefined }
+        ? { ...field, ineffective: staleOrigins?.includes(origin) || undefined }
         : field;
     });
     const isAutomatic = promotion?.trigger === 'policy';
@@ -164,6 +167,11 @@ export class PushGuard {
   /** @throws VersionCheckError */
   async beforeUpdate(pass: WorkPass, index: number, update: PlannedUpdate) {
     await this.#versionCheck(pass, index)?.checkUpdate(update);
+  }
+
+  /** @throws VersionCheckError */
+  async beforeMerge(pass: WorkPass, index: number, merge: PlannedMerge) {
+    await this.#versionCheck(pass, index)?.checkMerge(merge);
   }
 
   /** Outside environments, the document's authors decide what is deployed. */

@@ -4,34 +4,40 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   imagesIn,
-  isFileHash,
-  VersionField,
+  isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
+  CommitReader,
+  PlannedMerge,
   PlannedPush,
   PlannedUpdate,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { posix } from 'node:path';
 import { messageOf } from '../../lib/messageOf';
 import type { WorkPass } from '../worker/pass';
-import { pathsOf, withValues } from './fieldValues';
-import { valuesIn, valuesInDocuments } from './findReferences';
-import { Mention, mentionsIn, Role, without } from './mentions';
+import { valuesInDocuments } from './findReferences';
+import { Mention, mentionsIn, readMentions, without } from './mentions';
 import {
+  deploysApproved,
   findOtherVersion,
-  hasOtherImage,
-  isVersion,
+  findStaleVersions,
   versionOf,
 } from './otherVersions';
 
-/** Maximum number of files that are in memory at once. */
-const READ_BATCH_SIZE = 200;
 /** Maximum number of values that are looked up among the old versions. */
 const MAX_LOOKUPS = 200;
 /** The files that usually have the image, beside one that a stage changes. */
 const IMAGE_FILES = ['kustomization.yaml', 'values.yaml', 'deployment.yaml'];
-const PROSE = /\.(md|adoc|rst)$/i;
+
+interface PushOptions {
+  /** The branch where the change ends up. */
+  branch: string;
+  /** Whether no other push of the promotion can set the version. */
+  isOnlyPush?: boolean;
+  /** Files in which the stage last set the version, if no step names a field. */
+  undeclaredPaths?: string[];
+}
 
 /** A step would write a version that was not approved, or cannot be checked. */
 export class VersionCheckError extends TerminalError {}
@@ -57,53 +63,61 @@ export class VersionCheck {
     await this.#assertApproved(old, next);
   }
 
+  /** @throws VersionCheckError */
+  async checkMerge({ reader, bases, head }: PlannedMerge): Promise<void> {
+    const paths = await this.#git(reader.changedPaths(bases[0], head));
+    const [after, ...before] = await this.#read(
+      reader,
+      [head, ...bases],
+      paths,
+    );
+    // A branch with files for each stage also carries the versions of the others.
+    const isOwn = ({ path }: Mention) =>
+      path.includes(this.pass.plan.stage.name);
+    const hasOwnFiles = after.some(
+      it => isOwn(it) && this.#deploys(it, this.#approved),
+    );
+    await this.#assertApproved(
+      before.flat(),
+      hasOwnFiles ? after.filter(isOwn) : after,
+      () => this.#readDeleted(reader, bases[0], head, paths),
+    );
+  }
+
   /**
-   * @param options - `branch` is where the change ends up. `fields` are those
-   * that the push must set, although no step names them.
    * @returns the origins whose images the files still have in another version
    * @throws VersionCheckError
    */
-  async checkPush(
-    push: PlannedPush,
-    { branch, fields }: { branch: string; fields: VersionField[] },
-  ): Promise<string[]> {
+  async checkPush(push: PlannedPush, options: PushOptions): Promise<string[]> {
     const { base, head, reader } = push;
     const changed = await this.#git(reader.changedPaths(base, head));
-    const [before, after] = await this.#read(push, [base, head], changed);
-    await this.#assertApproved(before, after);
-    const isWritten = (freight: Freight) =>
-      after.some(({ value }) => isVersion(value, freight));
-    const members = this.#approved.filter(({ id }) =>
-      this.pass.freight.includes(id),
+    const [before, after] = await this.#read(reader, [base, head], changed);
+    await this.#assertApproved(before, after, () =>
+      this.#readDeleted(reader, base, head, changed),
     );
-    const unwritten = members.filter(it => !isWritten(it));
     // A clone of another branch brings its own version along.
-    const tip =
-      branch !== push.clonedBranch &&
-      unwritten.length > 0 &&
-      (await this.#git(push.fetch(branch)));
-    if (tip) {
-      const carried = await this.#git(reader.changedPaths(tip, head));
-      const [old, next] = await this.#read(push, [tip, head], carried);
-      await this.#assertApproved(old, next);
+    const bases =
+      options.branch === push.clonedBranch
+        ? []
+        : await this.#git(push.basesOn(options.branch));
+    if (bases.length > 0) {
+      await this.checkMerge({ reader, bases, head });
     }
-    for (const member of members) {
-      const own = fields.filter(
-        it => it.origin === member.origin && !isFileHash(it),
-      );
-      const folders = pathsOf(own).map(posix.dirname);
-      if (
-        own.length > 0 &&
-        changed.every(path => folders.includes(posix.dirname(path))) &&
-        !without(after, before).some(({ value }) => isVersion(value, member))
-      ) {
-        await this.#assertReplaced(push, own, member);
-      }
-    }
-    return this.#withOtherImages(push, members, changed, after);
+    const unwritten = this.#approved.filter(
+      member =>
+        this.pass.freight.includes(member.id) &&
+        !after.some(it => this.#deploys(it, [member])),
+    );
+    return unwritten.length > 0
+      ? this.#checkStale(push, options, unwritten, changed)
+      : [];
   }
 
-  async #assertApproved(before: Mention[], after: Mention[]) {
+  async #assertApproved(
+    before: Mention[],
+    after: Mention[],
+    readDeleted = async (): Promise<Mention[]> => [],
+  ) {
     const approved = this.#approved;
     const added = without(after, before);
     // The usual change needs no query.
@@ -115,55 +129,60 @@ export class VersionCheck {
       return;
     }
     const known = await this.#known([...added, ...without(before, after)]);
-    const other = findOtherVersion({ before, after }, { approved, known });
+    const isRollback = isRollbackPromotion(this.pass.promotion);
+    const find = (deleted: Mention[]) =>
+      findOtherVersion(
+        { before, after, deleted, isRollback },
+        { approved, known },
+      );
+    const other = find([]) && find(await readDeleted());
     if (other) {
       this.#refuse(other, versionOf(other.value, known));
     }
   }
 
   /** A copied file can have the very version that a rollback is to replace. */
-  async #assertReplaced(
+  async #checkStale(
     { reader, head }: PlannedPush,
-    fields: VersionField[],
-    member: Freight,
-  ) {
-    const [files] = await this.#git(reader.read([head], pathsOf(fields)));
-    const held = await withValues(fields, files).catch(() => []);
-    const values = held.flatMap(({ value }) => value ?? []);
-    if (values.length > 0 && !values.some(it => isVersion(it, member))) {
-      const [{ path, key = [], value = '' }] = held;
-      const other = versionOf(value, await this.lookUp(values));
-      if (other) {
-        this.#refuse({ path, label: key.join('.'), value }, other);
-      }
-    }
-  }
-
-  async #withOtherImages(
-    push: PlannedPush,
+    { isOnlyPush, undeclaredPaths = [] }: PushOptions,
     members: Freight[],
     changed: string[],
-    after: Mention[],
   ): Promise<string[]> {
-    const unset = members.filter(
-      member =>
-        imagesIn([member]).length > 0 &&
-        !after.some(
-          it => it.role === Role.Image && isVersion(it.value, member),
-        ),
-    );
-    if (unset.length === 0) {
-      return [];
-    }
+    const { promotion, plan } = this.pass;
+    const folders = undeclaredPaths.map(posix.dirname);
+    // A stage that writes to another folder may have abandoned its old files.
+    const required = changed.every(it => folders.includes(posix.dirname(it)))
+      ? undeclaredPaths
+      : [];
     const beside = changed.flatMap(path =>
       IMAGE_FILES.map(name => posix.join(posix.dirname(path), name)),
     );
-    const [nearby] = await this.#read(push, [push.head], [...new Set(beside)]);
-    const mentions = [...after, ...nearby];
+    const [mentions] = await this.#read(
+      reader,
+      [head],
+      [...changed, ...beside, ...required],
+    );
     const known = await this.#known(mentions);
-    return unset
-      .filter(it => hasOtherImage(mentions, { approved: [it], known }))
-      .map(({ origin }) => origin);
+    const rolledBack = (isRollbackPromotion(promotion) && plan.replaces) || [];
+    return members.flatMap(member => {
+      const stale = findStaleVersions(mentions, { approved: [member], known });
+      for (const mention of isOnlyPush ? stale : []) {
+        const other = versionOf(mention.value, known);
+        if (
+          other?.origin === member.origin &&
+          (required.includes(mention.path) || rolledBack.includes(other.id))
+        ) {
+          this.#refuse(mention, other);
+        }
+      }
+      return stale.length > 0 && imagesIn([member]).length > 0
+        ? member.origin
+        : [];
+    });
+  }
+
+  #deploys(mention: Mention, approved: Freight[]): boolean {
+    return deploysApproved(mention, { approved, known: [] });
   }
 
   #known(mentions: Mention[]): Promise<Freight[]> {
@@ -173,20 +192,19 @@ export class VersionCheck {
     return this.lookUp([...new Set(values)].slice(0, MAX_LOOKUPS));
   }
 
-  /** Returns the mentions in the files, for each commit. */
-  async #read({ reader }: PlannedPush, commits: string[], all: string[]) {
-    const paths = all.filter(path => !PROSE.test(path));
-    const found = commits.map((): Mention[][] => []);
-    for (let start = 0; start < paths.length; start += READ_BATCH_SIZE) {
-      const batch = paths.slice(start, start + READ_BATCH_SIZE);
-      const read = await this.#git(reader.read(commits, batch));
-      for (const [n, files] of read.entries()) {
-        for (const [path, file] of files) {
-          found[n].push(mentionsIn(path, [...(await valuesIn(path, file))]));
-        }
-      }
-    }
-    return found.map(each => each.flat());
+  #read(reader: CommitReader, commits: string[], paths: string[]) {
+    return this.#git(readMentions(reader, commits, paths));
+  }
+
+  async #readDeleted(
+    reader: CommitReader,
+    base: string,
+    head: string,
+    changed: string[],
+  ) {
+    const reversed = await this.#git(reader.changedPaths(head, base));
+    const deleted = reversed.filter(path => !changed.includes(path));
+    return (await this.#read(reader, [base], deleted))[0];
   }
 
   #git<T>(result: Promise<T>): Promise<T> {
@@ -198,10 +216,7 @@ export class VersionCheck {
     });
   }
 
-  #refuse(
-    { path, label, value }: Pick<Mention, 'path' | 'label' | 'value'>,
-    other: Freight | undefined,
-  ): never {
+  #refuse({ path, label, value }: Mention, other: Freight | undefined): never {
     const [first] = this.#approved;
     const expected = freightVersion(
       this.#approved.find(it => it.origin === other?.origin) ?? first,

@@ -2,31 +2,58 @@ import {
   parseReference,
   withJoinedDigests,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { posix } from 'node:path';
 import { WORD } from './fieldValues';
-import { FoundValue } from './findReferences';
+import { FoundValue, valuesIn } from './findReferences';
 
 /** How strongly its key or its form suggests that a value selects what runs. */
-export const Role = { Other: 0, Version: 1, Image: 2 };
+export enum Role {
+  Other,
+  Version,
+  Image,
+}
 
 /** A word in a file that may refer to a version. */
 export interface Mention {
   path: string;
   /** Its key, or the word before it. */
   label: string;
-  /** Identifies its position, regardless of the order of lists. */
+  /** Identifies its position in the file, regardless of the order of lists. */
   place: string;
   /** A tag includes the digest beside it. */
   value: string;
   /** The images or charts that the value, or a key beside it, names. */
   names: string[];
-  role: number;
+  role: Role;
 }
 
 const IMAGE_KEY = /(image|tag|digest)s?\W*$/i;
 const VERSION_KEY = /((?<!api)version|revision|\bref|release)\W*$/i;
 const DESCRIPTIVE_KEY = /(labels|annotations)$/i;
 const PREVIOUS_KEY = /previous/i;
+const PROSE = /\.(md|adoc|rst)$/i;
+/** Maximum number of files that are in memory at once. */
+const READ_BATCH_SIZE = 200;
+
+/** Returns the mentions in the files, for each commit. */
+export async function readMentions(
+  reader: CommitReader,
+  commits: string[],
+  all: string[],
+): Promise<Mention[][]> {
+  const paths = [...new Set(all)].filter(path => !PROSE.test(path));
+  const found = commits.map((): Mention[][] => []);
+  for (let start = 0; start < paths.length; start += READ_BATCH_SIZE) {
+    const batch = paths.slice(start, start + READ_BATCH_SIZE);
+    for (const [n, files] of (await reader.read(commits, batch)).entries()) {
+      for (const [path, file] of files) {
+        found[n].push(mentionsIn(path, [...(await valuesIn(path, file))]));
+      }
+    }
+  }
+  return found.map(each => each.flat());
+}
 
 /** Lists the words of a file that may refer to a version. */
 export function mentionsIn(path: string, found: FoundValue[]): Mention[] {
@@ -94,12 +121,12 @@ function wordsOf(
     const role = isImage || digest ? Role.Image : roleOf(label);
     return (role === Role.Other && !/\d/.test(value)) ||
       (repository !== undefined && !isImage && role === Role.Image) ||
-      PREVIOUS_KEY.test(label)
+      [...keys, label].some(it => PREVIOUS_KEY.test(it))
       ? []
       : {
           path,
           label: index === 0 ? keys.join('.') : label,
-          place: JSON.stringify([path, document, keys, label]),
+          place: JSON.stringify([document, keys, label]),
           value,
           names: isDescriptive ? [] : names,
           role: isDescriptive ? Role.Other : role,
@@ -107,7 +134,7 @@ function wordsOf(
   });
 }
 
-function roleOf(label: string): number {
+function roleOf(label: string): Role {
   if (IMAGE_KEY.test(label)) {
     return Role.Image;
   }
@@ -116,7 +143,8 @@ function roleOf(label: string): number {
 
 /** Returns the mentions that the others lack. */
 export function without(mentions: Mention[], others: Mention[]): Mention[] {
-  const idOf = (it: Mention) => JSON.stringify([it.place, it.names, it.value]);
+  const idOf = (it: Mention) =>
+    JSON.stringify([it.path, it.place, it.names, it.value]);
   const ids = new Set(others.map(idOf));
   return mentions.filter(it => !ids.has(idOf(it)));
 }

@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { valuesIn } from './findReferences';
 import { mentionsIn } from './mentions';
-import { findOtherVersion, hasOtherImage } from './otherVersions';
+import { findOtherVersion, findStaleVersions } from './otherVersions';
 
 const digest = (n: number) => `sha256:${String(n).repeat(64)}`;
 const [D0, D1, D2, D9] = [0, 1, 2, 9].map(digest);
@@ -42,7 +42,13 @@ const PIPELINES = {
   ),
 };
 
-type Options = { path?: string; kind?: keyof typeof PIPELINES };
+type Options = {
+  path?: string;
+  kind?: keyof typeof PIPELINES;
+  isRollback?: boolean;
+  deleted?: string;
+  overlay?: string;
+};
 type Case = [title: string, before: string, after: string, options?: Options];
 
 async function read(text: string, path = 'prod/values.yaml') {
@@ -54,7 +60,12 @@ async function find(...[, before, after, options = {}]: Case) {
   const known = PIPELINES[options.kind ?? 'image'];
   const change = {
     before: await read(before, options.path),
-    after: await read(after, options.path),
+    after: [
+      ...(await read(after, options.path)),
+      ...(await read(options.overlay ?? '', 'prod/kustomization.yaml')),
+    ],
+    deleted: await read(options.deleted ?? '', 'prod/old.yaml'),
+    isRollback: options.isRollback,
   };
   return findOtherVersion(change, { approved: [known[1]], known });
 }
@@ -69,6 +80,8 @@ const pods = (...tags: string[]) =>
 const overlay = (entry: string) => `images: [{ ${entry} }]\n`;
 const note = "metadata: { annotations: { version: '1.1.0' } }\n";
 const chart = { kind: 'chart' } as const;
+const rollback = { isRollback: true };
+const overridden = { overlay: overlay(`name: ${repository}, newTag: 1.1.0`) };
 
 // prettier-ignore
 const REFUSED: Case[] = [
@@ -101,6 +114,12 @@ const REFUSED: Case[] = [
   ['a chart dependency', '', 'dependencies: [{ name: shop, version: 9.9.9 }]', chart],
   ['a HelmRelease', '', 'spec: { chart: shop, version: 1.2.0 }', chart],
   ['a generic version', 'version: 1.0.0', 'version: 9.9.9', { kind: 'generic' }],
+  ['a rollback that spreads the bad version', pods('1.2.0', '0.9.0'), pods('1.1.0', '1.2.0'), rollback],
+  ['a second tag that leaves the current version', `${tag('1.0.0')}b: { tag: 1.0.0 }`, `${tag('1.1.0')}b: { tag: latest }`],
+  ['the short tag of another version', pods('1.0'), pods('1.2')],
+  ['a base whose overlay sets another image', '', pods('1.2.0'), { overlay: overlay('name: web, newTag: 1.1.0') }],
+  ['an overlay above a correct one', '', overlay(`name: ${repository}, newTag: 1.2.0`), { ...overridden, path: 'eu/kustomization.yaml' }],
+  ['a file that is moved into place', '', pods('1.2.0'), { deleted: pods('1.2.0') }],
   ['a commit', '', `resources: ['https://git.example/shop?ref=${'c'.repeat(39)}1']`, { kind: 'commit' }],
 ];
 
@@ -120,6 +139,15 @@ const ALLOWED: Case[] = [
   ['the next development version', 'version: 1.1.0', 'version: 1.3.0-SNAPSHOT'],
   ['a label', '', `${pods('1.1.0')}metadata: { labels: { version: 1.2.0 } }`],
   ['a placeholder in a copied base', '', pods('latest') + overlay(`name: ${repository}, newTag: 1.1.0`)],
+  ['a nested `previous.tag`', 'previous: { tag: 1.0.0 }', 'previous: { tag: 1.2.0 }'],
+  ['a nested `previous.image`', '', `previous: { image: '${repository}:1.2.0' }`],
+  ['a sidecar that had the number of an old version', `${tag('1.2.0')}proxy: { ${tag('1.0.0')} }`, `${tag('1.1.0')}proxy: { ${tag('1.3.0')} }`],
+  ['a new base that the overlay overrides', '', pods('1.0.0'), overridden],
+  ['a changed base that the overlay overrides', pods('latest'), pods('dev'), overridden],
+  ['a renamed file', '', pods('tools-3'), { deleted: pods('tools-3') }],
+  ['a short tag', tag('1.0'), tag('1.1') + pods('1.1-alpine')],
+  ['a blue-green rollback', pods('1.2.0', '1.1.0'), pods('1.1.0', '1.2.0'), rollback],
+  ['a record of the version that is rolled back', `${tag('1.2.0')}lastTag: 1.0.0`, `${tag('1.1.0')}lastTag: 1.2.0`, rollback],
   ['a comment', '', `# was ${repository}:1.2.0\nTAG=1.1.0`, { path: '.env' }],
   ["another chart's version", '', 'dependencies: [{ name: shop, version: 1.1.0 }, { name: redis, version: 1.2.0 }]', chart],
   ['an image in a chart', tag('2.0.0'), `${tag('1.2.0')}version: 1.1.0`, chart],
@@ -150,7 +178,8 @@ it.each([
   [`${note}image: redis:1.0.0`, false],
 ])('%j has only the image of another version: %s', async (text, expected) => {
   const known = PIPELINES.image;
-  expect(hasOtherImage(await read(text), { approved: [known[1]], known })).toBe(
+  const versions = { approved: [known[1]], known };
+  expect(findStaleVersions(await read(text), versions).length > 0).toBe(
     expected,
   );
 });

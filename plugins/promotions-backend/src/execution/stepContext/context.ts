@@ -273,6 +273,7 @@ export function createStepContext(
         await checkPushedTags(pass, context, push);
         await guard.beforePush(pass, options, push);
       },
+      beforeMerge: merge => guard.beforeMerge(pass, options.index, merge),
       beforeUpdate: update => guard.beforeUpdate(pass, options.index, update),
     }),
   };

@@ -12,8 +12,13 @@ import {
   TaggedImage,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { definitionOf } from '../../engine/work/work';
-import { pushesToGit } from '../desiredState/destinations';
-import { findReferences } from '../desiredState/findReferences';
+import { valuesInDocuments } from '../desiredState/findReferences';
+import {
+  Mention,
+  mentionsIn,
+  readMentions,
+  Role,
+} from '../desiredState/mentions';
 import type { WorkPass } from '../worker/pass';
 
 /*
@@ -30,22 +35,15 @@ export async function checkPushedTags(
   { reader, base, head }: PlannedPush,
 ): Promise<void> {
   for (const image of signedImages(pass, context)) {
-    const [files] = await reader.read(
-      [head],
-      await reader.changedPaths(base, head),
+    const changed = await reader.changedPaths(base, head);
+    const [mentions] = await readMentions(reader, [head], changed);
+    const isPinned = mentions.some(
+      it => it.role === Role.Image && it.value.includes(image.digest),
     );
-    const hex = image.digest.split(':')[1];
-    const references = await Promise.all(
-      [...files].map(([path, file]) =>
-        findReferences(path, file, value => value.includes(hex)),
-      ),
-    );
-    const isPinned = references
-      .flat()
-      .some(({ key }) => !key?.includes('annotations'));
     if (
-      !isPinned &&
-      [...files.values()].some(it => it.text.includes(image.tag))
+      isPinned
+        ? hasUnpinnedImage(mentions, image)
+        : mentions.some(it => it.value.includes(image.tag))
     ) {
       await assertUnmoved(pass, context, image);
     }
@@ -58,21 +56,45 @@ export async function checkConfiguredTags(
   context: Context,
   { index, runner }: { index: number; runner: StepRunner },
 ): Promise<void> {
-  const writes = runner.writes?.(definitionOf(pass, index).with) ?? 'resources';
-  const deploys = writes === 'resources' && !runner.passive && !runner.pure;
+  const writes =
+    runner.writes?.(definitionOf(pass, index).with) ??
+    (runner.files ? 'files' : 'resources');
   // A step that has an output is polling for what it has already started.
-  if (!deploys || context.lastOutput || pushesToGit(pass.plan.stage)) {
+  if (
+    writes !== 'resources' ||
+    runner.passive ||
+    runner.pure ||
+    context.lastOutput
+  ) {
     return;
   }
-  const { steps } = pass.plan.stage.promotion;
   for (const image of signedImages(pass, context)) {
+    const mentions = mentionsIn('', [...valuesInDocuments([context.config])]);
+    const isPinned = readsDigest(
+      pass.plan.stage.promotion.steps.slice(0, index + 1),
+    );
     if (
-      JSON.stringify(context.config).includes(image.tag) &&
-      !readsDigest(steps)
+      isPinned
+        ? hasUnpinnedImage(mentions, image)
+        : JSON.stringify(context.config).includes(image.tag)
     ) {
       await assertUnmoved(pass, context, image);
     }
   }
+}
+
+/** Once the digest is written, the tag matters only in an image without it. */
+function hasUnpinnedImage(mentions: Mention[], { tag, digest }: TaggedImage) {
+  return mentions.some(
+    ({ role, value, path }) =>
+      role === Role.Image &&
+      value.includes(tag) &&
+      !value.includes(digest) &&
+      // Such as `IMAGE_DIGEST` beside `IMAGE_TAG`.
+      !mentions.some(
+        it => it.path === path && it.role === role && it.value === digest,
+      ),
+  );
 }
 
 /** An image that an earlier step has copied is deployed from its destination. */

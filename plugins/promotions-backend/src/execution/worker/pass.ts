@@ -117,7 +117,10 @@ export interface WorkHost {
    */
   checkAbort?(): Promise<void>;
   /** Absent in previews, which push nothing. */
-  guard?: Pick<PushGuard, 'beforePush' | 'beforeUpdate' | 'holdsVersions'>;
+  guard?: Pick<
+    PushGuard,
+    'beforePush' | 'beforeMerge' | 'beforeUpdate' | 'holdsVersions'
+  >;
   /** Absent in previews. */
   lookUpTag?(
     pipelineId: string,

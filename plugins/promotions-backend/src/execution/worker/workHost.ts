@@ -225,6 +225,7 @@ export function workHost(
     },
     guard: guard && {
       beforePush: (...args) => guard.beforePush(...args).catch(endPass),
+      beforeMerge: (...args) => guard.beforeMerge(...args).catch(endPass),
       beforeUpdate: (...args) => guard.beforeUpdate(...args).catch(endPass),
       holdsVersions: (...args) => guard.holdsVersions(...args).catch(endPass),
     },

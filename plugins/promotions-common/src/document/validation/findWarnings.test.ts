@@ -275,6 +275,7 @@ describe('a stage that requires a signature', () => {
     [{ tag: '${{ freight.images.shop.tag }}' }, 1],
     [{ tag, digest: '${{ freight.images.shop.digest }}' }, 0],
     [{ message: tag }, 0],
+    [{ tag, message: '${{ freight.images.shop.digest }}' }, 1],
   ])('and writes %j has %i warnings', (values, count) => {
     expect(warningsOf({ gates, ...writing(values) })).toHaveLength(count);
     expect(warningsOf(writing(values))).toEqual([]);

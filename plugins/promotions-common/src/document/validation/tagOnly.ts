@@ -7,12 +7,14 @@ export const WRITES_ONLY_TAG =
 
 const TAG = /freight\.(version\b|images\b.*\.tag\b)/;
 /** Keys whose text is for people. */
-const PROSE = /^(message|title|description|comment)$/;
+const PROSE = /^(message|title|description|comment|text)$/;
 
-/** Whether an expression reads a digest, or a reference that has one. */
+/** Whether a step writes a digest, other than in a message or as a source. */
 export function readsDigest(steps: unknown): boolean {
-  return expressionsIn(steps).some(({ expression }) =>
-    /\.(digest|reference)\b/.test(expression),
+  return expressionsIn(steps).some(
+    ({ expression, path }) =>
+      /\.(digest|reference)\b/.test(expression) &&
+      !path.some(key => key === 'from' || PROSE.test(String(key))),
   );
 }
 
