@@ -91,6 +91,7 @@ describe('yaml-parse', () => {
       'byte order mark (U+FEFF) inside a document at line 2',
     ],
     ['a: 1\rb: 2\r', 'Save it with LF or CRLF line endings.'],
+    ['a: 1\n{{- if .b }}\nb: 2\n{{- end }}\n', 'Template blocks such as'],
   ])('reports invisible characters in %j', async (text, message) => {
     await expect(outputOf(text, { x: 'document' })).rejects.toThrow(message);
   });

@@ -27,6 +27,8 @@ const OPTIONS = {
 /** No-break spaces, which are often pasted from web pages and chats. */
 const NO_BREAK_SPACE = /(?<=^[\t -]*|^[^#\n]*:[\t ]*)[\u00a0\u202f]/m;
 
+const TEMPLATE_BLOCK = /^[\t ]*\{\{/m;
+
 /** A YAML syntax error and its offset. */
 export class YamlSyntaxError extends Error {
   constructor(message: string, readonly offset: number) {
@@ -36,9 +38,12 @@ export class YamlSyntaxError extends Error {
   /** @param start - offset of the document in the file */
   toTerminalError(text: string, start: number): TerminalError {
     const spaceOffset = NO_BREAK_SPACE.exec(text)?.index;
+    const templateHint = TEMPLATE_BLOCK.test(text)
+      ? ' Template blocks such as `{{ if }}` are not supported. Move the version to a plain values file.'
+      : '';
     const hint =
       spaceOffset === undefined
-        ? ''
+        ? templateHint
         : ` There is a no-break space ${formatPosition(
             text,
             spaceOffset,
