@@ -19,6 +19,7 @@ interface ReportedRow {
   reports: string | null;
   sender: string | null;
   image_match: TargetReport['imageMatch'] | null;
+  expected_freight_id: string | null;
 }
 
 /**
@@ -93,6 +94,7 @@ export async function readTargetReports(
       't.reports',
       't.sender',
       't.image_match',
+      't.expected_freight_id',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
   return targets.map((_, index) => {
@@ -106,6 +108,7 @@ export async function readTargetReports(
         reports: fromOptionalJson(row.reports),
         sender: row.sender ?? undefined,
         imageMatch: row.image_match ?? undefined,
+        expected: row.expected_freight_id ?? undefined,
       }
     );
   });

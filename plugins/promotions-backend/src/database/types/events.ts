@@ -21,7 +21,13 @@ export interface DeclaredPipeline {
  */
 export type LatestReport = Pick<
   TargetState,
-  'revision' | 'phase' | 'at' | 'receivedAt' | 'reports' | 'imageMatch'
+  | 'revision'
+  | 'phase'
+  | 'at'
+  | 'receivedAt'
+  | 'reports'
+  | 'expected'
+  | 'imageMatch'
 > & { sender?: string };
 
 /** The result of polling a sender's controller. */

@@ -43,17 +43,28 @@ function setUp(refusal?: Error) {
   const deployments = new ObservedDeployments(
     { readTargetReports: async () => [reported.at(-1)] },
     {
-      async observe({ name: sender }, { revision = '', phase, at }) {
+      async observe({ name: sender }, { revision = '', phase, at, expected }) {
         if (refusal) {
           throw refusal;
         }
-        reported.push({ revision, phase, at, receivedAt: at, sender });
+        reported.push({
+          revision,
+          phase,
+          at,
+          receivedAt: at,
+          sender,
+          expected,
+        });
         return { status: 202, message: '' };
       },
     },
     {
       select: async (_, { revisions }) =>
-        revisions.map(revision => ({ revision })),
+        revisions.map(revision =>
+          revision.startsWith('ineffective')
+            ? { revision: 'old', expected: revision }
+            : { revision },
+        ),
       isCurrent: async (_, [{ revision }]) => revision === 'current',
       isPromoted: async () => false,
       checkImages: async (_, { images: [image] = [] }) =>
@@ -86,6 +97,13 @@ describe('an observed deployment', () => {
     await see(['a', 'b']);
     expect(await see(['a', 'b'])).toEqual(['a', 'b']);
     expect(await see(['c', 'b'])).toContain('c');
+  });
+
+  it('is reported again if the old image also survives the next release', async () => {
+    const { see } = setUp();
+    await see(['ineffective-1']);
+    expect(await see(['ineffective-2'])).toEqual(['old', 'old']);
+    expect(await see(['ineffective-2'])).toHaveLength(2);
   });
 
   it('is reported again after another replica contradicts it', async () => {

@@ -319,11 +319,15 @@ export class ObservedDeployments {
       report => !events.some(event => repeats(event, report)),
     );
     const reportKey = JSON.stringify([deployment, contrary ?? []]);
+    // An old image that also survives the next release is news.
+    const isStored = (event: SentEvent, stored: LatestReport) =>
+      isReported(event, stored) &&
+      (!event.expected || event.expected === stored.expected);
     const isKnown =
       reported &&
       events.some(event => repeats(event, reported)) &&
       (this.#lastReported.get(pipelineId)?.[key] === reportKey ||
-        events.every(event => isReported(event, reported)));
+        events.every(event => isStored(event, reported)));
     return isKnown
       ? undefined
       : { events, key, said: reportKey, from: deployment.place };

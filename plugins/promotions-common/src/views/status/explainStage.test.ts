@@ -227,6 +227,28 @@ describe('explainStage', () => {
     );
   });
 
+  it('advises the rollback after a promotion was aborted partway, as the card does', () => {
+    const lastPromotion = {
+      freight: ['v2'],
+      phase: 'Aborted',
+      startedAt: '2026-01-03T00:00:00.000Z',
+      desiredState: 'Changed',
+    };
+    const rollback = { freight: 'v1', requirements: [] };
+    expect(explain({ ...eligible, lastPromotion, rollback }).action).toBe(
+      'Roll back prod to 1.0.0.',
+    );
+  });
+
+  it('suspects an override if the promoted version has never run', () => {
+    const state = { phase: 'Succeeded', freight: 'v1', expected: 'v2' };
+    const run = { freight: 'v2', state: 'Progressing', deploy: 'Progressing' };
+    const drifted = { ...eligible, ...reporting(state) };
+
+    expect(explain({ ...drifted, run }).action).toContain('what overrides');
+    expect(explain(drifted).action).not.toContain('what overrides');
+  });
+
   it('says that a version waits if it has only not reached its upstream stage', () => {
     const upstream = { kind: 'upstream', status: 'Unmet', who: ['qa'] };
     expect(

@@ -207,7 +207,14 @@ function explainVersion(options: ExplainStageOptions): StageExplanation {
     !stage.promotion && result.status !== 'Drifted' && inGit,
     hasNotEntered && describeAbort(subject),
   );
-  return { ...result, summary };
+  // Like the card, settle what an aborted promotion has left first.
+  const shown = describeStage(stage, freight);
+  const isInterrupted =
+    result.status === 'Ready' &&
+    shown.name === 'abortedPartway' &&
+    shown.freight.some(id => ids.includes(id));
+  const action = (isInterrupted && shown.advice) || result.action;
+  return { ...result, summary, ...(action && { action }) };
 }
 
 function joined(...sentences: Array<string | false | undefined>): string {
@@ -323,13 +330,18 @@ function explainRollback({ stage, freight, ids, version }: Subject) {
 function explainDrift(subject: Subject): Explanation {
   const { stage, freight, version } = subject;
   const { sentence, actions } = describeStage(stage, freight, runningSituation);
+  const hasNeverRun =
+    stage.run?.deploy === 'Progressing' && !outsideChangeIn(stage);
   return {
     status: 'Drifted',
     summary: sentence,
-    action:
+    action: joined(
       explainRollback(subject)?.action ||
-      actions.map(({ advice }) => advice).join(' Or: ') ||
-      promoteAction(stage, version),
+        actions.map(({ advice }) => advice).join(' Or: ') ||
+        promoteAction(stage, version),
+      hasNeverRun &&
+        'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file.',
+    ),
   };
 }
 
