@@ -1,7 +1,14 @@
+import { createBackendModule } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
+import {
+  PromotionsExtensionPoint,
+  promotionsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
 import request from 'supertest';
 import { describePostgres } from '@promotions/testkit/databases';
 import { startBackend } from '@promotions/testkit/backend';
+import { Registry } from './engine/registry';
+import { runnerOf } from './execution/worker/__testUtils__/work';
 
 describe('promotionsPlugin', () => {
   it('starts, serves its API and registers its actions', async () => {
@@ -20,6 +27,34 @@ describe('promotionsPlugin', () => {
       );
     } finally {
       await backend.stop();
+    }
+  });
+
+  it('lets a module replace the steps whose names were free in 1.0.0', async () => {
+    const runners = [
+      'env-update',
+      'properties-update',
+      'tfvars-update',
+      'toml-parse',
+      'toml-update',
+    ].map(uses => runnerOf(uses, () => ({})));
+    let registry: PromotionsExtensionPoint | undefined;
+    const module = createBackendModule({
+      pluginId: 'promotions',
+      moduleId: 'formats',
+      register: reg =>
+        reg.registerInit({
+          deps: { promotions: promotionsExtensionPoint },
+          async init({ promotions }) {
+            registry = promotions;
+            promotions.addStepRunner(...runners);
+          },
+        }),
+    });
+    const backend = await startBackend({ features: [module] });
+    await backend.stop();
+    for (const runner of runners) {
+      expect((registry as Registry).steps.get(runner.uses)).toBe(runner);
     }
   });
 });

@@ -4,7 +4,7 @@ import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/
 import { createRegistry } from './engine/registry';
 import { commitStatusSource } from './integrations/forges/commitStatus';
 import { builtInConditionSources } from './execution/sources';
-import { builtInSteps } from './execution/steps';
+import { builtInSteps, replaceableSteps } from './execution/steps';
 import { createCore } from './service/wiring/core';
 import { createDocuments } from './service/wiring/documents';
 import { createEngineListener, Parts } from './service/wiring/engineListener';
@@ -30,7 +30,9 @@ export const promotionsPlugin = createBackendPlugin({
     const registry = createRegistry(async matches =>
       parts?.watcher.discoverWhere(matches),
     );
-    registry.addStepRunner(...builtInSteps);
+    registry.addStepRunner(
+      ...builtInSteps.filter(it => !replaceableSteps.includes(it)),
+    );
     registry.addConditionSource(...builtInConditionSources);
     registry.addConditionSource(commitStatusSource(registry.forges));
     reg.registerExtensionPoint(promotionsExtensionPoint, registry);
@@ -38,6 +40,10 @@ export const promotionsPlugin = createBackendPlugin({
     reg.registerInit({
       deps: serviceRefs,
       async init(services) {
+        // Modules have registered their runners by now.
+        registry.addStepRunner(
+          ...replaceableSteps.filter(({ uses }) => !registry.steps.has(uses)),
+        );
         const core = await createCore(services, registry, listener);
         const workers = createWorkers(core);
         const watching = createWatching(core);

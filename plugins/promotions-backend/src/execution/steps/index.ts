@@ -15,6 +15,12 @@ import { yamlMergeRunner } from './yaml-merge/yamlMerge';
 import { yamlParseRunner } from './yaml-parse/yamlParse';
 import { yamlUpdateRunner } from './yaml-update/yamlUpdate';
 
+/** Built-in steps whose names were free in 1.0.0, so that a module may use them. */
+export const replaceableSteps: StepRunner[] = [
+  ...formatUpdateRunners,
+  tomlParseRunner,
+];
+
 /** Steps that are available without a module. */
 export const builtInSteps: StepRunner[] = [
   composeOutputRunner,
