@@ -2,7 +2,10 @@ import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine'
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { selectorOf } from '../steps/files/listItems';
 import { recordsIn } from '../steps/kustomize-set-image/imageUses';
-import { isSameRepository } from '../steps/kustomize-set-image/planChanges';
+import { isSameImage } from '../steps/kustomize-set-image/planChanges';
+
+/** The fields that can identify a list item, in order of preference. */
+const NAME_FIELDS = ['name', 'app', 'id', 'chart', 'repository'];
 
 /** Follows a key. A selector such as `name=shop` can match several items. */
 function nodesAt(node: unknown, [segment, ...rest]: string[]): unknown[] {
@@ -70,7 +73,7 @@ export function withActualEntry(root: unknown, key: string[]): string[] {
   const found = imageEntriesIn(root).filter(
     ({ entry }) =>
       textOf(entry) &&
-      [entry.name, entry.newName].some(it => isSameRepository(it, image)),
+      [entry.name, entry.newName].some(it => isSameImage(it, image)),
   );
   return found.at(-1)?.key ?? key;
 }
@@ -80,13 +83,14 @@ export function withItemNames(root: unknown, key: string[]): string[] {
   const value = textOf(nodeAt(root, key));
   return key.map((segment, depth) => {
     const list = nodeAt(root, key.slice(0, depth));
-    const name = Array.isArray(list) && nodeAt(list, [segment, 'name']);
-    // A name that contains the version changes with it.
-    const isStable = typeof name === 'string' && !name.includes(value ?? '');
-    return isStable &&
-      !selectorOf(segment) &&
-      nodesAt(list, [`name=${name}`]).length === 1
-      ? `name=${name}`
-      : segment;
+    if (!Array.isArray(list) || selectorOf(segment)) {
+      return segment;
+    }
+    const selectors = NAME_FIELDS.flatMap(field => {
+      const name = textOf(nodeAt(list, [segment, field]));
+      // A name that contains the version changes with it.
+      return name && !name.includes(value ?? '') ? `${field}=${name}` : [];
+    });
+    return selectors.find(it => nodesAt(list, [it]).length === 1) ?? segment;
   });
 }

@@ -130,11 +130,25 @@ describe('kustomize-set-image, checked with kustomize build', () => {
         overlay: {
           images: [
             { name: SHOP, newTag: '1' },
-            { name: 'stable', newName: SHOP, newTag: '1' },
+            { name: 'stable', newName: SHOP, newTag: 'v0' },
           ],
         },
       },
-      [`${SHOP}:v3`, `${SHOP}:1`],
+      [`${SHOP}:v3`, `${SHOP}:v0`],
+      2,
+    ],
+    [
+      'a second workload at the same version',
+      {
+        manifest: [SHOP, 'worker'],
+        overlay: {
+          images: [
+            { name: SHOP, newTag: '1' },
+            { name: 'worker', newName: SHOP, newTag: '1' },
+          ],
+        },
+      },
+      [`${SHOP}:v3`, `${SHOP}:v3`],
       2,
     ],
     [
@@ -231,6 +245,36 @@ describe('kustomize-set-image, checked with kustomize build', () => {
       resources,
       ...renames('web', SHOP, 'v2'),
     });
+  });
+
+  it.each<[object, string]>([
+    [{}, 'v2'],
+    [{ newTag: 'v1' }, 'v2'],
+    [{ newTag: 'v1', digest: 'sha256:1' }, 'v2'],
+    [{ newTag: 'v0' }, 'v1'],
+  ])(
+    'beside an entry with %j, leaves a remote workload at %s',
+    async (version, tag) => {
+      const resources = ['https://example.com/a.git//b'];
+      const images = [
+        { name: SHOP, ...version },
+        ...renames('web', SHOP, 'v1').images,
+      ];
+      write({ manifest: [], overlay: { resources, images } });
+      const { message } = await run('v2');
+      expect(work.read(FILE).replaceAll(' ', '')).toContain(
+        `"newName":"${SHOP}","newTag":"${tag}"`,
+      );
+      expect(
+        message?.includes('Skipped web, which pins another version.'),
+      ).toBe(tag === 'v1');
+    },
+  );
+
+  it('does not take another image of the step for a mirror', async () => {
+    write({ manifest: ['acme/shop/api'] });
+    await run('v2', { name: 'acme/shop/api' }, { name: 'acme/billing/api' });
+    expect(built()).toEqual(['acme/shop/api:v2']);
   });
 
   it('keeps an entry that it has renamed', async () => {

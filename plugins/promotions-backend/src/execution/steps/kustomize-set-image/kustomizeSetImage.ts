@@ -106,9 +106,14 @@ export const kustomizeSetImageRunner = createStepRunner({
       to: async text => {
         const entries = recordsIn(await readEntries(text, signal));
         const overlay = await new OverlayReader(context, mayRead).read(file);
-        const { changes, unused } = planChanges(overlay, entries, images);
+        const { changes, unused, pinned } = planChanges(
+          overlay,
+          entries,
+          images,
+        );
         warnings.push(
           ...unused.map(name => `Warning: the overlay does not use ${name}.`),
+          ...pinned.map(name => `Skipped ${name}, which pins another version.`),
         );
         let changed = text;
         for (const change of changes) {

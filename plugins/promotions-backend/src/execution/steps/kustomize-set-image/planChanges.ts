@@ -8,7 +8,7 @@ import { isPlainName, OverlayImages } from './OverlayReader';
 import { ImageChange } from './setImage';
 
 /** Whether two names are spellings of one repository. */
-export function isSameRepository(a: unknown, b: unknown): boolean {
+export function isSameImage(a: unknown, b: unknown): boolean {
   return (
     typeof a === 'string' &&
     typeof b === 'string' &&
@@ -18,7 +18,7 @@ export function isSameRepository(a: unknown, b: unknown): boolean {
 
 /**
  * Addresses each image by the entries that decide it. `unused` has the images
- * whose entry certainly has no effect.
+ * whose entry certainly has no effect, and `pinned` the skipped entries.
  *
  * @throws TerminalError if that is all of them, or one seems to have a mirror
  */
@@ -26,10 +26,12 @@ export function planChanges(
   overlay: OverlayImages,
   entries: Manifest[],
   images: ImageChange[],
-): { changes: ImageChange[]; unused: string[] } {
+): { changes: ImageChange[]; unused: string[]; pinned: string[] } {
   const unused: string[] = [];
+  const pins = new Set<string>();
   const changes = images.flatMap(image => {
-    const names = selectEntries(overlay, entries, image);
+    const { names, skipped } = selectEntries(overlay, entries, image);
+    skipped.forEach(name => pins.add(name));
     if (names.length === 0 && overlay.isComplete && isPlainName(image.name)) {
       unused.push(image.name);
     }
@@ -39,14 +41,20 @@ export function planChanges(
     );
     return names.length > 0 ? own.map(name => ({ ...image, name })) : image;
   });
-  const deployed = applyEntries(overlay.uses, entries, true).map(
-    it => it.names.at(-1)!,
-  );
+  const traced = applyEntries(overlay.uses, entries, true);
+  const deployed = traced.map(it => it.names.at(-1)!);
+  // A use of another image of the step is not a mirror.
+  const unmatched = traced
+    .filter(
+      use =>
+        !images.some(it => hasName(use, it.name) || hasName(use, it.newName)),
+    )
+    .map(it => it.names.at(-1)!);
   const baseName = (name: string) => name.split('/').at(-1);
   const missing = unused.filter(
     name =>
       unused.length === images.length ||
-      deployed.some(it => baseName(it) === baseName(name)),
+      unmatched.some(it => baseName(it) === baseName(name)),
   );
   if (missing.length > 0) {
     throw new TerminalError(
@@ -57,7 +65,12 @@ export function planChanges(
       }. Correct \`path\`, or list the overlay's name for the image in \`images\`.`,
     );
   }
-  return { changes, unused };
+  const pinned = [...pins].filter(pin => !changes.some(it => it.name === pin));
+  return { changes, unused, pinned };
+}
+
+function hasName({ names }: TracedUse, wanted: string | undefined): boolean {
+  return names.some(name => isSameImage(name, wanted));
 }
 
 /**
@@ -68,27 +81,39 @@ function selectEntries(
   { uses, isComplete }: OverlayImages,
   entries: Manifest[],
   image: ImageChange,
-): string[] {
+): { names: string[]; skipped: string[] } {
   const traced = applyEntries(uses, entries, isComplete);
-  const usesOf = (wanted: string | undefined) =>
-    traced.filter(it => it.names.some(name => isSameRepository(name, wanted)));
-  const hasOwnEntry = (use: TracedUse) =>
-    use.entries.some(index => entries[index].name === image.name);
-  // Beside the image's own entry, one that renames to it pins another version.
-  const isPin = ({ names }: TracedUse) =>
-    traced.some(hasOwnEntry) &&
-    !names.slice(0, -1).some(name => isSameRepository(name, image.name));
-  const named = usesOf(image.name).filter(
-    use => use.entries.length === 0 || !isPin(use),
-  );
-  const selected = named.length > 0 ? named : usesOf(image.newName);
-  return [...new Set(selected.flatMap(use => decidingNames(use, entries)))];
+  const usesOf = (wanted?: string) => traced.filter(it => hasName(it, wanted));
+  const entriesOf = (use: TracedUse) =>
+    use.entries.map(index => entries[index]);
+  const own = traced.flatMap(entriesOf).find(it => it.name === image.name);
+  // An entry that renames to the image pins it if its version is not the image's.
+  const isPin = (use: TracedUse) =>
+    !use.names.slice(0, -1).some(name => isSameImage(name, image.name)) &&
+    haveDifferentVersions(own, entriesOf(use).findLast(hasVersion));
+  const named = usesOf(image.name).filter(use => !isPin(use));
+  const namesOf = (selected: TracedUse[]) => [
+    ...new Set(selected.flatMap(use => decidingNames(use, entries))),
+  ];
+  return {
+    names: namesOf(named.length > 0 ? named : usesOf(image.newName)),
+    skipped: namesOf(usesOf(image.name).filter(isPin)),
+  };
+}
+
+function hasVersion(entry: Manifest): boolean {
+  return Boolean(entry.newTag || entry.digest);
+}
+
+function haveDifferentVersions(a: Manifest = {}, b: Manifest = {}): boolean {
+  const field = a.digest && b.digest ? 'digest' : 'newTag';
+  return hasVersion(a) && hasVersion(b) && `${a[field]}` !== `${b[field]}`;
 }
 
 /** Includes versions that a later entry overrides, so that none goes stale. */
 function decidingNames(use: TracedUse, entries: Manifest[]): string[] {
   const matched = use.entries.map(index => entries[index]);
-  const versioned = matched.filter(it => it.newTag || it.digest);
+  const versioned = matched.filter(hasVersion);
   const deciding = versioned.length > 0 ? versioned : matched.slice(-1);
   return deciding.length > 0
     ? deciding.map(({ name }) => String(name))
