@@ -1,3 +1,4 @@
+import { artifactVersion } from '@promotions/backstage-plugin-promotions-common';
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { expectPushed, findMissing } from '../gitops/promoted';
 import { Link } from './chain';
@@ -47,7 +48,7 @@ export function sourceCheckOf(
   { kind, object }: Link,
   context: ReconcileContext,
 ): PromotedCheck | undefined {
-  const { config, freight } = context;
+  const { config } = context;
   const { revision, origin = '', originUrl } = artifactOf(object);
   // The `revision` of a HelmRelease is a version, not a commit of its source.
   if (config.kind === 'HelmRelease' && config.revision) {
@@ -58,18 +59,26 @@ export function sourceCheckOf(
   }
   const { digest, semver, tag = 'latest' } = object.spec?.ref ?? {};
   // A push often edits the reference that pins an artifact, which then cannot contain it.
-  const isMoving = semver
-    ? /[*x^~<>]/.test(semver)
-    : !/^v?\d+\.\d+\./.test(tag) &&
-      !freight.some(({ artifacts }) =>
-        artifacts.some(item => item.kind === 'image' && item.tag === tag),
-      );
+  const isMoving = semver ? /[*x^~<>]/.test(semver) : !isPinned(tag, context);
   return kind === 'OCIRepository' && !digest && isMoving && commitOf(origin)
     ? promotedCheck(context, {
         url: originUrl ?? pushedRepository(context, origin),
         revision: refOf(origin) && origin,
       })
     : undefined;
+}
+
+/** Whether a tag is a version, or contains a hash or a promoted version. */
+function isPinned(tag: string, { freight }: ReconcileContext): boolean {
+  // Compare whole words, so that `prod-eu1` does not contain the version `1`.
+  const words = (text: string) => `-${text}-`.replace(/[._+-](v(?=\d))?/g, '-');
+  return (
+    /^v?\d+\.\d+\./.test(tag) ||
+    /-g?[\da-f]{7,}-/.test(words(tag)) ||
+    freight
+      .flatMap(({ artifacts }) => artifacts)
+      .some(item => words(tag).includes(words(artifactVersion(item))))
+  );
 }
 
 /**

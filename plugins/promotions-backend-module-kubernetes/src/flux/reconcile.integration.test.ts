@@ -431,7 +431,7 @@ describe('flux-reconcile after a push', () => {
       return { oci, apps, ...stepOf({ name: 'apps' }) };
     }
 
-    it.each([{ tag: 'latest' }, { semver: '>=1.0.0' }])(
+    it.each([{ tag: 'latest' }, { tag: 'feedback' }, { semver: '>=1.0.0' }])(
       'fetches %j until CI has built the commit',
       async ref => {
         const { oci, apps, context, run, after } = await setUp(ref);
@@ -467,11 +467,15 @@ describe('flux-reconcile after a push', () => {
 
     it.each([
       [{ tag: '1.4.2' }, REPOSITORY],
+      [{ tag: 'sha-abc1234' }, REPOSITORY],
+      [{ tag: 'shop-v2.0.0' }, REPOSITORY],
       [{ semver: '1.4.2' }, REPOSITORY],
       [{ digest: 'sha256:1' }, REPOSITORY],
       [{ tag: 'latest' }, 'https://git.example.com/acme/shop.git'],
     ])('expects no commit of %j from %s', async (ref, url) => {
-      const { oci, apps, after } = await setUp(ref);
+      const { oci, apps, context, after } = await setUp(ref);
+      const artifacts = [{ kind: 'image', name: 'shop', tag: '2.0.0' }];
+      context.freight = [{ artifacts }] as typeof context.freight;
       await after(oci, built('1', OLD, url));
       expect((await after(apps, appliedArtifact('1', OLD))).status).toBe(
         'Succeeded',
