@@ -4,11 +4,11 @@ import { StepDocument } from './schema/steps';
 
 /** Tested in order, so that `.env.yaml` is YAML and `.env.toml` is TOML. */
 const FILE_NAMES = Object.entries({
-  yaml: /\.(ya?ml|json)(\.\w+)?$/i,
+  yaml: /\.(ya?ml|json|gotmpl)(\.\w+)?$/i,
   toml: /\.toml$/i,
   tfvars: /\.tfvars$/i,
   properties: /\.properties$/i,
-  env: /(\.env(\.[\w-]+)?|(^|\/)\.env[._-][^/]*)$/i,
+  env: /(\.env|(^|\/)\.env[._-][^/]*)$/i,
 });
 
 const STEP_KEYS = ['path', 'set', 'create', 'document'];

@@ -18,7 +18,10 @@ const ASSIGNMENT = new RegExp(
 );
 
 /** An open quote, a comment without a space, or more shell code. */
-const AMBIGUOUS = /^["'`]|#|\s\w+=|;\s|\\$/;
+const AMBIGUOUS = /^["'`]|#|\s\w+=|;\s|\s[;&|<>]|&&|\|\||\\$/;
+
+const YAML_BLOCK = /^[\w.-]+:[ \t]*(?:#.*)?\r?\n[ -]/m;
+const SHELL_ASSIGNMENT = /^(?:export )?\w+=/m;
 
 /** What each kind of quotes keeps literal for all readers. */
 const QUOTES: Array<[quote: string, literal: RegExp]> = [
@@ -29,7 +32,14 @@ const QUOTES: Array<[quote: string, literal: RegExp]> = [
 
 export const env: FileFormat = {
   isFlat: true,
-  parse: text => rootOf(text, [...text.matchAll(ASSIGNMENT)].map(memberOf)),
+  parse(text) {
+    if (YAML_BLOCK.test(text) && !SHELL_ASSIGNMENT.test(text)) {
+      throw new TerminalError(
+        "The file is YAML. Use `yaml-update`, or `format: yaml` in a strategy's `update`.",
+      );
+    }
+    return rootOf(text, [...text.matchAll(ASSIGNMENT)].map(memberOf));
+  },
   encode(scalar, old) {
     const value = String(scalar);
     const possible = QUOTES.filter(([, literal]) => literal.test(value));
