@@ -31,7 +31,9 @@ export function findMarkers(resources: Resource[]): Marker[] {
     };
     return node.comments().flatMap(({ keys, text }) => {
       const id = MARKER.exec(text)?.[1];
-      return id ? { id, file: node.file, key: keyPath(keys), ...document } : [];
+      return id
+        ? { id, file: node.file, key: keyPath(keys, node.peek()), ...document }
+        : [];
     });
   });
 }

@@ -126,6 +126,21 @@ describe('the import of a Weave GitOps Pipeline', () => {
     ]);
   });
 
+  it('selects a list item by its name', () => {
+    const { stages } = translate({
+      'shop.yaml': `${release('shop', 'other:shop:staging')}  values:
+    apps:
+      - { name: billing, tag: 1.0.0 }
+      - name: shop
+        tag: 1.0.0 # {"$promotion": "apps:shop:staging"}
+`,
+    });
+
+    expect(stages[1].promotion?.update?.set).toEqual({
+      'spec.values.apps[name=shop].tag': VERSION,
+    });
+  });
+
   it.each(['azure-devops', 'bitbucket-server'])(
     'accepts the forge %s',
     type => {
