@@ -138,7 +138,7 @@ describe('kustomize-set-image, checked with kustomize build', () => {
       2,
     ],
     [
-      'a second workload at the same version',
+      'a pin that has the same version',
       {
         manifest: [SHOP, 'worker'],
         overlay: {
@@ -148,7 +148,7 @@ describe('kustomize-set-image, checked with kustomize build', () => {
           ],
         },
       },
-      [`${SHOP}:v3`, `${SHOP}:v3`],
+      [`${SHOP}:v3`, `${SHOP}:1`],
       2,
     ],
     [
@@ -266,7 +266,7 @@ describe('kustomize-set-image, checked with kustomize build', () => {
         `"newName":"${SHOP}","newTag":"${tag}"`,
       );
       expect(
-        message?.includes('Skipped web, which pins another version.'),
+        message?.includes('Skipped web, which pins its own version.'),
       ).toBe(tag === 'v1');
     },
   );

@@ -113,7 +113,7 @@ export const kustomizeSetImageRunner = createStepRunner({
         );
         warnings.push(
           ...unused.map(name => `Warning: the overlay does not use ${name}.`),
-          ...pinned.map(name => `Skipped ${name}, which pins another version.`),
+          ...pinned.map(name => `Skipped ${name}, which pins its own version.`),
         );
         let changed = text;
         for (const change of changes) {

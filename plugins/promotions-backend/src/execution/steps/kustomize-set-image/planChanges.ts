@@ -87,10 +87,17 @@ function selectEntries(
   const entriesOf = (use: TracedUse) =>
     use.entries.map(index => entries[index]);
   const own = traced.flatMap(entriesOf).find(it => it.name === image.name);
-  // An entry that renames to the image pins it if its version is not the image's.
-  const isPin = (use: TracedUse) =>
-    !use.names.slice(0, -1).some(name => isSameImage(name, image.name)) &&
-    haveDifferentVersions(own, entriesOf(use).findLast(hasVersion));
+  // Beside the image's own entry, one that renames to it is a pin, such as the
+  // stable half of a canary. Unless the files are complete, `own` may be unused.
+  const isPin = (use: TracedUse) => {
+    const versioned = entriesOf(use).findLast(hasVersion);
+    return (
+      !use.names.slice(0, -1).some(name => isSameImage(name, image.name)) &&
+      (isComplete
+        ? Boolean(own && versioned)
+        : haveDifferentVersions(own, versioned))
+    );
+  };
   const named = usesOf(image.name).filter(use => !isPin(use));
   const namesOf = (selected: TracedUse[]) => [
     ...new Set(selected.flatMap(use => decidingNames(use, entries))),
