@@ -2,13 +2,17 @@ import {
   builtInSteps,
   Registry,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Gate,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
 import {
   ADA,
+  approvalGate,
   createTestEngine,
   outboundTo,
   singleStagePipeline,
@@ -63,7 +67,10 @@ async function start(
   );
   jobs.url = server.url;
   const { text } = blocks.find(it => it.text.includes(`task:${name}`))!;
-  const pipelineWith = (change: (text: string) => string) => {
+  const pipelineWith = (
+    change: (text: string) => string,
+    gates: Gate[] = [],
+  ) => {
     const { stages } = pipelineOf(
       change(text).replace(service.origin, server.url),
       registry,
@@ -71,7 +78,7 @@ async function start(
     const base = singleStagePipeline({ stage: {} });
     return {
       ...base,
-      stages: [{ ...base.stages[0], promotion: stages[0].promotion }],
+      stages: [{ ...base.stages[0], promotion: stages[0].promotion, gates }],
     };
   };
 
@@ -116,6 +123,7 @@ async function start(
     faults,
     server,
     skipping,
+    clock,
     ended: (promotion: Promotion) => skipping(test.waitForEnd(promotion)),
     /** Promotes a version, and waits until its job is polled. */
     async deploy() {
@@ -129,9 +137,9 @@ async function start(
       await test.stop();
       test.startWorker(worker);
     },
-    edit: (change: (text: string) => string) =>
+    edit: (change: (text: string) => string, gates?: Gate[]) =>
       test.store.savePipelineDocument(
-        goodDocument({ pipeline: pipelineWith(change) }),
+        goodDocument({ pipeline: pipelineWith(change, gates) }),
         now(),
       ),
   };
@@ -287,8 +295,10 @@ describeEachDatabase('deploying through a CI job', databases => {
     });
   });
 
-  it('gives up after a long outage, and refuses a retry with other steps', async () => {
-    const ci = await start(databases, 'github-actions');
+  it('gives up after a long outage, and refuses a retry with other steps for a day', async () => {
+    const ci = await start(databases, 'github-actions', text =>
+      text.replace(', errorThreshold: 5', ''),
+    );
     const promotion = await ci.deploy();
     ci.faults.respond = () => ({
       status: 503,
@@ -304,6 +314,94 @@ describeEachDatabase('deploying through a CI job', databases => {
     await expect(ci.retry(promotion)).rejects.toThrow(
       'another one because the steps changed',
     );
+    ci.clock.skippedMs += 25 * 60 * 60_000;
+    expect(await ci.retry(promotion)).toMatchObject({
+      retryStart: { restartReason: 'StepsChanged' },
+    });
+  });
+
+  it('accepts a retry with other steps if the job has no jobUrl', async () => {
+    const ci = await start(databases, 'github-actions', text =>
+      text.replace('jobUrl:', 'page:'),
+    );
+    const promotion = await ci.deploy();
+    ci.faults.respond = () => ({ status: 401 });
+    await ci.ended(promotion);
+    await ci.edit(text => text.replace('timeout: 1h', 'timeout: 2h'));
+    expect(await ci.retry(promotion)).toMatchObject({
+      retryStart: { restartReason: 'StepsChanged' },
+    });
+  });
+
+  it('aborts a pending retry that would start a second job', async () => {
+    const readsLabel = (text: string) =>
+      text.replace('freight.version', 'size(freight.labels)');
+    const ci = await start(databases, 'github-actions', readsLabel);
+    const promotion = await ci.deploy();
+    ci.faults.respond = () => ({ status: 401 });
+    await ci.ended(promotion);
+    ci.faults.respond = undefined;
+    await ci.edit(readsLabel, [approvalGate('review')]);
+    const { promotion: pending } = await ci.engine.retryPromotion(
+      promotion.id,
+      { request: true },
+      ADA,
+    );
+    expect(pending).toMatchObject({ phase: 'Pending' });
+
+    const labels = { risk: 'high' };
+    await ci.engine.updateFreight(ci.id, promotion.freight[0], { labels }, ADA);
+    await ci.edit(readsLabel);
+    await ci.engine.reconcile(ci.id);
+    expect(await ci.ended(pending!)).toMatchObject({
+      phase: 'Aborted',
+      message: expect.stringContaining('may still be running'),
+    });
+    expect(ci.jobs.all).toMatchObject([{ state: 'running' }]);
+  });
+
+  it('does not repeat a request whose outputs the poll does not use', async () => {
+    const ci = await start(databases, 'github-actions', text =>
+      text.replace(
+        'url: ${{ outputs.start.run }}',
+        'url: ${{ parameters.url }}/health',
+      ),
+    );
+    let conclusion = 'failure';
+    ci.faults.respond = ({ path }) =>
+      path.endsWith('/health')
+        ? {
+            headers: { 'content-type': 'application/json' },
+            body: JSON.stringify({ status: 'completed', conclusion }),
+          }
+        : undefined;
+    const promotion = await ci.promote('1.4.2');
+    expect(await ci.ended(promotion)).toMatchObject({ phase: 'Failed' });
+
+    conclusion = 'success';
+    expect(await ci.ended(await ci.retry(promotion))).toMatchObject({
+      phase: 'Succeeded',
+    });
+    expect(ci.jobs.all).toHaveLength(1);
+  });
+
+  it('does not count a chat message as a cancellation', async () => {
+    const ci = await start(databases, 'github-actions', text => {
+      const document = parse(text);
+      const { steps } = document.spec.tasks['github-actions'];
+      steps.pop();
+      steps[2].with.url = '${{ parameters.url }}/chat';
+      steps[2].with.json = { text: 'Aborted ${{ outputs.start.jobUrl }}' };
+      return JSON.stringify(document);
+    });
+    const promotion = await ci.deploy();
+    ci.faults.respond = ({ path }) =>
+      path.endsWith('/chat') ? { status: 202 } : undefined;
+    await ci.engine.abortPromotion(promotion.id, ADA);
+    expect(await ci.ended(promotion)).toMatchObject({
+      message: 'Aborted by ada.',
+    });
+    await expect(ci.retry(promotion)).rejects.toThrow('may still be running');
   });
 
   it('restarts only the failed one of two jobs', async () => {

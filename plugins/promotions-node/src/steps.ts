@@ -399,8 +399,8 @@ export interface StepRunner<
    */
   omitsMissingDigests?: boolean;
   /**
-   * Whether the step waits for a job that an earlier step started. In a
-   * promotion, it must return `Failed` only if that job has ended.
+   * Whether the step waits for a job that an earlier step started. If that
+   * job has failed, the step returns `Failed` with the output `jobFailed: true`.
    *
    * @internal
    */

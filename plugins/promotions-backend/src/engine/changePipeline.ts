@@ -31,7 +31,7 @@ import {
 import { readReleasesFor } from './earlierReleases';
 import { startedPromotions, startedWork } from './startedWork';
 import type { Registry } from './registry';
-import { withRetriesRechecked } from './retryPlans';
+import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { withTraces } from './traces';
 import { LeaseRef } from './work/leaseRef';
 import { ForgeReports } from '../database/forges/reports';
@@ -290,11 +290,9 @@ async function planChange<T>(
   const pass =
     before.summary.state === 'Archived'
       ? undefined
-      : await planWithReleases(access, next, now);
+      : await planWithRetries(access, before, next, now);
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
-  const after = withRequestsBound(
-    await withRetriesRechecked(access, before, planned, now),
-  );
+  const after = withRequestsBound(planned);
   const changes = changesBetween(before, after);
   const started = startedWork(after, changes);
   const isEdited = next !== before;
@@ -304,6 +302,30 @@ async function planChange<T>(
 /** Adds jitter, so that the writers that lost do not collide again. */
 export function pauseAfterConflict(attempt: number): Promise<void> {
   return sleep(Math.random() * RETRY_JITTER_MS * attempt);
+}
+
+/** Plans a pass. If it starts a refused retry, plans it again without that. */
+async function planWithRetries(
+  access: PipelineAccess,
+  before: EngineSnapshot,
+  snapshot: EngineSnapshot,
+  now: Date,
+): Promise<Pass<EngineSnapshot>> {
+  const pass = await planWithReleases(access, snapshot, now);
+  const { next, refused } = await withRetriesRechecked(
+    access,
+    before,
+    pass.snapshot,
+    now,
+  );
+  return refused
+    ? planWithRetries(
+        access,
+        before,
+        withRetryRefused(snapshot, refused, now),
+        now,
+      )
+    : { ...pass, snapshot: next };
 }
 
 /**

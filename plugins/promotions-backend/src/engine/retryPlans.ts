@@ -1,11 +1,15 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  appendTimeline,
+  ENGINE_ACTOR,
   FailedAttempt,
   PipelineSnapshot,
   planRetry,
   RetryPlan,
+  withPromotionUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { PipelineAccess } from './changePipeline';
+import { endedEntry } from './commands/promotions/endedEntry';
 import { readFacts, withPinnedInputs } from './work/facts';
 import { ofPromotion } from './work/work';
 
@@ -31,13 +35,15 @@ export async function currentRetryPlan(
  * Checks the pending retries that a pass has started, because the stage may
  * have changed while they waited. One that can no longer continue is marked to
  * start from the beginning.
+ *
+ * @returns `refused` if one of them must not start
  */
 export async function withRetriesRechecked<S extends PipelineSnapshot>(
   access: Access,
   before: PipelineSnapshot,
   after: S,
   now: Date,
-): Promise<S> {
+): Promise<{ next: S; refused?: { id: string; message: string } }> {
   const starting = after.promotions.filter(
     ({ id, phase, retryStart }) =>
       retryStart?.continuesAt &&
@@ -46,7 +52,15 @@ export async function withRetriesRechecked<S extends PipelineSnapshot>(
   );
   let next = after;
   for (const retry of starting) {
-    const { start, reuse } = await currentRetryPlan(access, after, retry, now);
+    const { start, reuse, refusal } = await currentRetryPlan(
+      access,
+      after,
+      retry,
+      now,
+    );
+    if (refusal) {
+      return { next, refused: { id: retry.id, message: refusal } };
+    }
     if (!reuse) {
       const promotions = next.promotions.map(promotion =>
         promotion === retry ? { ...retry, retryStart: start } : promotion,
@@ -54,7 +68,24 @@ export async function withRetriesRechecked<S extends PipelineSnapshot>(
       next = { ...next, promotions };
     }
   }
-  return next;
+  return { next };
+}
+
+/** Aborts a pending retry. It never starts, so its abort steps do not run. */
+export function withRetryRefused<S extends PipelineSnapshot>(
+  snapshot: S,
+  refused: { id: string; message: string },
+  now: Date,
+): S {
+  const retry = snapshot.promotions.find(({ id }) => id === refused.id)!;
+  const at = now.toISOString();
+  const end = { phase: 'Aborted' as const, message: refused.message };
+  return appendTimeline(
+    withPromotionUpdates(snapshot, [
+      { id: retry.id, ...end, abortRequestedBy: ENGINE_ACTOR, finishedAt: at },
+    ]),
+    endedEntry(snapshot, retry, { ...end, actor: ENGINE_ACTOR, at }),
+  );
 }
 
 /** Skips retries that were aborted before they started. */

@@ -133,7 +133,24 @@ export class PipelineLinter {
         yield* this.#paths(declaredSteps([task]), vars);
         yield* this.#order([task]);
         yield* this.#conditions([task], false);
+        this.#abortSteps(task);
       }
+    }
+  }
+
+  #abortSteps(task: Cursor) {
+    const bundle = this.spec.get('tasks').get(usedBundle(task) ?? '');
+    const steps = [task, ...bundle.get('steps').items()];
+    const callsAborted = (step: Cursor) => {
+      const { text } = step.get('if');
+      const parsed = text && attempt(() => parseExpression(text));
+      return parsed && parsed.names.functions.has('aborted');
+    };
+    if (steps.some(callsAborted)) {
+      this.options.warn(
+        task.path,
+        'Steps with `aborted()` do not run when a task is aborted. Remove them, or move the task to `promotion.steps`.',
+      );
     }
   }
 

@@ -145,6 +145,18 @@ describe('unknown fields', () => {
     expect(warningsOf(stage)).toEqual([expect.stringMatching(/Did you mean/)]);
   });
 
+  it('reports aborted() in a task, but not in a promotion', () => {
+    const job = [{ uses: 'task:job' }];
+    const tasks = {
+      job: { steps: [{ uses: 'http' }, { uses: 'http', if: 'aborted()' }] },
+    };
+    const promotion = { steps: job };
+    expect(warningsOf({ promotion }, { tasks })).toEqual([]);
+    expect(
+      warningsOf({ promotion, verification: { tasks: job } }, { tasks }),
+    ).toEqual([expect.stringContaining('do not run when a task is aborted')]);
+  });
+
   const http = (configuration: object) => ({
     uses: 'http',
     with: configuration,

@@ -14,39 +14,62 @@ export function stepsOfJob(ended: EndedSteps, poll: StepRecord): StepRecord[] {
       index < poll.index && target === poll.target && state === 'Succeeded',
   );
   const start = isPoll(ended, poll) && findStart(ended, poll, earlier);
-  if (!start) {
-    return [];
-  }
-  const job = [start];
-  for (const step of earlier) {
-    if (job.some(source => reads(ended, step, source))) {
-      job.push(step);
-    }
-  }
-  return job;
+  return start ? withReaders(ended, start, earlier) : [];
+}
+
+/** Whether a poll saw its job fail. `Failed` alone can be an error response. */
+export function hasJobFailed({ state, output }: StepRecord): boolean {
+  return state === 'Failed' && output?.jobFailed === true;
 }
 
 /**
  * Returns the requests whose jobs may still be running, because their poll
- * ended without a result. Abort steps that all succeeded count as a cancellation.
+ * ended without a result. Only a `jobUrl` output shows that a request starts a
+ * job that must not run twice.
  */
 export function unfinishedJobs(ended: EndedSteps): StepRecord[] {
-  const isCleanup = ({ index }: StepRecord) =>
-    isAbortStep(ended.stage.promotion.steps[index]);
-  const wasCanceled = ({ target }: StepRecord) => {
-    const cleanup = ended.steps.filter(
-      step =>
-        step.target === target && step.state !== 'Skipped' && isCleanup(step),
-    );
-    return (
-      cleanup.some(({ uses }) => !ended.runnerOf(uses)?.passive) &&
-      cleanup.every(({ state }) => state === 'Succeeded')
-    );
-  };
+  const definitions = ended.stage.promotion.steps;
+  const declaresJobUrl = ({ index }: StepRecord) =>
+    'jobUrl' in Object(definitions[index].with.outputs);
   return ended.steps
-    .filter(({ state }) => state === 'Errored' || state === 'Aborted')
-    .filter(step => !isCleanup(step) && !wasCanceled(step))
-    .flatMap(step => stepsOfJob(ended, step).slice(0, 1));
+    .filter(({ state }) => ['Failed', 'Errored', 'Aborted'].includes(state))
+    .filter(
+      step => !hasJobFailed(step) && !isAbortStep(definitions[step.index]),
+    )
+    .flatMap(poll => {
+      const job = stepsOfJob(ended, poll);
+      const isJob = job.length > 0 && [...job, poll].some(declaresJobUrl);
+      return isJob && !wasCanceled(ended, job[0]) ? [job[0]] : [];
+    });
+}
+
+/** Whether abort steps addressed the job, and all of those succeeded. */
+function wasCanceled(ended: EndedSteps, start: StepRecord): boolean {
+  const steps = ended.steps.filter(({ state }) => state !== 'Skipped');
+  // A step that reads only the link is a notification.
+  const cleanup = withReaders(ended, start, steps, 'jobUrl').filter(
+    ({ index }) => isAbortStep(ended.stage.promotion.steps[index]),
+  );
+  return (
+    cleanup.some(({ uses }) => !ended.runnerOf(uses)?.passive) &&
+    cleanup.every(({ state }) => state === 'Succeeded')
+  );
+}
+
+/** Returns `start` and the steps that use its outputs, directly or not. */
+function withReaders(
+  ended: EndedSteps,
+  start: StepRecord,
+  steps: StepRecord[],
+  ignoredOutput?: string,
+): StepRecord[] {
+  const found = [start];
+  for (const step of steps) {
+    if (found.some(source => reads(ended, step, source, ignoredOutput))) {
+      found.push(step);
+    }
+  }
+  return found;
 }
 
 export function writesResources(
@@ -57,27 +80,22 @@ export function writesResources(
   return runnerOf(uses)?.writes?.(config) === 'resources';
 }
 
-/**
- * Finds the last request whose outputs the poll depends on. If it reads none, it
- * is the request directly before the poll.
- */
+/** Finds the last request whose outputs the poll depends on. */
 function findStart(
   ended: EndedSteps,
   poll: StepRecord,
   earlier: StepRecord[],
 ): StepRecord | undefined {
-  const isRequest = (step: StepRecord) =>
-    step.uses === poll.uses && writesResources(ended, step);
   const readers = [poll];
   for (const step of [...earlier].reverse()) {
     if (readers.some(reader => reads(ended, reader, step))) {
-      if (isRequest(step)) {
+      if (step.uses === poll.uses && writesResources(ended, step)) {
         return step;
       }
       readers.push(step);
     }
   }
-  return earlier.slice(-1).find(isRequest);
+  return undefined;
 }
 
 function isPoll({ stage, runnerOf }: EndedSteps, { uses, index }: StepRecord) {
@@ -88,8 +106,10 @@ function reads(
   { stage, steps }: EndedSteps,
   reader: StepRecord,
   source: StepRecord,
+  ignoredOutput?: string,
 ): boolean {
+  const keys = Object.keys(source.output ?? {});
   return readsOutput({ plan: { stage }, steps }, reader.index, step =>
-    step === source ? Object.keys(step.output ?? {}) : [],
+    step === source ? keys.filter(key => key !== ignoredOutput) : [],
   );
 }

@@ -26,7 +26,8 @@ import { unfinishedJobs } from './jobs';
 
 /**
  * Without a known desired state, changes that bypass Promotions cannot be
- * detected. This limits how long they have to accumulate.
+ * detected. This limits how long they have to accumulate, and how long a job
+ * is assumed to run.
  */
 const MAX_AGE_MS = 24 * 60 * 60_000;
 
@@ -85,30 +86,25 @@ interface RetryOptions {
  * stage is as the failure left it, and the effects of the reused steps stand.
  */
 export function planRetry(options: RetryOptions): RetryPlan {
-  const { failed, runnerOf } = options;
+  const { failed, runnerOf, now } = options;
   const plan = planStart(options);
   const { restartReason } = plan.start;
-  // By then the earlier job has ended, or something else has replaced its result.
-  if (
-    !failed ||
-    restartReason === 'Expired' ||
-    restartReason === 'StageChanged'
-  ) {
+  // Something else has replaced the result of the earlier job.
+  if (!failed || failed.isFollowed || restartReason === 'StageChanged') {
     return plan;
   }
+  const { createdAt, finishedAt = createdAt } = failed.promotion;
   const ended = { stage: failed.plan.stage, steps: failed.steps, runnerOf };
   const repeated = unfinishedJobs(ended).find(
     ({ index }) => !plan.reuse?.steps[index].reusedFrom,
   );
+  if (!repeated || now.getTime() - Date.parse(finishedAt) > MAX_AGE_MS) {
+    return plan;
+  }
+  const name = stepName(repeated);
   const cause = restartReason ? ` because ${CAUSES[restartReason]}` : '';
-  return repeated
-    ? {
-        ...plan,
-        refusal: `The job of step '${stepName(
-          repeated,
-        )}' may still be running, and a retry would start another one${cause}. Check that it has ended, and then promote again.`,
-      }
-    : plan;
+  const refusal = `The job of step '${name}' may still be running, and a retry would start another one${cause}. Wait for the job or cancel it, and then promote the version again instead of retrying.`;
+  return { ...plan, refusal };
 }
 
 function planStart(options: RetryOptions): RetryPlan {

@@ -12,7 +12,7 @@ import {
 import { readsPromotionId } from './promotionId';
 import { GIT_STEP } from '../../document/gitSteps';
 import { StepDeclarations } from '../../document/registry';
-import { stepsOfJob, writesResources } from './jobs';
+import { hasJobFailed, stepsOfJob, writesResources } from './jobs';
 
 export type RestartReason = NonNullable<RetryStart['restartReason']>;
 
@@ -65,7 +65,7 @@ export function reusableSteps(
       (failed.state === 'Errored' && failed.attempts === 0));
   const before = failed ? all.slice(0, all.indexOf(failed)) : all;
   // Polling a job that has failed would fail again, so it is started again.
-  const job = failed?.state === 'Failed' ? stepsOfJob(ended, failed) : [];
+  const job = failed && hasJobFailed(failed) ? stepsOfJob(ended, failed) : [];
   let steps = job.length > 0 ? all.slice(0, all.indexOf(job[0])) : before;
   let reason: RestartReason | undefined;
   let previousLength: number;

@@ -256,6 +256,52 @@ describe('http', () => {
       });
     });
 
+    /** Polls a server that returns 503. */
+    function pollOutage(more: object, context: object) {
+      responses = [json({ state: 'unknown' }, 503)];
+      return httpRunner.run({
+        ...createMockStepContext<unknown>({
+          config: httpRunner.schema.config.parse({
+            url: server.url,
+            ...config,
+            ...more,
+          }),
+          outbound: outboundTo(server.host),
+        }),
+        ...context,
+      });
+    }
+    const longOutage = { lastOutput: { failingSince: '2000-01-01T00:00:00Z' } };
+
+    it('waits through a long outage if the expressions say so', async () => {
+      expect(await pollOutage({}, longOutage)).toMatchObject({
+        status: 'Running',
+        message: expect.stringContaining('503'),
+      });
+    });
+
+    it('leaves a long outage to the error threshold', async () => {
+      expect(await pollOutage({ expect: 200 }, longOutage)).toEqual({
+        status: 'Failed',
+        message: expect.stringMatching(/^Polling failed for 10m.*503/),
+      });
+    });
+
+    it('fails a task at the first unexpected status', async () => {
+      expect(await pollOutage({ expect: 200 }, { task: {} })).toMatchObject({
+        status: 'Failed',
+      });
+    });
+
+    it.each([
+      [200, { jobFailed: true }],
+      [401, undefined],
+      [502, undefined],
+    ])('reports a failure with status %i as %j', async (status, output) => {
+      const result = await run(config, json({ state: 'broken' }, status));
+      expect([result.status, result.output]).toEqual(['Failed', output]);
+    });
+
     it('names a permanent error', async () => {
       expect(await run(config, { ...html, status: 404 })).toEqual({
         status: 'Errored',

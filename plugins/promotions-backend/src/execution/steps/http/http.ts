@@ -77,7 +77,7 @@ const config = z
       ),
     timeout: duration('Timeout of each request.', '10s'),
     every: duration(
-      'Polling interval, used if both expressions are set and neither is true. Polling continues for 10 minutes after a connection error, a rate limit, a 5xx status or an HTML page.',
+      'Polling interval, used if both expressions are set and neither is true. In a promotion, polling continues for 10 minutes after a connection error, a rate limit, a 5xx status or an HTML page. It continues until `retry.timeout` if both expressions are false and `expect` allows the status, or if `retry.errorThreshold` is above 1.',
       '10s',
     ),
     outputs: z
@@ -139,7 +139,8 @@ export const httpRunner = createStepRunner({
     const url = redactUrl(context.withoutSecrets(options.url));
     const request = `${options.method} ${url}`;
     const send = secretSafeFetch(outbound, context.withoutSecrets);
-    const polls = isPolling(options);
+    // In a task, an error is a result, and waiting would delay a rollback.
+    const polls = isPolling(options) && !context.task;
     const isRead = options.method === 'GET' || options.method === 'HEAD';
     let response: OutboundResponse;
     try {
@@ -158,7 +159,8 @@ export const httpRunner = createStepRunner({
       if (!polls || isTerminal(error) || signal.aborted) {
         throw error;
       }
-      return keepPolling(context, messageOf(error));
+      const message = messageOf(error);
+      return keepPolling(context, { status: 'Errored', message });
     }
     const result = polls
       ? pollResult(context, response, () => resultOf(options, response))

@@ -10,6 +10,8 @@ import { isExpected } from '../../../lib/httpResponse';
 
 export type HttpResult = StepResult<Record<string, z.core.util.JSONType>>;
 
+type Failure = Exclude<HttpResult, { status: 'Running' }>;
+
 type Context = StepContext<{ every: number; expect?: number | number[] }>;
 
 /** Time after which consecutive errors no longer count as temporary. */
@@ -24,8 +26,8 @@ export function isPolling(config: {
 }
 
 /**
- * Returns the result of one poll. An expression that is true decides, whatever
- * the status. Otherwise a temporary error does not end the step.
+ * Returns the result of one poll in a promotion. The expressions decide if they
+ * can, whatever the status. Otherwise a temporary error does not end the step.
  *
  * @param evaluate - evaluates the expressions and checks the status
  */
@@ -37,68 +39,75 @@ export function pollResult(
   const returned = `The server returned ${statusText(response.status)}`;
   const retryAfterMs = Number(response.headers['retry-after']) * 1000 || 0;
   const isTemporary = isTemporaryError(response);
+  const isOrdinary =
+    !isTemporary && isExpected(response.status, context.config.expect);
   let result: HttpResult;
   try {
     result = evaluate();
   } catch (error) {
-    if (isTemporary) {
-      return keepPolling(context, `${returned}.`, retryAfterMs);
-    }
-    if (!isExpected(response.status, context.config.expect)) {
-      return { status: 'Errored', message: `${returned}.` };
-    }
-    if (
+    const isHtml =
       /^\s*<(!doctype|html)/i.test(response.body) ||
-      /html/i.test(response.headers['content-type'] ?? '')
-    ) {
-      return keepPolling(context, `${returned} with an HTML page.`);
+      /html/i.test(response.headers['content-type'] ?? '');
+    if (isOrdinary && isHtml) {
+      const message = `${returned} with an HTML page.`;
+      return keepPolling(context, { status: 'Errored', message });
     }
-    throw error;
+    if (isOrdinary) {
+      throw error;
+    }
+    result = { status: 'Errored', message: `${returned}.` };
   }
-  if (
-    result.status === 'Succeeded' ||
-    ('terminal' in result && result.terminal)
-  ) {
+  if (result.status === 'Succeeded') {
     return result;
   }
-  // An error that `expect` lists is an ordinary response.
-  const isListed = [context.config.expect].flat().includes(response.status);
-  if (isTemporary && !isListed) {
-    return keepPolling(context, `${returned}.`, retryAfterMs);
-  }
   if (result.status === 'Running') {
-    return context.lastOutput?.failingSince
-      ? { ...result, output: {} }
+    return {
+      ...result,
+      ...(isTemporary && waitAfter(context, `${returned}.`, retryAfterMs)),
+      ...(context.lastOutput?.failingSince !== undefined && { output: {} }),
+    };
+  }
+  if (result.terminal) {
+    // An error response says nothing about the job, even if it fails the step.
+    return isOrdinary
+      ? { ...result, output: { ...result.output, jobFailed: true } }
       : result;
   }
-  // An unexpected status says nothing about the job. A retry relies on that.
-  return context.task ? result : { ...result, status: 'Errored' };
+  return isTemporary
+    ? keepPolling(context, { ...result, message: `${returned}.` }, retryAfterMs)
+    : result;
 }
 
-/** Continues after a temporary error, unless the errors have lasted too long. */
+/**
+ * Continues after a temporary error. Once the errors have lasted too long, the
+ * failure is not terminal, so that a step with an `errorThreshold` continues.
+ */
 export function keepPolling(
-  { config, lastOutput, now, logger }: Context,
-  cause: string,
+  context: Context,
+  { status, message = '' }: Failure,
   retryAfterMs = 0,
 ): HttpResult {
-  const sentence = cause.replace(/\.?$/, '.');
+  const { lastOutput, now, logger } = context;
+  const cause = message.replace(/\.?$/, '.');
   const failingSince = String(lastOutput?.failingSince ?? now().toISOString());
-  const remainingMs =
-    Date.parse(failingSince) + MAX_OUTAGE_MS - now().getTime();
-  if (remainingMs <= 0) {
-    const message = `Polling failed for ${formatDuration(
-      MAX_OUTAGE_MS,
-    )}. ${sentence}`;
-    return { status: 'Errored', message, output: {}, terminal: true };
+  if (now().getTime() - Date.parse(failingSince) >= MAX_OUTAGE_MS) {
+    const limit = formatDuration(MAX_OUTAGE_MS);
+    return { status, message: `Polling failed for ${limit}. ${cause}` };
   }
   if (!lastOutput?.failingSince) {
-    logger.warn(sentence);
+    logger.warn(cause);
   }
   return {
     status: 'Running',
-    message: `${sentence} Polling continues.`,
     output: { failingSince },
-    retryAfterMs: Math.max(config.every, Math.min(retryAfterMs, remainingMs)),
+    ...waitAfter(context, cause, retryAfterMs),
+  };
+}
+
+function waitAfter({ config }: Context, cause: string, retryAfterMs: number) {
+  return {
+    message: `${cause} Polling continues.`,
+    retryAfterMs: Math.max(config.every, Math.min(retryAfterMs, MAX_OUTAGE_MS)),
   };
 }
 
