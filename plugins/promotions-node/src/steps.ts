@@ -416,7 +416,7 @@ export interface StepRunner<
    * before a promotion, and only if the resources in `needs` are known by then.
    *
    * @returns a problem that an earlier step could resolve, such as a missing
-   * object
+   * object or permission. It blocks only if the step is the first.
    * @throws a terminal error for any other problem. Other errors count as an
    * outage, and are ignored.
    * @internal

@@ -116,12 +116,6 @@ export function createOpenPrRunner(forges: Forges) {
     },
     needs: ({ repository }) => ({ repositories: [repository] }),
     problems: ({ repository, ...rest }) => forges.problems(repository, rest),
-    preflight: async ({ config: { repository, ...rest } }) => {
-      const [problem] = forges.problems(repository, rest);
-      if (problem) {
-        throw new TerminalError(problem.message);
-      }
-    },
     run: async input => {
       const context = withSourceBranch(input);
       const { repository, sourceBranch, targetBranch } = context.config;

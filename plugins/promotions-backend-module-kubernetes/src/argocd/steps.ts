@@ -1,6 +1,7 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters } from '../cluster';
+import { describeRefusal } from '../gitops/preflight';
 import { syncFields } from './context';
 import { NAME_OR_SELECTOR, needsSelection } from './selection';
 import { preflight, stopSync, sync, syncOutput as output } from './sync';
@@ -19,7 +20,7 @@ export function argoCdSync(clusters: Clusters) {
     },
     defaults,
     needs: config => needsSelection(config),
-    preflight: context => preflight(clusters, context),
+    preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),
@@ -46,7 +47,7 @@ export function argoCdUpdate(clusters: Clusters) {
     },
     defaults,
     needs: config => needsSelection(config),
-    preflight: context => preflight(clusters, context),
+    preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
     withdraw: context => stopSync(clusters, context),

@@ -11,8 +11,8 @@ import {
   Clusters,
   retryWhileUnavailable,
 } from '../cluster';
-import { findUnassigned, PreflightContext } from '../gitops/preflight';
-import { assertOwnedByStage } from '../watch/objects';
+import { PreflightContext } from '../gitops/preflight';
+import { assertOwnedByStage, findUnassigned } from '../watch/objects';
 import {
   Application,
   APPLICATIONS,
@@ -205,7 +205,9 @@ export async function preflight(
   const { applications } = await select(clusters, context);
   return (
     findMismatch(context.config, applications.length) ??
-    findUnassigned('Application', applications, context)
+    applications
+      .map(it => findUnassigned('Application', it, context))
+      .find(Boolean)
   );
 }
 

@@ -6,6 +6,9 @@ import { z } from 'zod';
 
 export const CREDENTIALS_KEY = 'promotions.kubernetes.credentials';
 
+/** The `reason` of an error for a cluster that Backstage does not list. */
+export const UNKNOWN_CLUSTER = 'UnknownCluster';
+
 /** A failed request to a cluster or to the proxy. */
 export class ClusterError extends Error {
   readonly name = 'ClusterError';
@@ -119,7 +122,8 @@ export function toClusterError(
       body === ''
         ? `Cluster ${cluster} is not configured in Backstage. Ask an administrator to add it to \`kubernetes.clusterLocatorMethods\`, the configuration of @backstage/plugin-kubernetes-backend.`
         : `Cluster ${cluster} does not serve ${about}. Install the controller that provides them, or check the cluster URL.`,
-      details,
+      // Any other 404 may come from an ingress in front of the cluster.
+      about === 'clusters' ? { ...details, reason: UNKNOWN_CLUSTER } : details,
     );
   }
   if (!kubeStatus) {
@@ -160,7 +164,7 @@ function toProxyError(
     details.status === 404
       ? `Cluster ${cluster} not found in Backstage's Kubernetes plugin. Correct the name, or ask an administrator to add it.`
       : `Backstage's Kubernetes plugin cannot reach cluster ${cluster}: ${message}.`,
-    details,
+    details.status === 404 ? { ...details, reason: UNKNOWN_CLUSTER } : details,
   );
 }
 

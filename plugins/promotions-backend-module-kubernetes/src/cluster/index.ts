@@ -1,5 +1,10 @@
 export { Cluster, MAX_LOG_BYTES, PODS } from './Cluster';
 export { readAuthSettings } from './ClusterAuth';
 export { Clusters } from './Clusters';
-export { ClusterError, retryWhileUnavailable, ignoreReason } from './errors';
+export {
+  ClusterError,
+  retryWhileUnavailable,
+  ignoreReason,
+  UNKNOWN_CLUSTER,
+} from './errors';
 export * from './objects';

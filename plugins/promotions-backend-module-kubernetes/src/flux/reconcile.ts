@@ -4,8 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters, retryWhileUnavailable } from '../cluster';
-import { findUnassigned } from '../gitops/preflight';
-import { needsObject, notFound } from '../watch/objects';
+import { describeRefusal } from '../gitops/preflight';
+import { findUnassigned, needsObject, notFound } from '../watch/objects';
 import {
   assertActive,
   chainOf,
@@ -59,10 +59,15 @@ export function fluxReconcile(clusters: Clusters) {
     async preflight(context) {
       const { kind, ...place } = context.config;
       const cluster = await clusters.connect(context, place);
-      const object = await cluster.get(FLUX_KINDS[kind], place.name);
-      return object
-        ? findUnassigned(kind, [object], context)
-        : notFound(kind, place).message;
+      return cluster
+        .get(FLUX_KINDS[kind], place.name)
+        .then(
+          object =>
+            object
+              ? findUnassigned(kind, object, context)
+              : notFound(kind, place).message,
+          describeRefusal,
+        );
     },
     run: context =>
       retryWhileUnavailable(context, () => reconcile(clusters, context)),

@@ -23,9 +23,9 @@ const SET_VERSION = {
   uses: 'yaml-update',
   with: { path: 'values.yaml', set: { tag: '${{ freight.version }}' } },
 };
-const WRITE_FILE = {
-  uses: 'file-write',
-  with: { path: 'application.yaml', content: 'kind: Application' },
+const JOB = {
+  uses: 'kubernetes-job',
+  with: { cluster: 'main', namespace: 'apps', image: 'acme/migrate:1' },
 };
 const GRANT = {
   name: 'shop',
@@ -52,6 +52,8 @@ const ABSENT = json(404, {
   reason: 'NotFound',
   details: { name: 'shop' },
 });
+const FORBIDDEN = json(403, { kind: 'Status', message: 'Forbidden' });
+const UNKNOWN = json(404, { error: { message: 'No such cluster' } });
 /** Without configuration, the Kubernetes plugin has no routes. */
 const UNCONFIGURED = { status: 404 };
 
@@ -115,7 +117,9 @@ const blockedBy = (text: string) => ({
 it('refuses manual and automatic promotions without a cluster, until an override', async () => {
   response = UNCONFIGURED;
   const policies = [{ name: 'auto', stages: ['dev'], autoPromotion: true }];
-  const { id: freight } = await start([SYNC], { promotions: { policies } });
+  const { id: freight } = await start([SET_VERSION, SYNC], {
+    promotions: { policies },
+  });
   const { client } = backend;
 
   expect(await why()).toMatchObject(blockedBy('main is not configured'));
@@ -134,28 +138,54 @@ it('refuses manual and automatic promotions without a cluster, until an override
   expect((await client.listPromotions('shop', {})).items).toHaveLength(1);
 });
 
-it.each([
+describe.each([
   ['an absent Application', SYNC, ABSENT, 'Application apps/shop not found'],
   ['a wrong annotation', SYNC, objectOf('prod'), '"promotions.stage: dev"'],
   ['an absent Flux object', RECONCILE, ABSENT, 'Kustomization apps/shop not'],
   ['a Flux annotation', RECONCILE, objectOf('prod'), '"promotions.stage: dev"'],
-])('blocks a version change on %s', async (_, step, found, text) => {
-  response = found;
-  await start([SET_VERSION, step]);
+  ['a missing RoleBinding', JOB, FORBIDDEN, 'Forbidden'],
+  ['a 404 from an ingress', SYNC, { status: 404, body: 'nginx' }, 'not serve'],
+])('%s', (_, step, found, text) => {
+  beforeEach(() => {
+    response = found;
+  });
 
-  expect(await why()).toMatchObject(blockedBy(text));
+  it('blocks the first step', async () => {
+    await start([step]);
+
+    expect(await why()).toMatchObject(blockedBy(text));
+  });
+
+  it('is a warning after another step', async () => {
+    await start([SET_VERSION, step]);
+    const summary = expect.stringContaining(text);
+
+    expect(await why()).toMatchObject({
+      status: 'Ready',
+      causes: [{ summary }],
+      decision: { verdict: 'Eligible', setupWarning: summary },
+    });
+  });
 });
 
-it('only warns of an Application that an earlier step may create', async () => {
+it('promotes automatically despite a warning', async () => {
   response = ABSENT;
-  await start([WRITE_FILE, SYNC]);
-  const summary = 'Application apps/shop not found in cluster main.';
+  const policies = [{ name: 'auto', stages: ['dev'], autoPromotion: true }];
+  await start([SET_VERSION, SYNC], { promotions: { policies } });
 
-  expect(await why()).toMatchObject({
-    status: 'Ready',
-    causes: [{ summary }],
-    decision: { verdict: 'Eligible', setupWarning: summary },
-  });
+  const { items } = await backend.client.listPromotions('shop', {});
+  expect(items).toHaveLength(1);
+});
+
+it('blocks on an unknown cluster after any step, and accepts a promotion once it is fixed', async () => {
+  response = UNKNOWN;
+  const { id: freight } = await start([SET_VERSION, SYNC]);
+  expect(await why()).toMatchObject(blockedBy('Cluster main not found'));
+
+  response = objectOf('dev');
+  expect(
+    await backend.client.createPromotion('shop', { stage: 'dev', freight }),
+  ).toMatchObject({ outcome: 'created' });
 });
 
 it("warns of a file that the grant's paths omit", async () => {

@@ -1,21 +1,24 @@
-import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
-import { KubeObject } from '../cluster';
-import { assertOwnedByStage } from '../watch/objects';
+import {
+  isTerminal,
+  StepRunner,
+} from '@promotions/backstage-plugin-promotions-node';
+import { ClusterError, UNKNOWN_CLUSTER } from '../cluster';
 
 export type PreflightContext<TConfig> = Parameters<
   NonNullable<StepRunner<TConfig>['preflight']>
 >[0];
 
-/** Describes the first object whose annotations do not name the stage. */
-export function findUnassigned(
-  kind: string,
-  objects: KubeObject[],
-  context: PreflightContext<unknown>,
-): string | undefined {
-  try {
-    objects.forEach(object => assertOwnedByStage(kind, object, context));
-    return undefined;
-  } catch (error) {
-    return (error as Error).message;
+/**
+ * `catch` handler for a preflight check. Returns a cluster's refusal as a
+ * problem that an earlier step could resolve, such as by creating a RoleBinding.
+ */
+export function describeRefusal(error: unknown): string {
+  if (
+    error instanceof ClusterError &&
+    isTerminal(error) &&
+    error.reason !== UNKNOWN_CLUSTER
+  ) {
+    return error.message;
   }
+  throw error;
 }

@@ -12,6 +12,7 @@ import {
   retryWhileUnavailable,
   ignoreReason,
 } from '../cluster';
+import { describeRefusal } from '../gitops/preflight';
 import { Allowances, findDisallowed } from './allowances';
 import { JobConfig, jobConfig, JobOutput, jobOutput } from './config';
 import { copyLogs } from './logs';
@@ -51,7 +52,9 @@ export function kubernetesJob(
     async preflight(context) {
       const cluster = await clusters.connect(context, context.config);
       // Any read fails if the cluster is not configured, or denies access.
-      await cluster.get(JOBS, 'preflight');
+      return cluster
+        .get(JOBS, 'preflight')
+        .then(() => undefined, describeRefusal);
     },
     run: context =>
       retryWhileUnavailable(context, async () => {

@@ -89,17 +89,23 @@ export function sharedWith(object: KubeObject): string[] {
   return annotationOf(object, 'sharedWith')?.match(/[^\s,]+/g) ?? [];
 }
 
+/** @throws TerminalError if the object's annotations do not name this stage */
+export function assertOwnedByStage(...args: Parameters<typeof findUnassigned>) {
+  const problem = findUnassigned(...args);
+  if (problem) {
+    throw new TerminalError(problem);
+  }
+}
+
 /**
- * Checks that an object's annotations name this stage. Teams often share a
- * namespace, and therefore a grant. Events use the same annotations.
- *
- * @throws TerminalError if they do not
+ * Describes an object whose annotations do not name this stage. Teams often
+ * share a namespace, and therefore a grant. Events use the same annotations.
  */
-export function assertOwnedByStage(
+export function findUnassigned(
   kind: string,
   object: KubeObject,
   { pipeline, stage }: Pick<StepContext<unknown>, 'pipeline' | 'stage'>,
-) {
+): string | undefined {
   const { namespace, name } = object.metadata;
   const annotation = (key: string) => annotationOf(object, key);
   const entityRef = pipeline.entityRef.toLowerCase();
@@ -114,9 +120,7 @@ export function assertOwnedByStage(
   const shouldShare =
     mayShare && (annotation('entityRef') || annotation('sharedWith'));
   if (!isOwner && !isGuest && shouldShare) {
-    throw new TerminalError(
-      `${kind} ${namespace}/${name} does not belong to this stage. If it deploys several components, add ${pipeline.entityRef} to its annotation "promotions.sharedWith".`,
-    );
+    return `${kind} ${namespace}/${name} does not belong to this stage. If it deploys several components, add ${pipeline.entityRef} to its annotation "promotions.sharedWith".`;
   }
   const missing = [
     !isOwner && !isGuest && `promotions.entityRef: ${pipeline.entityRef}`,
@@ -128,11 +132,9 @@ export function assertOwnedByStage(
       ) &&
       `promotions.pipeline: ${pipeline.name}`,
   ].filter(Boolean);
-  if (missing.length > 0) {
-    throw new TerminalError(
-      `${kind} ${namespace}/${name} does not belong to this stage. To assign it, annotate it with "${missing.join(
+  return missing.length > 0
+    ? `${kind} ${namespace}/${name} does not belong to this stage. To assign it, annotate it with "${missing.join(
         '" and "',
-      )}".`,
-    );
-  }
+      )}".`
+    : undefined;
 }

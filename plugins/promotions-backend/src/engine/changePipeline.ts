@@ -76,10 +76,13 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: Planned): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
-  /** Returns the cached reasons why promotions would fail. */
-  setupProblems?(
-    snapshot: EngineSnapshot,
-  ): Promise<PipelineSnapshot['setupProblems']>;
+  /** Cached reasons why promotions would fail. */
+  setup?: {
+    problemsOf(
+      snapshot: EngineSnapshot,
+    ): Promise<PipelineSnapshot['setupProblems']>;
+    refresh(snapshot: EngineSnapshot, stages: Pass['awaitingSetup']): void;
+  };
 }
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
@@ -125,7 +128,7 @@ export async function readSnapshotIfDeclared(
     readings: access.readings?.(pipelineId),
     readOptions: options,
   };
-  const setupProblems = snapshot && (await access.setupProblems?.(snapshot));
+  const setupProblems = snapshot && (await access.setup?.problemsOf(snapshot));
   return setupProblems ? { ...snapshot, setupProblems } : snapshot;
 }
 
@@ -214,6 +217,7 @@ export async function changePipeline<T>(
         await readSnapshot(access, pipelineId, { partial: true, ...options }),
         snapshot => planChange(access, snapshot, decide),
       );
+    access.setup?.refresh(before, pass?.awaitingSetup ?? []);
     const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
       ? { wakeAt: now.toISOString() }
       : pass ?? { wakeAt: null };

@@ -1,7 +1,7 @@
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
-import { PipelineSnapshot, Wait } from '../model';
+import { PipelineSnapshot, Stage, Wait } from '../model';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
 import {
@@ -27,7 +27,7 @@ import { planStarts } from './starts';
 import { historyLookups, planTargets } from './targets';
 import { waitsOf } from './waits';
 import { Waking, nextWake } from './wake';
-import { watchedDecisions } from './watched';
+import { stagesAwaitingSetup, watchedDecisions } from './watched';
 
 /**
  * The planners that run after each wave of events, in order, until none adds
@@ -60,6 +60,8 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   asks: CheckRequest[];
   /** Commit lookups to make. Their results go into a snapshot's `readings`. */
   questions: HistoryLookup[];
+  /** The stages whose setup blocks their next promotion. */
+  awaitingSetup: Stage[];
 }
 
 /**
@@ -143,5 +145,6 @@ export function planPass<S extends PipelineSnapshot>(options: {
       askAgainAt,
     })),
     questions: historyLookups(snapshot),
+    awaitingSetup: stagesAwaitingSetup(watched),
   };
 }

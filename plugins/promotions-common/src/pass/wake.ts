@@ -11,7 +11,7 @@ import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
 import { gracePeriodEnds } from './rollback';
 import { historyLookups } from './targets';
-import { Watched } from './watched';
+import { stagesAwaitingSetup, Watched } from './watched';
 
 /** Retry interval while group membership cannot be resolved. */
 const PEOPLE_RETRY_MS = 30_000;
@@ -19,6 +19,8 @@ const PEOPLE_RETRY_MS = 30_000;
 const MEMBERSHIP_POLL_MS = 5 * 60_000;
 /** Retry interval for commit lookups. */
 const HISTORY_RETRY_MS = 60_000;
+/** Poll interval while a stage's setup blocks its next promotion. */
+const SETUP_POLL_MS = 45_000;
 /** Poll interval for gates whose expression reads `observedAt`. */
 const OBSERVED_AT_POLL_MS = 60_000;
 
@@ -71,6 +73,9 @@ export function nextWake(
     ...gracePeriodEnds(context),
     ...historyInstants(context),
     ...observedInstants(context, watched),
+    ...stagesAwaitingSetup(watched).map(() =>
+      new Date(context.now.getTime() + SETUP_POLL_MS).toISOString(),
+    ),
   ];
   const first = (all: string[]) => all.sort(compareInstants)[0] ?? null;
   const restsUntil = first(others);

@@ -25,6 +25,7 @@ import { own } from '../lib/own';
 import { PassContext } from './context';
 import { hasGate } from './gates';
 import { isOnlyBaseline } from '../rules/baseline';
+import { isSetupProblem } from '../rules/gates/setup';
 
 /** Freight whose decision for a stage can trigger an action. */
 export interface Watched {
@@ -60,6 +61,13 @@ export function watchedDecisions(context: PassContext): Watched[] {
           );
     return [...pending, ...withSuggested(context, stage, pending, moving)];
   });
+}
+
+export function stagesAwaitingSetup(watched: readonly Watched[]): Stage[] {
+  const blocked = watched.filter(
+    ({ next, decision }) => next && decision.requirements.some(isSetupProblem),
+  );
+  return [...new Set(blocked.map(({ stage }) => stage))];
 }
 
 function watchPending(context: PassContext, stage: Stage): Watched[] {

@@ -6,6 +6,7 @@ import {
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { z } from 'zod';
+import { ReadOptions } from '../../engine/administration/rules';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { SetupChecker } from './SetupChecker';
 
@@ -14,7 +15,7 @@ const PROBLEMS = { dev: [{ message: 'No cluster.', blocks: true }] };
 beforeEach(() => jest.useFakeTimers());
 afterEach(() => jest.useRealTimers());
 
-function setUp() {
+function setUp(problems: Array<{ path: string[]; message: string }> = []) {
   const preflight = jest
     .fn()
     .mockRejectedValue(new TerminalError('No cluster.'));
@@ -23,6 +24,7 @@ function setUp() {
     description: 'Syncs',
     schema: { config: z.object({}) },
     preflight,
+    problems: () => problems,
     run: async () => ({ status: 'Succeeded' }),
   });
   const allow = () => undefined;
@@ -39,35 +41,73 @@ function setUp() {
   });
   const dev = stage('dev');
   dev.promotion.steps = [{ ...dev.promotion.steps[0], uses: 'sync', with: {} }];
-  const read = (forDisplay: boolean) =>
-    checker.problemsOf({
+  const snapshot = (readOptions?: ReadOptions) =>
+    ({
       pipelineId: 'shop',
       freight: [] as unknown[],
       pipeline: pipeline({ stages: [dev] }),
       summary: { document: {} },
-      readOptions: { forDisplay },
+      readOptions,
     } as EngineSnapshot);
-  return { preflight, wake, read };
+  const read = (options?: ReadOptions) => checker.problemsOf(snapshot(options));
+  const refresh = () => checker.refresh(snapshot(), [dev]);
+  return { preflight, wake, read, refresh };
 }
 
-it('shows a cached problem, but checks again before it refuses a promotion', async () => {
-  const { preflight, read } = setUp();
-  await read(true);
-  preflight.mockResolvedValue(undefined);
-  await jest.advanceTimersByTimeAsync(5_000);
+it('neither checks nor wakes an idle pipeline', async () => {
+  const { preflight, wake, read } = setUp();
+  await read();
+  await jest.advanceTimersByTimeAsync(600_000);
 
-  expect(await read(true)).toEqual(PROBLEMS);
-  expect(await read(false)).toBeUndefined();
+  expect(await read()).toEqual(PROBLEMS);
+  expect(preflight).toHaveBeenCalledTimes(1);
+  expect(wake).not.toHaveBeenCalled();
 });
 
-it('wakes a blocked pipeline until the problem is fixed', async () => {
-  const { preflight, wake, read } = setUp();
-  await read(false);
+it('shows an expired result without waiting for the next', async () => {
+  const { preflight, read } = setUp();
+  await read();
+  preflight.mockReturnValue(new Promise(() => {}));
   await jest.advanceTimersByTimeAsync(60_000);
-  expect(wake).toHaveBeenCalledWith('shop');
+
+  expect(await read({ forDisplay: true })).toEqual(PROBLEMS);
+  expect(await read({ forDisplay: true })).toEqual(PROBLEMS);
+  expect(preflight).toHaveBeenCalledTimes(2);
+});
+
+it('waits for one slow check before it refuses a promotion', async () => {
+  const { preflight, read } = setUp();
+  await read();
+  preflight.mockReturnValue(new Promise(done => setTimeout(done, 5_000)));
+  const options = { recheckSetup: { stage: 'dev' } };
+  const result = read(options);
+  await jest.advanceTimersByTimeAsync(5_000);
+
+  expect(await result).toBeUndefined();
+  expect(await read(options)).toBeUndefined();
+  expect(preflight).toHaveBeenCalledTimes(2);
+});
+
+it('keeps a problem through an outage, and wakes the pipeline once it is fixed', async () => {
+  const { preflight, wake, read, refresh } = setUp();
+  await read();
+  preflight.mockRejectedValue(new Error('HTTP 503'));
+  await jest.advanceTimersByTimeAsync(45_000);
+  refresh();
+  await jest.advanceTimersByTimeAsync(45_000);
+  expect(await read()).toEqual(PROBLEMS);
+  expect(wake).not.toHaveBeenCalled();
 
   preflight.mockResolvedValue(undefined);
-  await read(false);
-  await jest.advanceTimersByTimeAsync(1);
-  expect(jest.getTimerCount()).toBe(0);
+  refresh();
+  await jest.advanceTimersByTimeAsync(600_000);
+  expect(await read()).toBeUndefined();
+  expect(wake.mock.calls).toEqual([['shop']]);
+});
+
+it('blocks a stored step that is no longer valid', async () => {
+  const message = 'No provider.';
+  const { read } = setUp([{ path: ['repository'], message }]);
+
+  expect(await read()).toEqual({ dev: [{ message, blocks: true }] });
 });

@@ -1,25 +1,27 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
+import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LRUCache } from 'lru-cache';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { resultWithin } from '../../lib/timeout';
 import { findProblems, PreflightDependencies, Problems } from './findProblems';
 
 /** How long a result is reused. */
 const MAX_AGE_MS = { healthy: 60_000, withProblems: 15_000 };
-/** How long a read waits for a check. A slower check serves later reads. */
-const MAX_WAIT_MS = 2_000;
-const RECHECK_MS = 45_000;
+/** Longer while blocked, because the cached result would refuse the user. */
+const MAX_WAIT_MS = { ready: 2_000, blocked: 15_000 };
+const MAX_CACHED_STAGES = 50_000;
 
 interface Check {
   /** When the checked document took effect. */
-  document?: string;
+  inForceSince?: string;
   /** Absent while the check runs. */
   finishedAt?: number;
-  /** By stage name, filled as the stages' checks finish. */
-  problems: Map<string, Problems>;
-  /** Resolves when the check finishes, or after `MAX_WAIT_MS`. */
-  waited?: Promise<unknown>;
-  timer?: NodeJS.Timeout;
+  /** By step. Those of the previous check, until this one finishes. */
+  problems: Problems[];
+  settledOrTimedOut?: Promise<unknown>;
+  /** `settledOrTimedOut` of the document's first check. */
+  first?: Promise<unknown>;
 }
 
 interface Options extends PreflightDependencies {
@@ -28,94 +30,114 @@ interface Options extends PreflightDependencies {
   wake(pipelineId: string): void;
 }
 
-/** Caches the preflight checks of each pipeline, and runs them on demand. */
+/** Caches the preflight checks of each stage, and runs them on demand. */
 export class SetupChecker {
-  readonly #checks = new Map<string, Check>();
+  readonly #checks = new LRUCache<string, Check>({ max: MAX_CACHED_STAGES });
+  /** Keyed by `recheckSetup`, so that the reads of one command share a check. */
+  readonly #rechecks = new WeakMap<object, Check>();
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: Options) {}
 
   stop(): void {
     this.#stopped.abort();
-    this.#checks.forEach(({ timer }) => clearTimeout(timer));
   }
 
+  /** Waits only for the first check of a document, and for `recheckSetup`. */
   async problemsOf(
     snapshot: EngineSnapshot,
   ): Promise<PipelineSnapshot['setupProblems']> {
-    if (snapshot.summary.state === 'Archived') {
+    const { summary, pipeline, readOptions } = snapshot;
+    if (summary.state === 'Archived') {
       return undefined;
     }
-    const cached = this.#checks.get(snapshot.pipelineId);
-    const check =
-      cached && this.#isFresh(cached, snapshot)
-        ? cached
-        : this.#start(snapshot, cached);
-    await check.waited;
-    return check.problems.size > 0
-      ? Object.fromEntries(check.problems)
+    if (readOptions?.forDisplay) {
+      this.refresh(snapshot, pipeline.stages);
+    }
+    const recheck = readOptions?.recheckSetup;
+    const all = await Promise.all(
+      pipeline.stages.map(async stage => {
+        let check: Check;
+        if (recheck?.stage === stage.name) {
+          check = this.#rechecks.get(recheck) ?? this.#start(snapshot, stage);
+          this.#rechecks.set(recheck, check);
+          await check.settledOrTimedOut;
+        } else {
+          check = this.#cached(snapshot, stage) ?? this.#start(snapshot, stage);
+          await check.first;
+        }
+        return [stage.name, distinct(check)] as const;
+      }),
+    );
+    const found = all.filter(([, problems]) => problems.length > 0);
+    return found.length > 0 ? Object.fromEntries(found) : undefined;
+  }
+
+  /** Replaces the stages' expired results in the background. */
+  refresh(snapshot: EngineSnapshot, stages: readonly Stage[]): void {
+    const now = this.options.now().getTime();
+    for (const stage of stages) {
+      const { finishedAt = now, problems = [] } =
+        this.#cached(snapshot, stage) ?? {};
+      const state = problems.flat().length > 0 ? 'withProblems' : 'healthy';
+      if (now - finishedAt >= MAX_AGE_MS[state]) {
+        this.#start(snapshot, stage);
+      }
+    }
+  }
+
+  #cached({ pipelineId, summary }: EngineSnapshot, { name }: Stage) {
+    const check = this.#checks.get(`${pipelineId}/${name}`);
+    return check?.inForceSince === summary.document.inForceSince
+      ? check
       : undefined;
   }
 
-  #isFresh(check: Check, { summary, readOptions }: EngineSnapshot): boolean {
-    const { document, problems, finishedAt } = check;
-    if (document !== summary.document.inForceSince) {
-      return false;
-    }
-    if (finishedAt === undefined) {
-      return true;
-    }
-    // A promotion is never refused on a cached result.
-    const found = [...problems.values()].flat();
-    const mayRefuse = !readOptions?.forDisplay && found.some(it => it.blocks);
-    const maxAge = MAX_AGE_MS[found.length > 0 ? 'withProblems' : 'healthy'];
-    return !mayRefuse && this.options.now().getTime() - finishedAt < maxAge;
-  }
-
-  #start(snapshot: EngineSnapshot, previous?: Check): Check {
-    const document = snapshot.summary.document.inForceSince;
-    // A known problem stays until a slow check of the same document ends.
-    const known = previous?.document === document ? previous?.problems : [];
-    const check: Check = { document, problems: new Map(known) };
-    clearTimeout(previous?.timer);
-    check.waited = resultWithin(MAX_WAIT_MS, this.#run(check, snapshot));
-    this.#checks.set(snapshot.pipelineId, check);
+  #start(snapshot: EngineSnapshot, stage: Stage): Check {
+    const previous = this.#cached(snapshot, stage);
+    const check: Check = {
+      inForceSince: snapshot.summary.document.inForceSince,
+      problems: previous?.problems ?? [],
+    };
+    check.settledOrTimedOut = resultWithin(
+      MAX_WAIT_MS[isBlocked(check) ? 'blocked' : 'ready'],
+      this.#run(check, snapshot, stage),
+    );
+    check.first = previous?.first ?? check.settledOrTimedOut;
+    this.#checks.set(`${snapshot.pipelineId}/${stage.name}`, check);
     return check;
   }
 
-  async #run(check: Check, snapshot: EngineSnapshot): Promise<void> {
+  async #run(check: Check, snapshot: EngineSnapshot, stage: Stage) {
     const { options } = this;
     const { signal } = this.#stopped;
-    const hadProblems = check.problems.size > 0;
-    await Promise.all(
-      snapshot.pipeline.stages.map(async stage => {
-        const found = await findProblems(
-          options,
-          snapshot,
-          stage,
-          signal,
-        ).catch(error => {
-          options.logger.warn(
-            `Failed to check the setup of ${stage.name}`,
-            error,
-          );
-          return [];
-        });
-        if (found.length > 0) {
-          check.problems.set(stage.name, found);
-        } else {
-          check.problems.delete(stage.name);
-        }
-      }),
-    );
+    const wasBlocked = isBlocked(check);
+    try {
+      const found = await findProblems(options, snapshot, stage, signal);
+      // An outage neither reveals a problem nor proves that one was fixed.
+      check.problems = found.map((it, at) => it ?? check.problems[at] ?? []);
+    } catch (error) {
+      const message = `Failed to check the setup of ${stage.name}`;
+      options.logger.warn(message, error as Error);
+    }
     check.finishedAt = options.now().getTime();
-    if ((hadProblems || check.problems.size > 0) && !signal.aborted) {
-      // Nothing reports a fix, so a pass must check again for waiting promotions.
-      const wake = () => options.wake(snapshot.pipelineId);
-      check.timer = setTimeout(
-        wake,
-        check.problems.size > 0 ? RECHECK_MS : 0,
-      ).unref();
+    if (wasBlocked && !isBlocked(check) && !signal.aborted) {
+      options.wake(snapshot.pipelineId);
     }
   }
+}
+
+function isBlocked({ problems }: Check): boolean {
+  return problems.flat().some(({ blocks }) => blocks);
+}
+
+/** Lists each message once, blocking problems first. */
+function distinct({ problems }: Check): Problems {
+  return problems
+    .flat()
+    .sort((a, b) => Number(b.blocks) - Number(a.blocks))
+    .filter(
+      (it, at, all) =>
+        all.findIndex(({ message }) => message === it.message) === at,
+    );
 }

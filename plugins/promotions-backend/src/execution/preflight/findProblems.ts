@@ -1,7 +1,6 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   continuesOnError,
-  GIT_STEP,
   hasTemplate,
   knownSteps,
   knownValues,
@@ -24,13 +23,17 @@ export type Problems = NonNullable<PipelineSnapshot['setupProblems']>[string];
 
 type KnownStep = ReturnType<typeof knownSteps>[number];
 
-/** Finds why the steps that every promotion to the stage runs would fail. */
+/**
+ * Finds why the steps that every promotion to the stage runs would fail.
+ *
+ * @returns one entry per check, which is undefined during an outage
+ */
 export async function findProblems(
   { steps, outbounds }: PreflightDependencies,
   snapshot: PipelineSnapshot,
   stage: Stage,
   signal: AbortSignal,
-): Promise<Problems> {
+): Promise<Array<Problems | undefined>> {
   const { entity } = snapshot;
   const { pipeline } = stagesOf(snapshot);
   const reach = outbounds.reachFor(entity, stage);
@@ -38,13 +41,13 @@ export async function findProblems(
     for: { pipeline, planned: stage },
   });
   const all = knownSteps(stage, knownValues(stage, pipeline, entity));
+  const stages = new Map(
+    snapshot.pipeline.stages.map(it => [it.name, it.targets.map(t => t.name)]),
+  );
+  const place = { stage: stage.name, stages, task: false };
 
-  /** A commit that only sets a version creates no object. */
-  const onlySetsVersion = ({ step: { uses } }: KnownStep) =>
-    Object.values(GIT_STEP).includes(uses) || steps.get(uses)?.versionFields;
-
-  async function check(known: KnownStep): Promise<Problems> {
-    const { step, target } = known;
+  async function check(known: KnownStep): Promise<Problems | undefined> {
+    const { step } = known;
     const runner = steps.get(step.uses);
     if (!runner) {
       return blocking([unknownKind('steps', step.uses, steps)]);
@@ -60,6 +63,12 @@ export async function findProblems(
     if (refusals.length > 0 || !success || hasTemplate(needs)) {
       return blocking(refusals);
     }
+    const invalid = (runner.problems?.(config, place) ?? []).filter(
+      ({ path: [field] }) => !hasTemplate(Object(known.config)[field]),
+    );
+    if (invalid.length > 0) {
+      return blocking(invalid.map(({ message }) => message));
+    }
     try {
       const message = await runner.preflight?.({
         config,
@@ -68,13 +77,10 @@ export async function findProblems(
         outbound,
         signal,
       });
-      const blocks = all
-        .slice(0, all.indexOf(known))
-        .filter(earlier => !target || (earlier.target ?? target) === target)
-        .every(onlySetsVersion);
-      return message ? [{ message, blocks }] : [];
+      // Any earlier step may resolve it: even a new version can generate an object.
+      return message ? [{ message, blocks: known === all[0] }] : [];
     } catch (error) {
-      return blocking(isTerminal(error) ? [messageOf(error)] : []);
+      return isTerminal(error) ? blocking([messageOf(error)]) : undefined;
     }
   }
 
@@ -94,16 +100,7 @@ export async function findProblems(
     )
     .flatMap(refusals => (refusals.every(Boolean) && refusals[0]) || [])
     .map(message => ({ message, blocks: false }));
-  const found = [
-    unwritable,
-    ...(await Promise.all(required.map(check))),
-  ].flat();
-  return found
-    .sort((a, b) => Number(b.blocks) - Number(a.blocks))
-    .filter(
-      (it, at) =>
-        found.findIndex(({ message }) => message === it.message) === at,
-    );
+  return [unwritable, ...(await Promise.all(required.map(check)))];
 }
 
 function blocking(messages: string[]): Problems {

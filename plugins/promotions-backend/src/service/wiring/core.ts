@@ -192,7 +192,7 @@ export async function createCore(
     logger,
     wake: id => queue.wake({ kind: 'pipeline', id }),
   });
-  access.setupProblems = snapshot => setupChecker.problemsOf(snapshot);
+  access.setup = setupChecker;
   return {
     services,
     registry,

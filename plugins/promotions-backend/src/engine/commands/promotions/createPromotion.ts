@@ -91,8 +91,12 @@ export async function submitPromotion(
 ): Promise<CreatePromotionResponse> {
   const decideOn = (before: EngineSnapshot, now: Date) =>
     decidePromotion(access, before, submission, now);
+  const { request, failed } = submission;
+  // The setup does not block a rollback, so do not delay one.
+  const isRollback = request.rollback || failed?.rollback;
   const response = await changePipeline(access, pipelineId, decideOn, {
-    freight: namedIn(submission.request),
+    freight: namedIn(request),
+    recheckSetup: isRollback ? undefined : { stage: request.stage },
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
       count(access, error.decision);
