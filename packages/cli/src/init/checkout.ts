@@ -1,6 +1,6 @@
 import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { execFile } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { CliError } from '../exitCodes';
@@ -18,7 +18,7 @@ export interface Checkout {
   url: string;
   /** The remote's default branch, or else the current one. */
   branch: string;
-  /** The files that git tracks. */
+  /** The files that git tracks, except links to anything else. */
   files: string[];
   manifests: Manifests;
 }
@@ -62,11 +62,13 @@ export async function readCheckout(
   }
   const head = await git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
   const listing = await git('-C', root, 'ls-files', '-z');
-  const files = (listing ?? '')
-    .split('\0')
-    .filter(file =>
-      statSync(resolve(root, file), { throwIfNoEntry: false })?.isFile(),
-    );
+  const tracked = (listing ?? '').split('\0');
+  const paths = new Set(tracked.map(file => resolve(root, file)));
+  const files = tracked.filter(
+    file =>
+      statSync(resolve(root, file), { throwIfNoEntry: false })?.isFile() &&
+      paths.has(realpathSync.native(resolve(root, file))),
+  );
   const yaml = files
     .filter(file => YAML_FILE.test(file) || names.includes(basename(file)))
     // The manifests that install Flux.

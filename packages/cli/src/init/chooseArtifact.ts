@@ -2,7 +2,7 @@ import { CliError } from '../exitCodes';
 import { mentions, rankOf, wordsOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { Candidate, NamedStage, Place } from './candidates';
-import { Question } from './question';
+import { IMAGE_PLACEHOLDER, Question } from './question';
 import { VersionField } from './VersionField';
 
 export interface Artifact {
@@ -131,11 +131,11 @@ export function chooseArtifact(
   const repository =
     image ?? field.repository ?? all.find(hasName)?.field.repository;
   if (!repository) {
-    throw new CliError(
-      'usage',
+    throw new Question(
       `${field.path} sets ${field.key.join(
         '.',
-      )}, but not the image's repository. Set --image.`,
+      )}, but not the image's repository, such as ghcr.io/acme/shop.`,
+      [{ image: IMAGE_PLACEHOLDER }],
     );
   }
   if (!exact) {

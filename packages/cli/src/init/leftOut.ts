@@ -1,10 +1,10 @@
 import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
-import { environmentOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { Place } from './candidates';
 import { gitIn } from './checkout';
 import { imageValues } from './imageValues';
 import { Draft } from './pipeline';
+import { wrappersOf } from './trial/targets';
 import { Repository } from './versionFields';
 
 /** A path that has the component's image or chart, but is not a stage. */
@@ -23,9 +23,10 @@ const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
  */
 export async function findLeftOut(
   { name: component, checkout, artifact, stages }: Draft,
-  { overlays, manifests }: Repository,
+  repository: Repository,
   { places, others }: { places: Place[]; others: Place[] },
 ): Promise<LeftOut[]> {
+  const { overlays, manifests } = repository;
   const describe = ({ field }: Place): LeftOut[] => {
     const { path, isInherited, tag, digest } = field;
     const inputs = overlays.find(it => it.folder === path)?.files ?? [];
@@ -35,8 +36,11 @@ export async function findLeftOut(
     if (!base || !isInherited) {
       return [{ path, reason: `has ${tag ?? digest ?? 'no version'}` }];
     }
-    // The trial has checked that an overlay with such a name is part of the stage.
-    return environmentOf(path, component)
+    // The stage's verdict covers its own outer overlays.
+    const rest = stages.filter(it => it !== base);
+    return wrappersOf(base, rest, repository, component).some(
+      it => it.isOwn && it.target.path === path,
+    )
       ? []
       : [{ path, reason: `inherits its version from ${base.name}` }];
   };

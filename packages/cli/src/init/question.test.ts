@@ -37,6 +37,26 @@ it('chooses the image and its stages in one command', async () => {
   );
 });
 
+it.each([false, true])(
+  'prints a command with a placeholder if no file names the image (terminal: %s)',
+  async isTTY => {
+    await commit(
+      forEach(['dev', 'prod'], name => ({
+        [`${name}/shop.yaml`]: { image: { tag: '1.0.0' } },
+      })),
+    );
+    const args = ['init', 'shop', 'gitops'];
+
+    expect(await run(args, { isTTY, stdin: '1\n' })).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining(
+        "after replacing <image>:\n  promotions init shop gitops --image '<image>'\n",
+      ),
+    });
+    expect((await run([...args, '--image', 'acme/shop'])).code).toBe(0);
+  },
+);
+
 it('prompts in a terminal', async () => {
   await commit(files);
   const { code, stderr } = await run(['init', 'shop', 'gitops'], {

@@ -18,6 +18,9 @@ export class Question extends Error {
   }
 }
 
+/** Stands for an image that only the user knows. */
+export const IMAGE_PLACEHOLDER = '<image>';
+
 const MAX_ANSWERS = 20;
 
 /** Converts an answer to command options. Their paths are relative to `folder`. */
@@ -58,7 +61,8 @@ export async function prompt<T extends { json?: boolean }>(
   const choices = answers
     .slice(0, MAX_ANSWERS)
     .map(it => optionsOf(it, folder));
-  if (io.stdin.isTTY && io.stderr.isTTY && !options.json) {
+  const isComplete = choices[0].image !== IMAGE_PLACEHOLDER;
+  if (isComplete && io.stdin.isTTY && io.stderr.isTTY && !options.json) {
     const lines = choices.map(
       (choice, index) => `\n  ${index + 1}. ${toWords(choice).join(' ')}`,
     );
@@ -82,11 +86,9 @@ export async function prompt<T extends { json?: boolean }>(
       .map(quote)
       .join(' '),
   );
-  const action = `Run ${
-    commands.length > 1 ? 'one of these' : 'this'
-  }, after checking it${
-    choices[0].stage ? '. The last stage is production' : ''
-  }`;
+  const action = `Run ${commands.length > 1 ? 'one of these' : 'this'}, after ${
+    isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`
+  }${choices[0].stage ? '. The last stage is production' : ''}`;
   throw new CliError(
     'usage',
     `${message} ${action}:\n  ${commands.join('\n  ')}`,

@@ -20,6 +20,8 @@ const TIMEOUT_MS = 60_000;
 export interface Rendering {
   documents: Manifest[];
   problem?: string;
+  /** The values files and dependencies that the charts were rendered without. */
+  omitted: string[];
 }
 
 /** Renders a copy of the checkout without network access or plugins. */
@@ -35,6 +37,7 @@ export class Renderer {
   async render(target: Target, objects: string[]): Promise<Rendering> {
     const { path, release, isOverlay } = target;
     const documents: Manifest[] = [];
+    const omitted: string[] = [];
     const add = (text: string) => {
       const manifests = new Manifests([{ file: '', text }], Infinity);
       documents.push(...manifests.all);
@@ -42,8 +45,8 @@ export class Renderer {
     };
     try {
       if (release) {
-        add(await this.#helm(release));
-        return { documents };
+        add(await this.#helm(release, omitted));
+        return { documents, omitted };
       }
       const controllers = add(
         isOverlay
@@ -55,12 +58,12 @@ export class Renderer {
           controller.kind !== 'Kustomization' &&
           objects.includes(controller.name)
         ) {
-          add(await this.#helm(controller));
+          add(await this.#helm(controller, omitted));
         }
       }
-      return { documents };
+      return { documents, omitted };
     } catch (error) {
-      return { documents, problem: (error as Error).message };
+      return { documents, omitted, problem: (error as Error).message };
     }
   }
 
@@ -82,7 +85,8 @@ export class Renderer {
     return this.#run('kustomize', ['build', root], folder);
   }
 
-  async #helm({ folders, valueFiles, values, parameters }: Release) {
+  async #helm(release: Release, omitted: string[]) {
+    const { folders, valueFiles, values, parameters } = release;
     const { workDir } = this.folders;
     const source = folders.find(it => this.#chartAt(it));
     if (!source) {
@@ -91,10 +95,10 @@ export class Renderer {
       );
     }
     const folder = await this.#newFolder();
-    await this.#copyChart(source, join(folder, 'chart'));
-    const files = valueFiles
-      .filter(file => this.checkout.files.includes(file))
-      .map(file => join(workDir, file));
+    const dropped = await this.#copyChart(source, join(folder, 'chart'));
+    const exists = (file: string) => this.checkout.files.includes(file);
+    omitted.push(...dropped, ...valueFiles.filter(file => !exists(file)));
+    const files = valueFiles.filter(exists).map(file => join(workDir, file));
     for (const [index, value] of values.entries()) {
       files.push(join(folder, `values-${index}.yaml`));
       // Scalars were read as strings. Unquoted, they get their types back.
@@ -115,13 +119,16 @@ export class Renderer {
     return this.checkout.manifests.inFile(joinPath(folder, 'Chart.yaml'))[0];
   }
 
-  /** Adds the local dependencies, and drops those that need a download. */
+  /** Adds the local dependencies, and returns those that need a download. */
   async #copyChart(source: string, copy: string, parents: string[] = []) {
-    await cp(join(this.folders.workDir, source), copy, { recursive: true });
+    // Otherwise writing Chart.yaml could follow a link out of the copy.
+    const options = { recursive: true, dereference: true };
+    await cp(join(this.folders.workDir, source), copy, options);
     const charts = join(copy, 'charts');
     const vendored = existsSync(charts) ? await readdir(charts) : [];
     const { value } = this.#chartAt(source)!;
     const dependencies = [];
+    const dropped: string[] = [];
     for (const dependency of listAt(value, 'dependencies')) {
       const [, path] = textAt(dependency, 'repository')?.split('file://') ?? [];
       const local = path && joinPath(source, path);
@@ -129,14 +136,18 @@ export class Renderer {
         dependencies.push(dependency);
       } else if (local && this.#chartAt(local) && !parents.includes(local)) {
         const target = join(charts, `local-${dependencies.length}`);
-        await this.#copyChart(local, target, [...parents, source]);
+        const chain = [...parents, source];
+        dropped.push(...(await this.#copyChart(local, target, chain)));
         dependencies.push(dependency);
+      } else {
+        dropped.push(`the dependency ${textAt(dependency, 'name')}`);
       }
     }
     await writeFile(
       join(copy, 'Chart.yaml'),
       stringify({ ...value, dependencies }, { schema: 'failsafe' }),
     );
+    return dropped;
   }
 
   #newFolder(): Promise<string> {
@@ -156,6 +167,9 @@ export class Renderer {
       return stdout;
     } catch (error) {
       const { code, stderr = '' } = error as { code?: string; stderr?: string };
+      if (stderr.includes('unknown flag: --skip-schema-validation')) {
+        throw new Error('helm 3.16 or later is required');
+      }
       const cause = /^Error: (.*)/m.exec(stderr)?.[1].replaceAll(cwd, '');
       throw new Error(
         code === 'ENOENT'

@@ -1,4 +1,6 @@
 import { TestServer } from '@promotions/testkit/net';
+import { mkdir, readFile, rename, symlink, writeFile } from 'node:fs/promises';
+import { delimiter, join } from 'node:path';
 import {
   application,
   deployment,
@@ -10,7 +12,9 @@ import {
 } from '../__testUtils__/repositories';
 import { useInit } from '../__testUtils__/useInit';
 
-const { git, init } = useInit({ env: { PATH: process.env.PATH } });
+const { commit, folder, git, init, run } = useInit({
+  env: { PATH: process.env.PATH },
+});
 const BOTH = ['dev', 'prod'];
 const TAG = '{{ .Values.image.tag }}';
 
@@ -37,9 +41,8 @@ function chart(images: string[], metadata: object = {}): Files {
   };
 }
 
-it('proves the values of a chart without its remote dependencies, and leaves the checkout alone', async () => {
+it('proves the values of a chart with a local dependency, and leaves the checkout alone', async () => {
   const dependencies = [
-    { name: 'cache', version: '1.0.0', repository: 'oci://127.0.0.1:1/charts' },
     { name: 'names', version: '1.0.0', repository: 'file://../names' },
   ];
   const { checks, stages } = await init({
@@ -155,6 +158,153 @@ it.each<[string, Files, string]>([
     code: 2,
     written: [],
     message: expect.stringContaining(reason),
+  });
+});
+
+const SHOP = chart([`${IMAGE}:${TAG}`]);
+
+it.each<[string, Files, string]>([
+  [
+    'an image with a similar name changes too',
+    chart([`${IMAGE}:${TAG}`, `${IMAGE}-admin:${TAG}`]),
+    `it also changes ${IMAGE}-admin in Pod web`,
+  ],
+  [
+    'a dependency is remote',
+    chart([`${IMAGE}:${TAG}`], {
+      dependencies: [
+        { name: 'cache', version: '1.0.0', repository: 'oci://example.com' },
+      ],
+    }),
+    'helm ran without the dependency cache',
+  ],
+  [
+    'a values file is missing',
+    {
+      ...SHOP,
+      'prod.yaml': application('b', {
+        path: 'chart',
+        helm: { valueFiles: ['values-prod.yaml', 'secrets.yaml'] },
+      }),
+    },
+    'helm ran without chart/secrets.yaml',
+  ],
+  [
+    'its version is that of a remote chart',
+    forEach(BOTH, name => ({
+      [`${name}/shop.yaml`]: application(`shop-${name}`, {
+        repoURL: 'https://charts.example.com',
+        chart: 'shop',
+        targetRevision: '1.0.0',
+      }),
+    })),
+    'the chart needs a download',
+  ],
+  [
+    'an outer overlay does not render',
+    {
+      ...overlays(BOTH),
+      'clusters/prod/kustomization.yaml': {
+        resources: ['../../overlays/prod', 'missing.yaml'],
+      },
+    },
+    'in clusters/prod, ',
+  ],
+])('does not prove a stage if %s', async (_, files, reason) => {
+  expect((await init(files)).stages[1].check).toMatchObject({
+    status: 'not-checked',
+    reason: expect.stringContaining(reason),
+  });
+});
+
+it('lists an outer overlay that the trial does not cover', async () => {
+  const { leftOut } = await init(
+    {
+      ...overlays(['blue', 'green']),
+      'clusters/qa/kustomization.yaml': { resources: ['../../overlays/green'] },
+    },
+    ...['--stage', 'dev=overlays/blue', '--stage', 'prod=overlays/green'],
+  );
+
+  expect(leftOut).toContainEqual({
+    path: 'clusters/qa',
+    reason: 'inherits its version from prod',
+  });
+});
+
+it.each([
+  ['not-checked', { 'base/deployment.yaml': deployment('next', IMAGE) }],
+  ['proven', {}],
+])('reports main as %s on a branch that changes %j', async (status, files) => {
+  await commit(overlays(BOTH));
+  git('-c', 'user.name=Ada', '-c', 'user.email=a@example.com', 'commit', '-m.');
+  git('update-ref', 'refs/remotes/origin/main', 'HEAD');
+  git('symbolic-ref', 'refs/remotes/origin/HEAD', 'refs/remotes/origin/main');
+  git('switch', '--quiet', '--create', 'feature');
+
+  expect((await init(files)).checks).toEqual(BOTH.map(it => `${it} ${status}`));
+});
+
+it('names the version of Helm that it needs', async () => {
+  const bin = join(folder(), 'bin');
+  await commit(SHOP);
+  await mkdir(bin);
+  await writeFile(
+    join(bin, 'helm'),
+    '#!/bin/sh\necho "Error: unknown flag: --skip-schema-validation" >&2\nexit 1',
+    { mode: 0o755 },
+  );
+  const env = { PATH: `${bin}${delimiter}${process.env.PATH}` };
+
+  expect((await run(['init', 'shop', 'gitops'], { env })).stdout).toContain(
+    'Not checked: helm 3.16 or later is required',
+  );
+});
+
+describe('with symbolic links', () => {
+  const stages = BOTH.map(it => `--stage=${it}=chart/values-${it}.yaml`);
+
+  /** Moves a file of the checkout, and leaves an absolute link in its place. */
+  async function link(file: string, target: string) {
+    const [from, to] = [join(folder(), 'gitops', file), join(folder(), target)];
+    await rename(from, to);
+    await symlink(to, from);
+    return to;
+  }
+
+  it.each([
+    ['Chart.yaml', 'not-checked'],
+    ['gitops/metadata.txt', 'proven'],
+  ])('does not overwrite %s through Chart.yaml', async (target, status) => {
+    await commit(SHOP);
+    const file = await link('chart/Chart.yaml', target);
+    const text = await readFile(file, 'utf8');
+    const { checks, message } = await init({}, '--image', IMAGE, ...stages);
+
+    expect(await readFile(file, 'utf8')).toBe(text);
+    expect(checks ?? message).toEqual(BOTH.map(it => `${it} ${status}`));
+  });
+
+  it('restores a linked file for the next stage', async () => {
+    await commit(SHOP);
+    await link('chart/values-dev.yaml', 'gitops/shared.txt');
+    await link('chart/values-prod.yaml', 'gitops/shared.txt');
+    const helm = { valueFiles: ['values-dev.yaml'] };
+    const source = { path: 'chart', targetRevision: 'edge', helm };
+    const report = await init({ 'dev.yaml': application('a', source) });
+
+    expect(report.stages[1].check.changes[0].lines).toContain('-   tag: 1.0.0');
+  });
+
+  it('disproves stages that link to the same file', async () => {
+    await commit(SHOP);
+    await link('chart/values-dev.yaml', 'gitops/shared.txt');
+    await link('chart/values-prod.yaml', 'gitops/shared.txt');
+    const { message } = await init({});
+
+    expect(message).toContain('dev: it also changes chart/values-prod.yaml');
+    expect(message).toContain('prod: it also changes chart/values-dev.yaml');
+    expect(git('diff')).toBe('');
   });
 });
 

@@ -5,12 +5,23 @@ import {
   renderTemplate,
 } from '@promotions/backstage-plugin-promotions-common';
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';
-import { cp, mkdtemp, readFile, realpath, rm } from 'node:fs/promises';
+import { existsSync, realpathSync } from 'node:fs';
+import {
+  cp,
+  mkdir,
+  mkdtemp,
+  readFile,
+  realpath,
+  rm,
+  symlink,
+  writeFile,
+} from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { CliError } from '../../exitCodes';
 import { unique } from '../../generate/lists';
 import { Io } from '../../io';
+import { Checkout, gitIn } from '../checkout';
 import { lastSegment } from '../chooseArtifact';
 import { editsOf } from '../edits';
 import { textAt } from '../Manifests';
@@ -45,7 +56,7 @@ export async function tryPipeline(
   const renderer = new Renderer(checkout, { workDir, scratch }, name, io);
   const trial = { draft, repository, workDir, renderer, signal: io.signal };
   try {
-    await copyFiles(checkout.files, trial);
+    await copyFiles(checkout, workDir);
     const checks = [];
     for (const stage of stages) {
       checks.push(await tryStage(stage, trial));
@@ -59,12 +70,24 @@ export async function tryPipeline(
   }
 }
 
-async function copyFiles(files: string[], { draft, workDir }: Trial) {
+/** Makes each link relative, so that no edit leaves the copy. */
+async function copyFiles({ root, files }: Checkout, workDir: string) {
   for (const file of files) {
-    await cp(join(draft.checkout.root, file), join(workDir, file), {
-      verbatimSymlinks: true,
-    });
+    const [source, copy] = [join(root, file), join(workDir, file)];
+    const real = await realpath(source);
+    await mkdir(dirname(copy), { recursive: true });
+    await (real === source
+      ? cp(source, copy)
+      : symlink(relative(dirname(source), real), copy));
   }
+}
+
+async function isCheckedOut(branch: string, { root }: Checkout) {
+  const git = gitIn(root);
+  return (
+    (await git('branch', '--show-current')) === branch ||
+    (await git('diff', '--quiet', `origin/${branch}`, '--')) !== undefined
+  );
 }
 
 async function tryStage(
@@ -78,12 +101,15 @@ async function tryStage(
   );
   const wrappers = wrappersOf(stage, others, repository, draft.name);
   const own = targetsOf(stage, repository);
+  const realOf = (file: string) =>
+    existsSync(join(workDir, file)) ? realpathSync(join(workDir, file)) : file;
+  const edited = files.map(realOf);
   const targets: Target[] = [
     ...own,
     ...wrappers.map(({ target }) => target),
     ...others
       .flatMap(other => targetsOf(other, repository))
-      .filter(({ inputs }) => inputs.some(file => files.includes(file))),
+      .filter(({ inputs }) => inputs.some(it => edited.includes(realOf(it)))),
   ];
   const objects = stage.fields.flatMap(
     it => textAt(it.manifest?.value, 'metadata', 'name') ?? [],
@@ -97,7 +123,9 @@ async function tryStage(
   const [oldTexts, before] = await snapshot();
   const failure = await applyEdits(stage, trial);
   const [newTexts, after] = await snapshot();
-  await copyFiles(files, trial);
+  for (const [index, file] of edited.entries()) {
+    await writeFile(file, oldTexts[index]);
+  }
 
   const subject = { component: draft.name, image: draft.artifact.repository };
   const verdicts = targets.flatMap((target, index) => {
@@ -106,12 +134,12 @@ async function tryStage(
     if (own.includes(target)) {
       return judgeOwn(comparison, stage, subject);
     }
-    // An outer overlay often has remote bases of other components.
-    return wrapper?.isOwn
-      ? [judgeOwn(comparison, stage, subject)].filter(
-          it => it.status === 'disproven',
-        )
-      : judgeOther(comparison);
+    if (!wrapper?.isOwn) {
+      return judgeOther(comparison);
+    }
+    const { status, reason } = judgeOwn(comparison, stage, subject);
+    const place = status === 'not-checked' ? `in ${target.path}, ` : '';
+    return status === 'proven' ? [] : { status, reason: place + reason };
   });
   const verdict = failure ??
     verdicts.find(({ status }) => status === 'disproven') ??
@@ -125,11 +153,12 @@ async function tryStage(
       lines: changedLines(oldTexts[index], newTexts[index]),
     }))
     .filter(({ lines }) => lines.length > 0);
-  return stage.branch === draft.checkout.branch || verdict.status !== 'proven'
+  return verdict.status !== 'proven' ||
+    (await isCheckedOut(stage.branch, draft.checkout))
     ? { ...verdict, changes }
     : {
         status: 'not-checked',
-        reason: `the files of the branch ${stage.branch} can differ`,
+        reason: `the branch ${stage.branch} is not checked out`,
         changes,
       };
 }

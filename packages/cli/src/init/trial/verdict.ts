@@ -46,6 +46,12 @@ function imagesIn({ documents }: Rendering) {
     );
 }
 
+/** Returns why a rendering is incomplete, if it is. */
+function gapIn({ problem, omitted }: Rendering): string | undefined {
+  const list = unique(omitted).join(', ');
+  return problem ?? (list ? `helm ran without ${list}` : undefined);
+}
+
 const disproven = (reason: string): Verdict => ({
   status: 'disproven',
   reason,
@@ -70,9 +76,10 @@ export function judgeOwn(
   const changed = images.filter(it => hasTrial(it.text));
   const isNew = ({ tag, digest }: (typeof images)[number]) =>
     digest ? digest === TRIAL.digest : tag === TRIAL.tag;
-  // One tag can select several images of a component, such as shop-migrations.
-  const foreign = changed.find(
-    it => !isOwn(it) && !mentions(lastSegment(it.repository), component),
+  const others = changed.filter(it => !isOwn(it));
+  // shop-migrations can belong to shop, and shop-admin to another component.
+  const foreign = others.find(
+    it => !mentions(lastSegment(it.repository), component),
   );
   const wrong = changed.find(it => isOwn(it) && !isNew(it));
   const stale = images.find(it => isOwn(it) && !isNew(it));
@@ -90,20 +97,20 @@ export function judgeOwn(
     return disproven(`${wrong.object} gets ${wrong.text}`);
   }
   if (changed.some(isOwn)) {
-    return stale
-      ? notChecked(
-          `only some containers change: ${stale.object} keeps ${stale.text}`,
-        )
+    const doubt =
+      (stale &&
+        `only some containers change: ${stale.object} keeps ${stale.text}`) ??
+      others.map(it => `it also changes ${it.repository} in ${it.object}`)[0] ??
+      gapIn(after);
+    return doubt
+      ? notChecked(doubt)
       : {
           status: 'proven',
           reason: `changes ${unique(changed.map(it => it.object)).join(', ')}`,
         };
   }
   if (fields[0].chart && isChanged) {
-    return {
-      status: 'proven',
-      reason: `changes the chart version in ${target.path}`,
-    };
+    return notChecked('the version changes, but the chart needs a download');
   }
   if (stale && !after.problem) {
     return disproven(`${stale.object} keeps ${stale.text} in ${target.path}`);
@@ -112,8 +119,7 @@ export function judgeOwn(
     return disproven(`nothing changes in ${target.path}`);
   }
   return notChecked(
-    after.problem ??
-      'the image is in no container that can be rendered offline',
+    gapIn(after) ?? 'the image is in no container that can be rendered offline',
   );
 }
 
@@ -126,7 +132,8 @@ export function judgeOther({ target, after }: Comparison): Verdict[] {
       ),
     ];
   }
-  return after.problem
-    ? [notChecked(`${target.path} reads the same file, and ${after.problem}`)]
+  const gap = gapIn(after);
+  return gap
+    ? [notChecked(`${target.path} reads the same file, and ${gap}`)]
     : [];
 }
