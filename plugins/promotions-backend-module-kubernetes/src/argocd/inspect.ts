@@ -1,6 +1,10 @@
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOutage } from '@promotions/backstage-plugin-promotions-node/engine';
-import { findMissing } from '../gitops/promoted';
+import {
+  describeMissing,
+  findMissing,
+  IF_VERSION_CHANGED,
+} from '../gitops/promoted';
 import {
   Application,
   automationOf,
@@ -80,9 +84,10 @@ export async function inspect(
   );
   if (missing) {
     return refresh(
-      `its source is at ${revisions.join(
-        ' and ',
-      )}, which does not contain the promoted revision ${missing}. Set its targetRevision to the branch that the promotion pushes to.`,
+      `its source ${describeMissing(
+        revisions.join(' and '),
+        missing,
+      )} ${IF_VERSION_CHANGED} Otherwise, set its targetRevision to the branch that the promotion pushes to.`,
     );
   }
   // Unlike in Argo CD's own check, hooks do not count as remaining resources.

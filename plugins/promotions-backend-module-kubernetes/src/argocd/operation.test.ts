@@ -233,7 +233,9 @@ describe('the promoted revision', () => {
         },
       },
     );
-  const missing = fails(`does not contain the promoted revision ${OURS}`);
+  const missing = fails(
+    `does not contain the promoted revision ${OURS}, or has another version than the promoted one. If a later commit changed the version`,
+  );
 
   it.each<[string, Application, object]>([
     ['is the source', app(), syncs({ revision: OURS })],

@@ -1,4 +1,5 @@
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeMissing, IF_VERSION_CHANGED } from '../gitops/promoted';
 import { controllerText } from '../watch/objects';
 import { assertActive, Link } from './chain';
 import { retriesForever } from './helmRelease';
@@ -37,13 +38,11 @@ export async function findSourceBlocker(
   if (!missing) {
     return undefined;
   }
-  const behind = `is at ${
-    origin ?? revision
-  }, which does not contain the promoted revision ${missing}.`;
+  const behind = describeMissing(origin ?? revision, missing);
   if (kind === 'GitRepository') {
     return {
       action: 'fail',
-      message: `${label} ${behind} Set its ref to the branch that the promotion pushes to.`,
+      message: `${label} ${behind} ${IF_VERSION_CHANGED} Otherwise, set its ref to the branch that the promotion pushes to.`,
     };
   }
   if (kind === 'ExternalArtifact' && !origin && !commitOf(revision)) {
@@ -82,9 +81,7 @@ export async function findDeploymentBlocker(
       ? {
           // A commit that leaves the artifact unchanged triggers no reconciliation.
           action: meaning === 'succeeded' && originRevision ? 'retry' : 'wait',
-          message: `It is at ${
-            originRevision ?? revision
-          }, which does not contain the promoted revision ${missing}.`,
+          message: `It ${describeMissing(originRevision ?? revision, missing)}`,
           pollMs: HISTORY_POLL_MS,
         }
       : undefined;

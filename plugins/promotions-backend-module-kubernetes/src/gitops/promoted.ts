@@ -135,6 +135,14 @@ export async function findMissing(
   return undefined;
 }
 
+/** Names both causes, because `commitsIn` omits a commit whose version was replaced. */
+export function describeMissing(at: string, missing: string): string {
+  return `is at ${at}, which does not contain the promoted revision ${missing}, or has another version than the promoted one.`;
+}
+
+export const IF_VERSION_CHANGED =
+  'If a later commit changed the version, revert it or promote again.';
+
 async function isMet(
   { sources, revisions: expected }: Expectation,
   revisions: string[],
