@@ -99,6 +99,28 @@ describeSqlite('the pull-request strategy', databases => {
   );
 
   it.concurrent(
+    'closes the pull request when the version is rejected',
+    withScenario(async s => {
+      await s.open(s.strategy());
+      const id = await s.promote('2.0.0');
+      await until(() => s.condition());
+      const { pipelineId, freight } = await s.client.getPromotion(id);
+      await s.client.rejectFreight(pipelineId, {
+        freight: freight[0],
+        reason: 'Bad.',
+      });
+
+      const ended = await s.ended(id);
+      expect(ended).toMatchObject({
+        phase: 'Aborted',
+        message: 'Rejected by ada.',
+      });
+      expect(ended.desiredState).toBeUndefined();
+      expect(s.repo.pulls).toMatchObject([{ state: 'closed' }]);
+    }),
+  );
+
+  it.concurrent(
     'rolls back with a new pull request',
     withScenario(async s => {
       await s.open(s.strategy(', merge: true'));

@@ -43,6 +43,7 @@ export * from './rules/baseline';
 export * from './rules/candidate';
 export * from './rules/conditions';
 export * from './rules/decision';
+export { snapshotIndex } from './rules/decision/SnapshotIndex';
 export * from './rules/desired';
 export * from './rules/gates/freeze';
 export * from './rules/gates/window';

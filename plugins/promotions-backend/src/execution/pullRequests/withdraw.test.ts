@@ -1,4 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { Bench } from '../worker/__testUtils__/bench';
 import { StepSpec } from '../worker/__testUtils__/work';
@@ -45,6 +46,16 @@ describe('withdrawing open requests', () => {
     expect(host.reported).toEqual([
       { step: 'propose', type: 'PullRequestOpen', status: 'False' },
     ]);
+  });
+
+  it('gives the reason why the engine aborted the promotion', async () => {
+    const { told: withdrawals, propose } = proposing();
+    const host = bench.host(STEPS, { runners: [propose] });
+    await host.advance();
+    host.work.abortRequestedBy = ENGINE_ACTOR;
+    host.work.promotion!.message = 'Rejected by rita.';
+    await host.advance();
+    expect(withdrawals).toMatchObject([{ message: 'Rejected by rita.' }]);
   });
 
   it('names the superseding freight', async () => {

@@ -2,6 +2,7 @@ import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
 import {
   ABORTED_BY_PAUSE,
   abortedBy,
+  ENGINE_ACTOR,
   continuesOnError,
   formatList,
   promotionPhase,
@@ -169,7 +170,10 @@ function abortReason(pass: WorkPass): string | undefined {
   if (pass.predatesPause) {
     return ABORTED_BY_PAUSE;
   }
-  return supersededBy(pass) ? promotion?.message : by && abortedBy(by);
+  const isExplained =
+    supersededBy(pass) ||
+    (by === ENGINE_ACTOR && pass.ref.kind === 'promotion');
+  return isExplained ? promotion?.message : by && abortedBy(by);
 }
 
 /**

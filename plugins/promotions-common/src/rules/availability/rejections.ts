@@ -8,8 +8,13 @@ export interface ApplyingRejection extends Rejection {
   of?: FreightWithStatus;
 }
 
+type StageIdentity = Pick<Stage, 'name' | 'environment'>;
+
 /** Whether a rejection names the stage or its environment. */
-export function isRejectedFor(stage: Stage, rejection: Rejection): boolean {
+export function isRejectedFor(
+  stage: StageIdentity,
+  rejection: Rejection,
+): boolean {
   const { stage: name = stage.name, environments = [] } = rejection;
   return (
     name === stage.name ||
@@ -34,7 +39,7 @@ export class Rejections {
   }
 
   find(
-    stage: Stage,
+    stage: StageIdentity,
     freight: FreightWithStatus,
   ): ApplyingRejection | undefined {
     const applies = (rejection: Rejection) =>
@@ -63,7 +68,7 @@ export class Rejections {
    * has not verified the freight could be the renamed one.
    */
   #mayBeRenamedTo(
-    stage: Stage,
+    stage: StageIdentity,
     { status }: FreightWithStatus,
     rejection: Rejection,
   ): boolean {

@@ -4,11 +4,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  snapshotIndex,
   withRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';
+import { abortRejected } from '../promotions/abortRejected';
 
 /** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(
@@ -21,7 +23,7 @@ export async function rejectFreight(
   await changePipeline(
     access,
     pipelineId,
-    (snapshot, now) => {
+    async (snapshot, now) => {
       const freight = findFreight(snapshot, request.freight);
       const stages =
         stage === undefined
@@ -50,8 +52,24 @@ export async function rejectFreight(
         by: actor.ref,
         at,
       };
+      const after = withRejection(snapshot, freight.id, rejection);
+      const index = snapshotIndex(after);
+      const { next, note } = await abortRejected(
+        access,
+        after,
+        rejection,
+        promotion => {
+          const target = {
+            name: promotion.stage,
+            environment: promotion.environment,
+          };
+          return promotion.freight
+            .flatMap(id => index.freight(id) ?? [])
+            .some(it => index.rejections().find(target, it)?.at === at);
+        },
+      );
       return {
-        next: appendTimeline(withRejection(snapshot, freight.id, rejection), {
+        next: appendTimeline(next, {
           at,
           kind: 'freight.rejected',
           actor: actor.ref,
@@ -59,7 +77,7 @@ export async function rejectFreight(
           freight: freight.id,
           message: `${freightVersion(freight)} was rejected${
             stage ? ` for ${stage}` : ''
-          }. ${reason}`,
+          }.${note} ${reason}`,
         }),
         result: undefined,
       };

@@ -10,6 +10,7 @@ import {
   ApproveRequest,
   Decision,
   freightVersion,
+  Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -17,7 +18,9 @@ import {
   findApproval,
   findStepApproval,
   hasApprovalExpired,
+  memberDecisions,
   setNameIn,
+  snapshotIndex,
   StageGate,
   StepApproval,
   appendTimeline,
@@ -48,6 +51,7 @@ import {
   otherMembers,
 } from '../../lookup';
 import { digestsIn, planChangedError } from '../../approvals/reviewedPlans';
+import { abortRejected } from '../promotions/abortRejected';
 
 /**
  * Approves or rejects freight at an approval gate or a running approval step.
@@ -80,7 +84,7 @@ export async function approve(
   return changePipeline(
     access,
     pipelineId,
-    (snapshot, now) => {
+    async (snapshot, now) => {
       const stage = findPermittedStage(snapshot, request.stage, actor);
       const freight = findFreight(snapshot, request.freight);
       const key = {
@@ -154,10 +158,29 @@ export async function approve(
         plan ? withPlan(snapshot, plan) : snapshot,
         withEnvironment(snapshot, approval),
       );
-      const result = approvalDecision(after, stage, freight, now, stepApproval);
+      const { next, note } = await abortRejected(
+        access,
+        after,
+        approval,
+        promotion =>
+          decision === 'reject' &&
+          !stepApproval &&
+          reliesOn(after, promotion, approval),
+      );
+      const decided = approvalDecision(
+        after,
+        stage,
+        freight,
+        now,
+        stepApproval,
+      );
+      const requirements = decided.requirements.map(it =>
+        it.id === request.gate ? { ...it, message: it.message + note } : it,
+      );
+      const result = { ...decided, requirements };
       const subject = `${freightVersion(freight)} for ${stage.name}`;
       return {
-        next: appendTimeline(after, {
+        next: appendTimeline(next, {
           at,
           kind: decision === 'approve' ? 'gate.approved' : 'gate.rejected',
           actor: actor.ref,
@@ -167,7 +190,7 @@ export async function approve(
             decision === 'approve' ? 'Approved' : 'Rejected'
           } ${subject} ${
             stepApproval ? 'at the step' : 'under the requirement'
-          } ${stepApproval?.step ?? request.gate}.${
+          } ${stepApproval?.step ?? request.gate}.${note}${
             comment ? ` ${comment}` : ''
           }`,
           data: { gate: request.gate, comment, decision: result },
@@ -176,6 +199,28 @@ export async function approve(
       };
     },
     { freight: [request.freight] },
+  );
+}
+
+/**
+ * Whether the promotion was approved at the gate of the rejection. One that
+ * overrode or skipped the gate was not.
+ */
+function reliesOn(
+  snapshot: EngineSnapshot,
+  { stage, decision }: Promotion,
+  rejection: Approval,
+): boolean {
+  return (
+    memberDecisions(decision)
+      .filter(it => it.freight === rejection.freight)
+      .flatMap(it => it.requirements)
+      .some(
+        it => it.id === rejection.gate && it.status === 'Met' && it.approval,
+      ) &&
+    snapshotIndex(snapshot)
+      .approvals(stage, rejection.freight)
+      .some(it => it.stage === rejection.stage && it.at === rejection.at)
   );
 }
 
