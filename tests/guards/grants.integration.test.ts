@@ -39,6 +39,14 @@ async function expectRefusal(company: Company, steps: Yaml[], path: string) {
   expect(await company.refs()).toEqual(before);
 }
 
+async function warningsOf(company: Company) {
+  const { id } = await company.pipeline('orders');
+  const { warnings } = await company.backend.serviceClient.getDocumentWarnings(
+    id,
+  );
+  return warnings.map(({ message }) => message);
+}
+
 describe.each(['init', 'recipe'] as const)('with the set-up of %s', setUp => {
   const company = useCompany({
     setUp,
@@ -83,6 +91,21 @@ describe.each(['init', 'recipe'] as const)('with the set-up of %s', setUp => {
 
     expect(message).toContain('belongs to the environment production');
     expect(await company.refs()).toEqual(before);
+  });
+
+  it('the generated stages get no warning', async () => {
+    await company.declare('orders');
+
+    expect(await warningsOf(company)).toEqual([]);
+  });
+
+  it('a new region is not granted, and gets a warning outside every environment', async () => {
+    const path = 'orders/eu/notes.yaml';
+    await expectRefusal(company, [write(path), COMMIT, PUSH], path);
+
+    expect(await warningsOf(company)).toEqual([
+      expect.stringContaining('deploys outside every environment'),
+    ]);
   });
 
   it("an owner cannot promote into another team's staging folder", async () => {
@@ -182,6 +205,30 @@ describe('a limit on paths', () => {
     await expectRefusal(company, [merge], foreign);
     await repo.merge(number, 'merge', 'Merge');
     expect(await proposal).toMatchObject({ phase: 'Succeeded' });
+  });
+
+  it('leaves no region outside production', async () => {
+    await company.declare('orders', spec => {
+      spec.stages.push({ name: 'prod-eu' });
+    });
+    const { id } = await company.pipeline('orders');
+    const { stages } = await company.backend.serviceClient.getBoard(id);
+
+    expect(stages.at(-1)).toMatchObject({
+      name: 'prod-eu',
+      environment: { name: 'production' },
+    });
+  });
+
+  it('validates with a warning for a stage outside every environment', async () => {
+    const document = JSON.parse(JSON.stringify(company.generated.orders));
+    document.spec.stages.splice(2, 0, { name: 'eu' });
+    const { warnings } = await company.backend.serviceClient.validateDocument({
+      entityRef: 'component:default/orders',
+      document: JSON.stringify(document),
+    });
+
+    expect(warnings).toMatchObject([{ path: 'spec.stages[2].name' }]);
   });
 
   it('allows a pull request and a tag with its own files', async () => {

@@ -118,8 +118,8 @@ function configuration({ service, github, connection }: RecipeOptions) {
         {
           name: 'production',
           owns: {
-            repositories: folders('*/prod', '*/base'),
-            clusters: [{ ...cluster, names: ['*-prod'] }],
+            repositories: folders('*/prod', '*/prod-*', '*/base'),
+            clusters: [{ ...cluster, names: ['*-prod', '*-prod-*'] }],
           },
         },
       ],

@@ -192,7 +192,7 @@ function isOfRepository({ url: pattern }: OwnedRepository, url: URL): boolean {
   return mayCoverRepository(pattern, url);
 }
 
-function urlOf(text: string): URL | undefined {
+export function urlOf(text: string): URL | undefined {
   return /^https?:\/\//i.test(text) && URL.canParse(text)
     ? new URL(text)
     : undefined;

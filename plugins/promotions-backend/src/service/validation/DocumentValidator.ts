@@ -26,6 +26,8 @@ import { isTemplateRef } from '../../database/identity/matching/locations';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Store } from '../../database/Store';
 import { runInSlices } from '../../lib/timeSlices';
+import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
+import { unownedStageWarnings } from '../../outbound/environments/unownedStages';
 
 export interface DocumentValidatorOptions
   extends Pick<
@@ -40,7 +42,7 @@ export interface DocumentValidatorOptions
 
 /** Checks documents with the installed steps and sources. Stores nothing. */
 export class DocumentValidator {
-  /** Keyed by a hash of the pipeline's name, signed stages and source. */
+  /** Keyed by a hash of the pipeline's name, its source and what the rules add. */
   readonly #warnings = new LRUCache<string, Promise<DocumentError[]>>({
     max: 200,
   });
@@ -58,12 +60,19 @@ export class DocumentValidator {
   async validate(owner: Entity, document: string): Promise<DocumentValidation> {
     const { registry, reachFor, maxBytes } = this.options;
     const entity = toStoredEntity(owner);
-    const environments = (await this.options.environments?.())?.names();
+    const environments = await this.options.environments?.();
+    const identity = { id: '', entityRef: stringifyEntityRef(owner) };
     return runInSlices(
       validateDocument(document, registry, {
         entity,
         reach: reachFor(entity),
-        environments,
+        environments: environments?.names(),
+        checkStages: pipeline =>
+          unownedStageWarnings(
+            environments ?? NO_ENVIRONMENTS,
+            pipeline,
+            identity,
+          ),
         maxBytes,
       }),
     );
@@ -73,20 +82,29 @@ export class DocumentValidator {
   async warningsOf({
     id,
     name,
+    entityRef,
     document,
   }: PipelineSummary): Promise<DocumentError[]> {
     const { store, registry, maxBytes } = this.options;
-    const source = (await store.getPipelineDocument(id))?.source;
-    if (source === undefined) {
+    const { source, pipeline } = (await store.getPipelineDocument(id)) ?? {};
+    if (source === undefined || !pipeline) {
       return [];
     }
+    const unowned = unownedStageWarnings(
+      (await this.options.environments?.()) ?? NO_ENVIRONMENTS,
+      pipeline,
+      { id, entityRef },
+    );
     const mandatory = (await this.options.mandatoryGates?.(id)) ?? {};
     const signedStages = Object.keys(mandatory).filter(stage =>
       mandatory[stage].some(
         ({ gate }) => gate.kind === 'check' && gate.uses === 'signature',
       ),
     );
-    const key = hash('sha256', `${name}\n${signedStages}\n${source}`);
+    const key = hash(
+      'sha256',
+      `${name}\n${signedStages}\n${[...unowned.keys()]}\n${source}`,
+    );
     const pending =
       this.#warnings.get(key) ??
       runInSlices(
@@ -94,6 +112,7 @@ export class DocumentValidator {
           maxBytes,
           pipeline: name,
           signedStages,
+          stageWarnings: () => unowned,
         }),
       );
     this.#warnings.set(key, pending);

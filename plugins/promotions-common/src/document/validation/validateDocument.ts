@@ -1,6 +1,10 @@
-import { DocumentError, DocumentValidation } from '../../model';
+import { DocumentError, DocumentValidation, Pipeline } from '../../model';
 import { Cursor } from '../Cursor';
-import { DEFAULT_MAX_BYTES, parsePipelineDocumentInSlices } from '../parse';
+import {
+  DEFAULT_MAX_BYTES,
+  ParsedPipelines,
+  parsePipelineDocumentInSlices,
+} from '../parse';
 import { DocumentRegistry, ParsePipelineOptions } from '../registry';
 import { readYaml } from '../yaml/read';
 import { Budget } from '../../lib/budget';
@@ -16,6 +20,8 @@ export interface ValidateDocumentOptions extends ParsePipelineOptions {
    * unknown kind is a warning, unless it resembles a known one.
    */
   allowCustomKinds?: boolean;
+  /** Returns further warnings for a valid pipeline, by stage name. */
+  checkStages?(pipeline: Pipeline): Map<string, string>;
 }
 
 /**
@@ -35,10 +41,16 @@ export function* validateDocument(
   const isTemplate = documents.some(
     ({ value }) => new Cursor(value).get('kind').text === 'PipelineTemplate',
   );
-  const errors = isTemplate
-    ? yield* templateErrors(text, kinds, options)
-    : (yield* parsePipelineDocumentInSlices(text, kinds, options)).errors ?? [];
-  const warnings = yield* findWarnings(text, registry, options);
+  const { errors = [], pipelines }: ParsedPipelines = isTemplate
+    ? { errors: yield* templateErrors(text, kinds, options) }
+    : yield* parsePipelineDocumentInSlices(text, kinds, options);
+  const warnings = yield* findWarnings(text, registry, {
+    ...options,
+    stageWarnings(name) {
+      const pipeline = pipelines?.find(it => it.name === name);
+      return pipeline && options.checkStages?.(pipeline);
+    },
+  });
   const places = new Set(errors.map(({ line, path }) => `${line} ${path}`));
   return {
     errors,
