@@ -73,14 +73,22 @@ export function toCandidates(
 
 /** Removes the fields whose values never reach a cluster. */
 export function withoutOverridden(
-  candidates: Candidate[],
+  all: Candidate[],
   { overlays }: Repository,
 ): Candidate[] {
-  const includes = (outer: Candidate, inner: Candidate) =>
-    outer.environment.rank === inner.environment.rank &&
+  const hasBase = (outer: Candidate, inner: Candidate) =>
     overlays
       .find(({ folder }) => folder === outer.field.path)
       ?.bases.includes(inner.field.path);
+  const includes = (outer: Candidate, inner: Candidate) =>
+    outer.environment.rank === inner.environment.rank && hasBase(outer, inner);
+  // A stage's folder can contain the base of other stages.
+  const candidates = all.filter(
+    base =>
+      !all.some(
+        it => includes(it, base) && isInside(base.field.path, it.field.path),
+      ) || !all.some(it => hasBase(it, base) && !includes(it, base)),
+  );
   const winsIn = (
     controller: Controller,
     { field, environment }: Candidate,

@@ -1,11 +1,17 @@
 import { CliError } from '../exitCodes';
+import { namesProduction, rankOf, wordsOf } from '../generate/environmentNames';
+import { toName } from '../generate/names';
 import { Io } from '../io';
-import { Checkout } from './checkout';
+import { environmentIn, otherBranches } from './branches';
+import { Checkout, gitIn } from './checkout';
+import { lastSegment } from './chooseArtifact';
 import { draftPipeline, Request } from './draftPipeline';
-import { findLeftOut } from './leftOut';
+import { isPlaceholder } from './imageValues';
+import { findLeftOut, IGNORED } from './leftOut';
+import { Draft, PipelineStage } from './pipeline';
 import { Answer, Question } from './question';
-import { toNamedStages } from './stages';
-import { tryPipeline } from './trial/tryPipeline';
+import { proposeStages, toNamedStages } from './stages';
+import { StageCheck, tryPipeline } from './trial/tryPipeline';
 
 /** Each answer costs another search of the repository. */
 const MAX_COMPLETED = 5;
@@ -20,11 +26,15 @@ export async function checkedPipeline(
   request: Request,
   io: Io,
 ) {
-  const { draft, repository, found, ...pipeline } = draftOrQuestion(
+  const { draft, repository, found, ...pipeline } = await draftOrQuestion(
     checkout,
     request,
   );
-  const checks = await tryPipeline(draft, repository, io);
+  const branches = await otherBranches(draft);
+  assertProductionBranch(draft, branches);
+  const checks = (await tryPipeline(draft, repository, io)).map(
+    (check, index) => withDoubts(check, draft.stages[index]),
+  );
   const problems = checks.flatMap(({ status, reason }, index) =>
     status === 'disproven' ? `\n  ${draft.stages[index].name}: ${reason}` : [],
   );
@@ -58,11 +68,88 @@ export async function checkedPipeline(
       )}`,
     );
   }
+  if (branches.length > 0) {
+    const reason = "is a branch with a stage's file";
+    leftOut.push(...branches.map(path => ({ path, reason })));
+    pipeline.guesses.push(
+      `These branches have a stage's file, but are left out, so they are neither promoted to nor protected: ${branches.join(
+        ', ',
+      )}. If one is deployed, add a stage with that \`branch\` to the pipeline.`,
+    );
+  }
   return { ...pipeline, stages: draft.stages, checks, leftOut };
 }
 
+/** Stops at a production on the branch of another environment. */
+function assertProductionBranch({ stages }: Draft, others: string[]) {
+  // A trunk such as `develop` can have the folders of all environments.
+  const isTrunk =
+    stages.length > 1 && !others.some(it => namesProduction(wordsOf(it)));
+  for (const stage of stages.filter(it => it.isProduction && !isTrunk)) {
+    const word = environmentIn(stage.branch);
+    const words = wordsOf(`${stage.branch} ${stage.fields[0].path}`);
+    if (word && !namesProduction(words)) {
+      const name = toName(
+        word,
+        stages.filter(it => it !== stage).map(it => it.name),
+      );
+      const renamed = stages.map(it => (it === stage ? { ...it, name } : it));
+      throw new Question(
+        `The stage ${stage.name} cannot be production, because its branch ${stage.branch} is named for ${word}.`,
+        [{ stages: toNamedStages(renamed) }],
+      );
+    }
+  }
+}
+
+/** Rendering proves nothing if the cluster gets other files than these. */
+function withDoubts(check: StageCheck, stage: PipelineStage): StageCheck {
+  const { name, branch, fields, isProduction } = stage;
+  const word = environmentIn(branch);
+  const rank = rankOf(isProduction ? ['production'] : wordsOf(name));
+  const tag = fields.map(it => it.tag).find(isPlaceholder);
+  const doubts = [
+    word &&
+      rank >= 0 &&
+      rank !== rankOf([word]) &&
+      `the branch ${branch} is named for ${word}, so ${name} may be deployed from another one`,
+    tag &&
+      `${tag} is a placeholder that CI or a controller fills in, and a promotion overwrites it`,
+  ].filter(Boolean);
+  const earlier = check.status === 'not-checked' ? [check.reason] : [];
+  const reason = [...doubts, ...earlier].join('; ');
+  return doubts.length > 0 && check.status !== 'disproven'
+    ? { ...check, status: 'not-checked', reason }
+    : check;
+}
+
+/** Proposes files with other extensions as stages, if no YAML file has the image. */
+async function questionAboutTemplates(checkout: Checkout, request: Request) {
+  const name = lastSegment(request.image ?? request.component);
+  const pattern = `image: *["']?([^ ]*/)?${name.replaceAll('.', '\\.')}[:@]`;
+  const paths = [checkout.folder, ':!*compose*', ...IGNORED];
+  const found = await gitIn(checkout.root)(
+    'grep',
+    '-zlIE',
+    pattern,
+    '--',
+    ...paths,
+  );
+  const files = found?.split('\0').filter(Boolean) ?? [];
+  return request.stages.length === 0 &&
+    files.length > 0 &&
+    !files.some(file => checkout.manifests.files.includes(file))
+    ? new Question(
+        `Only files without a YAML extension have the image ${name}: ${files.join(
+          ', ',
+        )}.`,
+        [{ stages: proposeStages(files, [], environmentIn(checkout.branch)) }],
+      )
+    : undefined;
+}
+
 /** Completes the likeliest images with their stages, so that one command decides. */
-function draftOrQuestion(checkout: Checkout, request: Request) {
+async function draftOrQuestion(checkout: Checkout, request: Request) {
   const complete = (answer: Answer, index: number): Answer => {
     try {
       if (answer.image && index < MAX_COMPLETED) {
@@ -78,8 +165,11 @@ function draftOrQuestion(checkout: Checkout, request: Request) {
   try {
     return draftPipeline(checkout, request);
   } catch (error) {
-    throw error instanceof Question
-      ? new Question(error.message, error.answers.map(complete))
-      : error;
+    const question = error instanceof Question ? error : undefined;
+    const templates = await questionAboutTemplates(checkout, request);
+    const answers = question?.answers.map(complete) ?? [];
+    throw templates
+      ? new Question(templates.message, [...templates.answers, ...answers])
+      : (question && new Question(question.message, answers)) ?? error;
   }
 }

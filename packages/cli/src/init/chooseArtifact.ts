@@ -173,16 +173,23 @@ function whichImage(found: Place[] | undefined, all: Place[], it: Search) {
       field.chart ? [] : field.repository ?? [],
     ),
   );
-  const sharedWords = (image: string) =>
-    wordsOf(image).filter(word => mentions(it.component, word)).length;
+  // A path with the component's name outweighs any words that an image shares with it.
+  const score = (image: string) =>
+    (all.some(
+      ({ field }) =>
+        field.repository === image && mentions(field.path, it.component),
+    )
+      ? 100
+      : 0) + wordsOf(image).filter(word => mentions(it.component, word)).length;
+  const likely = found ? images : images.filter(image => score(image) > 0);
   const problem = found
     ? `Several images or versions could be that of ${it.component}.`
     : `No version of ${it.image ?? it.component} found.`;
   return images.length > 0 && !it.image
     ? new Question(
         problem,
-        images
-          .sort((a, b) => sharedWords(b) - sharedWords(a))
+        (likely.length > 0 ? likely : images)
+          .sort((a, b) => score(b) - score(a))
           .map(image => ({ image })),
       )
     : new CliError(

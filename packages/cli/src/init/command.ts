@@ -47,21 +47,23 @@ export async function run(
 ): Promise<number> {
   const [subject, folder = '.'] = args;
   const { component } = parseSubject(subject, options.image);
-  const names = (options.stage ?? []).map(text => text.replace(/.*[=/]/, ''));
-  const checkout = await readCheckout(
-    folder,
-    options.repository,
-    [component, ...names],
-    io,
-  );
   for (let answered = options; ; ) {
+    const names = (answered.stage ?? []).map(text =>
+      text.replace(/.*[=/]/, ''),
+    );
+    const checkout = await readCheckout(
+      folder,
+      options.repository,
+      [component, ...names],
+      io,
+    );
     try {
       return await initialize(subject, checkout, answered, io);
     } catch (error) {
       if (!(error instanceof Question)) {
         throw error;
       }
-      const call = { args, options: answered, folder: checkout.folder };
+      const call = { ...checkout, args, options: answered };
       answered = await prompt(error, call, io);
     }
   }

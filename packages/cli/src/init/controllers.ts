@@ -63,9 +63,8 @@ export function findControllers({
     ...manifests.ofKind('Kustomization', 'fluxcd.io').map(manifest => ({
       kind: 'Kustomization' as const,
       ...common(manifest),
-      folders: [joinPath(textAt(manifest.value, 'spec', 'path') ?? '')],
       valueFiles: [],
-      revision: fluxRevision(manifest, manifests),
+      ...fluxSource(manifest, manifests, url),
     })),
     ...manifests.ofKind('HelmRelease', 'fluxcd.io').map(manifest => {
       const chart = valueAt(manifest.value, 'spec', 'chart', 'spec');
@@ -82,8 +81,12 @@ export function findControllers({
   ];
 }
 
-/** The `ref` of a Kustomization's GitRepository. */
-function fluxRevision({ file, value }: Manifest, manifests: Manifests) {
+/** The folder of this repository that a Kustomization deploys, and its `ref`. */
+function fluxSource(
+  { file, value }: Manifest,
+  manifests: Manifests,
+  url: string,
+) {
   const source = valueAt(value, 'spec', 'sourceRef');
   const namespace =
     textAt(source, 'namespace') ?? textAt(value, 'metadata', 'namespace');
@@ -102,7 +105,18 @@ function fluxRevision({ file, value }: Manifest, manifests: Manifests) {
   const ref = (key: string) => textAt(repository?.value, 'spec', 'ref', key);
   const name = ref('name')?.replace('refs/heads/', '');
   const tag = ref('semver') ?? ref('tag');
-  return ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch'));
+  const path = joinPath(textAt(value, 'spec', 'path') ?? '');
+  // Another URL can be a mirror or a former name, but every repository has a root.
+  const isForeign =
+    /^(OCIRepository|Bucket)$/.test(textAt(source, 'kind') ?? '') ||
+    (path === '.' &&
+      !isSameRepository(textAt(repository?.value, 'spec', 'url') ?? url, url));
+  const isPatch = !source && path === '.';
+  return {
+    folders: isForeign || isPatch ? [] : [path],
+    revision:
+      ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch')),
+  };
 }
 
 function applicationPaths(application: Fields, url: string) {

@@ -2,6 +2,7 @@ import { namesProduction, wordsOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Needs } from '../generate/Needs';
+import { endsInProduction } from './branches';
 import { Checkout } from './checkout';
 import { Artifact, Search } from './chooseArtifact';
 import { findControllers } from './controllers';
@@ -57,6 +58,11 @@ export function draftPipeline(checkout: Checkout, request: Request) {
       for (const name of isFlux ? [namespace, 'flux-system'] : [namespace]) {
         const names = [isFlux ? '*' : controller.name];
         needs.add({ type: 'cluster', cluster, namespace: name, names });
+        if (isFlux) {
+          guess(
+            `The grant allows every object in the namespace ${name} of ${cluster} (\`names: ['*']\`), because a Flux step also reconciles sources and parents. To narrow it, list their names.`,
+          );
+        }
       }
     }
   }
@@ -147,7 +153,8 @@ function completeStages(
         ),
       isProduction:
         namesProduction(wordsOf(stage.name)) ||
-        stage.name === named.at(-1)?.name,
+        (stage.name === named.at(-1)?.name &&
+          endsInProduction(stage.name, branch)),
     };
   });
 }

@@ -6,6 +6,7 @@ import {
   wordsOf,
 } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
+import { environmentIn } from './branches';
 import {
   Candidate,
   NamedStage,
@@ -90,7 +91,7 @@ export function findStages(
     const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
       isUnassigned,
     );
-    assertCertain(stages, unassigned, others, artifact, repository);
+    assertCertain(stages, unassigned, others, artifact, repository, checkout);
     const order = groupBy(stages, ({ rank }) => `${rank}`).map(group =>
       group.map(({ name }) => name).join(' and '),
     );
@@ -166,6 +167,7 @@ function assertCertain(
   others: Place[],
   { chart, repository }: Artifact,
   { overlays }: Repository,
+  { branch }: Checkout,
 ) {
   const hasProduction = stages.some(it => namesProduction(wordsOf(it.name)));
   // Production can also be the base of the other environments.
@@ -186,8 +188,12 @@ function assertCertain(
       ?.bases.some(base =>
         deployable.some(it => it.path === base && !it.isInherited),
       );
+  const known = toNamedStages(stages);
   const paths = unique(
     deployable.filter(it => !isWrapper(it)).map(it => it.path),
+    // The folder around production is its default, not another stage.
+  ).filter(
+    path => !hasProduction || !known.some(it => isInside(it.path, path)),
   );
   if (stages.length === 0 && paths.length === 0) {
     const shared = unique(unassigned.map(({ field }) => field.path)).join(', ');
@@ -202,8 +208,8 @@ function assertCertain(
   ) {
     return;
   }
-  const known = toNamedStages(stages);
-  const all = proposeStages(paths, known);
+  const fallback = hasProduction ? 'default' : environmentIn(branch);
+  const all = proposeStages(paths, known, fallback);
   throw new Question(
     `Cannot tell the stages from their names. No name such as dev, staging or prod is in these paths, which have ${
       chart ?? repository

@@ -20,6 +20,13 @@ export interface ImageValue {
 const REPOSITORY = /^[a-z0-9][\w.-]*(:\d+(?=\/))?(\/[\w.-]+)*$/i;
 const TAG_KEY = /^(\w*image_?(tag|version))$/i;
 
+/** A tag that CI or a controller replaces, such as `__TAG__`, `IMAGE_TAG` or `${TAG}`. */
+export function isPlaceholder(tag = ''): boolean {
+  return /^__.+__$|^[A-Z][A-Z_-]+$|[${]|^(placeholder|(app|image)_(version|tag)|(replace|change)[_-]?me)$/.test(
+    tag,
+  );
+}
+
 /** Returns undefined if the text is not an image reference. */
 export function parseReference(text = '') {
   const { repository, tag, digest } = splitImage(text);

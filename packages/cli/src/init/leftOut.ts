@@ -14,7 +14,7 @@ export interface LeftOut {
 }
 
 /** Documentation, CI workflows and Flux's image scans deploy nothing. */
-const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
+export const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
 
 /**
  * Lists the other places, and the files that only a text search finds.

@@ -2,10 +2,11 @@ import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engi
 import { isGrantableCluster } from '../generate/administration/grants';
 import { Needs } from '../generate/Needs';
 import { AppSettings } from './appSettings';
+import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
 import { groupBy, nonEmpty, unique } from '../generate/lists';
 import { otherRepositories } from './edits';
-import { isInside } from './Manifests';
+import { isInside, Manifest, textAt } from './Manifests';
 import { Draft, PipelineStage } from './pipeline';
 import { Repository } from './versionFields';
 
@@ -48,14 +49,19 @@ export function addProduction(
       namespaces: [namespace],
       names,
     }));
+  const files = ownedFiles(production, draft, repository, guess);
+  for (const { branches, paths = ['the whole repository'] } of files) {
+    guess(
+      `The environment ${protection.app.environment} owns ${paths.join(', ')}${
+        branches ? ` on branch ${branches}` : ''
+      }. Its rules apply to every pipeline that writes there.`,
+    );
+  }
   needs.add({
     type: 'environment',
     name: protection.app.environment,
     owns: {
-      repositories: [
-        ...ownedFiles(production, draft, repository, guess),
-        ...ownedRegistries(draft),
-      ],
+      repositories: [...files, ...ownedRegistries(draft)],
       clusters: nonEmpty(clusters),
     },
   });
@@ -103,6 +109,40 @@ function ownedRegistries({ stages, artifact }: Draft) {
     .map(image => ({ url: registryUrl(image), branches: ['*'] }));
 }
 
+/** The paths that deploy a stage, without the other components of a shared parent. */
+function deployingPaths(stage: PipelineStage, { overlays }: Repository) {
+  const [{ path, manifest }] = stage.fields;
+  const overlayAt = (folder: string) =>
+    overlays.find(it => it.folder === folder);
+  const nameOf = (it?: Manifest) => textAt(it?.value, 'metadata', 'name');
+  const isOwn = (it: Manifest) => nameOf(it) === nameOf(manifest);
+  const readers = overlays.filter(
+    it => manifest && it.manifests.includes(manifest),
+  );
+  const [inner] = readers.sort((a, b) => a.bases.length - b.bases.length);
+  const own = overlayAt(path);
+  const folders = own
+    ? [path, ...own.bases]
+    : [inner?.folder ?? [], inner?.bases ?? []]
+        .flat()
+        .filter(folder => overlayAt(folder)!.manifests.some(isOwn));
+  const narrow = (folder: string, { kind }: Controller) => {
+    const outer = overlayAt(folder);
+    if (outer?.bases.includes((own ?? inner)?.folder)) {
+      return outer.kustomization.file;
+    }
+    return kind === 'Kustomization' && isInside(path, folder) ? [] : folder;
+  };
+  return [
+    ...folders,
+    ...stage.controllers.flatMap(it => [
+      ...it.folders.flatMap(folder => narrow(folder, it)),
+      ...it.valueFiles,
+      it.manifest.file,
+    ]),
+  ];
+}
+
 /** The branches and paths that production reads, and no other stage writes. */
 function ownedFiles(
   production: PipelineStage[],
@@ -133,21 +173,7 @@ function ownedFiles(
     ),
   ];
   const inputsOf = (stage: PipelineStage) =>
-    [
-      ...repository.overlays
-        .filter(
-          ({ folder, manifests }) =>
-            folder === fileOf(stage) ||
-            (isInside(fileOf(stage), folder) &&
-              manifests.some(it => it === stage.fields[0].manifest)),
-        )
-        .flatMap(({ folder, bases }) => [folder, ...bases]),
-      ...stage.controllers.flatMap(it => [
-        ...it.folders,
-        ...it.valueFiles,
-        it.manifest.file,
-      ]),
-    ].filter(
+    deployingPaths(stage, repository).filter(
       path =>
         repository.manifests.files.some(file => isInside(file, path)) &&
         !otherPaths.some(other => isInside(other, path)),

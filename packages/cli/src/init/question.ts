@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { CliError } from '../exitCodes';
 import { Io, print } from '../io';
+import { endsInProduction } from './branches';
 import { NamedStage } from './candidates';
 
 /** The options that settle a question. */
@@ -55,7 +56,12 @@ function quote(word: string): string {
  */
 export async function prompt<T extends { json?: boolean }>(
   { message, answers }: Question,
-  { args, options, folder }: { args: string[]; options: T; folder: string },
+  {
+    args,
+    options,
+    folder,
+    branch,
+  }: { args: string[]; options: T; folder: string; branch: string },
   io: Io,
 ): Promise<T> {
   const choices = answers
@@ -86,9 +92,14 @@ export async function prompt<T extends { json?: boolean }>(
       .map(quote)
       .join(' '),
   );
+  const last = answers[0].stages?.at(-1);
   const action = `Run ${commands.length > 1 ? 'one of these' : 'this'}, after ${
     isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`
-  }${choices[0].stage ? '. The last stage is production' : ''}`;
+  }${
+    last && endsInProduction(last.name, branch)
+      ? '. The last stage is production'
+      : ''
+  }`;
   throw new CliError(
     'usage',
     `${message} ${action}:\n  ${commands.join('\n  ')}`,

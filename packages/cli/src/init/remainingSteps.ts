@@ -38,7 +38,12 @@ export function remainingSteps(
         'Start or restart the app:\n  yarn start',
       ]
     : [register, ...administratorsSteps(files.configuration, prerequisites)];
-  return [annotationStep(generated), ...steps].flatMap(step => step || []);
+  const role =
+    stages.some(({ object }) => object) &&
+    'If Promotions has no service account in the cluster yet, create one and bind its role. See "Bind the role" in the guide "Connect Argo CD or Flux".';
+  return [annotationStep(generated), role, ...steps].flatMap(
+    step => step || [],
+  );
 }
 
 function annotationStep({ stages, report: { entityRef } }: Generated) {

@@ -13,6 +13,7 @@ export interface Report {
     name: string;
     /** The file or overlay that a promotion changes. */
     path: string;
+    branch: string;
     /** The version that it has today. */
     version?: string;
     object?: { kind: string; name: string; file: string };
@@ -28,12 +29,13 @@ export interface Report {
 }
 
 export function summarizeStage(
-  { name, fields: [field], object }: PipelineStage,
+  { name, fields: [field], branch, object }: PipelineStage,
   check: StageCheck,
 ): Report['stages'][number] {
   return {
     name,
     path: field.manifest?.file ?? field.path,
+    branch,
     version: field.tag ?? field.digest,
     check,
     object: object && {
@@ -45,10 +47,10 @@ export function summarizeStage(
 }
 
 function describeStage(stage: Report['stages'][number]): string[] {
-  const { name, path, version = 'no version', object, check } = stage;
+  const { name, path, branch, version = 'no version', object, check } = stage;
   const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
   return [
-    `  ${name}: ${version} in ${path}${deployer}`,
+    `  ${name}: ${version} in ${path} on branch ${branch}${deployer}`,
     `    ${check.status === 'proven' ? 'Proven' : 'Not checked'}: ${
       check.reason
     }`,

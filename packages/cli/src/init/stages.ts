@@ -42,6 +42,7 @@ export function toNamedStages(stages: Stage[]): NamedStage[] {
 export function proposeStages(
   paths: string[],
   known: NamedStage[] = [],
+  fallback = 'production',
 ): NamedStage[] {
   const all = [...paths, ...known.map(({ path }) => path)];
   const wordsIn = (path: string) =>
@@ -55,7 +56,7 @@ export function proposeStages(
     );
     const taken = stages.map(({ name }) => name);
     stages.push({
-      name: toName(unique(words).join('-') || 'production', taken),
+      name: toName(unique(words).join('-') || fallback, taken),
       path,
     });
   }

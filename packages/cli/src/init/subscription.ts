@@ -1,34 +1,75 @@
+import { rankTags } from '@promotions/backstage-plugin-promotions-common/engine';
 import { unique } from '../generate/lists';
 import { toWholeMatch } from '../import/kargo/patterns';
+import { isPlaceholder } from './imageValues';
 import { Manifest, textAt, valueAt } from './Manifests';
 import { Draft } from './pipeline';
 
 export const ORIGIN = 'default';
 const SEMVER = /^v?\d+\.\d+\.\d+$/;
+const FULL_VERSION = String.raw`v?\d+\.\d+\.\d.*`;
+const RANGE = /[<>^~* ]|\.x$/;
+const PRERELEASES = { constraint: '>=0.0.0-0' };
 const MARKER = /"\$imagepolicy":\s*"[^:"]+:([^:"]+)/;
+
+type Selection = Partial<
+  Record<'select' | 'regex' | 'extract' | 'constraint', string>
+>;
 
 /** Returns the keys of `spec` that discover versions. */
 export function subscription(draft: Draft, guess: (text: string) => void) {
   const { repository, chart } = draft.artifact;
   const policy = imagePolicy(draft, guess);
+  const tags = unique(
+    draft.stages.flatMap(({ fields }) => fields[0].tag ?? []),
+  ).filter(tag => !isPlaceholder(tag) && !RANGE.test(tag));
+  const best = (...selections: Selection[]) => {
+    const [selection] = selections.sort(
+      (a, b) => excluded(tags, a).length - excluded(tags, b).length,
+    );
+    for (const tag of excluded(tags, selection)) {
+      guess(
+        `${tag} is in use, but the subscription does not discover versions like it. To include them, change its \`constraint\`, \`regex\` or \`select\`.`,
+      );
+    }
+    return selection;
+  };
   if (chart) {
-    const config = repository.startsWith('oci://')
+    const source = repository.startsWith('oci://')
       ? { repository: `${repository.replace(/\/$/, '')}/${chart}` }
       : { repository, chart };
+    const config = { ...source, ...best({}, PRERELEASES) };
     return { origins: [{ name: ORIGIN, subscriptions: [{ chart: config }] }] };
   }
   if (policy) {
     guess(`Versions are selected as by the ImagePolicy in ${policy.file}.`);
-    return { image: { repository, ...tagSelection(policy.value.spec) } };
+    const rule = tagSelection(policy.value.spec);
+    // Flux's numbers can have a fraction, as in the timestamp 20260721.0758.
+    const others =
+      rule.select === 'numeric' ? [{ ...rule, select: 'lexical' }] : [];
+    return { image: { repository, ...best(rule, ...others) } };
   }
-  const tags = draft.stages.flatMap(({ fields }) => fields[0].tag ?? []);
   if (tags.some(tag => SEMVER.test(tag))) {
-    return { image: repository };
+    const { constraint } = best({}, PRERELEASES);
+    return { image: constraint ? { repository, constraint } : repository };
   }
   guess(
     `No environment has a tag such as 1.2.3, so every new build of ${repository} becomes a version. Exclude tags that move with \`ignore\`.`,
   );
-  return { image: { repository, select: 'newest-build' } };
+  return { image: { repository, ...best({ select: 'newest-build' }) } };
+}
+
+/** The tags that a subscription would not discover. */
+function excluded(tags: string[], { select = 'semver', ...rule }: Selection) {
+  const { ranked } = rankTags(tags, {
+    ...rule,
+    // The registry source skips `latest` and, without `regex`, partial versions.
+    regex: rule.regex ?? (select === 'semver' ? FULL_VERSION : undefined),
+    select: select === 'semver' || select === 'numeric' ? select : 'lexical',
+  });
+  return tags.filter(
+    tag => tag === 'latest' || !ranked.some(it => it.tag === tag),
+  );
 }
 
 /** The Flux policy that the first stage's marker names, or else the image's only one. */
@@ -47,6 +88,13 @@ function imagePolicy(
     const files = unique(markers.map(({ file }) => file)).join(', ');
     guess(
       `Remove the \`$imagepolicy\` markers of this version in ${files}. Otherwise Flux overwrites promotions.`,
+    );
+  }
+  for (const { file, name } of markers.filter(
+    it => it.name !== markers[0].name,
+  )) {
+    guess(
+      `${file} follows another ImagePolicy, ${name}. Its filter no longer applies: every stage gets the versions of the first one.`,
     );
   }
   const ofKind = (kind: string) => manifests.ofKind(kind, 'fluxcd.io');
@@ -68,7 +116,7 @@ function imagePolicy(
   return specs.length === 1 ? policies[0] : undefined;
 }
 
-function tagSelection(spec: unknown) {
+function tagSelection(spec: unknown): Selection {
   const pattern = textAt(spec, 'filterTags', 'pattern');
   const regex = pattern && toWholeMatch([pattern]);
   const extract = textAt(spec, 'filterTags', 'extract');

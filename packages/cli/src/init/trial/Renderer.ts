@@ -170,7 +170,11 @@ export class Renderer {
       if (stderr.includes('unknown flag: --skip-schema-validation')) {
         throw new Error('helm 3.16 or later is required');
       }
-      const cause = /^Error: (.*)/m.exec(stderr)?.[1].replaceAll(cwd, '');
+      // Helm continues an error until an empty line.
+      const cause = /^Error: (.*(\n.+)*)/m
+        .exec(stderr)?.[1]
+        .replaceAll(cwd, '')
+        .replace(/\s+/g, ' ');
       throw new Error(
         code === 'ENOENT'
           ? `${program} is not installed`

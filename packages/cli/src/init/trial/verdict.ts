@@ -49,7 +49,8 @@ function imagesIn({ documents }: Rendering) {
 /** Returns why a rendering is incomplete, if it is. */
 function gapIn({ problem, omitted }: Rendering): string | undefined {
   const list = unique(omitted).join(', ');
-  return problem ?? (list ? `helm ran without ${list}` : undefined);
+  const gaps = [list && `helm ran without ${list}`, problem].filter(Boolean);
+  return gaps.join(', and ') || undefined;
 }
 
 const disproven = (reason: string): Verdict => ({

@@ -1,0 +1,42 @@
+import { namesProduction, rankOf, wordsOf } from '../generate/environmentNames';
+import { unique } from '../generate/lists';
+import { gitIn } from './checkout';
+import { Draft } from './pipeline';
+
+/** The word of a branch's name that names an environment, such as `dev`. */
+export function environmentIn(branch: string): string | undefined {
+  const words = wordsOf(branch);
+  return words.find(word => rankOf([word]) === Math.max(0, rankOf(words)));
+}
+
+/** The last `--stage` is production, unless it and its branch name an earlier environment. */
+export function endsInProduction(stage: string, branch: string): boolean {
+  const word = environmentIn(branch);
+  return (
+    !word ||
+    namesProduction([word]) ||
+    rankOf([word]) !== rankOf(wordsOf(stage))
+  );
+}
+
+/** The environment branches that no stage pushes to, but that have a stage's file. */
+export async function otherBranches({ checkout, stages }: Draft) {
+  const git = gitIn(checkout.root);
+  const files = stages.flatMap(({ fields }) => fields.map(it => it.file));
+  const refs = await git('branch', '--all', '--format=%(refname)');
+  const found = [];
+  for (const ref of refs?.split('\n') ?? []) {
+    const [, branch = ''] =
+      /^refs\/(?:heads|remotes\/origin)\/(.+)/.exec(ref) ?? [];
+    const isBot = /^(dependabot|renovate)\//.test(branch);
+    if (
+      environmentIn(branch) &&
+      !isBot &&
+      !stages.some(it => it.branch === branch)
+    ) {
+      const names = await git('ls-tree', '--name-only', ref, '--', ...files);
+      found.push(...(names ? [branch] : []));
+    }
+  }
+  return unique(found);
+}
