@@ -127,7 +127,7 @@ describe('FreightStrip', () => {
       name: /6.5.0/,
     });
     expect(option).toHaveAccessibleName(
-      /6\.5\.0.*by jane.*brave-otter.*Running in prod.*Verified in prod, staging, dev/,
+      /6\.5\.0.*by origin app.*brave-otter.*Running in prod.*Verified in prod, staging, dev/,
     );
   });
 
