@@ -1,5 +1,8 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Promotion,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   isUnfinished,
   Pass,
@@ -81,7 +84,7 @@ export interface PipelineAccess extends RulesAccess {
     problemsOf(
       snapshot: EngineSnapshot,
     ): Promise<PipelineSnapshot['setupProblems']>;
-    refresh(snapshot: EngineSnapshot, stages: Pass['awaitingSetup']): void;
+    refresh(snapshot: EngineSnapshot, stages: Stage[]): void;
   };
 }
 

@@ -61,7 +61,7 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   /** Commit lookups to make. Their results go into a snapshot's `readings`. */
   questions: HistoryLookup[];
   /** The stages whose setup blocks their next promotion. */
-  awaitingSetup: Stage[];
+  awaitingSetup?: Stage[];
 }
 
 /**
