@@ -215,7 +215,7 @@ describeEachDatabase('changes outside Promotions', databases => {
 
   it('does not ship a version that was reverted upstream a moment ago', async () => {
     const gates = [{ name: 'go', approval: {} }];
-    const { remote, shop } = await setUp(
+    const { remote, backend, shop } = await setUp(
       { staging: {}, prod: { gates } },
       { policies: AUTOMATIC },
     );
@@ -224,7 +224,7 @@ describeEachDatabase('changes outside Promotions', databases => {
     await remote.commit('Sync', {});
     await remote.git('revert', '--no-commit', 'HEAD^');
     await remote.commit('Revert', { 'shop/staging.yaml': values('1.0.0') });
-    await shop.client.approve(shop.id, {
+    await backend.as('rita').approve(shop.id, {
       stage: 'prod',
       freight: bad,
       gate: 'go',
