@@ -18,8 +18,8 @@ const PUSHED: Partial<StepRecord> = {
 };
 
 describeSqlite('a rejection during a promotion', databases => {
-  async function promote(override?: string[]) {
-    const steps = [{ uses: 'compose-output' }, { uses: 'compose-output' }];
+  async function promote(override?: string[], last = 'compose-output') {
+    const steps = [{ uses: 'compose-output' }, { uses: last }];
     const setup = await createTestEngine(databases, {
       pipeline: singleStagePipeline({
         stage: {
@@ -83,6 +83,14 @@ describeSqlite('a rejection during a promotion', databases => {
 
     expect(requirements.at(-1)?.message).toContain('and continues');
     expect((await dev.state()).abortRequestedBy).toBeUndefined();
+  });
+
+  it('aborts it after an image was copied, while the push is still to come', async () => {
+    const dev = await promote(undefined, 'git-push');
+    await dev.record({ ...PUSHED, left: [{ revision: 'sha256:abc' }] });
+    await dev.decide('reject');
+
+    expect(await dev.state()).toMatchObject(aborting);
   });
 
   it('does not abort it at an approval that it overrode', async () => {

@@ -18,6 +18,7 @@ import { messageOf } from '../../lib/messageOf';
 import type { WorkPass } from '../worker/pass';
 import { valuesInDocuments } from './findReferences';
 import { Mention, mentionsIn, readMentions, without } from './mentions';
+import { namesStage } from './namesStage';
 import {
   deploysApproved,
   findOtherVersion,
@@ -73,7 +74,7 @@ export class VersionCheck {
     );
     // A branch with files for each stage also carries the versions of the others.
     const isOwn = ({ path }: Mention) =>
-      path.includes(this.pass.plan.stage.name);
+      namesStage(path, this.pass.plan.stage.name);
     const hasOwnFiles = after.some(
       it => isOwn(it) && this.#deploys(it, this.#approved),
     );

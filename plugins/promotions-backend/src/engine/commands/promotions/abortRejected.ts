@@ -2,6 +2,8 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
   ENGINE_ACTOR,
+  GIT_STEP,
+  hasEnded,
   personName,
   promotionName,
   STEPS_THAT_WAIT_FOR_MERGE,
@@ -53,7 +55,10 @@ export async function abortRejected(
   return { next, note };
 }
 
-/** An open pull request is always closed, even after an earlier write such as a tag. */
+/**
+ * An open pull request is always closed. A tag or a copied image does not
+ * change the stage while its push or merge is still to come.
+ */
 async function isTooLate(store: PipelineAccess['store'], id: string) {
   const stored = await store.getPromotion(id);
   const steps = (stored?.steps ?? []).map(step => ({
@@ -64,5 +69,14 @@ async function isTooLate(store: PipelineAccess['store'], id: string) {
     ({ uses, state }) =>
       state === 'Running' && STEPS_THAT_WAIT_FOR_MERGE.includes(uses),
   );
-  return !waitsForMerge && writesOf(steps).some(it => it.result === 'landed');
+  const publishing = [GIT_STEP.push, ...STEPS_THAT_WAIT_FOR_MERGE];
+  const willPublish = steps.some(
+    step => !hasEnded(step) && publishing.includes(step.uses),
+  );
+  return (
+    !waitsForMerge &&
+    writesOf(steps).some(
+      ({ result, branch }) => result === 'landed' && (branch || !willPublish),
+    )
+  );
 }
