@@ -196,9 +196,6 @@ function situationsOf(
       }),
       ...target({ phase: 'Started', running: good }),
     },
-    aborting: {
-      promotion: { ...running, abortRequestedBy: 'user:default/ada' },
-    },
     promoting: {
       promotion: running,
       waitingSteps: [
@@ -244,6 +241,9 @@ function situationsOf(
     },
     notPromoted: { ...empty, ...inGit({}) },
     passesOn: { ...empty, controlFlow: true, suggestion: undefined },
+    aborting: {
+      promotion: { ...running, abortRequestedBy: 'user:default/ada' },
+    },
   };
 }
 
@@ -295,13 +295,15 @@ function gallery(page: number, isFrozen: boolean) {
 /** Every situation of a stage, alone and during a freeze, and the ways out. */
 export const situationScreens: Screen[] = [
   ...[false, true].flatMap(isFrozen =>
-    ['text=Continues at', '[data-stage=passesOn]'].map((ready, page) => ({
-      name: `situations ${page + 1}${isFrozen ? ' during a freeze' : ''}`,
-      path: incident(TAB),
-      mockApi: gallery(page, isFrozen),
-      ready,
-      isPictured: true,
-    })),
+    ['text=Continues at', '[data-stage=passesOn]', '[data-stage=aborting]'].map(
+      (ready, page) => ({
+        name: `situations ${page + 1}${isFrozen ? ' during a freeze' : ''}`,
+        path: incident(TAB),
+        mockApi: gallery(page, isFrozen),
+        ready,
+        isPictured: true,
+      }),
+    ),
   ),
   {
     name: 'situations panel',
