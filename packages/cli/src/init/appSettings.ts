@@ -25,7 +25,7 @@ export interface AppSettings {
   local?: LocalApp;
 }
 
-/** What the app's files show to be set up. */
+/** The existing setup of the app, read from its files. */
 export interface LocalApp {
   /** Whether the app loads the file that gets the configuration. */
   loadsConfiguration: boolean;

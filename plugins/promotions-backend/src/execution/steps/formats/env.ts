@@ -23,7 +23,7 @@ const AMBIGUOUS = /^["'`]|#|\s\w+=|;\s|\s[;&|<>]|&&|\|\||\\$/;
 const YAML_BLOCK = /^[\w.-]+:[ \t]*(?:#.*)?\r?\n[ -]/m;
 const SHELL_ASSIGNMENT = /^(?:export )?\w+=/m;
 
-/** What each kind of quotes keeps literal for all readers. */
+/** For each quote style, the values that all parsers read literally. */
 const QUOTES: Array<[quote: string, literal: RegExp]> = [
   ['', /^[\w@%+=:,./-]*$/],
   ["'", /^(?:[^'\\\r\n]|\\[^'\\\r\n])*$/],
