@@ -3,7 +3,7 @@
  * stalls the event loop. The peer is the catalog's request for one entity, in
  * the same process.
  *
- *   yarn bench:board [stages] [freight] [calls]
+ *   yarn bench board [stages] [freight] [calls]
  */
 import {
   coreServices,

@@ -2,7 +2,7 @@
  * Measures how long the bundled command line takes to start. The limit is a
  * Node.js process that does nothing.
  *
- *   yarn bench:cli
+ *   yarn bench cli
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import path from 'node:path';

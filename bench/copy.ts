@@ -3,7 +3,7 @@
  * promotion to its end, and the memory that the backend needs for it. The peer
  * is `crane copy`. Requires `docker-registry` and `crane`.
  *
- *   yarn bench:copy [megabytes]
+ *   yarn bench copy [megabytes]
  */
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import { RunningBackend, startBackend } from '@promotions/testkit/backend';
@@ -19,7 +19,7 @@ import { run } from './lib/run';
 
 const MEGABYTES = Number(process.argv[2] ?? 1000);
 if (!(MEGABYTES > 0)) {
-  throw new Error('Usage: yarn bench:copy [megabytes]');
+  throw new Error('Usage: yarn bench copy [megabytes]');
 }
 const LAYER_SHARES = [0.6, 0.25, 0.1, 0.05];
 const ROUNDS = 3;

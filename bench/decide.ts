@@ -3,7 +3,7 @@
  * and freight. The limit is the time to copy or serialize precomputed
  * decisions.
  *
- *   yarn bench:decide
+ *   yarn bench decide
  */
 import {
   Decision,

@@ -2,7 +2,7 @@
  * How long expensive pipeline documents block the event loop while they are
  * checked. All times are CPU time, so other processes do not inflate them.
  *
- *   yarn bench:documents
+ *   yarn bench documents
  */
 import { DocumentRegistry } from '@promotions/backstage-plugin-promotions-common';
 import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';

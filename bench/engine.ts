@@ -4,7 +4,7 @@
  * pipelines. The limit is a replay of one promotion's SQL statements without
  * the engine.
  *
- *   yarn bench:engine [pipelines] [sqlite | postgres]
+ *   yarn bench engine [pipelines] [sqlite | postgres]
  */
 import { Knex } from 'knex';
 import { openStore } from '@promotions/testkit/fixtures';

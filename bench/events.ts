@@ -3,7 +3,7 @@
  * sustained rate, lost events, and the time until all are processed. The limit
  * is the rate at which the database alone commits the same row.
  *
- *   yarn bench:events [pipelines] [per second] [seconds]
+ *   yarn bench events [pipelines] [per second] [seconds]
  */
 import { Knex } from 'knex';
 import { setTimeout as sleep } from 'node:timers/promises';

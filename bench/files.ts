@@ -3,7 +3,7 @@
  * event loop. The peers are parsing and serializing the same file with the
  * `yaml` library and with `JSON`.
  *
- *   yarn bench:files
+ *   yarn bench files
  */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { parse, parseAllDocuments } from 'yaml';

@@ -2,7 +2,7 @@
  * Measures pages of the matrix over HTTP. The peer is the catalog's list of the
  * same components, in the same process.
  *
- *   yarn bench:fleet [--components 50000] [--database sqlite|postgres]
+ *   yarn bench fleet [--components 50000] [--database sqlite|postgres]
  */
 import { MatrixPage } from '@promotions/backstage-plugin-promotions-common';
 import assert from 'node:assert';

@@ -4,7 +4,7 @@
  * small repository, and `git fetch` plus `git push` in an existing clone of a
  * large one.
  *
- *   yarn bench:git [commits] [megabytes]
+ *   yarn bench git [commits] [megabytes]
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { run } from './lib/run';
 
 const [commits = 100_000, megabytes = 500] = process.argv.slice(2).map(Number);
 if (!(commits >= 1 && megabytes > 0)) {
-  throw new Error('Usage: yarn bench:git [commits] [megabytes]');
+  throw new Error('Usage: yarn bench git [commits] [megabytes]');
 }
 
 const ROUNDS = 7;

@@ -2,7 +2,7 @@
  * Measures promotions per second, each with three no-op steps, on SQLite and
  * PostgreSQL. The peer is Backstage's scaffolder running tasks of the same size.
  *
- *   yarn bench:promotions [promotions] [rounds]
+ *   yarn bench promotions [promotions] [rounds]
  */
 import { execFile } from 'node:child_process';
 import path from 'node:path';
@@ -12,7 +12,7 @@ import { run } from './lib/run';
 
 const [count = 200, rounds = 3] = process.argv.slice(2).map(Number);
 if (!(count >= 1 && rounds >= 1)) {
-  throw new Error('Usage: yarn bench:promotions [promotions] [rounds]');
+  throw new Error('Usage: yarn bench promotions [promotions] [rounds]');
 }
 
 /** Runs a script that prints a rate as its last line. */

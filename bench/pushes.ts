@@ -3,7 +3,7 @@
  * last completion. The peer is as many commits and pushes from one clone, to
  * the same server.
  *
- *   yarn bench:pushes [files|many|slow|shared]...
+ *   yarn bench pushes [files|many|slow|shared]...
  */
 import { Remote } from '@promotions/testkit/git';
 import { writeFile } from 'node:fs/promises';
@@ -17,7 +17,7 @@ import { run } from './lib/run';
 const CASES = ['files', 'many', 'slow', 'shared'];
 const selected = process.argv.length > 2 ? process.argv.slice(2) : CASES;
 if (!selected.every(name => CASES.includes(name))) {
-  throw new Error(`Usage: yarn bench:pushes [${CASES.join('|')}]...`);
+  throw new Error(`Usage: yarn bench pushes [${CASES.join('|')}]...`);
 }
 
 interface Result {

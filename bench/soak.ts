@@ -4,7 +4,7 @@
  * Fails if anything is lost or written twice. Prints the growth of each
  * resource from the second to the last quarter of the run. Needs Linux.
  *
- *   yarn bench:soak [--minutes 120] [--pipelines 200] [--every 3] [--kill-every 180]
+ *   yarn bench soak [--minutes 120] [--pipelines 200] [--every 3] [--kill-every 180]
  */
 import {
   checkIdle,

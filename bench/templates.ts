@@ -3,7 +3,7 @@
  * rolls it back, while a client creates freight. The limit is one minute for
  * 10,000 components.
  *
- *   yarn bench:templates [components] [sqlite|postgres]
+ *   yarn bench templates [components] [sqlite|postgres]
  */
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { randomUUID } from 'node:crypto';

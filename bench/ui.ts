@@ -4,7 +4,7 @@
  * scrolling and selecting, and the memory after live updates. The peer is the
  * catalog's overview page of the same component.
  *
- *   yarn bench:ui [stages] [versions] [--minutes 10]
+ *   yarn bench ui [stages] [versions] [--minutes 10]
  */
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -25,7 +25,7 @@ const [stages = 50, versions = 5000] = positionals.map(Number);
 const minutes = Number(values.minutes);
 if (!(stages >= 5 && versions >= 2 && minutes > 0) || positionals.length > 2) {
   throw new Error(
-    'Expected at least 5 stages and 2 versions, for example: yarn bench:ui 50 5000 --minutes 1',
+    'Expected at least 5 stages and 2 versions, for example: yarn bench ui 50 5000 --minutes 1',
   );
 }
 

@@ -5,7 +5,7 @@
  * plugin. It also counts the requests for the desired state of up to 1,000 idle
  * stages in one repository; `git` runs only that.
  *
- *   yarn bench:watch [pipelines] [poll interval in seconds] [sqlite | postgres | git]
+ *   yarn bench watch [pipelines] [poll interval in seconds] [sqlite | postgres | git]
  *
  * 1,000 pipelines every 3 seconds cause as many probes as 10,000 every 30.
  */

@@ -1,9 +1,9 @@
 /*
  * Runs the end-to-end scenarios against the demo in a real browser.
  *
- * - `yarn e2e`: all scenarios
- * - `yarn e2e --short`: all but those that are marked `releaseOnly`
- * - `yarn e2e diamond`: the scenarios whose name contains that word
+ * - `npm test -- all-e2e`: all scenarios
+ * - `npm test -- e2e`: all but those that are marked `releaseOnly`
+ * - `npm test -- all-e2e -- diamond`: the scenarios whose name contains that word
  */
 import fs from 'node:fs/promises';
 import path from 'node:path';

@@ -2,7 +2,7 @@
  * Injects faults into two backend replicas at every point of their work, and
  * checks the invariants.
  *
- * Usage: `yarn test:faults [options]`. Runs all faults at all points by
+ * Usage: `npm test -- all-faults -- [options]`. Runs all faults at all points by
  * default.
  *
  * - `--short`: only the milestones, in a few minutes

@@ -1,5 +1,5 @@
 /*
- * yarn test:upgrade: a rolling update from an earlier release on PostgreSQL,
+ * npm test -- upgrade: a rolling update from an earlier release on PostgreSQL,
  * the way back, and the update again. Promotions are in the middle of a step
  * whenever a replica is replaced.
  */

@@ -2,7 +2,7 @@
  * Installs the packages in a new Backstage app and follows Getting started,
  * using the commands and files of the manual.
  *
- *   yarn test:installation [--packed] [--registry | --git] [<app> … | all]
+ *   npm test -- installation -- [--packed] [--registry | --git] [<app> … | all]
  *
  * `--packed` reuses the files in `release`. `--registry` publishes them to a
  * private registry. `--git` installs the committed state from a git server, which
