@@ -20,8 +20,11 @@ async function rate(script: string, database: string): Promise<number> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [
-      ...['--require', '@backstage/cli/config/nodeTransform.cjs'],
-      ...[path.join(__dirname, 'promotions', script), database, String(count)],
+      '--require',
+      '@backstage/cli/config/nodeTransform.cjs',
+      path.join(__dirname, 'promotions', script),
+      database,
+      String(count),
     ],
     {
       cwd: path.resolve(__dirname, '..'),

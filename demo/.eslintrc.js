@@ -1,4 +1,6 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+const { packageConfig } = require('../scripts/lib/eslintConfig.cjs');
+
+module.exports = packageConfig(__dirname, {
   rules: {
     // The history is simulated with the real backend plugin.
     '@backstage/no-mixed-plugin-imports': 'off',

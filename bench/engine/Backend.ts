@@ -49,9 +49,11 @@ export class Backend {
       process.execPath,
       [
         HEAP,
-        ...['--require', '@promotions/testkit/register'],
+        '--require',
+        '@promotions/testkit/register',
         entry,
-        ...['--config', config],
+        '--config',
+        config,
       ],
       {
         cwd: root,

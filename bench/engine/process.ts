@@ -42,8 +42,14 @@ process.on('message', (command: Command) => {
     const { count, created, finished, finishedAt } = recorder;
     const { passes, firstPassAt, lastPassAt } = recorder;
     reply({
-      ...{ command, count, created, finished, finishedAt },
-      ...{ passes, firstPassAt, lastPassAt },
+      command,
+      count,
+      created,
+      finished,
+      finishedAt,
+      passes,
+      firstPassAt,
+      lastPassAt,
     });
   } else if (command === 'record') {
     recorder.start();

@@ -112,7 +112,11 @@ export async function declare(
       rows.push({
         pipeline_id: id,
         ...conditions.toRow({
-          ...{ stage: 'dev', type, status: 'True', reason: 'AsExpected', url },
+          stage: 'dev',
+          type,
+          status: 'True',
+          reason: 'AsExpected',
+          url,
           message: `GET ${url} answered 200.`,
           source: 'probe:http',
           observedAt: at,

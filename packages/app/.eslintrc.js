@@ -1,1 +1,3 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname);
+const { packageConfig } = require('../../scripts/lib/eslintConfig.cjs');
+
+module.exports = packageConfig(__dirname);

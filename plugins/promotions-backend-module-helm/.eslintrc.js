@@ -1,4 +1,6 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+const { packageConfig } = require('../../scripts/lib/eslintConfig.cjs');
+
+module.exports = packageConfig(__dirname, {
   overrides: [
     {
       // Tests run with the real Promotions backend.

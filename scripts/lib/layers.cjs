@@ -1,4 +1,5 @@
 const { join } = require('node:path');
+const { packageConfig } = require('./eslintConfig.cjs');
 
 /**
  * Returns the ESLint configuration of a package in which each layer may import
@@ -9,7 +10,7 @@ const { join } = require('node:path');
  * @param entryPoints - Files in `src` that no layer may import.
  */
 function layeredConfig(packageDir, { layers, entryPoints }) {
-  const config = require('@backstage/cli/config/eslint-factory')(packageDir);
+  const config = packageConfig(packageDir);
   const inSrc = name => join(packageDir, 'src', name);
   const zones = layers.map((layer, index) => ({
     target: inSrc(layer),

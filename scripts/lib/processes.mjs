@@ -15,8 +15,10 @@ const withConfig = file => ({
   cwd: fromRoot('packages/backend'),
   args: [
     ...typescript(file),
-    ...['--config', fromRoot('app-config.yaml')],
-    ...['--config', fromRoot('demo/app-config.demo.yaml')],
+    '--config',
+    fromRoot('app-config.yaml'),
+    '--config',
+    fromRoot('demo/app-config.demo.yaml'),
   ],
 });
 

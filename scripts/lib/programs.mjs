@@ -109,8 +109,15 @@ function installFromCondaForge(folder) {
   console.log(`Installing ${packages.join(', ')} ...`);
   rmSync(folder, { recursive: true, force: true });
   run('micromamba', [
-    ...['create', '--yes', '--quiet', '--prefix', folder],
-    ...['--override-channels', '--channel', 'conda-forge', ...packages],
+    'create',
+    '--yes',
+    '--quiet',
+    '--prefix',
+    folder,
+    '--override-channels',
+    '--channel',
+    'conda-forge',
+    ...packages,
   ]);
   markDone(stamp, packages.join());
 }

@@ -96,9 +96,12 @@ function resolveTools() {
     'npx',
     [
       '--yes',
-      ...['--package', `node@${NODE}`],
-      ...['--package', `@yarnpkg/cli-dist@${YARN}`],
-      ...['--call', 'node scripts/lib/printTools.mjs'],
+      '--package',
+      `node@${NODE}`,
+      '--package',
+      `@yarnpkg/cli-dist@${YARN}`,
+      '--call',
+      'node scripts/lib/printTools.mjs',
     ].map(arg => (windows ? `"${arg}"` : arg)),
     {
       cwd: root,

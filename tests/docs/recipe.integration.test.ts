@@ -170,7 +170,10 @@ beforeAll(async () => {
   restoreEnvironment = setEnvironment(network.environment);
   backend = await startBackend({
     features: [
-      ...[MODULES.git, MODULES.gitea, MODULES.kubernetes, MODULES.oci],
+      MODULES.git,
+      MODULES.gitea,
+      MODULES.kubernetes,
+      MODULES.oci,
       provideService(coreServices.discovery, argoCd.plane.discovery),
       provideService(
         coreServices.urlReader,

@@ -11,7 +11,7 @@ const run = promisify(execFile);
 async function git(cwd: string, ...args: string[]): Promise<string> {
   const { stdout } = await run(
     'git',
-    [...['-c', 'user.name=E2E', '-c', 'user.email=e2e@example.com'], ...args],
+    ['-c', 'user.name=E2E', '-c', 'user.email=e2e@example.com', ...args],
     { cwd },
   );
   return stdout.trim();

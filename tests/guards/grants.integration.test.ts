@@ -161,8 +161,12 @@ describe('a limit on paths', () => {
     [
       'a change that a later commit reverts',
       [
-        ...[copy(foreign, 'orders/dev/saved.yaml'), write(foreign), COMMIT],
-        ...[copy('orders/dev/saved.yaml', foreign), COMMIT, PUSH],
+        copy(foreign, 'orders/dev/saved.yaml'),
+        write(foreign),
+        COMMIT,
+        copy('orders/dev/saved.yaml', foreign),
+        COMMIT,
+        PUSH,
       ],
     ],
     [
@@ -235,7 +239,9 @@ describe('a limit on paths', () => {
     const { repo } = company.github;
     const number = '${{ outputs.open.number }}';
     const promotion = await runInDev(company, [
-      ...[own, COMMIT, { ...PUSH, with: { generateTargetBranch: true } }],
+      own,
+      COMMIT,
+      { ...PUSH, with: { generateTargetBranch: true } },
       { uses: 'git-tag', with: { tag: 'orders-1.1.0' } },
       {
         uses: 'git-open-pr',

@@ -65,7 +65,9 @@ beforeAll(async () => {
   repository.credentials = github.grant.credentials;
   backend = await startBackend({
     features: [
-      ...[gitModule, githubModule, kubernetesModule],
+      gitModule,
+      githubModule,
+      kubernetesModule,
       provideService(coreServices.discovery, plane.discovery),
     ],
     documents: { shop: weave.document, cart: keptn.document },

@@ -25,7 +25,10 @@ export class GitSource implements PackageSource {
   static async serve(repository: string): Promise<GitSource> {
     const root = fs.mkdtempSync(path.join(os.tmpdir(), 'promotions-git-'));
     execFileSync('git', [
-      ...['clone', '--quiet', '--bare', repository],
+      'clone',
+      '--quiet',
+      '--bare',
+      repository,
       path.join(root, NAME),
     ]);
     const backend = new HttpBackend();

@@ -160,7 +160,9 @@ const billing: Story = async team => {
   const stage = 'prod';
   const approve = (user: string, freight: string, comment?: string) =>
     backend.as(user).approve(team.pipelineId, {
-      ...{ stage, freight, comment },
+      stage,
+      freight,
+      comment,
       gate: 'payments/release',
       decision: 'approve',
     });

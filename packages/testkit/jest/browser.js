@@ -8,15 +8,34 @@ const PAGE = '<!DOCTYPE html><meta property="csp-nonce" content="test">';
 
 /** Node.js has these too, but jsdom's elements accept only jsdom's. */
 const REPLACED = [
-  ...['Event', 'CustomEvent', 'EventTarget', 'MessageEvent', 'DOMException'],
-  ...['navigator', 'Navigator', 'localStorage', 'sessionStorage', 'Storage'],
+  'Event',
+  'CustomEvent',
+  'EventTarget',
+  'MessageEvent',
+  'DOMException',
+  'navigator',
+  'Navigator',
+  'localStorage',
+  'sessionStorage',
+  'Storage',
 ];
 
 /** jsdom lacks these or has versions that `fetch` rejects. */
 const FROM_NODE = [
-  ...['fetch', 'Headers', 'Request', 'Response', 'FormData', 'Blob'],
-  ...['AbortController', 'AbortSignal', 'URL', 'URLSearchParams'],
-  ...['TextDecoder', 'TextEncoder', 'ReadableStream', 'structuredClone'],
+  'fetch',
+  'Headers',
+  'Request',
+  'Response',
+  'FormData',
+  'Blob',
+  'AbortController',
+  'AbortSignal',
+  'URL',
+  'URLSearchParams',
+  'TextDecoder',
+  'TextEncoder',
+  'ReadableStream',
+  'structuredClone',
 ];
 
 /**

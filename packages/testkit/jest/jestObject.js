@@ -3,14 +3,28 @@ const { ModernFakeTimers } = require('@jest/fake-timers');
 const { ModuleMocker } = require('jest-mock');
 
 const MOCKS = /** @type {const} */ ([
-  ...['fn', 'spyOn', 'replaceProperty', 'mocked', 'isMockFunction'],
-  ...['clearAllMocks', 'resetAllMocks', 'restoreAllMocks'],
+  'fn',
+  'spyOn',
+  'replaceProperty',
+  'mocked',
+  'isMockFunction',
+  'clearAllMocks',
+  'resetAllMocks',
+  'restoreAllMocks',
 ]);
 const TIMERS = /** @type {const} */ ([
-  ...['advanceTimersByTime', 'advanceTimersByTimeAsync', 'clearAllTimers'],
-  ...['runAllTimers', 'runAllTimersAsync', 'getTimerCount'],
-  ...['runOnlyPendingTimers', 'runOnlyPendingTimersAsync'],
-  ...['setSystemTime', 'getRealSystemTime', 'now', 'useRealTimers'],
+  'advanceTimersByTime',
+  'advanceTimersByTimeAsync',
+  'clearAllTimers',
+  'runAllTimers',
+  'runAllTimersAsync',
+  'getTimerCount',
+  'runOnlyPendingTimers',
+  'runOnlyPendingTimersAsync',
+  'setSystemTime',
+  'getRealSystemTime',
+  'now',
+  'useRealTimers',
 ]);
 
 /**

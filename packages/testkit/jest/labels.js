@@ -1,8 +1,12 @@
 // @ts-check
 
 const LABELABLE = /** @type {const} */ ([
-  ...['HTMLButtonElement', 'HTMLInputElement', 'HTMLMeterElement'],
-  ...['HTMLOutputElement', 'HTMLProgressElement', 'HTMLSelectElement'],
+  'HTMLButtonElement',
+  'HTMLInputElement',
+  'HTMLMeterElement',
+  'HTMLOutputElement',
+  'HTMLProgressElement',
+  'HTMLSelectElement',
   'HTMLTextAreaElement',
 ]);
 

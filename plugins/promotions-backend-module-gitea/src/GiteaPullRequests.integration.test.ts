@@ -87,7 +87,9 @@ const open = () => provider.open(call, { ...branches, title: 'Two', body: '' });
 const head = async () => (await provider.get(call, 1)).head;
 const merge = async (change: Partial<MergeRequest> = {}, as = call) =>
   provider.merge(as, {
-    ...{ number: 1, method: 'merge', head: await head() },
+    number: 1,
+    method: 'merge',
+    head: await head(),
     ...change,
   });
 const readPull = (number: number) =>

@@ -107,7 +107,9 @@ beforeAll(async () => {
   const repositories = [{ url: `https://${HOST}/acme/*`, deployments: true }];
   backend = await startBackend({
     features: [
-      ...[gitModule, giteaModule, ociModule],
+      gitModule,
+      giteaModule,
+      ociModule,
       provideService(eventsServiceRef, events),
     ],
     documents: { shop: DOCUMENT },

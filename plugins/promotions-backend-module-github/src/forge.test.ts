@@ -82,12 +82,17 @@ describe('the statuses of a commit', () => {
         const id = index + 1;
         const status = 'completed';
         repo.checkRuns.unshift({
-          ...{ id, name: 'build', status, conclusion },
+          id,
+          name: 'build',
+          status,
+          conclusion,
           app: { id: 15368, slug: 'github-actions' },
           check_suite: { id },
         });
         repo.workflowRuns.unshift({
-          ...{ id, event, status },
+          id,
+          event,
+          status,
           check_suite_id: id,
           workflow_id: workflow,
         });

@@ -10,7 +10,10 @@ export function unpack(file, folder) {
 /** @param content - a directory returned by {@link unpack} */
 export function pack(content, file) {
   execFileSync('tar', [
-    ...['-czf', file],
-    ...['-C', dirname(content), basename(content)],
+    '-czf',
+    file,
+    '-C',
+    dirname(content),
+    basename(content),
   ]);
 }

@@ -18,7 +18,12 @@ const DAY = 86_400_000;
 /** The newest event of the history is 20 minutes old. */
 const LIVE_MS = 15 * 60_000;
 const DEPLOYED = [
-  ...['podinfo', 'checkout', 'search', 'ledger', 'billing', 'receipts'],
+  'podinfo',
+  'checkout',
+  'search',
+  'ledger',
+  'billing',
+  'receipts',
   ...templatedComponents().map(({ name }) => name),
 ];
 

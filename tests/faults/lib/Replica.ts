@@ -64,9 +64,13 @@ export class Replica {
     const child = spawn(
       process.execPath,
       [
-        ...['--require', '@promotions/testkit/register'],
+        '--require',
+        '@promotions/testkit/register',
         path.join(__dirname, '../replica/main.ts'),
-        ...['--config', config, '--config', extraConfig],
+        '--config',
+        config,
+        '--config',
+        extraConfig,
       ],
       {
         cwd: root,

@@ -182,7 +182,11 @@ export class Company {
     };
     return startBackend({
       features: [
-        ...[gitModule, githubModule, ociModule, permissionPlugin, policyModule],
+        gitModule,
+        githubModule,
+        ociModule,
+        permissionPlugin,
+        policyModule,
         actingAuth,
         permissionsServiceFactory,
         permissionsRegistryServiceFactory,

@@ -41,8 +41,14 @@ const init: SetUp = async ({ folder: cwd, repository }) => {
     );
     const { code, stderr } = await runCli(
       [
-        ...['init', name, 'gitops', '--no-cluster', '--catalog', catalog],
-        ...['--repository', repository.url],
+        'init',
+        name,
+        'gitops',
+        '--no-cluster',
+        '--catalog',
+        catalog,
+        '--repository',
+        repository.url,
       ],
       { cwd },
     );

@@ -51,7 +51,11 @@ export class Installation {
       projects.flatMap(({ configuration }) => configuration[key] ?? []);
     this.#backend = await startBackend({
       features: [
-        ...[gitModule, githubModule, helmModule, kubernetesModule, ociModule],
+        gitModule,
+        githubModule,
+        helmModule,
+        kubernetesModule,
+        ociModule,
         provideService(coreServices.discovery, argoCd.plane.discovery),
       ],
       documents: Object.fromEntries(

@@ -8,9 +8,23 @@ const TEXT_FIELDS = ['message', 'reason'];
 
 /** The other fields of a stage are computed for each request, like decisions. */
 const STORED_STAGE_FIELDS = [
-  ...['name', 'description', 'labels', 'environment', 'controlFlow'],
-  ...['requests', 'upstreams', 'targets', 'requiredTargets', 'gates'],
-  ...['freezes', 'current', 'run', 'tasks', 'conditions', 'holds', 'overrides'],
+  'name',
+  'description',
+  'labels',
+  'environment',
+  'controlFlow',
+  'requests',
+  'upstreams',
+  'targets',
+  'requiredTargets',
+  'gates',
+  'freezes',
+  'current',
+  'run',
+  'tasks',
+  'conditions',
+  'holds',
+  'overrides',
 ];
 
 /** Reads everything in `rows` through the API. */

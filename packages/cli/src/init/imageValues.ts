@@ -72,7 +72,11 @@ function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
   }
   const isImage = /image/i.test(key.slice(-2).join());
   const name = [
-    ...['repository', 'repo', 'imageRepository', 'imageName', 'image'],
+    'repository',
+    'repo',
+    'imageRepository',
+    'imageName',
+    'image',
     ...(isImage ? ['newName', 'name'] : []),
   ]
     .map(field => textAt(map, field))

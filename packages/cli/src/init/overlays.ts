@@ -11,8 +11,11 @@ import {
 import { VersionField } from './VersionField';
 
 const INCLUDES = [
-  ...['bases', 'resources', 'components'],
-  ...['patchesStrategicMerge', 'patches'],
+  'bases',
+  'resources',
+  'components',
+  'patchesStrategicMerge',
+  'patches',
 ];
 
 /** Fields that add documents, or other places for images. */

@@ -26,7 +26,10 @@ export function grantedCall(
         sent.push({ url: address, ...request });
         const { method, headers, body, signal } = request;
         const response = await fetch(address, {
-          ...{ method, headers, body, signal },
+          method,
+          headers,
+          body,
+          signal,
           redirect: 'manual',
         });
         return {

@@ -30,8 +30,12 @@ export class Keyring {
   ): Promise<string> {
     const gpg = (...args: string[]) =>
       this.#run('gpg', [
-        ...['--batch', '--pinentry-mode=loopback', '--passphrase', passphrase],
-        ...['--faked-system-time=20200101T000000', ...args],
+        '--batch',
+        '--pinentry-mode=loopback',
+        '--passphrase',
+        passphrase,
+        '--faked-system-time=20200101T000000',
+        ...args,
       ]);
     await gpg(
       '--quick-gen-key',

@@ -23,9 +23,14 @@ export class TestCa {
   /** Issues a server certificate for a hostname or an IP address. */
   async issue(host: string) {
     await this.#create(host, [
-      ...['-CA', 'ca.pem', '-CAkey', 'ca.key'],
-      ...['-addext', 'basicConstraints=CA:FALSE'],
-      ...['-addext', `subjectAltName=${isIP(host) ? 'IP' : 'DNS'}:${host}`],
+      '-CA',
+      'ca.pem',
+      '-CAkey',
+      'ca.key',
+      '-addext',
+      'basicConstraints=CA:FALSE',
+      '-addext',
+      `subjectAltName=${isIP(host) ? 'IP' : 'DNS'}:${host}`,
     ]);
     const certFile = join(this.folder, `${host}.pem`);
     const keyFile = join(this.folder, `${host}.key`);
@@ -39,9 +44,22 @@ export class TestCa {
     await promisify(execFile)(
       'openssl',
       [
-        ...['req', '-x509', '-nodes', '-days', '2', '-subj', `/CN=${name}`],
-        ...['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1'],
-        ...['-keyout', `${name}.key`, '-out', `${name}.pem`, ...options],
+        'req',
+        '-x509',
+        '-nodes',
+        '-days',
+        '2',
+        '-subj',
+        `/CN=${name}`,
+        '-newkey',
+        'ec',
+        '-pkeyopt',
+        'ec_paramgen_curve:prime256v1',
+        '-keyout',
+        `${name}.key`,
+        '-out',
+        `${name}.pem`,
+        ...options,
       ],
       { cwd: this.folder },
     );

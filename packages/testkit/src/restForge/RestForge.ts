@@ -216,8 +216,14 @@ export abstract class RestForge implements SimulatedForge {
   ): Promise<StoredPull> {
     const head = (await this.head(fields.source))!;
     const pull: StoredPull = {
-      ...{ number: this.pulls.length + 1, state: 'open', head, version: 0 },
-      ...{ comments: [], labels: [], reviewers: [], ...fields },
+      number: this.pulls.length + 1,
+      state: 'open',
+      head,
+      version: 0,
+      comments: [],
+      labels: [],
+      reviewers: [],
+      ...fields,
     };
     this.pulls.push(pull);
     return pull;

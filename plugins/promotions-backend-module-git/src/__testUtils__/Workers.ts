@@ -106,7 +106,8 @@ export class Workers {
     const worker = spawn(
       process.execPath,
       [
-        ...['--require', '@promotions/testkit/register'],
+        '--require',
+        '@promotions/testkit/register',
         join(__dirname, 'flowProcess.ts'),
       ],
       {

@@ -60,7 +60,10 @@ async function setUp(origins: string[]) {
     return (await client.createFreight(id, { origin, artifacts })).id;
   };
   return {
-    ...{ remote, documents, prod, release },
+    remote,
+    documents,
+    prod,
+    release,
     refresh: () => client.refreshPipeline(id),
     promoted: (freight: string) =>
       until(async () =>

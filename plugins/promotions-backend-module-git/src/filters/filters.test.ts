@@ -154,7 +154,11 @@ describe('in a repository', () => {
     ]);
     const found = await createGitHistory(cache).compare!({
       ...tools(),
-      ...{ repository: remote.url, from, to, limit: 10, paths: ['cart/'] },
+      repository: remote.url,
+      from,
+      to,
+      limit: 10,
+      paths: ['cart/'],
     });
     expect(found).toMatchObject({
       commits: [

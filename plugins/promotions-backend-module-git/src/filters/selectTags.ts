@@ -84,10 +84,14 @@ async function findUnchanged(
         const before = previous[index];
         const { code } = await git(
           [
-            ...['diff-tree', '-r', '--quiet', '--no-renames'],
+            'diff-tree',
+            '-r',
+            '--quiet',
+            '--no-renames',
             before ? hashes[fetched.indexOf(before)] : await emptyTree(call),
             hashes[fetched.indexOf(tag)],
-            ...['--', ...pathspecs(paths)],
+            '--',
+            ...pathspecs(paths),
           ],
           { ...call, answers: [1] },
         );

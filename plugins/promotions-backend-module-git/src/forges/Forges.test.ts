@@ -17,7 +17,10 @@ function provider(name: string, host: string) {
   return {
     name,
     handles: (repository: string) => new URL(repository).host === host,
-    ...{ find: never, open: never, get: never, merge: never },
+    find: never,
+    open: never,
+    get: never,
+    merge: never,
   };
 }
 

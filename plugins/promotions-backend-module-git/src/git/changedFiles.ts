@@ -34,10 +34,18 @@ async function diffFiles(
   range: string[],
 ): Promise<ChangedFile[]> {
   const { stdout } = await repository.git([
-    ...['diff', '--raw', '-z', '--patch', '--no-color', '--no-renames'],
+    'diff',
+    '--raw',
+    '-z',
+    '--patch',
+    '--no-color',
+    '--no-renames',
     // Nested clones report their own changes.
-    ...['--no-ext-diff', '--no-textconv', '--ignore-submodules=all'],
-    ...[...range, '--'],
+    '--no-ext-diff',
+    '--no-textconv',
+    '--ignore-submodules=all',
+    ...range,
+    '--',
   ]);
   const entries = [...stdout.matchAll(ENTRY)];
   // A NUL separates the entries from the patch.

@@ -58,9 +58,14 @@ it('a push counts file modes, symbolic links and hidden submodules', async () =>
     const { base } = repository;
     const blob = await run('rev-parse', 'HEAD:script');
     await run(
-      ...['update-index', '--add', '--cacheinfo', `100755,${blob},script`],
-      ...['--cacheinfo', `120000,${blob},link`],
-      ...['--cacheinfo', `160000,${base},lib`],
+      'update-index',
+      '--add',
+      '--cacheinfo',
+      `100755,${blob},script`,
+      '--cacheinfo',
+      `120000,${blob},link`,
+      '--cacheinfo',
+      `160000,${base},lib`,
     );
     await run('commit', '--message', 'Change');
     const push = { ref: 'main', remote: base, tip: await repository.head() };

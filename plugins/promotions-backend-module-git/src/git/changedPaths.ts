@@ -43,7 +43,10 @@ export async function assertMayPush(
   // Include changes that a later commit reverts: a tag could publish the
   // earlier commit.
   const committed = await list(
-    ...['log', '--format=', ...NAMES, tip],
+    'log',
+    '--format=',
+    ...NAMES,
+    tip,
     ...(withHistory ? [] : [`^${base}`]),
     ...(remote ? [`^${remote}`] : []),
     '--',

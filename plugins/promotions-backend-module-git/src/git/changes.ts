@@ -34,8 +34,12 @@ export async function findChanges(
   repository: WorkRepository,
 ): Promise<Changes> {
   const entries = await list(repository, [
-    ...['status', '--porcelain=v2', '-z', '--no-renames'],
-    ...['--untracked-files=all', '--ignored=matching'],
+    'status',
+    '--porcelain=v2',
+    '-z',
+    '--no-renames',
+    '--untracked-files=all',
+    '--ignored=matching',
     // Do not descend into nested repositories.
     '--ignore-submodules=dirty',
   ]);

@@ -33,8 +33,15 @@ export function commitReader(call: GitCall): CommitReader {
       }
       const { stdout } = await git(
         [
-          ...['diff-tree', '-r', '-z', '--name-only', '--no-renames'],
-          ...['--diff-filter=AMT', from, to, '--'],
+          'diff-tree',
+          '-r',
+          '-z',
+          '--name-only',
+          '--no-renames',
+          '--diff-filter=AMT',
+          from,
+          to,
+          '--',
         ],
         call,
       );

@@ -34,8 +34,12 @@ export async function findLastWrites(
   for (let skip = 0; remaining.size > 0; skip += PAGE_SIZE) {
     const { stdout } = await git(
       [
-        ...[...LOG, '--name-status', '--format=%H %B', '--stdin'],
-        ...[`--skip=${skip}`, `--max-count=${PAGE_SIZE}`],
+        ...LOG,
+        '--name-status',
+        '--format=%H %B',
+        '--stdin',
+        `--skip=${skip}`,
+        `--max-count=${PAGE_SIZE}`,
       ],
       { ...call, input: `${tip}\n--\n${pathspecs}` },
     );
@@ -78,9 +82,17 @@ export async function listAddedFiles(
 ): Promise<Set<string>> {
   const { stdout } = await git(
     [
-      ...[...LOG, '--name-only', '--diff-filter=A', '--format='],
-      ...['--fixed-strings', `--grep=: ${name} `, `--grep= ${id}`, commit],
-      ...['--', '.', `:(exclude,literal)${except}`],
+      ...LOG,
+      '--name-only',
+      '--diff-filter=A',
+      '--format=',
+      '--fixed-strings',
+      `--grep=: ${name} `,
+      `--grep= ${id}`,
+      commit,
+      '--',
+      '.',
+      `:(exclude,literal)${except}`,
     ],
     call,
   );
@@ -101,8 +113,13 @@ export async function isHandedOver(
   const line = handoverMessage(write, to);
   const messages = await gitOutput(
     [
-      ...['log', '--format=%B', '--fixed-strings', `--grep=${line}`],
-      ...[commit, `^${write.commit}`, '--'],
+      'log',
+      '--format=%B',
+      '--fixed-strings',
+      `--grep=${line}`,
+      commit,
+      `^${write.commit}`,
+      '--',
     ],
     call,
   );

@@ -29,7 +29,13 @@ export async function rebase(
   await remove();
   await repository.git(['worktree', 'prune']);
   await repository.git([
-    ...['worktree', 'add', '--quiet', '--force', '--detach', directory, onto],
+    'worktree',
+    'add',
+    '--quiet',
+    '--force',
+    '--detach',
+    directory,
+    onto,
   ]);
   try {
     const env = identityEnvironment(
@@ -88,7 +94,10 @@ async function pick(
     // Preserve the author, date and message.
     await git(
       [
-        ...['commit', '--quiet', '--no-verify', '--cleanup=verbatim'],
+        'commit',
+        '--quiet',
+        '--no-verify',
+        '--cleanup=verbatim',
         `--reuse-message=${commit}`,
       ],
       call,

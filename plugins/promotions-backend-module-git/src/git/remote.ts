@@ -66,8 +66,15 @@ export async function listBranches(
     gitOutput(
       [
         // Later versions of the protocol need a second request.
-        ...['-c', 'protocol.version=0', 'ls-remote', '--quiet', '--symref'],
-        ...['--', access.url, 'HEAD', 'refs/heads/*'],
+        '-c',
+        'protocol.version=0',
+        'ls-remote',
+        '--quiet',
+        '--symref',
+        '--',
+        access.url,
+        'HEAD',
+        'refs/heads/*',
       ],
       { ...call, access, env: NO_REPOSITORY },
     ),

@@ -150,7 +150,10 @@ async function newCommits(
   without: string[],
 ): Promise<string[]> {
   const hashes = await repository.output([
-    ...['rev-list', '--reverse', '--topo-order', head],
+    'rev-list',
+    '--reverse',
+    '--topo-order',
+    head,
     ...without.map(hash => `^${hash}`),
     '--',
   ]);

@@ -109,12 +109,21 @@ function historyReader(
       }
       const { stdout } = await git(
         [
-          ...['log', '-z', '--first-parent', '-m', '--reverse'],
+          'log',
+          '-z',
+          '--first-parent',
+          '-m',
+          '--reverse',
           // The oldest commit of a shallow copy seems to add every file.
-          ...['--min-parents=1', '--name-only', '--no-renames'],
+          '--min-parents=1',
+          '--name-only',
+          '--no-renames',
           COMMIT_FORMAT.replace('=', '=%x1e'),
-          ...[`--max-count=${limit}`, to, ...(after ? [`^${after}`] : [])],
-          ...['--', ...paths.map(path => `:(literal)${path}`)],
+          `--max-count=${limit}`,
+          to,
+          ...(after ? [`^${after}`] : []),
+          '--',
+          ...paths.map(path => `:(literal)${path}`),
         ],
         call,
       );

@@ -27,9 +27,17 @@ export async function readCommits(
 ): Promise<Commit[]> {
   const { stdout } = await repository.git(
     [
-      ...['log', '-z', '--raw', '--no-abbrev', '--no-renames', '--date=raw'],
-      ...['--first-parent', '--ignore-submodules=none'],
-      ...[`--format=${FIELDS.join('%x00')}`, ...revisions, '--'],
+      'log',
+      '-z',
+      '--raw',
+      '--no-abbrev',
+      '--no-renames',
+      '--date=raw',
+      '--first-parent',
+      '--ignore-submodules=none',
+      `--format=${FIELDS.join('%x00')}`,
+      ...revisions,
+      '--',
     ],
     call,
   );

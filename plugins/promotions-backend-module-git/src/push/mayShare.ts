@@ -3,10 +3,20 @@ import { join } from 'node:path';
 import { Push } from './send';
 
 const CI_CONFIGURATIONS = [
-  ...['.github/workflows', '.gitea/workflows', '.forgejo/workflows'],
-  ...['.gitlab-ci.yml', 'azure-pipelines.yml', 'bitbucket-pipelines.yml'],
-  ...['Jenkinsfile', '.circleci', '.buildkite', '.tekton', '.drone.yml'],
-  ...['.woodpecker', '.woodpecker.yml', '.woodpecker.yaml'],
+  '.github/workflows',
+  '.gitea/workflows',
+  '.forgejo/workflows',
+  '.gitlab-ci.yml',
+  'azure-pipelines.yml',
+  'bitbucket-pipelines.yml',
+  'Jenkinsfile',
+  '.circleci',
+  '.buildkite',
+  '.tekton',
+  '.drone.yml',
+  '.woodpecker',
+  '.woodpecker.yml',
+  '.woodpecker.yaml',
 ];
 
 /** A step, task, gate or condition that reads the CI results of a commit. */

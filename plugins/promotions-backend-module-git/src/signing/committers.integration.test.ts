@@ -40,8 +40,11 @@ async function signAndVerify(entry: JsonObject, format = 'sha1', date = DATE) {
     committer,
   );
   const tag = await createTagObject(repository, {
-    ...{ tag: 'v1', message: 'Grüße', tagger: committer },
-    ...{ commit, date },
+    tag: 'v1',
+    message: 'Grüße',
+    tagger: committer,
+    commit,
+    date,
   });
   await keyring.git(repository.directory, 'verify-commit', commit);
   await keyring.git(repository.directory, 'verify-tag', tag);

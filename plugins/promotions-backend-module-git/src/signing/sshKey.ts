@@ -24,7 +24,10 @@ export async function readSshKey(
       const signer = key.createSign(hashAlgorithm(key));
       signer.update(Buffer.concat([MAGIC, PARAMETERS, field(digest)]));
       const blob = Buffer.concat([
-        ...[MAGIC, VERSION, field(publicKey), PARAMETERS],
+        MAGIC,
+        VERSION,
+        field(publicKey),
+        PARAMETERS,
         field(withAlgorithm(key, signer.sign().toBuffer('ssh'))),
       ]);
       const lines = blob.toString('base64').replace(/.{1,70}/g, '$&\n');

@@ -62,7 +62,10 @@ export async function watchTags(
   const { url, limit, paths } = context.config;
   const { pattern, constraint, ...rule } = filter;
   const watched = JSON.stringify([
-    ...[url, pattern, constraint, ...paths],
+    url,
+    pattern,
+    constraint,
+    ...paths,
     ...Object.entries(rule).sort(),
   ]);
   const before = readCursor(cursorSchema, context.cursor, watched);

@@ -128,8 +128,12 @@ async function commit(
   } else {
     await repository.git(
       [
-        ...['commit', '--quiet', '--all', '--no-verify'],
-        ...['--cleanup=verbatim', '--file=-'],
+        'commit',
+        '--quiet',
+        '--all',
+        '--no-verify',
+        '--cleanup=verbatim',
+        '--file=-',
       ],
       call,
     );

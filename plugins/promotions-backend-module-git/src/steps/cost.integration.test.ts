@@ -112,7 +112,10 @@ describe('a promotion with the clone cache', () => {
     await clone(later);
     for (const { workDir } of [parts, later]) {
       const all = await remote.git(
-        ...[`--git-dir=${workDir}/.git`, 'log', '--all', '--format=%s'],
+        `--git-dir=${workDir}/.git`,
+        'log',
+        '--all',
+        '--format=%s',
       );
       expect(all).not.toContain('Begin\n');
     }

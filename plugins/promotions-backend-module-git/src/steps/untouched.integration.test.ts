@@ -104,7 +104,10 @@ describe('git-commit with special files', () => {
     );
     await remote.git('add', '.gitmodules');
     await remote.git(
-      ...['update-index', '--add', '--cacheinfo', `160000,${hash},charts`],
+      'update-index',
+      '--add',
+      '--cacheinfo',
+      `160000,${hash},charts`,
     );
     await remote.git('commit', '--quiet', '-m', 'Submodule');
     const bare = remote.server.repositories.directory('deploy');

@@ -37,10 +37,22 @@ export const KUSTOMIZATION_FIELDS: Fields = {
  * one that loads a URL, so unknown fields are rejected.
  */
 export const PLAIN_FIELDS = [
-  ...['apiversion', 'kind', 'metadata', 'buildmetadata', 'sortoptions'],
-  ...['nameprefix', 'namesuffix', 'namespace', 'generatoroptions'],
-  ...['labels', 'commonlabels', 'commonannotations'],
-  ...['images', 'imagetags', 'replicas', 'vars'],
+  'apiversion',
+  'kind',
+  'metadata',
+  'buildmetadata',
+  'sortoptions',
+  'nameprefix',
+  'namesuffix',
+  'namespace',
+  'generatoroptions',
+  'labels',
+  'commonlabels',
+  'commonannotations',
+  'images',
+  'imagetags',
+  'replicas',
+  'vars',
 ];
 
 /** The built-in plugins that are allowed, by kind. */

@@ -38,7 +38,10 @@ export async function splitResources(manifests: string): Promise<Resource[]> {
       const content = document.replace(/^\n+/, '');
       resources.push({
         text: content.endsWith('\n') ? content : `${content}\n`,
-        ...{ group, version, kind, ...metadata },
+        group,
+        version,
+        kind,
+        ...metadata,
       });
       await setImmediate();
     }

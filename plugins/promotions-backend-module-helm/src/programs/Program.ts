@@ -70,7 +70,10 @@ export async function withSandbox<T>(
   try {
     await mkdir(join(folder, 'home'));
     return await work({
-      ...{ workDir, signal, logger, folder },
+      workDir,
+      signal,
+      logger,
+      folder,
       withoutSecrets: value => context.withoutSecrets(value),
       names: new Map([[`${folder}/`, '']]),
     });

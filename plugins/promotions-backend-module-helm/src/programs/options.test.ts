@@ -45,8 +45,10 @@ describe('promotions.helm', () => {
       readFileSync(join(__dirname, '../..', path), 'utf8');
     const declared = [...page('config.d.ts').matchAll(/^ {6}(\w+)\?: /gm)];
     expect(declared.map(([, key]) => key)).toEqual([
-      ...['command', 'timeout'],
-      ...['command', 'timeout'],
+      'command',
+      'timeout',
+      'command',
+      'timeout',
     ]);
   });
 });

@@ -33,9 +33,19 @@ command: ${work.resolve('plugins/spy/run.sh')}
     const names = environment.match(/^\w+(?==)/gm) ?? [];
     const shell = ['PWD', 'OLDPWD', 'SHLVL', '_'];
     expect(names.filter(name => !shell.includes(name)).sort()).toEqual([
-      ...['HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME'],
-      ...['HELM_NO_PLUGINS', 'HELM_PLUGINS', 'HOME', 'KUBECONFIG', 'LC_ALL'],
-      ...['PATH', 'TEMP', 'TMP', 'TMPDIR', 'USERPROFILE'],
+      'HELM_CACHE_HOME',
+      'HELM_CONFIG_HOME',
+      'HELM_DATA_HOME',
+      'HELM_NO_PLUGINS',
+      'HELM_PLUGINS',
+      'HOME',
+      'KUBECONFIG',
+      'LC_ALL',
+      'PATH',
+      'TEMP',
+      'TMP',
+      'TMPDIR',
+      'USERPROFILE',
     ]);
     const homes = environment.match(/^(HELM_\w+_HOME|HOME|TMPDIR)=.*$/gm) ?? [];
     expect(homes).toHaveLength(5);

@@ -38,8 +38,12 @@ describe('helm-template', () => {
     await work.run({ ...config, useReleaseName: true });
     await runDirectly(
       work.path('.'),
-      ...['helm', 'template', 'app', 'charts/app', '--include-crds'],
-      ...['--output-dir=direct/app'],
+      'helm',
+      'template',
+      'app',
+      'charts/app',
+      '--include-crds',
+      '--output-dir=direct/app',
     );
     expect(readTree(work.path('out'))).toEqual({
       ...readTree(work.path('direct')),

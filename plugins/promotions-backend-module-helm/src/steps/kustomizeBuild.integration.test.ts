@@ -62,7 +62,10 @@ beforeEach(() => Object.entries(FILES).forEach(entry => work.write(...entry)));
 const kustomize = (...args: string[]) =>
   runDirectly(
     work.path('.'),
-    ...['kustomize', 'build', 'stages/prod', ...args],
+    'kustomize',
+    'build',
+    'stages/prod',
+    ...args,
     '--load-restrictor=LoadRestrictionsNone',
   );
 

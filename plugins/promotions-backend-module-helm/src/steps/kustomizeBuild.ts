@@ -100,8 +100,11 @@ async function layOut(
     resources,
     '_',
     ({ namespace, group, version, kind, name }) => [
-      ...[namespaces.size > 1 ? namespace : '', group],
-      ...[version, kind, name],
+      namespaces.size > 1 ? namespace : '',
+      group,
+      version,
+      kind,
+      name,
     ],
   );
 }

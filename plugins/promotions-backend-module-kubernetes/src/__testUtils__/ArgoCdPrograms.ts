@@ -29,7 +29,12 @@ export class ArgoCdPrograms {
     const [redis] = await freePorts(1);
     this.#programs.push(
       new Program('redis-server', {}, [
-        ...['--bind', HOST, '--port', String(redis), '--save', ''],
+        '--bind',
+        HOST,
+        '--port',
+        String(redis),
+        '--save',
+        '',
       ]),
     );
     const repoServer = await this.#startServer('repo-server', {

@@ -49,8 +49,11 @@ export class Cosign {
   ): Promise<void> {
     writeFileSync(join(this.folder, 'predicate'), JSON.stringify(predicate));
     await this.#run(
-      ...['attest', '--predicate=predicate', `--type=${type}`],
-      ...[...signingFlags(format), image],
+      'attest',
+      '--predicate=predicate',
+      `--type=${type}`,
+      ...signingFlags(format),
+      image,
     );
   }
 
@@ -60,8 +63,12 @@ export class Cosign {
     const root = { mediaType: TRUSTED_ROOT };
     writeFileSync(join(this.folder, 'root.json'), JSON.stringify(root));
     await this.#run(
-      ...['verify', '--key=cosign.pub', '--insecure-ignore-tlog'],
-      ...['--trusted-root=root.json', formatFlag(format), image],
+      'verify',
+      '--key=cosign.pub',
+      '--insecure-ignore-tlog',
+      '--trusted-root=root.json',
+      formatFlag(format),
+      image,
     );
   }
 
@@ -84,7 +91,10 @@ function formatFlag(format: Format): string {
 
 function signingFlags(format: Format): string[] {
   return [
-    ...['--yes', '--key=cosign.key', formatFlag(format)],
-    ...['--tlog-upload=false', '--use-signing-config=false'],
+    '--yes',
+    '--key=cosign.key',
+    formatFlag(format),
+    '--tlog-upload=false',
+    '--use-signing-config=false',
   ];
 }

@@ -251,7 +251,8 @@ it('copies referrers to and from a registry with the referrers API (simulated)',
     to: `${build.url}/returned`,
   });
   const listed = await crane(
-    ...['manifest', `${nameOf(build, 'returned')}:${fallbackTag}`],
+    'manifest',
+    `${nameOf(build, 'returned')}:${fallbackTag}`,
   );
   expect(JSON.parse(listed).manifests).toMatchObject(manifests);
 });

@@ -209,7 +209,10 @@ export class PipelineCatalog {
         ({ ref }) => fileOf(ref) === reference.ref,
       );
       const content = await this.#files.read({
-        ...{ entityRef, entity: stored, reference, takenNames },
+        entityRef,
+        entity: stored,
+        reference,
+        takenNames,
         stored:
           existing.length > 0 &&
           existing.every(({ state }) => state === 'Active'),
@@ -238,7 +241,9 @@ export class PipelineCatalog {
       this.#synced.add(
         entity,
         savedPipelines.map(({ id, declared, document: { state } }) => ({
-          ...{ id, declared, state },
+          id,
+          declared,
+          state,
         })),
       );
     } else {
@@ -257,7 +262,9 @@ export class PipelineCatalog {
     const { store, now } = this.options;
     return {
       ...(content.kind === 'good' && {
-        ...{ pipeline, source: content.text, etag: content.etag },
+        pipeline,
+        source: content.text,
+        etag: content.etag,
       }),
       ...(content.kind === 'unchanged' &&
         id !== undefined &&

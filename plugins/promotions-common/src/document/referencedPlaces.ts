@@ -29,9 +29,22 @@ export interface NamedPlaces {
 
 /** Keys that hold content rather than a location. */
 const CONTENT_KEYS = new Set([
-  ...['body', 'comment', 'content', 'description', 'from', 'headers', 'json'],
-  ...['labels', 'message', 'metadata', 'name', 'payload', 'set', 'text'],
-  ...['title', 'values'],
+  'body',
+  'comment',
+  'content',
+  'description',
+  'from',
+  'headers',
+  'json',
+  'labels',
+  'message',
+  'metadata',
+  'name',
+  'payload',
+  'set',
+  'text',
+  'title',
+  'values',
 ]);
 
 /**

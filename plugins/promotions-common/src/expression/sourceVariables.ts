@@ -4,8 +4,18 @@ import { stageContext } from './gateContext';
 
 /** The fields of `freight` in the expressions of a condition. */
 export const FREIGHT_FIELDS: readonly string[] = [
-  ...['id', 'alias', 'origin', 'version', 'createdAt', 'createdBy'],
-  ...['metadata', 'labels', 'images', 'charts', 'commits', 'generic'],
+  'id',
+  'alias',
+  'origin',
+  'version',
+  'createdAt',
+  'createdBy',
+  'metadata',
+  'labels',
+  'images',
+  'charts',
+  'commits',
+  'generic',
   'origins',
 ];
 

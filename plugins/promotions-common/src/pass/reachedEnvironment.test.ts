@@ -59,7 +59,10 @@ describe('a write reaches an environment only if it names the version', () => {
   const inGit = (value: string) => ({
     desiredStates: [
       {
-        ...{ stage: 'qa', repository: 'shop', branch: 'main', freight: ['f1'] },
+        stage: 'qa',
+        repository: 'shop',
+        branch: 'main',
+        freight: ['f1'],
         fields: [{ path: 'qa.yaml', key: ['tag'], value }],
       },
     ],
@@ -120,7 +123,11 @@ describe('a write reaches an environment only if it names the version', () => {
   ])('by copying from a clone with %j: %s', (config, expected) => {
     const qa = aStage('qa');
     qa.promotion.steps = ['git-clone', 'git-push'].map(uses => ({
-      ...{ id: uses, uses, with: config, continueOnError: false, retry: {} },
+      id: uses,
+      uses,
+      with: config,
+      continueOnError: false,
+      retry: {},
     }));
     const artifacts = [
       {

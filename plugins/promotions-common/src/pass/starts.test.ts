@@ -105,7 +105,8 @@ describe('a promotion that needs approval', () => {
     const people = { owners: [], members: {}, unknownUsers: [], unavailable };
     const asks = (gate: Partial<ApprovalGate>) => ({
       ...requested,
-      ...{ pipeline: gated([{ ...release, ...gate }]).pipeline, people },
+      pipeline: gated([{ ...release, ...gate }]).pipeline,
+      people,
       approvals: [approval(ADA)],
     });
     const waiting = pass(asks({ from: [RITA] }));

@@ -50,7 +50,12 @@ export class Registries {
     const identity = isCloudIdentity ? 'cloud' : basic;
     const account = hash('sha256', `${host} ${identity}`, 'base64');
     return new Session({
-      ...{ repository, outbound, signal, basic, isCloudIdentity, push },
+      repository,
+      outbound,
+      signal,
+      basic,
+      isCloudIdentity,
+      push,
       cache: {
         get: key => {
           const text = this.#cache.get(`${account} ${key}`);

@@ -106,7 +106,9 @@ export class Renderer {
       await writeFile(files.at(-1)!, text);
     }
     const args = [
-      ...['template', this.releaseName, join(folder, 'chart')],
+      'template',
+      this.releaseName,
+      join(folder, 'chart'),
       // A schema can refer to URLs.
       '--skip-schema-validation',
       ...files.map(file => `--values=${file}`),

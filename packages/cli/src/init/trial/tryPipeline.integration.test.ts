@@ -223,7 +223,10 @@ it('lists an outer overlay that the trial does not cover', async () => {
       ...overlays(['blue', 'green']),
       'clusters/qa/kustomization.yaml': { resources: ['../../overlays/green'] },
     },
-    ...['--stage', 'dev=overlays/blue', '--stage', 'prod=overlays/green'],
+    '--stage',
+    'dev=overlays/blue',
+    '--stage',
+    'prod=overlays/green',
   );
 
   expect(leftOut).toContainEqual({

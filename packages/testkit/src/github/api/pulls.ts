@@ -136,7 +136,11 @@ async function summary(
   return {
     id: 1000 + number,
     node_id: repository.nodeId(number),
-    ...{ number, title, body, state, draft },
+    number,
+    title,
+    body,
+    state,
+    draft,
     html_url: repository.pullUrl(number),
     merged_at: merged ? '2026-01-02T03:04:05Z' : null,
     // Before the merge, GitHub reports its test merge commit here.

@@ -301,7 +301,9 @@ describeEachDatabase('pipeline identity', databases => {
       const id = await world.establish();
       const [claimed] = await world.sync({
         ...ref(`url:${fileUrl('shop', 'promotions.yaml')}`),
-        ...{ name, owner: 'rivals', repository: 'rivals' },
+        name,
+        owner: 'rivals',
+        repository: 'rivals',
       });
       expect(claimed).toMatchObject({ unconfirmed: true });
       await expect(

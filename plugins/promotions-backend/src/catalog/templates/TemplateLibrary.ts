@@ -86,7 +86,13 @@ export class TemplateLibrary {
         versions.map(({ document }) => digests.get(document)),
       );
       return {
-        ...{ name, versions, rollout, previous, changedBy, changedAt, wave },
+        name,
+        versions,
+        rollout,
+        previous,
+        changedBy,
+        changedAt,
+        wave,
         rolloutSource: configuredRollout ? 'configuration' : 'database',
         isFinished: stored?.finished === wave,
       };

@@ -262,9 +262,16 @@ function* render(
   const inForce = pipeline ? wanted : use?.inForce;
   const ref = `${TEMPLATE_REF_PREFIX}${inForce ?? wanted}`;
   return {
-    ...{ template, inputs, wave, inForce },
+    template,
+    inputs,
+    wave,
+    inForce,
     update: {
-      ...{ entityRef, entity, ref, pipeline, source },
+      entityRef,
+      entity,
+      ref,
+      pipeline,
+      source,
       checkIdentity: true,
       status: { ref, state: pipeline ? 'Good' : 'Broken', errors },
     },

@@ -111,7 +111,10 @@ export async function previewRollout(
       const newSource = filled?.source;
       effects.push(
         await redactFor(caller, id, {
-          ...{ entityRef, outcome, from: use?.inForce, to: plan?.wanted },
+          entityRef,
+          outcome,
+          from: use?.inForce,
+          to: plan?.wanted,
           differences:
             oldSource && newSource
               ? documentDifferences(

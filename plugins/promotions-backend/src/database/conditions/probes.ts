@@ -42,7 +42,10 @@ export async function claimProbes(
     ['pipeline_id', 'stage', 'key', 'definition', 'hold_ms'],
     inLockOrder(probes).map(
       ({ pipelineId, stage, key, definition, holdMs }) => [
-        ...[pipelineId, stage, key, definition],
+        pipelineId,
+        stage,
+        key,
+        definition,
         String(Math.round(holdMs)),
       ],
     ),

@@ -107,8 +107,12 @@ export class FingerprintStore {
           .limit(PAGE_SIZE)
           .select<FingerprintRow[]>(
             ...STORED_COLUMNS,
-            ...['entity_ref', 'fingerprint', 'unchecked', 'resembles'],
-            ...['created_at', 'confirmed_by'],
+            'entity_ref',
+            'fingerprint',
+            'unchecked',
+            'resembles',
+            'created_at',
+            'confirmed_by',
             tx.raw(`${NEWLY_ARCHIVED} as newly_archived`),
             tx('freight')
               .whereRaw('pipeline_id = pipelines.id')
@@ -153,7 +157,9 @@ export class FingerprintStore {
       const rows = await pipelines(
         await lockPipelines(tx, [...byId.keys()]),
       ).select<Array<PipelineRow & { has_freight: Flag }>>(
-        ...['id', 'unchecked', 'resembles'],
+        'id',
+        'unchecked',
+        'resembles',
         hasRows(tx, ['freight'], 'has_freight'),
       );
       const checked = rows.filter(

@@ -65,8 +65,13 @@ export class IdentityStore {
         .orderBy('id')
         .select<Array<PipelineRow & { used: Flag; has_freight: Flag }>>(
           ...STORED_COLUMNS,
-          ...['entity_ref', 'revision', 'created_at', 'declaration'],
-          ...['unchecked', 'resembles', 'confirmed_by'],
+          'entity_ref',
+          'revision',
+          'created_at',
+          'declaration',
+          'unchecked',
+          'resembles',
+          'confirmed_by',
           hasRows(tx, ['promotions', ...RESTRICTIONS], 'used'),
           hasRows(tx, ['freight'], 'has_freight'),
         ),

@@ -51,8 +51,13 @@ describeEachDatabase('the task authorizations migration', databases => {
         setup.advanceSeconds(1);
         await engine.acceptEvent(
           {
-            ...{ id: revision, at: clock.now.toISOString(), pipeline: id },
-            ...{ stage: 'dev', target: 'eu', revision, phase: 'Succeeded' },
+            id: revision,
+            at: clock.now.toISOString(),
+            pipeline: id,
+            stage: 'dev',
+            target: 'eu',
+            revision,
+            phase: 'Succeeded',
           },
           CLUSTER,
         );

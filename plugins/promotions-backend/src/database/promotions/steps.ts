@@ -216,7 +216,11 @@ export async function upsertSteps(
     `insert into ?? (${columns.map(() => '??').join(', ')}) ${sql}
       on conflict (??, ??) do update set ${set} returning position`,
     [
-      ...[table, ...columns, ...bindings, owner, 'position'],
+      table,
+      ...columns,
+      ...bindings,
+      owner,
+      'position',
       ...columns.flatMap(column => [column, column]),
     ],
   );

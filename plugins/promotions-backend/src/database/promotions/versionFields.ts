@@ -117,13 +117,15 @@ export async function readWritingSteps(
     .whereRaw(isWriting)
     .orderByRaw('p.started_at desc, p.id desc, s.position desc')
     .select<WritingStepRow[]>(
-      ...['p.id', 'p.freight', 'p.phase', 'p.started_at', 'p.desired_state'],
-      ...[
-        's.position',
-        's.target',
-        's.left_outside',
-        's.version_fields as own',
-      ],
+      'p.id',
+      'p.freight',
+      'p.phase',
+      'p.started_at',
+      'p.desired_state',
+      's.position',
+      's.target',
+      's.left_outside',
+      's.version_fields as own',
       'original.version_fields as reused',
       // Skip other outputs, which can be large.
       tx.raw("case when s.uses like 'git-%-pr' then s.output end as request"),

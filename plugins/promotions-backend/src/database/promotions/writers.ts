@@ -47,7 +47,9 @@ export async function readWriter(
     const row = await tx(table)
       .where({ id })
       .first<Omit<Writer, 'freight'> & { freight: string }>(
-        ...['id', 'pipeline_id as pipelineId', 'stage'],
+        'id',
+        'pipeline_id as pipelineId',
+        'stage',
         `${freight} as freight`,
       );
     if (row) {
@@ -111,8 +113,12 @@ export async function findWritingSteps(
           }
         >
       >(
-        ...['w.id as writer', 'w.pipeline_id as pipelineId', 'w.stage'],
-        ...['s.uses', 's.left_outside', 's.health_checks'],
+        'w.id as writer',
+        'w.pipeline_id as pipelineId',
+        'w.stage',
+        's.uses',
+        's.left_outside',
+        's.health_checks',
       );
     found.push(
       ...rows.map(({ left_outside, health_checks, ...step }) => ({

@@ -116,7 +116,9 @@ export class TemplateUses {
         .insert(
           rendered.map(
             ({ update, template, inForce, inputs, wave }, index) => ({
-              ...{ template, inputs, wave },
+              template,
+              inputs,
+              wave,
               entity_ref: update.entityRef,
               pipeline_id: saved[index].id,
               in_force: inForce ?? null,

@@ -300,7 +300,10 @@ export class DesiredStateObserver {
         const { branch = defaultBranch } = destination;
         const place = { stage: stage.name, target, repository, branch };
         const known = {
-          ...{ snapshot, stage, place, declared },
+          snapshot,
+          stage,
+          place,
+          declared,
           writes: writesTo(place, steps.get(stage) ?? [], declared),
           seenPromotion: findDesiredState(snapshot, place)?.searchedPromotion,
           versionsHeld: (reading: FieldReading) =>
@@ -360,7 +363,9 @@ export class DesiredStateObserver {
       const stored = findDesiredState(snapshot, place);
       const ids = new Set(steps.get(stage)?.map(it => it.promotionId));
       const observation = await observePlace({
-        ...{ reader, head, stored },
+        reader,
+        head,
+        stored,
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||
@@ -425,10 +430,16 @@ function unknownState(
       repositoryKey(state.repository) === repositoryKey(repository),
   );
   const state = {
-    ...{ stage: stage.name, target, repository, branch: branch ?? '' },
+    stage: stage.name,
+    target,
+    repository,
+    branch: branch ?? '',
     fields: declared,
     ...stored,
-    ...{ commit: undefined, freight: [], value: undefined, error },
+    commit: undefined,
+    freight: [],
+    value: undefined,
+    error,
   };
   return { state, commits: [] };
 }

@@ -7,13 +7,21 @@ import { PushGuard } from './PushGuard';
 
 const repository = 'https://git.example/shop/deploy';
 const staging: StoredDesiredState = {
-  ...{ stage: 'staging', repository, branch: 'staging', commit: 'a' },
-  ...{ fields: [], freight: ['F1'] },
+  stage: 'staging',
+  repository,
+  branch: 'staging',
+  commit: 'a',
+  fields: [],
+  freight: ['F1'],
 };
 
 /** A push without changes. The store and the clone are simulated. */
 const push = {
-  ...{ repository, branch: 'prod', clonedBranch: 'prod', base: 'b', head: 'c' },
+  repository,
+  branch: 'prod',
+  clonedBranch: 'prod',
+  base: 'b',
+  head: 'c',
   reader: {
     changedPaths: async () => [],
     read: async (commits: string[]) => commits.map(() => new Map()),

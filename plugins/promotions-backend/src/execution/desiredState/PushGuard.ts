@@ -75,7 +75,9 @@ export class PushGuard {
     ).filter(each => each.target === target);
     const own = pushes.find(({ step }) => step === index);
     const place = {
-      ...{ stage: stage.name, target, repository: push.repository },
+      stage: stage.name,
+      target,
+      repository: push.repository,
       branch: own?.isProposal
         ? own.destination?.branch ?? push.clonedBranch
         : push.branch,
@@ -157,7 +159,9 @@ export class PushGuard {
     }
     await host.beforeEffect();
     await this.store.savePushRecord(pass.ref.id, index, {
-      ...{ repository: place.repository, branch: place.branch, versions },
+      repository: place.repository,
+      branch: place.branch,
+      versions,
       fields: fields.filter(
         it => mask.text(JSON.stringify(it)) === JSON.stringify(it),
       ),

@@ -78,7 +78,11 @@ export async function observePlace(
   }
   const state = {
     ...reader.known.place,
-    ...{ commit: head, fields, freight, value, change },
+    commit: head,
+    fields,
+    freight,
+    value,
+    change,
     searchedCommit: head,
     searchedPromotion: (expected ?? reader.known.writes.find(it => it.commit))
       ?.promotionId,

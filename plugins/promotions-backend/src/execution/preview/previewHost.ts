@@ -122,7 +122,11 @@ function withDiffTracking(
 ): StepRunner {
   const { uses, description, schema, defaults, buildsWorkDir } = runner;
   return {
-    ...{ uses, description, schema, defaults, buildsWorkDir },
+    uses,
+    description,
+    schema,
+    defaults,
+    buildsWorkDir,
     secretFields: runner.secretFields,
     files: runner.files?.bind(runner),
     run: async context => {

@@ -38,7 +38,10 @@ async function probe(config: object, repositories?: string[]) {
     commit,
   }));
   return source.probe({
-    ...{ pipeline, entity, logger, signal },
+    pipeline,
+    entity,
+    logger,
+    signal,
     config: source.schema.parse(config),
     outbound: { ...outbound, repository: async url => ({ url }) },
     candidate: artifacts && ({ artifacts } as Freight),

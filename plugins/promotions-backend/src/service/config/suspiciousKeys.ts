@@ -27,19 +27,20 @@ const SECTIONS: Record<string, string[]> = {
 
 const TOP_LEVEL = [
   ...Object.keys(SECTIONS),
-  ...[
-    'chat',
-    'environments',
-    'freezes',
-    'grants',
-    'pauseAutomation',
-    'policies',
-    'secrets',
-    'senders',
-    'workingDirectory',
-  ],
+  'chat',
+  'environments',
+  'freezes',
+  'grants',
+  'pauseAutomation',
+  'policies',
+  'secrets',
+  'senders',
+  'workingDirectory',
   // Read by modules.
-  ...['git', 'helm', 'kubernetes', 'oci'],
+  'git',
+  'helm',
+  'kubernetes',
+  'oci',
 ];
 
 /**

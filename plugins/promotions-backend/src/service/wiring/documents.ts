@@ -17,7 +17,12 @@ export function createDocuments(parts: Core & Watching) {
   const { environments, store, integrations, outbounds, watched } = parts;
   const { auth, catalog } = services;
   const templates = createTemplates({
-    ...{ catalog, auth, registry, environments, logger, now },
+    catalog,
+    auth,
+    registry,
+    environments,
+    logger,
+    now,
     jobs: parts.jobs,
     config: services.config,
     database: store.database,
@@ -54,7 +59,11 @@ export function createDocuments(parts: Core & Watching) {
   });
 
   const validator = new DocumentValidator({
-    ...{ catalog, auth, store, registry, environments },
+    catalog,
+    auth,
+    store,
+    registry,
+    environments,
     mandatoryGates: async id =>
       (await readSnapshotIfDeclared(parts.access, id, { partial: true }))
         ?.mandatoryGates ?? {},

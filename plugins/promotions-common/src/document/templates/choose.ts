@@ -77,7 +77,9 @@ export function chooseTemplate(
     name,
     errors: [
       {
-        ...{ path: '', line: 0, column: 0 },
+        path: '',
+        line: 0,
+        column: 0,
         message: `${unknownNameMessage(
           noun,
           word,

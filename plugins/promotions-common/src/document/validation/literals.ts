@@ -20,8 +20,15 @@ const FOREIGN_EXPRESSION =
 
 /** The keys of this project's steps that name files in the working directory. */
 const PATH_KEYS = [
-  ...['path', 'paths', 'outPath', 'only', 'keep'],
-  ...['from', 'to', 'inFiles', 'valuesFiles'],
+  'path',
+  'paths',
+  'outPath',
+  'only',
+  'keep',
+  'from',
+  'to',
+  'inFiles',
+  'valuesFiles',
 ];
 
 /** Finds expressions in the syntax of another tool, which are not evaluated. */

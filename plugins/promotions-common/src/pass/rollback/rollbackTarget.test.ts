@@ -100,8 +100,12 @@ describe('the rollback target', () => {
       ...more,
     };
     const state = {
-      ...{ stage: 'prod', repository: 'shop', branch: 'main', change },
-      ...{ freight: [], value: 'hotfix' },
+      stage: 'prod',
+      repository: 'shop',
+      branch: 'main',
+      change,
+      freight: [],
+      value: 'hotfix',
       fields: [{ path: 'prod.yaml', key: ['tag'], value: 'hotfix' }],
     };
     const prod = { enabled: false, overwriteOutsideChanges: optOut };

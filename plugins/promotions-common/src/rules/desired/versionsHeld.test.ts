@@ -12,7 +12,11 @@ const DIGEST = `sha256:${'a'.repeat(64)}`;
 const COMMIT = `1a2b3c4${'d'.repeat(33)}`;
 
 const image = (tag: string, name = 'app', digest?: string): Artifact => ({
-  ...{ kind: 'image', name, repository: `acme/${name}`, tag, digest },
+  kind: 'image',
+  name,
+  repository: `acme/${name}`,
+  tag,
+  digest,
 });
 
 const stage = aStage('prod', {
@@ -41,7 +45,10 @@ const snapshot = aSnapshot([stage], {
 });
 
 const field = (value?: string, origin?: string): VersionField => ({
-  ...{ path: 'values.yaml', key: [String(value)], value, origin },
+  path: 'values.yaml',
+  key: [String(value)],
+  value,
+  origin,
 });
 const held = (fields: VersionField[], written: string[] = []) =>
   versionsHeld(snapshot, stage, { fields, written });

@@ -49,7 +49,10 @@ function renderLog(search: string, fleet: Partial<FleetApi> = {}) {
       : { items: [promotion], nextCursor: 'next' };
   };
   const getFleetChoices = async () => ({
-    ...{ systems: [], domains: [], types: [], tags: [] },
+    systems: [],
+    domains: [],
+    types: [],
+    tags: [],
     environments: [{ name: 'staging' }, { name: 'production' }],
     owners: ['group:default/team'],
   });

@@ -152,7 +152,12 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
       const all = (await remote.served('rev-list', 'main')).split('\n');
       const base = this.options.pick(all.slice(1, 5));
       const commit = await remote.served(
-        ...['commit-tree', 'main^{tree}', '-p', base, '-m', 'Squash'],
+        'commit-tree',
+        'main^{tree}',
+        '-p',
+        base,
+        '-m',
+        'Squash',
       );
       await remote.served('update-ref', 'refs/heads/main', commit);
     });

@@ -131,7 +131,10 @@ export class Referee {
     const stage = promotion.stage as StageName;
     const { written, accepted } = this.ledger;
     const commit = await this.world.remote.served(
-      ...['log', '--format=%H', `--grep=^Promotion: ${id}$`, 'main'],
+      'log',
+      '--format=%H',
+      `--grep=^Promotion: ${id}$`,
+      'main',
     );
     this.count(`${trigger}${rollback ? 'Rollback' : ''}${phase}`);
     if (commit && trigger === 'policy' && written[stage]) {

@@ -16,9 +16,16 @@ const pipeline = (
   marks: Mark[],
   more: Partial<Fingerprinted> = {},
 ): Fingerprinted => ({
-  ...{ id, marks, entityRef: id, isUnconfirmed: false },
-  ...{ createdAt: 0, isNewlyArchived: false, isConfirmedAsNew: false },
-  ...{ hasHistory: true, hasRestrictions: false, ...more },
+  id,
+  marks,
+  entityRef: id,
+  isUnconfirmed: false,
+  createdAt: 0,
+  isNewlyArchived: false,
+  isConfirmedAsNew: false,
+  hasHistory: true,
+  hasRestrictions: false,
+  ...more,
 });
 const archived = { archivedAt: NOW };
 
@@ -148,7 +155,9 @@ describe('the marks of a document', () => {
       registry,
     );
     return marksOf({
-      ...{ id: 'a', entityRef: name, ref: 'dir:.' },
+      id: 'a',
+      entityRef: name,
+      ref: 'dir:.',
       entity: { metadata: { name } },
       pipeline: pipelines![0],
     }).filter(mark => kindOf(mark).startsWith('written'));

@@ -348,12 +348,13 @@ describeEachDatabase('the steps of a retry', databases => {
       finished_at: Date.now() - 168 * HOUR_MS,
     });
     await knex('desired_states').insert({
-      ...{ pipeline_id: pipelineId, stage, target: '', branch: 'main' },
-      ...{
-        repository: 'https://git.example.com/shop',
-        fields: '[]',
-        freight: '[]',
-      },
+      pipeline_id: pipelineId,
+      stage,
+      target: '',
+      branch: 'main',
+      repository: 'https://git.example.com/shop',
+      fields: '[]',
+      freight: '[]',
     });
     const start = async () => (await engine.previewRetry(id, ADA)).start;
     expect(await start()).toMatchObject({ continuesAt: { id: 'b' } });

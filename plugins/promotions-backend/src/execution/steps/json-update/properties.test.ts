@@ -8,8 +8,17 @@ import { editJson } from './editJson';
 const FILES = 300;
 
 const VALUES: Value[] = [
-  ...['v2', '1.10', 'a "b"', 'several\nlines'],
-  ...[true, null, 5, [], {}, [1, 'no'], { a: { 'b.c': [{}] } }],
+  'v2',
+  '1.10',
+  'a "b"',
+  'several\nlines',
+  true,
+  null,
+  5,
+  [],
+  {},
+  [1, 'no'],
+  { a: { 'b.c': [{}] } },
 ];
 const WHITESPACE = ['', '', ' ', '\n', '\n\t ', ' /* , */ ', ' // ]\n  '];
 

@@ -295,8 +295,12 @@ describeEachDatabase('the change log', databases => {
       stage: 'prod',
       message: 'Eve changed prod.',
       data: {
-        ...{ repository: REPOSITORY, branch: 'main', commit: hash(1) },
-        ...{ author: 'Eve', committedAt: '2001-01-01T00:00:00Z', value: 'v9' },
+        repository: REPOSITORY,
+        branch: 'main',
+        commit: hash(1),
+        author: 'Eve',
+        committedAt: '2001-01-01T00:00:00Z',
+        value: 'v9',
       },
     };
     for (let times = 0; times < 2; times++) {
@@ -451,8 +455,13 @@ describeEachDatabase('the change log', databases => {
         aPolicy('change', {
           gates: [
             {
-              ...{ kind: 'check', name: 'ticket', uses: 'http' },
-              ...{ config: { token }, ttl: 1, timeout: 1, giveUpAfter: 1 },
+              kind: 'check',
+              name: 'ticket',
+              uses: 'http',
+              config: { token },
+              ttl: 1,
+              timeout: 1,
+              giveUpAfter: 1,
             },
           ],
         }),

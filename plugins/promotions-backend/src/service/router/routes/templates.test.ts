@@ -23,7 +23,9 @@ describeEachDatabase('template routes', databases => {
     const wave = () => api.templates.pipelines.syncAll();
     await wave();
     return {
-      ...{ api, publish, wave },
+      api,
+      publish,
+      wave,
       summary: async () => (await api.call('get', '/templates')).body.items[0],
       preview: async (body: object) =>
         (await api.call('post', '/templates/service/preview').send(body)).body,
@@ -96,7 +98,10 @@ spec:
     });
     expect(effects).toContainEqual({
       entityRef: 'component:default/shop',
-      ...{ outcome: 'changed', from: 'service@1', to: 'service@2', errors: [] },
+      outcome: 'changed',
+      from: 'service@1',
+      to: 'service@2',
+      errors: [],
       differences: [
         { path: 'spec.stages.prod.gates[0].wait', before: '1m', after: '2m' },
       ],

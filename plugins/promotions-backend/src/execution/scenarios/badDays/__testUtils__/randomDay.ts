@@ -156,10 +156,26 @@ async function releaseIntoSilence(simulation: Simulation) {
 
 /** An action that is listed twice is twice as likely. */
 const ACTIONS = [
-  ...[release, release, release, release, promoteNewest, promoteNewest],
-  ...[promoteAny, promoteAny, abortRelease, abortRelease, requestDuringFreeze],
-  ...[flap, breakVersion, breakEverything, cutOffSource, drift, reject],
-  ...[breakWayBack, editPipeline, editPipeline],
+  release,
+  release,
+  release,
+  release,
+  promoteNewest,
+  promoteNewest,
+  promoteAny,
+  promoteAny,
+  abortRelease,
+  abortRelease,
+  requestDuringFreeze,
+  flap,
+  breakVersion,
+  breakEverything,
+  cutOffSource,
+  drift,
+  reject,
+  breakWayBack,
+  editPipeline,
+  editPipeline,
 ];
 
 /** Releases two good versions, plays random actions, and lets things settle. */
