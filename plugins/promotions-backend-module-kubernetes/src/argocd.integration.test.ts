@@ -31,7 +31,10 @@ const scenarios = isRelease
       ...safeguardScenarios,
       ...deploymentScenarios,
     ];
-const cases = scenarios
+const cases = [
+  ...scenarios.filter(({ exclusive }) => !exclusive),
+  ...scenarios.filter(({ exclusive }) => exclusive),
+]
   .flatMap(scenario =>
     scenario.integrations.map(integration => ({ scenario, integration })),
   )

@@ -13,7 +13,9 @@ export async function until<T>(
   poll: () => Promise<T | undefined | false> | T | undefined | false,
   timeoutMs = 50_000,
 ): Promise<T> {
-  const timedOut = new Error(`Timed out waiting for ${poll}`);
+  // One line, because summaries show only the first lines of an error.
+  const condition = `${poll}`.replace(/\s+/g, ' ');
+  const timedOut = new Error(`Timed out waiting for ${condition}`);
   const start = now();
   while (now() - start < timeoutMs) {
     const result = await poll();

@@ -25,7 +25,7 @@ export interface Scenario {
   files?: Record<string, string>;
   /** Sets the version with `argocd-update`, instead of committing it. */
   byUpdate?: boolean;
-  /** Runs alone, after the cases that started before it. */
+  /** Runs alone, after the other cases. */
   exclusive?: boolean;
   /** Selects the Applications by label instead of by name. */
   byLabel?: boolean;

@@ -256,13 +256,14 @@ export class Shop {
     matches: (status: NonNullable<ArgoApplication['status']>) => unknown,
   ): Promise<void> {
     let reconcileAt = Date.now() + RECONCILE_INTERVAL_MS;
-    await this.waitFor(async () => {
+    const poll = async () => {
       if (Date.now() > reconcileAt) {
         await this.argoCd.refresh(this.name);
         reconcileAt = Date.now() + RECONCILE_INTERVAL_MS;
       }
       return Boolean(matches((await this.application()).status ?? {}));
-    });
+    };
+    await this.waitFor(Object.assign(poll, { toString: () => `${matches}` }));
   }
 
   /**

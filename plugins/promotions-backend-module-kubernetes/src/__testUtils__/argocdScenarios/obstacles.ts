@@ -7,6 +7,9 @@ export const obstacleScenarios: Scenario[] = [
   {
     title: 'waits for a paused Deployment and an Ingress without an address',
     integrations: ['argocd-sync'],
+    // A change of settings rebuilds Argo CD's cluster cache. If another case
+    // replaces a pod meanwhile, the cache can keep the deleted one.
+    exclusive: true,
     async run(shop) {
       await shop.createApplication();
       await shop.release('1.0.0');
