@@ -130,7 +130,7 @@ export class Demo {
       [...this.#children.keys()].map(name => this.kill(name, 'SIGTERM')),
     );
     this.log.end();
-    await fs.rm(this.dataDir, { recursive: true, force: true });
+    await fs.rm(this.dataDir, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Calls the API as a demo user. Does not throw on error statuses. */

@@ -89,7 +89,7 @@ afterAll(async () => {
   await backend?.stop();
   kubelet?.stop();
   await Promise.all([plane?.stop(), github?.stop(), metrics?.stop()]);
-  await rm(folder, { recursive: true, force: true });
+  await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
 async function pipelineOf(name: string) {

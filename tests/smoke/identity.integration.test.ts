@@ -47,7 +47,7 @@ describe('a pipeline in the real catalog', () => {
 
   afterAll(async () => {
     await backend.stop();
-    await rm(directory, { recursive: true, force: true });
+    await rm(directory, { recursive: true, force: true, maxRetries: 5 });
   });
 
   const pipelines = async () => {

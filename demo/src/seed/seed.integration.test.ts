@@ -49,7 +49,7 @@ describe('the demo repositories', () => {
 
   afterAll(async () => {
     await server.stop();
-    await rm(dir, { recursive: true, force: true });
+    await rm(dir, { recursive: true, force: true, maxRetries: 5 });
   });
 
   async function raw(repository: string, path: string): Promise<string> {

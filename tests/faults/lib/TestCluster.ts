@@ -141,7 +141,11 @@ export class TestCluster {
     await this.effects.stop();
     await this.git.stop();
     await this.postgres.remove();
-    await fs.rm(this.directory, { recursive: true, force: true });
+    await fs.rm(this.directory, {
+      recursive: true,
+      force: true,
+      maxRetries: 5,
+    });
   }
 
   /**
@@ -218,7 +222,11 @@ export class TestCluster {
   /** Deletes the replicas' working directories, to simulate a lost disk. */
   async wipe(): Promise<void> {
     for (const { options } of this.replicas) {
-      await fs.rm(options.workDir, { recursive: true, force: true });
+      await fs.rm(options.workDir, {
+        recursive: true,
+        force: true,
+        maxRetries: 5,
+      });
     }
   }
 

@@ -75,7 +75,8 @@ export async function startBackend(options: BackendOptions = {}) {
   const inMemory = createMemoryDatabases();
   const cleanUp = async () => {
     await inMemory.close();
-    await rm(workingDirectory, { recursive: true, force: true });
+    // A cancelled git read can still be writing to its cache.
+    await rm(workingDirectory, { recursive: true, force: true, maxRetries: 5 });
   };
   const entities = [
     ...Object.keys(documents ?? {}).map(name =>

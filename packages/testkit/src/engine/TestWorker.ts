@@ -122,7 +122,7 @@ export class TestWorker {
 
   async stop() {
     await Promise.all([this.#queue.stop(), this.#worker.stop()]);
-    await rm(this.#tempDir, { recursive: true, force: true });
+    await rm(this.#tempDir, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 

@@ -48,7 +48,7 @@ export class BareRemote {
 
   async stop(): Promise<void> {
     await this.server.stop();
-    await rm(this.dir, { recursive: true, force: true });
+    await rm(this.dir, { recursive: true, force: true, maxRetries: 5 });
   }
 
   get url(): string {

@@ -69,7 +69,11 @@ export class TestGithub extends SimulatedGithub {
 
   async stop(): Promise<void> {
     await this.server.stop();
-    await rm(this.server.repositories.root, { recursive: true, force: true });
+    await rm(this.server.repositories.root, {
+      recursive: true,
+      force: true,
+      maxRetries: 5,
+    });
   }
 
   /** URL of a file on `main` that is read without the GitHub integration. */

@@ -137,7 +137,11 @@ export abstract class RestForge implements SimulatedForge {
     this.#server.closeAllConnections();
     await once(this.#server.close(), 'close');
     await this.#git.stop();
-    await rm(this.#repositories.root, { recursive: true, force: true });
+    await rm(this.#repositories.root, {
+      recursive: true,
+      force: true,
+      maxRetries: 5,
+    });
   }
 
   get port(): number {

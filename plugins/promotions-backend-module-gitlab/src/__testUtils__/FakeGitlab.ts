@@ -78,7 +78,11 @@ export class FakeGitlab implements SimulatedForge {
     this.#server.closeAllConnections();
     await once(this.#server.close(), 'close');
     await this.served.stop();
-    await rm(this.served.repositories.root, { recursive: true, force: true });
+    await rm(this.served.repositories.root, {
+      recursive: true,
+      force: true,
+      maxRetries: 5,
+    });
   }
 
   get integration() {

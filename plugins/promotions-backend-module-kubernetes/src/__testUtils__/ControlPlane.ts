@@ -176,7 +176,7 @@ export class ControlPlane {
 
   async stop(): Promise<void> {
     await Promise.all(this.#programs.map(program => program.stop()));
-    rmSync(this.#folder, { recursive: true, force: true });
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
   async #start(controllers: string[] = []) {

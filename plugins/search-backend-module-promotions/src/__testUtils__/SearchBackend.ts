@@ -96,7 +96,7 @@ export class SearchBackend {
   async stop(): Promise<void> {
     await this.backend.stop();
     await this.documents.stop();
-    await rm(this.directory, { recursive: true, force: true });
+    await rm(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 
   get client() {

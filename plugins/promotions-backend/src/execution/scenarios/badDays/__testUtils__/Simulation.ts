@@ -66,7 +66,7 @@ export class Simulation {
     } finally {
       clock.mockRestore();
       await simulation.backend?.knex.destroy();
-      await rm(workDirBase, { recursive: true, force: true });
+      await rm(workDirBase, { recursive: true, force: true, maxRetries: 5 });
     }
   }
 
