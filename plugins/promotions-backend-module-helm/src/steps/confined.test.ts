@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { createChartWorkspace } from '../__testUtils__/chartWorkspace';
 import { archive, SUBCHART } from '../__testUtils__/tar';
@@ -49,8 +50,9 @@ command: ${work.resolve('plugins/spy/run.sh')}
     ]);
     const homes = environment.match(/^(HELM_\w+_HOME|HOME|TMPDIR)=.*$/gm) ?? [];
     expect(homes).toHaveLength(5);
+    const tmp = realpathSync(work.resolve('tmp'));
     for (const home of homes) {
-      expect(home).toContain(`=${work.resolve('tmp')}/promotions-helm-`);
+      expect(home).toContain(`=${tmp}/promotions-helm-`);
     }
   });
 
