@@ -72,6 +72,7 @@ nav:
       - Check performance figures: operations/performance.md
       - Troubleshoot: operations/troubleshooting.md
       - Upgrade: operations/upgrading.md
+      - Upgrade from 0.1.0: operations/upgrading-from-0.1.md
       - Uninstall: operations/uninstall.md
   - Extend:
       - Write a step: guides/write-a-step.md
@@ -166,6 +167,8 @@ nav:
           - reference/step-runners.md
           - reference/custom-sources.md
   - Contributing:
+      - contributing/code-layout.md
+      - contributing/add-a-fact.md
       - contributing/testing.md
       - contributing/releasing.md
       - contributing/assumptions.md

@@ -74,9 +74,7 @@ describe('the repository', () => {
 
 describe('the steps to add a fact to a stage', () => {
   it('name only paths that exist', () => {
-    const [, steps] = /^## Add a fact to a stage$(.*?)^## /ms.exec(
-      read('CONTRIBUTING.md'),
-    )!;
+    const steps = read('docs/contributing/add-a-fact.md');
     // A group of steps can name the directory that its paths are relative to.
     const paths = steps.split(/^\*\*/m).flatMap(group => {
       const [heading = '', base = ''] = /^.*\*\*, in `(.+)`:/.exec(group) ?? [];

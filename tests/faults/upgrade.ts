@@ -6,7 +6,7 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { readPages } from '../docs/lib/pages';
+import { readPage } from '../docs/lib/pages';
 import { extractRelease } from './lib/extractRelease';
 import { checkAll } from './lib/invariants';
 import { finishJourney, startJourney } from './lib/journey';
@@ -119,8 +119,8 @@ async function deploy(replica: Replica, { release, config }: Deployment) {
 }
 
 function settingToGoBack(): object {
-  const page = readPages().find(({ name }) => name.endsWith('/upgrading.md'));
-  return parse(page!.blocks[0].text);
+  const { blocks } = readPage('docs/operations/upgrading-from-0.1.md');
+  return parse(blocks[0].text);
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
