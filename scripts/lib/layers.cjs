@@ -8,15 +8,24 @@ const { packageConfig } = require('./eslintConfig.cjs');
  * @param packageDir - The directory of the package.
  * @param layers - Folders or files in `src`, from top to bottom.
  * @param entryPoints - Files in `src` that no layer may import.
+ * @param sublayers - For a layer, its own folders or files, from top to bottom.
  */
-function layeredConfig(packageDir, { layers, entryPoints }) {
+function layeredConfig(packageDir, { layers, entryPoints, sublayers = {} }) {
   const config = packageConfig(packageDir);
   const inSrc = name => join(packageDir, 'src', name);
-  const zones = layers.map((layer, index) => ({
-    target: inSrc(layer),
-    from: [...entryPoints, ...layers.slice(0, index)].map(inSrc),
-    message: `${layer}/ may import only the layers below it. Move the code down, or pass it in.`,
-  }));
+  const zonesOf = (order, above = []) =>
+    order.map((layer, index) => ({
+      target: inSrc(layer),
+      from: [...above, ...order.slice(0, index)].map(inSrc),
+      message: `${layer} may import only the layers below it. Move the code down, or pass it in.`,
+    }));
+  const zones = [
+    ...zonesOf(layers, entryPoints),
+    // The top sublayer may import all others.
+    ...Object.entries(sublayers).flatMap(([layer, names]) =>
+      zonesOf(names.map(name => `${layer}/${name}`)).slice(1),
+    ),
+  ];
   return {
     ...config,
     overrides: [

@@ -62,7 +62,7 @@ export { dueWork } from './queue/dueWork';
 export { InProcessQueue } from './queue/InProcessQueue';
 /** @internal */
 export {
-  type PassResult,
+  type SessionResult,
   type WorkHost,
   advance,
 } from './execution/worker/advance';
@@ -124,7 +124,7 @@ export { type StepServices } from './execution/steps/services';
 /** @internal */
 export { editYaml } from './execution/steps/yaml';
 /** @internal */
-export { backfillChangeLog } from './database/changeLog/backfill';
+export { backfillChangeLog } from './database/backfillChangeLog';
 /** @internal */
 export { Store } from './database/Store';
 /** @internal */

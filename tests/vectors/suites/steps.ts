@@ -14,7 +14,7 @@ import {
   advance,
   LogSink,
   ofPromotion,
-  PassResult,
+  SessionResult,
   Work,
   WorkHost,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -155,7 +155,7 @@ async function promote(
 
   let phase: PromotionPhase = 'Running';
   for (let pass = 0; pass < input.passes && phase === 'Running'; pass++) {
-    const result: PassResult = await advance(state, host);
+    const result: SessionResult = await advance(state, host);
     phase = result.phase;
     if (result.phase === 'Running') {
       now = new Date(Math.max(now.getTime(), Date.parse(result.wakeAt)));

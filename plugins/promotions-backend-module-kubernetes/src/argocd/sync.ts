@@ -48,12 +48,12 @@ export async function sync(
   context: SyncContext,
 ): Promise<Result> {
   let isUpdated = false;
-  const withLeft = (result: Result): Result =>
+  const withPublished = (result: Result): Result =>
     isUpdated
       ? { ...result, left: [{ revision: updateRevision(context) }] }
       : result;
   try {
-    return withLeft(
+    return withPublished(
       await retryWhileUnavailable(context, () =>
         syncAll(clusters, context, () => {
           isUpdated = true;
@@ -66,7 +66,7 @@ export async function sync(
     }
     // A thrown error could not report that the desired state has changed.
     const { message } = error;
-    return withLeft({
+    return withPublished({
       status: 'Errored',
       message,
       terminal: isTerminal(error),

@@ -68,17 +68,17 @@ export async function isSyncingReplaced(
   application: Application,
   context: SyncContext,
 ): Promise<boolean> {
-  const left = (await context.replacedRevisions?.()) ?? [];
-  if (left.length === 0) {
+  const replaced = (await context.replacedRevisions?.()) ?? [];
+  if (replaced.length === 0) {
     return false;
   }
   const config = { ...context.config, revision: undefined, sources: undefined };
   // The sources keep the replaced update until the operation has ended.
   const hasReplaced: VersionTest =
-    context.config.sources && left.some(({ repository }) => !repository)
+    context.config.sources && replaced.some(({ repository }) => !repository)
       ? async sync =>
           isDeepStrictEqual(sourcesOf(sync), sourcesOf(application.spec))
-      : promotedTest(application, { ...context, config, left });
+      : promotedTest(application, { ...context, config, left: replaced });
   // The commit of the rollback also contains the replaced commit.
   return (
     (await isSyncing(application, hasReplaced)) &&

@@ -39,7 +39,7 @@ const VERSION = /\d\.[\dx*]|^v?\d+$|^\*$/;
 /** Expects the commits that earlier steps pushed to the repositories of the sources. */
 export function expectPushed(
   sources: TrackedSource[],
-  left: OutsideRevision[] = [],
+  published: OutsideRevision[] = [],
   {
     isBranchRequired = false,
     delivery,
@@ -48,7 +48,7 @@ export function expectPushed(
     delivery?: Delivery;
   } = {},
 ): Expectation[] {
-  const pushed = left.filter(
+  const pushed = published.filter(
     item => item.repository && commitOf(item.revision),
   );
   const repositories = new Set(pushed.map(item => item.repository ?? ''));

@@ -4,7 +4,7 @@ import { NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
-import { fileOf, isTemplateRef } from '../database/identity/matching/locations';
+import { fileOf, isTemplateRef } from '../database/identityMatching/locations';
 import { PipelineIdentities } from './identity/PipelineIdentities';
 import {
   DocumentReading,

@@ -3,7 +3,7 @@ import {
   matchPipelines,
   pipelineRefs,
   Stored,
-} from '../database/identity/matching/matchPipelines';
+} from '../database/identityMatching/matchPipelines';
 import { FileContent } from './DocumentFiles';
 import { DocumentReference } from './references';
 

@@ -7,7 +7,7 @@ import {
 } from '../outbound/environments/Environments';
 import * as archive from './history/archive';
 import * as senderPolls from './events/senderPolls';
-import { recordConfiguration } from './changeLog/configuration';
+import { recordConfiguration } from './administration/recordConfiguration';
 import { listChangeLog } from './changeLog/releases';
 import { recordWork } from './changeLog/work';
 import * as changes from './snapshots/changes';
@@ -22,10 +22,10 @@ import { freezes, policies } from './administration/rules';
 import * as freight from './freight/freight';
 import { backfillSortKeys } from './freight/freightOrder';
 import * as jobs from './scheduling/jobs';
-import { readLag } from './scheduling/lag';
+import { readLag } from './lag';
 import * as leases from './leases/leases';
 import * as resourceLeases from './leases/resourceLeases';
-import { readCreatedBySteps } from './createdBySteps';
+import { readCreatedBySteps } from './steps/createdBySteps';
 import * as outbox from './outbox/outbox';
 import { getOverride } from './gates/overrides';
 import { changePinnedInputs } from './promotions/pinnedInputs';
@@ -40,7 +40,7 @@ import * as probes from './conditions/probes';
 import {
   saveOutsideRevisions,
   readPromotedRevisions,
-} from './promotions/promotedRevisions';
+} from './snapshots/promotedRevisions';
 import * as promotionChanges from './promotions/promotionChanges';
 import * as promotions from './promotions/promotions';
 import {
@@ -58,7 +58,7 @@ import {
 import { SnapshotCache } from './snapshots/SnapshotCache';
 import { listStageNames } from './pipelines/stageNames';
 import { listHealthChecks } from './stageRuns/stays';
-import * as stepLogs from './promotions/stepLogs';
+import * as stepLogs from './steps/stepLogs';
 import * as subscriptions from './freight/subscriptions';
 import { listPipelinesWithUnboundTasks } from './stageRuns/taskAuthorizations';
 import { listFreightByVersion } from './freight/freightVersions';
@@ -79,6 +79,7 @@ import * as versionFields from './promotions/versionFields';
 import * as writers from './promotions/writers';
 import { listWaits } from './gates/waits';
 import { readWorkFacts } from './promotions/workFacts';
+import { listEnvironments } from './tables/environments';
 
 export * from './types';
 
@@ -194,7 +195,7 @@ export class Store {
   saveSourceChanges = this.single(promotionChanges.saveSourceChanges);
   saveStepChanges = this.write(promotionChanges.saveStepChanges);
   readWriter = this.single(writers.readWriter);
-  findWritingSteps = this.single(writers.findWritingSteps);
+  findPublishingSteps = this.single(writers.findPublishingSteps);
   listOpenRequestUrls = this.single(writers.listOpenRequestUrls);
   countOpenPromotions = this.single(promotions.countOpenPromotions);
   getRun = this.read(runs.getRun);
@@ -281,7 +282,7 @@ export class Store {
   createFreeze = this.writeRule(freezes.create);
   updateFreeze = this.writeRule(freezes.update);
   deleteFreeze = this.writeRule(freezes.delete);
-  listEnvironments = this.read(environments.listEnvironments);
+  listEnvironments = this.read(listEnvironments);
   saveEnvironment = this.writeWithRetry(environments.saveEnvironment);
   deleteEnvironment = this.writeWithRetry(environments.deleteEnvironment);
 

@@ -2,7 +2,6 @@ import { DatabaseService } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { Environments } from '../outbound/environments/Environments';
-import { listEnvironments } from './administration/environments';
 import { assertSupported, isPostgres } from './sql/dialect';
 import { takeDue } from './scheduling/due';
 import { toStoreError } from './sql/errors';
@@ -18,6 +17,7 @@ import {
   provideEnvironments,
 } from './transactionEnvironments';
 import { Enqueue } from './types';
+import { listEnvironments } from './tables/environments';
 
 /** The plugin's database connection and its transaction helpers. */
 export class Database {

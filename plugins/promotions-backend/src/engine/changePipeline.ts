@@ -16,7 +16,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
-import { changesBetween, isEnding } from '../database/snapshots/difference';
+import { changesBetween } from '../database/snapshots/difference';
 import {
   PipelineChanges,
   RevisionConflictError,
@@ -37,8 +37,9 @@ import type { Registry } from './registry';
 import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { withTraces } from './traces';
 import { LeaseRef } from './work/leaseRef';
-import { ForgeReports } from '../database/forges/reports';
 import { wokenSteps } from './wokenSteps';
+import { isEnding } from '../database/tables/promotions';
+import { ForgeReports } from '../database/types/changes';
 
 export type { EngineSnapshot } from './administration/rules';
 

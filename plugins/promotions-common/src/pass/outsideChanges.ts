@@ -112,10 +112,10 @@ function whyStopped(
     return undefined;
   }
   const unwritten = states.filter(state => {
-    const left = snapshot.left?.filter(
+    const published = snapshot.left?.filter(
       it => it.promotionId === promotion.id && it.target === state.target,
     );
-    return !writeOn(state, [{ left }]);
+    return !writeOn(state, [{ left: published }]);
   });
   if (unwritten.length < states.length) {
     // It is half done, and stops only for a change that it would overwrite.

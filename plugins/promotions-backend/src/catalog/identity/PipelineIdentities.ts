@@ -10,13 +10,13 @@ import { IdentityStore } from '../../database/identity/IdentityStore';
 import { PipelineRecord } from '../../database/identity/records';
 import { Coalescer } from '../../lib/Coalescer';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import { renamesIn } from '../../database/identity/matching/renames';
+import { renamesIn } from '../../database/identityMatching/renames';
 import {
   Fingerprinted,
   isRecentArrival,
   RENAME_WINDOW_MS,
   Resemblances,
-} from '../../database/identity/matching/resemblance';
+} from '../../database/identityMatching/resemblance';
 
 const BATCH_SIZE = 500;
 const MAX_ATTEMPTS = 5;

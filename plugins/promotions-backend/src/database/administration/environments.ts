@@ -3,37 +3,9 @@ import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { environmentState, recordStoredRule } from '../changeLog/rules';
 import { wakePipelines } from '../pipelines/pipelineLinks';
-import { Selection, sortedBy } from '../sql/batchedReads';
-import { fromJson, toJson } from '../sql/rows';
+import { toJson } from '../sql/rows';
 import { assertUnmodified, guardName, Precondition } from './conflicts';
-
-interface EnvironmentRow {
-  id: string;
-  name: string;
-  position: number;
-  definition: string;
-}
-
-/** Selects all environments; there are only a few. */
-export function selectEnvironments(tx: Knex): Selection<EnvironmentRow> {
-  return {
-    columns: ['id', 'name', 'position', 'definition'],
-    rows: tx('environments'),
-  };
-}
-
-/** Lists the stored environments, strictest last. */
-export async function listEnvironments(tx: Knex): Promise<Environment[]> {
-  return toEnvironments(await tx<EnvironmentRow>('environments'));
-}
-
-/** Converts rows and sorts them, strictest last. */
-export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
-  return sortedBy(rows, ['position', 'id']).map(({ definition, ...row }) => ({
-    ...fromJson<Omit<Environment, keyof EnvironmentRow>>(definition),
-    ...row,
-  }));
-}
+import { EnvironmentRow, toEnvironments } from '../tables/environments';
 
 /**
  * Creates or updates an environment. Wakes all pipelines, because any stage may

@@ -1,5 +1,5 @@
 import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
-import { savePastFreeze } from '../calendar/pastFreezes';
+import { savePastFreeze } from './pastFreezes';
 import { freezeState, policyState } from '../changeLog/rules';
 import { Columns, flag, instant, json, number, text } from '../tables/column';
 import { RuleTable } from './RuleTable';

@@ -9,10 +9,10 @@ import { readDeclared } from '../pipelines/declared';
 import { keyIn } from '../sql/dialect';
 import { freezes, policies } from '../administration/rules';
 import { FreightRow, toFreight } from '../freight/freight';
-import { PipelineRow } from '../pipelines/pipelines';
 import { DeclaredPipeline } from '../types';
 import { promotions } from '../tables/promotions';
-import { DatedFreeze, freezesEndedAfter } from './pastFreezes';
+import { DatedFreeze, freezesEndedAfter } from '../administration/pastFreezes';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Number of deployments to one stage on one day. */
 export interface DayCount {

@@ -10,13 +10,13 @@ import {
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';
-import { isTemplateRef } from '../identity/matching/locations';
-import { PipelineRow } from '../pipelines/pipelines';
+import { isTemplateRef } from '../identityMatching/locations';
 import { newId } from '../sql/ids';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { environmentsIn } from '../transactionEnvironments';
 import { addEntries, digestOf, entriesOfCommit } from './entries';
 import { describeChange } from './rules';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Matches a URL that is pinned to a commit. */
 const PINNED_COMMIT = /[/=]([0-9a-f]{40})(?:[/&]|$)/;

@@ -12,9 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { toFreight } from '../freight/freight';
-import { PipelineRow } from '../pipelines/pipelines';
 import { getPromotion } from '../promotions/promotions';
-import { isEnding } from '../snapshots/difference';
 import { keyIn } from '../sql/dialect';
 import { fromJson } from '../sql/rows';
 import { getTask } from '../stageRuns/tasks';
@@ -29,6 +27,8 @@ import {
   ownWrites,
   stepApprovers,
 } from './writes';
+import { PipelineRow } from '../tables/pipelines';
+import { isEnding } from '../tables/promotions';
 
 /** A promotion or task, with the environment that was recorded for it. */
 export type LoggedWork = { steps: StepRecord[]; environment?: string } & (

@@ -2,7 +2,7 @@ import { Knex } from 'knex';
 import { Database } from '../database';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { toJson } from '../sql/rows';
-import { readSources, RowSource } from './sources';
+import { readSources, RowSource } from '../pipelines/sources';
 import { Projected } from './types';
 
 /** Number of pipelines read and written per batch. */

@@ -14,7 +14,8 @@ import { fromJson, toJson } from '../sql/rows';
 import { readWatched } from '../snapshots/snapshot';
 import { LeaseLostError, WatchedSnapshot } from '../types';
 import { appendTimeline } from '../history/timeline';
-import { CHANGED, ReportProgress, ReportSubject } from './reports';
+import { CHANGED, ReportProgress } from '../outbox/forgeReports';
+import { ReportSubject } from '../types/changes';
 
 /** Duration of the reporting lease on a stage, renewed by every write. */
 export const REPORT_LEASE_MS = 60_000;

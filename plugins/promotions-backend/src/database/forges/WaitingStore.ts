@@ -4,7 +4,7 @@ import { Database } from '../database';
 import { isPostgres } from '../sql/dialect';
 import { markDue } from '../scheduling/due';
 import { wakeSteps, WORK } from '../leases/leases';
-import { runningSteps, STEPS } from '../promotions/steps';
+import { runningSteps, STEPS } from '../steps/steps';
 import { checks } from '../tables/checks';
 
 /** Finds work that is waiting on a forge, across all pipelines. */

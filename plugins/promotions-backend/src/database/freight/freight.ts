@@ -19,7 +19,7 @@ import { Millis, toOptionalMillis } from '../sql/rows';
 import { Changed } from '../tables';
 import { freight } from '../tables/freight';
 import { Row } from '../tables/Table';
-import { saveTerms } from '../versions/terms';
+import { saveTerms } from './terms';
 
 export type FreightRow = Row & {
   pipeline_id: string;

@@ -2,7 +2,7 @@ import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine'
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { Selection, sortedBy } from '../sql/batchedReads';
-import { deleteRemoved } from '../sql/saveChanged';
+import { deleteRemoved } from '../tables/saveChanged';
 import { queueInsert } from '../sql/batchedInserts';
 import { Changed, ItemOf } from '../tables';
 import { locks } from '../tables/locks';

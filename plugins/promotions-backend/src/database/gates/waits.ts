@@ -5,7 +5,7 @@ import { keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import { readPage } from '../sql/paging';
 import { compact, fromOptionalJson, Millis, toIso } from '../sql/rows';
-import { deleteRemoved } from '../sql/saveChanged';
+import { deleteRemoved } from '../tables/saveChanged';
 import { WaitInStage } from '../types';
 import { Changed } from '../tables';
 import { Row } from '../tables/Table';

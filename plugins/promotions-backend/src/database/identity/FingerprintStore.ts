@@ -1,10 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { Fingerprinted, Resemblance } from './matching/resemblance';
+import { Fingerprinted, Resemblance } from '../identityMatching/resemblance';
 import { Database } from '../database';
 import { keyIn } from '../sql/dialect';
 import { recordTimelineEntry } from '../pipelines/documents';
 import { lockPipelines, wakePipelines } from '../pipelines/pipelineLinks';
-import { PipelineRow } from '../pipelines/pipelines';
 import {
   fromJson,
   fromOptionalJson,
@@ -12,7 +11,7 @@ import {
   toJson,
   toOptionalJson,
 } from '../sql/rows';
-import { identify } from './columns';
+import { identify } from '../pipelines/identityColumns';
 import {
   Flag,
   hasRows,
@@ -21,6 +20,7 @@ import {
   toNumber,
   toStored,
 } from './queries';
+import { PipelineRow } from '../tables/pipelines';
 
 const PAGE_SIZE = 500;
 /** Documents are large. */

@@ -1,16 +1,12 @@
 import { Entity } from '@backstage/catalog-model';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
-import { Stored } from './matching/matchPipelines';
-import { RenameCandidate } from './matching/renames';
+import { Stored } from '../identityMatching/matchPipelines';
+import { RenameCandidate } from '../identityMatching/renames';
 import { Database } from '../database';
 import { recordTimelineEntry } from '../pipelines/documents';
 import { wakePipelines } from '../pipelines/pipelineLinks';
-import {
-  PipelineRow,
-  SUMMARY_COLUMNS,
-  toSummary,
-} from '../pipelines/pipelines';
-import { isContinuable } from './columns';
+import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
+import { isContinuable } from '../pipelines/identityColumns';
 import {
   assertUnchanged,
   Continuation,
@@ -25,6 +21,7 @@ import {
   toStored,
 } from './queries';
 import { readRecords } from './records';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Queries and writes that concern the identity of pipelines. */
 export class IdentityStore {

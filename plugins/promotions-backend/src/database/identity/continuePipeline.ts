@@ -11,11 +11,12 @@ import {
   savePipelineDocument,
 } from '../pipelines/documents';
 import { lockEntityLinks, lockPipelines } from '../pipelines/pipelineLinks';
-import { PipelineRow, toSummary } from '../pipelines/pipelines';
+import { toSummary } from '../pipelines/pipelines';
 import { fromJson, fromOptionalJson, optional, toJson } from '../sql/rows';
 import { withFormerRefs } from '../pipelines/storedEntity';
-import { releaseRef } from './columns';
+import { releaseRef } from '../pipelines/identityColumns';
 import { renameInRules } from './renameInRules';
+import { PipelineRow } from '../tables/pipelines';
 
 /** The pipeline revision that the caller read. */
 export type SeenPipeline = Pick<

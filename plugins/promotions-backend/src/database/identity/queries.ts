@@ -1,8 +1,8 @@
 import { Knex } from 'knex';
-import { Stored } from './matching/matchPipelines';
-import { PipelineRow } from '../pipelines/pipelines';
+import { Stored } from '../identityMatching/matchPipelines';
 import { Millis } from '../sql/rows';
 import { RESTRICTION_TABLES } from '../tables';
+import { PipelineRow } from '../tables/pipelines';
 
 export const RESTRICTIONS = RESTRICTION_TABLES.map(({ name }) => name);
 

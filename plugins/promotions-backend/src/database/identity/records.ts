@@ -5,11 +5,12 @@ import {
   StagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { Resemblance } from './matching/resemblance';
+import { Resemblance } from '../identityMatching/resemblance';
 import { keyIn } from '../sql/dialect';
-import { PipelineRow, toSummary } from '../pipelines/pipelines';
+import { toSummary } from '../pipelines/pipelines';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { RESTRICTION_TABLES } from '../tables';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Blocks a version from a stage, or stops automatic promotion there. */
 interface Restriction {

@@ -2,9 +2,9 @@ import {
   Incident,
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isEnding } from '../snapshots/difference';
 import { PipelineChanges } from '../types';
-import { Alert } from '../outbox/messages';
+import { Alert } from '../types/outboxMessages';
+import { isEnding } from '../tables/promotions';
 
 const ALERT_KINDS = {
   unhealthy: 'stage.unhealthy',

@@ -5,20 +5,20 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
-import { leaseLost } from '../sql/errors';
 import { fromJson, Millis, toIso, toMillis } from '../sql/rows';
 import {
   readSteps,
   runningSteps,
   upsertSteps,
   wakeStepsOf,
-} from '../promotions/steps';
+} from '../steps/steps';
 import { PipelineChanges, WorkLease, WorkRef } from '../types';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { tasks } from '../tables/tasks';
 import { TASK_IS_OPEN } from '../stageRuns/tasks';
 import { leaseClock, leaseTime } from './leaseClock';
+import { leaseLost } from '../types/work';
 
 /*
  * The predicates are literals, so that the planner can use the partial indexes.

@@ -17,9 +17,9 @@ import {
   toJson,
 } from '../sql/rows';
 import { OutboxEntry } from '../types';
-import { lockExclusively } from '../pipelines/pipelineLinks';
 import { queueInsert } from '../sql/batchedInserts';
-import { Alert, OutboxMessage, toMessage } from './messages';
+import { Alert, OutboxMessage, toMessage } from '../types/outboxMessages';
+import { lockExclusively } from '../sql/advisoryLocks';
 
 interface OutboxRow {
   id: string;

@@ -14,15 +14,16 @@ import {
 import { reorderIfChanged } from '../freight/freightOrder';
 import { markDue } from '../scheduling/due';
 import { deleteObsoleteConditions } from '../conditions/obsoleteConditions';
-import { isContinuable, releaseRef } from '../identity/columns';
+import { isContinuable, releaseRef } from './identityColumns';
 import { writeOutbox } from '../outbox/outbox';
 import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
-import { PipelineRow, toSummary } from './pipelines';
+import { toSummary } from './pipelines';
 import { saveStages } from './pipelineStages';
 import { fromOptionalJson } from '../sql/rows';
 import { PipelineDocumentUpdate } from '../types';
 import { conditions } from '../tables/conditions';
 import { appendTimelines } from '../history/timeline';
+import { PipelineRow } from '../tables/pipelines';
 
 /**
  * Batched `savePipelineDocument` for entities with a single pipeline. Archives

@@ -1,9 +1,9 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { PipelineRow } from './pipelines';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { DeclaredPipeline } from '../types';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Finds active pipelines by ID or entity. Returns only identifying fields. */
 export async function findDeclared(

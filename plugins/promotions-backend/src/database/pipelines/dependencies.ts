@@ -8,7 +8,7 @@ import {
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { readSources } from '../fleet/sources';
+import { readSources } from './sources';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { compact, fromJson, Millis, toIso } from '../sql/rows';

@@ -10,20 +10,16 @@ import {
   ByKind,
   TimelineData,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { fileOf, isTemplateRef } from '../identity/matching/locations';
+import { fileOf, isTemplateRef } from '../identityMatching/locations';
 import { recordDocuments } from '../changeLog/pipelines';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { reorderIfChanged } from '../freight/freightOrder';
 import { markDue } from '../scheduling/due';
 import { deleteObsoleteConditions } from '../conditions/obsoleteConditions';
-import {
-  identityColumns,
-  isContinuable,
-  releaseRef,
-} from '../identity/columns';
+import { identityColumns, isContinuable, releaseRef } from './identityColumns';
 import { newId } from '../sql/ids';
 import { writeOutbox } from '../outbox/outbox';
-import { PipelineRow, toSummary } from './pipelines';
+import { toSummary } from './pipelines';
 import {
   fromJson,
   fromOptionalJson,
@@ -36,6 +32,7 @@ import { withFormerRefs } from './storedEntity';
 import { DocumentReading, PipelineDocumentUpdate } from '../types';
 import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from '../history/timeline';
+import { PipelineRow } from '../tables/pipelines';
 
 /** Actor of timeline entries that no user caused. */
 const ACTOR = 'promotions';

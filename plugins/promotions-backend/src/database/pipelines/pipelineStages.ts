@@ -12,12 +12,12 @@ import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { recordStoredRule, RuleState } from '../changeLog/rules';
 import { keyIn } from '../sql/dialect';
-import { PipelineRow } from './pipelines';
 import { fromJson, toJson } from '../sql/rows';
 import { writeOutbox } from '../outbox/outbox';
 import { DescribeStage } from '../types';
 import { lockRuleLinks, wakePipelines } from './pipelineLinks';
 import { appendTimelines } from '../history/timeline';
+import { PipelineRow } from '../tables/pipelines';
 
 interface StageRow {
   pipeline_id: string;

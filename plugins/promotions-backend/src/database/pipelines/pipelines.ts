@@ -1,6 +1,5 @@
 import {
   DocumentError,
-  DocumentStatus,
   Page,
   Pipeline,
   PipelineSummary,
@@ -13,52 +12,11 @@ import {
   compact,
   fromJson,
   fromOptionalJson,
-  Millis,
   optional,
   toIso,
   toOptionalIso,
 } from '../sql/rows';
-
-export interface PipelineRow {
-  id: string;
-  entity_ref: string;
-  ref: string;
-  name: string;
-  title: string | null;
-  description: string | null;
-  state: PipelineSummary['state'];
-  revision: number;
-  /** Incremented when the active document or the entity changes. */
-  declared: number;
-  /** See `changesVersions`. */
-  versions_revision?: number;
-  document: string | null;
-  source: string | null;
-  etag: string | null;
-  document_state: DocumentStatus['state'];
-  document_url: string | null;
-  document_errors: string;
-  read_at: Millis | null;
-  in_force_since: Millis | null;
-  entity: string;
-  wake_at: Millis | null;
-  /** Equals `wake_at` if that wake-up is only for a condition's expiry. */
-  expiry_at?: Millis | null;
-  /** The wake-up time to use if that expiry is extended. */
-  rests_until?: Millis | null;
-  /** JSON: the marks of all its documents, past and present. */
-  fingerprint: string | null;
-  declaration: string | null;
-  /** JSON: see `Unchecked`. Pauses automatic promotion. */
-  unchecked: string | null;
-  /** JSON: see `Resemblance`. Pauses automation. */
-  resembles: string | null;
-  confirmed_by: string | null;
-  replaced_by: string | null;
-  archived_at: Millis | null;
-  created_at: Millis;
-  updated_at: Millis;
-}
+import { PipelineRow } from '../tables/pipelines';
 
 /** Excludes the document, which is large. */
 export const SUMMARY_COLUMNS = [

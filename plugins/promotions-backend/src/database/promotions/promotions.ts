@@ -11,12 +11,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres, keyIn } from '../sql/dialect';
-import { isEnding } from '../snapshots/difference';
 import { NEWEST_ID_FIRST, readPage } from '../sql/paging';
 import { fromJson, Millis, NO_LEASE, toJson, toMillis } from '../sql/rows';
-import { createSteps, selectSteps, toSteps } from './steps';
+import { createSteps, selectSteps, toSteps } from '../steps/steps';
 import { PipelineChanges } from '../types';
-import { promotions } from '../tables/promotions';
+import { isEnding, promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { Selection, readBatch } from '../sql/batchedReads';
 import { queueInsert } from '../sql/batchedInserts';

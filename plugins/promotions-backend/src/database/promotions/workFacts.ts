@@ -4,12 +4,12 @@ import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { toFreight } from '../freight/freight';
 import { selectPinnedInputs } from './pinnedInputs';
-import { PipelineRow } from '../pipelines/pipelines';
 import { fromJson, toMillis } from '../sql/rows';
 import { WorkFacts, WorkRef } from '../types';
 import { TABLES } from '../tables';
 import { Row } from '../tables/Table';
 import { Selection, readBatch, sortedBy } from '../sql/batchedReads';
+import { PipelineRow } from '../tables/pipelines';
 
 /**
  * Reads the input of steps: the current pipeline and entity, the requested

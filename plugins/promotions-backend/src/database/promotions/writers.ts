@@ -5,7 +5,7 @@ import {
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { fromJson, fromOptionalJson } from '../sql/rows';
-import { STEPS } from './steps';
+import { STEPS } from '../steps/steps';
 
 /**
  * Number of promotions, and of tasks, of all pipelines whose steps are
@@ -29,7 +29,7 @@ export interface Writer {
 }
 
 /** A step that published a revision, or opened a pull request. */
-export interface WritingStep {
+export interface PublishingStep {
   writer: string;
   pipelineId: string;
   stage: string;
@@ -68,7 +68,7 @@ export async function readWriter(
  *
  * @param query - `onlyOwn` excludes the steps of other pipelines
  */
-export async function findWritingSteps(
+export async function findPublishingSteps(
   tx: Knex,
   query: {
     pipelineId: string;
@@ -76,9 +76,9 @@ export async function findWritingSteps(
     texts: string[];
     onlyOwn?: boolean;
   },
-): Promise<WritingStep[]> {
+): Promise<PublishingStep[]> {
   const { pipelineId, uses, texts, onlyOwn } = query;
-  const found: WritingStep[] = [];
+  const found: PublishingStep[] = [];
   for (const { table, steps } of WORK) {
     const newest = (limit: number, where = {}) =>
       tx
@@ -107,7 +107,7 @@ export async function findWritingSteps(
       .orderBy('w.id', 'desc')
       .select<
         Array<
-          Omit<WritingStep, 'left' | 'healthChecks'> & {
+          Omit<PublishingStep, 'left' | 'healthChecks'> & {
             left_outside: string | null;
             health_checks: string | null;
           }

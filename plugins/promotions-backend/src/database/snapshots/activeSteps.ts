@@ -3,7 +3,7 @@ import {
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { COLUMNS, StepColumns, STEPS, toStep } from '../promotions/steps';
+import { COLUMNS, StepColumns, STEPS, toStep } from '../steps/steps';
 import { Selection, sortedBy } from '../sql/batchedReads';
 import { compact } from '../sql/rows';
 import { openRuns } from '../stageRuns/openRuns';

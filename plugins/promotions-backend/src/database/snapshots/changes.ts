@@ -6,19 +6,18 @@ import { recordDeployments } from '../delivery/record';
 import { markDue } from '../scheduling/due';
 import { isUniqueViolation } from '../sql/errors';
 import { settleEvents } from '../events/events';
-import { saveForgeReports } from '../forges/reports';
+import { saveForgeReports } from '../outbox/forgeReports';
 import { saveFreight } from '../freight/freight';
 import { assertLeased, wakeSteps } from '../leases/leases';
 import { saveLocks } from '../gates/locks';
 import { writeOutbox } from '../outbox/outbox';
-import { PipelineRow } from '../pipelines/pipelines';
 import { savePinnedInputs } from '../promotions/pinnedInputs';
 import { savePlanParts } from '../gates/planParts';
 import { savePromotions } from '../promotions/promotions';
 import { prune } from '../history/prune';
 import { toOptionalMillis } from '../sql/rows';
 import { withBatchedInserts } from '../sql/batchedInserts';
-import { saveKeyedTables } from '../sql/saveChanged';
+import { saveKeyedTables } from '../tables/saveChanged';
 import { saveOutsideRollbacks } from '../promotions/outsideRollbacks';
 import { saveStays } from '../stageRuns/stays';
 import { PipelineChanges, RevisionConflictError, WorkRef } from '../types';
@@ -30,6 +29,7 @@ import { alertsOf } from '../incidents/alerts';
 import { saveIncidents } from '../incidents/incidents';
 import { saveWaits } from '../gates/waits';
 import { changesVersions } from '../conditions/watchRevision';
+import { PipelineRow } from '../tables/pipelines';
 
 /**
  * Writes the changes that were decided from the given revision. The pipeline

@@ -5,7 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   finalStages,
-  hasPromotionEnded,
   incidentChanges,
   PipelineSnapshot,
   Wait,
@@ -81,15 +80,6 @@ function observedStages({ pipeline }: StoredState, changes: TableChanges) {
       list.map(({ before, after }) => (after ?? before)?.stage),
   );
   return pipeline.stages.filter(({ name }) => names.includes(name));
-}
-
-/** Whether the change finishes the promotion. */
-export function isEnding({ before, after }: Changed<Promotion>): boolean {
-  return (
-    after !== undefined &&
-    hasPromotionEnded(after) &&
-    !(before && hasPromotionEnded(before))
-  );
 }
 
 /**

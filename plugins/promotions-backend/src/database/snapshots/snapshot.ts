@@ -2,21 +2,13 @@ import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { runInSlices, mapInSlices } from '../../lib/timeSlices';
 import { selectStatus, toWithStatus } from '../freight/freightStatus';
-import {
-  selectEnvironments,
-  toEnvironments,
-} from '../administration/environments';
 import { selectPendingEvents, toPendingEvents } from '../events/events';
 import { freezes, policies as policyTable } from '../administration/rules';
 import { selectOverrides } from '../gates/overrides';
-import {
-  PipelineRow,
-  SUMMARY_COLUMNS,
-  toSummary,
-} from '../pipelines/pipelines';
+import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
 import { readPlanParts } from '../gates/planParts';
 import { toLocks } from '../gates/locks';
-import { readPromotedRevisions } from '../promotions/promotedRevisions';
+import { readPromotedRevisions } from './promotedRevisions';
 import { fromJson, toOptionalIso } from '../sql/rows';
 import { selectRuns, toRuns } from '../stageRuns/runs';
 import {
@@ -44,6 +36,8 @@ import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engi
 import { selectOrigins, selectUnindexed } from './recentFreight';
 import { keyIn } from '../sql/dialect';
 import { countFreight, toFreight } from '../freight/freight';
+import { PipelineRow } from '../tables/pipelines';
+import { selectEnvironments, toEnvironments } from '../tables/environments';
 
 /**
  * The columns that decisions need. Excludes the document source, which is
@@ -79,8 +73,8 @@ export interface SnapshotOptions extends FreightNeed {
    * not modify. Its events and external revisions may be stale.
    */
   forDisplay?: boolean;
-  /** Reads `left` even if no report waits to be matched. */
-  withLeft?: boolean;
+  /** Reads the published revisions even if no report waits to be matched. */
+  withPublished?: boolean;
 }
 
 /** Returns undefined if the pipeline never had a valid document. */
@@ -134,8 +128,8 @@ export async function readSnapshot(
   // Oldest first.
   const inFlight = promotions.fromRows(first.inFlight);
   const targets = TABLES.targets.fromRows(first.targets);
-  const needsLeft =
-    options.withLeft ||
+  const needsPublished =
+    options.withPublished ||
     events.length > 0 ||
     inFlight.some(({ phase }) => phase === 'Running') ||
     targets.some(({ freight }) => freight === undefined);
@@ -147,7 +141,7 @@ export async function readSnapshot(
     targets,
     waits: TABLES.waits.fromRows(first.waits),
     ...toFacts(first),
-    ...(needsLeft && { left: await readPromotedRevisions(tx, id) }),
+    ...(needsPublished && { left: await readPromotedRevisions(tx, id) }),
   };
   const selection = isWhole
     ? undefined

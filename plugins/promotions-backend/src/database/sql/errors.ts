@@ -1,5 +1,4 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import { LeaseLostError, WorkRef } from '../types';
 
 /** Error codes for a violated unique index or primary key. */
 const UNIQUE_VIOLATIONS = new Set([
@@ -58,13 +57,4 @@ export function toStoreError(error: unknown): unknown {
   }
   const message = UNSTORABLE.get(code);
   return message ? new InputError(message, error) : error;
-}
-
-export function leaseLost(
-  id: string,
-  kind: WorkRef['kind'] = 'promotion',
-): LeaseLostError {
-  return new LeaseLostError(
-    `The lease on ${kind} ${id} was lost: another worker took over, or it has finished.`,
-  );
 }

@@ -11,7 +11,7 @@ import {
 import { Knex } from 'knex';
 import { compact, fromJson, NO_LEASE, toJson } from '../sql/rows';
 import { openRuns } from './openRuns';
-import { createSteps, readSteps } from '../promotions/steps';
+import { createSteps, readSteps } from '../steps/steps';
 import { Changed } from '../tables';
 import { Row } from '../tables/Table';
 import { tasks } from '../tables/tasks';

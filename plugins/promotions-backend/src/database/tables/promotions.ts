@@ -1,6 +1,8 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
+import { Changed } from './index';
 
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',
@@ -34,3 +36,12 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     decision: json('decision'),
   },
 });
+
+/** Whether the change finishes the promotion. */
+export function isEnding({ before, after }: Changed<Promotion>): boolean {
+  return (
+    after !== undefined &&
+    hasPromotionEnded(after) &&
+    !(before && hasPromotionEnded(before))
+  );
+}

@@ -3,14 +3,14 @@ import {
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
 import { pipelineNamesOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isTemplateRef } from '../identity/matching/locations';
+import { isTemplateRef } from '../identityMatching/locations';
 import { Database } from '../database';
 import { keyIn } from '../sql/dialect';
 import { archivePipelines } from '../pipelines/documents';
 import { saveOnlyDocuments } from '../pipelines/batchedDocuments';
-import { PipelineRow } from '../pipelines/pipelines';
 import { fromJson, optional } from '../sql/rows';
 import { PipelineDocumentUpdate } from '../types';
+import { PipelineRow } from '../tables/pipelines';
 
 const USES = 'template_uses';
 

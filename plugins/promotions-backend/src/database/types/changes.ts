@@ -9,9 +9,9 @@ import {
   IncidentChanges,
   PromotionFacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
-import { ForgeReports } from '../forges/reports';
 
 /**
  * The difference between a pipeline as it was read and its new state; see
@@ -78,4 +78,28 @@ export interface PipelineChanges extends TableChanges {
  */
 export class RevisionConflictError extends Error {
   override name = 'RevisionConflictError';
+}
+
+/**
+ * The details of a forge deployment that are fixed when its promotion starts.
+ */
+export interface ReportSubject {
+  stage: string;
+  promotionId: string;
+  /**
+   * The stage's environment, which determines grants. Not the environment name
+   * in the forge.
+   */
+  stageEnvironment?: string;
+  freight: string;
+  version: string;
+  repository: string;
+  deployment: Omit<ForgeDeployment, 'state' | 'description' | 'url'>;
+}
+
+/** The reports to forges that a pipeline change requires. */
+export interface ForgeReports {
+  started: ReportSubject[];
+  /** Stages in which a deployment may have changed state. */
+  stages: string[];
 }

@@ -1,4 +1,4 @@
-import { OutboxMessage } from '../outbox/messages';
+import { OutboxMessage } from './outboxMessages';
 
 /**
  * An outbound message about a change, delivered at least once after the commit.

@@ -66,3 +66,12 @@ export type NewLogLine = Omit<LogLine, 'id'>;
 export interface WorkFacts extends PromotionFacts {
   pinned?: PromotionFacts;
 }
+
+export function leaseLost(
+  id: string,
+  kind: WorkRef['kind'] = 'promotion',
+): LeaseLostError {
+  return new LeaseLostError(
+    `The lease on ${kind} ${id} was lost: another worker took over, or it has finished.`,
+  );
+}

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
-import { readSources } from '../fleet/sources';
+import { readSources } from '../pipelines/sources';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { FreightRow, NEWEST_FIRST, toFreight } from '../freight/freight';
 import { BY_NAME, readPage } from '../sql/paging';
@@ -18,7 +18,7 @@ import { fromJson, Millis } from '../sql/rows';
 import { TABLES } from '../tables';
 import { rejections } from '../tables/freightStatus';
 import { Row } from '../tables/Table';
-import { addMissingTerms, withoutTerms } from './terms';
+import { addMissingTerms, withoutTerms } from '../freight/terms';
 
 export interface FreightKey {
   pipelineId: string;

@@ -4,7 +4,7 @@ import {
   TestEngine,
   TestEngineOptions,
 } from '@promotions/testkit/engine';
-import { DEFAULT_LOG_LIMITS } from '../../database/promotions/stepLogs';
+import { DEFAULT_LOG_LIMITS } from '../../database/steps/stepLogs';
 import { Store } from '../../database/Store';
 import { PipelineAccess } from '../changePipeline';
 import { createEngine, Engine } from '../createEngine';

@@ -81,7 +81,7 @@ describeEachDatabase('a pipeline with a long history', databases => {
     const queries = await queriesOf(knex, () =>
       store.readSnapshot(id, {
         partial: true,
-        withLeft: true,
+        withPublished: true,
         freight: ['alias-7'],
         revisions: ['1.0.8', 'abcdef12'],
       }),

@@ -21,7 +21,7 @@ import { proposePromotion, proposeRollback } from '../../fleet/bulk/proposals';
 import { proposeRemoval } from '../../fleet/bulk/proposeRemoval';
 import { pendingApproval } from '../approvals/pendingApproval';
 import { readSnapshot } from '../changePipeline';
-import { toMessage } from '../../database/outbox/messages';
+import { toMessage } from '../../database/types/outboxMessages';
 
 const steps = [{ uses: 'compose-output' }];
 const SAME = 'freight.origins.app.version == freight.origins.chart.version';

@@ -6,7 +6,7 @@ import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../../lib/messageOf';
 import { withTimeout } from '../../lib/timeout';
 import { createStepContext, RenderedConfig } from '../stepContext/context';
-import { WorkPass } from '../worker/pass';
+import { WorkSession } from '../session/session';
 import { limitDiffs } from './limitDiffs';
 
 /** Maximum number of files stored per step. */
@@ -22,16 +22,16 @@ type Attempt = RenderedConfig & { index: number; runner: StepRunner };
  * @throws LeaseLostError
  */
 export async function recordCommittedFiles(
-  pass: WorkPass,
+  session: WorkSession,
   attempt: Attempt,
   output: Record<string, unknown> = {},
 ): Promise<void> {
-  const { committedFiles: stored } = pass.host;
+  const { committedFiles: stored } = session.host;
   if (!stored || !attempt.runner.committedFiles) {
     return;
   }
   const step = attempt.index;
-  const all = await readFiles(pass, attempt, output);
+  const all = await readFiles(session, attempt, output);
   // Without `files`, it still replaces the diff of an earlier run.
   let changes: StepChanges = { step };
   if (all) {
@@ -49,18 +49,18 @@ export async function recordCommittedFiles(
 
 /** Returns undefined on failure, which must not fail the step. */
 async function readFiles(
-  pass: WorkPass,
+  session: WorkSession,
   attempt: Attempt,
   output: Record<string, unknown>,
 ): Promise<FileDiff[] | undefined> {
-  const { host, plan } = pass;
+  const { host, plan } = session;
   const { index, runner, mask, flow } = attempt;
-  const step = pass.steps[index];
-  const { secretPaths } = pass.workDirs.of(step);
+  const step = session.steps[index];
+  const { secretPaths } = session.workDirs.of(step);
   try {
     const files = await withTimeout(TIMEOUT_MS, signal =>
       runner.committedFiles!(
-        createStepContext(pass, {
+        createStepContext(session, {
           ...attempt,
           signal,
           replay: false,

@@ -36,7 +36,7 @@ import {
 import { messageOf } from '../../lib/messageOf';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
-import { recordBaselines } from '../baseline/recordBaselines';
+import { recordBaselines } from './baseline/recordBaselines';
 import { Destination, destinationsOf, pushesToGit } from './destinations';
 import { pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
@@ -265,7 +265,8 @@ export class DesiredStateObserver {
     };
     const { access } = this.options;
     return (
-      this.files && queryPipeline(access, pipelineId, read, { withLeft: true })
+      this.files &&
+      queryPipeline(access, pipelineId, read, { withPublished: true })
     );
   }
 

@@ -2,7 +2,7 @@ import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-comm
 import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
 import { stage } from '@promotions/testkit/fixtures';
 import { Mask } from '../secrets/Mask';
-import type { WorkPass } from '../worker/pass';
+import type { WorkSession } from '../session/session';
 import { PushGuard } from './PushGuard';
 
 const repository = 'https://git.example/shop/deploy';
@@ -46,7 +46,7 @@ it.each([
       freightFor: jest.fn(),
     },
   );
-  const pass = {
+  const session = {
     ref: { id: 'P1' },
     plan: {
       stage: {
@@ -63,9 +63,9 @@ it.each([
         name === 'oci-copy' ? { writes: () => 'artifacts' } : {},
     },
     steps: [{ uses, left: [{ revision: 'a' }] }, { uses: 'git-push' }],
-  } as unknown as WorkPass;
+  } as unknown as WorkSession;
 
-  await guard.beforePush(pass, { index: 1, mask: new Mask([]) }, push);
+  await guard.beforePush(session, { index: 1, mask: new Mask([]) }, push);
 
   expect(observe.mock.calls[0][1].scopes).toMatchObject(
     stages.map(name => ({ stage: name })),

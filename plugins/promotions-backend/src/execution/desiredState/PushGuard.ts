@@ -17,7 +17,7 @@ import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';
 import { messageOf } from '../../lib/messageOf';
 import { Mask } from '../secrets/Mask';
-import type { WorkPass } from '../worker/pass';
+import type { WorkSession } from '../session/session';
 import { declaredPushes } from './declaredPushes';
 import { DesiredStateObserver } from './DesiredStateObserver';
 import { pushesToGit } from './destinations';
@@ -60,13 +60,13 @@ export class PushGuard {
    * VersionCheckError
    */
   async beforePush(
-    pass: WorkPass,
+    session: WorkSession,
     { index, mask }: { index: number; mask: Mask },
     push: PlannedPush,
   ): Promise<void> {
-    const { pipelineId, plan, facts, host, promotion } = pass;
+    const { pipelineId, plan, facts, host, promotion } = session;
     const { stage } = plan;
-    const { target } = pass.steps[index];
+    const { target } = session.steps[index];
     const pushes = declaredPushes(
       uses => host.runner(uses),
       stage,
@@ -82,8 +82,8 @@ export class PushGuard {
         ? own.destination?.branch ?? push.clonedBranch
         : push.branch,
     };
-    const check = this.#versionCheck(pass, index);
-    if (pass.task) {
+    const check = this.#versionCheck(session, index);
+    if (session.task) {
       await check?.checkPush(push, { branch: place.branch });
       return;
     }
@@ -99,7 +99,9 @@ export class PushGuard {
         (declared.length === 0 && previous?.fields) || [],
       ),
     });
-    const members = facts.freight.filter(({ id }) => pass.freight.includes(id));
+    const members = facts.freight.filter(({ id }) =>
+      session.freight.includes(id),
+    );
     const written = await recordWrite({
       ...push,
       members,
@@ -134,7 +136,7 @@ export class PushGuard {
       (isAutomatic && !coversStage(previous, stage)) ||
       (last !== undefined && (!previous?.fields.length || !isCloned));
     // A copied image is no push: it changes no desired state.
-    const isFirstPush = !pass.steps.some(
+    const isFirstPush = !session.steps.some(
       ({ uses, left }, at) =>
         left?.length &&
         host.runner(uses)?.writes?.(stage.promotion.steps[at].with) !==
@@ -143,22 +145,22 @@ export class PushGuard {
     const scopes = [
       ...(differing.length > 0 || isUnchecked ? [place] : []),
       ...(isAutomatic && isFirstPush
-        ? await this.#changedElsewhere(pass, place, push)
+        ? await this.#changedElsewhere(session, place, push)
         : []),
     ];
     if (scopes.length > 0) {
       // An abort must show that this step has changed nothing.
-      const step = pass.steps[index];
-      pass.steps[index] = { ...step, left: step.left ?? [] };
+      const step = session.steps[index];
+      session.steps[index] = { ...step, left: step.left ?? [] };
       await this.observer.observe(pipelineId, { scopes });
       await host.checkAbort?.();
       if (isAutomatic && isCloned && differing.some(({ value }) => value)) {
         await this.#assertKnown(pipelineId, place);
       }
-      pass.steps[index] = step;
+      session.steps[index] = step;
     }
     await host.beforeEffect();
-    await this.store.savePushRecord(pass.ref.id, index, {
+    await this.store.savePushRecord(session.ref.id, index, {
       repository: place.repository,
       branch: place.branch,
       versions,
@@ -169,21 +171,25 @@ export class PushGuard {
   }
 
   /** @throws VersionCheckError */
-  async beforeUpdate(pass: WorkPass, index: number, update: PlannedUpdate) {
-    await this.#versionCheck(pass, index)?.checkUpdate(update);
+  async beforeUpdate(
+    session: WorkSession,
+    index: number,
+    update: PlannedUpdate,
+  ) {
+    await this.#versionCheck(session, index)?.checkUpdate(update);
   }
 
   /** @throws VersionCheckError */
-  async beforeMerge(pass: WorkPass, index: number, merge: PlannedMerge) {
-    await this.#versionCheck(pass, index)?.checkMerge(merge);
+  async beforeMerge(session: WorkSession, index: number, merge: PlannedMerge) {
+    await this.#versionCheck(session, index)?.checkMerge(merge);
   }
 
   /** Outside environments, the document's authors decide what is deployed. */
-  #versionCheck(pass: WorkPass, index: number): VersionCheck | undefined {
-    return pass.plan.stage.environment === undefined
+  #versionCheck(session: WorkSession, index: number): VersionCheck | undefined {
+    return session.plan.stage.environment === undefined
       ? undefined
-      : new VersionCheck(pass, index, values =>
-          this.observer.freightFor(pass.pipelineId, values),
+      : new VersionCheck(session, index, values =>
+          this.observer.freightFor(session.pipelineId, values),
         );
   }
 
@@ -240,7 +246,7 @@ export class PushGuard {
    * promoted version, unless the clone shows that they are unchanged.
    */
   async #changedElsewhere(
-    { pipelineId, plan, freight }: WorkPass,
+    { pipelineId, plan, freight }: WorkSession,
     place: WritePlace,
     { repository, clonedBranch: branch, base, reader }: PlannedPush,
   ): Promise<WritePlace[]> {

@@ -15,7 +15,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { posix } from 'node:path';
 import { messageOf } from '../../lib/messageOf';
-import type { WorkPass } from '../worker/pass';
+import type { WorkSession } from '../session/session';
 import { valuesInDocuments } from './findReferences';
 import { Mention, mentionsIn, readMentions, without } from './mentions';
 import { namesStage } from './namesStage';
@@ -49,11 +49,13 @@ export class VersionCheck {
 
   /** @param lookUp - returns at least the freight that the values can name */
   constructor(
-    private readonly pass: WorkPass,
+    private readonly session: WorkSession,
     private readonly index: number,
     private readonly lookUp: (values: string[]) => Promise<Freight[]>,
   ) {
-    this.#approved = pass.facts.freight.map(it => withCopiedTags(it, pass));
+    this.#approved = session.facts.freight.map(it =>
+      withCopiedTags(it, session),
+    );
   }
 
   /** @throws VersionCheckError */
@@ -74,7 +76,7 @@ export class VersionCheck {
     );
     // A branch with files for each stage also carries the versions of the others.
     const isOwn = ({ path }: Mention) =>
-      namesStage(path, this.pass.plan.stage.name);
+      namesStage(path, this.session.plan.stage.name);
     const hasOwnFiles = after.some(
       it => isOwn(it) && this.#deploys(it, this.#approved),
     );
@@ -106,7 +108,7 @@ export class VersionCheck {
     }
     const unwritten = this.#approved.filter(
       member =>
-        this.pass.freight.includes(member.id) &&
+        this.session.freight.includes(member.id) &&
         !after.some(it => this.#deploys(it, [member])),
     );
     return unwritten.length > 0
@@ -130,7 +132,7 @@ export class VersionCheck {
       return;
     }
     const known = await this.#known([...added, ...without(before, after)]);
-    const isRollback = isRollbackPromotion(this.pass.promotion);
+    const isRollback = isRollbackPromotion(this.session.promotion);
     const find = (deleted: Mention[]) =>
       findOtherVersion(
         { before, after, deleted, isRollback },
@@ -149,7 +151,7 @@ export class VersionCheck {
     members: Freight[],
     changed: string[],
   ): Promise<string[]> {
-    const { promotion, plan } = this.pass;
+    const { promotion, plan } = this.session;
     const folders = undeclaredPaths.map(posix.dirname);
     // A stage that writes to another folder may have abandoned its old files.
     const required = changed.every(it => folders.includes(posix.dirname(it)))
@@ -210,7 +212,7 @@ export class VersionCheck {
 
   #git<T>(result: Promise<T>): Promise<T> {
     return result.catch(error => {
-      this.pass.host.halt.throwIfAborted();
+      this.session.host.halt.throwIfAborted();
       return this.#fail(
         `Could not check the versions in the change. ${messageOf(error)}`,
       );
@@ -234,14 +236,14 @@ export class VersionCheck {
 
   #fail(message: string): never {
     // The failure must show that this step has changed nothing.
-    const step = this.pass.steps[this.index];
-    this.pass.steps[this.index] = { ...step, left: step.left ?? [] };
+    const step = this.session.steps[this.index];
+    this.session.steps[this.index] = { ...step, left: step.left ?? [] };
     throw new VersionCheckError(message);
   }
 }
 
 /** Adds the tags that earlier steps have given to its images in a registry. */
-function withCopiedTags(freight: Freight, { steps }: WorkPass): Freight {
+function withCopiedTags(freight: Freight, { steps }: WorkSession): Freight {
   const copies = imagesIn([freight]).flatMap(image =>
     steps.flatMap(({ output: { repository, tag, reference } = {} }) =>
       reference === `${repository}:${tag}@${image.digest}` && tag !== image.tag

@@ -44,7 +44,7 @@ export function writesTo(
     const record = ofPromotion
       .map(step => step.record)
       .find(each => each && isSameBranch(each, place));
-    const left = writeOn(place, ofPromotion);
+    const published = writeOn(place, ofPromotion);
     const values = record && {
       versions: record.versions,
       fields: record.fields.filter(
@@ -54,9 +54,9 @@ export function writesTo(
           ids.has(declaredId(field)),
       ),
     };
-    const { revision: commit, unchanged, step } = left ?? {};
+    const { revision: commit, unchanged, step } = published ?? {};
     const landing = { commit, unchanged, changeRequest: step?.changeRequest };
-    return left || (record && mayLand)
+    return published || (record && mayLand)
       ? { promotionId, freight, startedAt, values, ...landing }
       : [];
   });

@@ -1,7 +1,7 @@
 import { ResourceLease } from '@promotions/backstage-plugin-promotions-node';
 import { ResourceLeases } from './ResourceLeases';
 
-/** The resource leases of one pass. None outlives it. */
+/** The resource leases of one session. None outlives it. */
 export class HeldLeases {
   readonly #held = new Map<string, ResourceLease>();
 

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { LeaseLostError, Store, WorkRef } from '../../database/Store';
-import { Halt, throwIfHalted } from '../worker/halt';
+import { Halt, throwIfHalted } from '../halt';
 
 /**
  * Fraction of the lease duration after which an unrenewed lease counts as lost.

@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { NewLogLine } from '../../database/Store';
-import { DEFAULT_LOG_LIMITS } from '../../database/promotions/stepLogs';
+import { DEFAULT_LOG_LIMITS } from '../../database/steps/stepLogs';
 import { LogSink } from './LogSink';
 import { Mask } from '../secrets/Mask';
 

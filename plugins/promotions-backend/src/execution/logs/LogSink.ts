@@ -1,10 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
 import { NewLogLine } from '../../database/Store';
-import {
-  DEFAULT_LOG_LIMITS,
-  LogLimits,
-} from '../../database/promotions/stepLogs';
+import { DEFAULT_LOG_LIMITS, LogLimits } from '../../database/steps/stepLogs';
 import { messageOf } from '../../lib/messageOf';
 
 export interface LogSinkOptions {

@@ -36,7 +36,7 @@ import {
   stepFailureMessage,
   Work,
 } from '../../engine/work/work';
-import { WorkDirs } from '../workDirs/WorkDirs';
+import { WorkDirs } from '../session/WorkDirs';
 import { messageOf } from '../../lib/messageOf';
 import { addDiffs } from './fileDiffs';
 import { previewHost, PreviewDependencies, PreviewState } from './previewHost';

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { readFacts } from '../../engine/work/facts';
 import { findEarlierOutput } from '../stepContext/earlierOutput';
 import { LogSink } from '../logs/LogSink';
-import { WorkHost } from '../worker/pass';
+import { WorkHost } from '../session/session';
 import { Work } from '../../engine/work/work';
 import { WorkDependencies } from '../worker/workHost';
 

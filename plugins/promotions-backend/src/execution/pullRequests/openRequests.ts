@@ -6,8 +6,8 @@ import {
   skippableWaits,
   stepLimits,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { haltOf } from '../worker/halt';
-import { saveAll, WorkPass } from '../worker/pass';
+import { haltOf } from '../halt';
+import { saveAll, WorkSession } from '../session/session';
 import { runOrRetryStep } from '../retries/runOrRetryStep';
 import { definitionOf } from '../../engine/work/work';
 
@@ -17,19 +17,21 @@ import { definitionOf } from '../../engine/work/work';
  *
  * @returns false if the promotion still needs them and nothing was done
  */
-export async function leaveRequestsOpen(pass: WorkPass): Promise<boolean> {
-  const { host, plan, steps } = pass;
+export async function leaveRequestsOpen(
+  session: WorkSession,
+): Promise<boolean> {
+  const { host, plan, steps } = session;
   const waits = skippableWaits(plan.stage, steps);
   // Poll once more, so that a request that was just merged or closed is not
   // reported as open.
   for (const { index, state } of waits) {
     if (state === 'Running' && !haltOf(host.halt)) {
-      await runOrRetryStep(pass, index);
+      await runOrRetryStep(session, index);
     }
   }
   if (!haltOf(host.halt)) {
     await saveAll(
-      pass,
+      session,
       skippableWaits(plan.stage, steps).map(step =>
         endStep(
           step,
@@ -49,8 +51,10 @@ export async function leaveRequestsOpen(pass: WorkPass): Promise<boolean> {
  *
  * @returns whether there were any
  */
-export async function cancelPointlessWaits(pass: WorkPass): Promise<boolean> {
-  const cancelled = pointlessWaits(pass.plan.stage, pass.steps).map(
+export async function cancelPointlessWaits(
+  session: WorkSession,
+): Promise<boolean> {
+  const cancelled = pointlessWaits(session.plan.stage, session.steps).map(
     ({ step, failedTarget }): StepRecord =>
       endAttempt(
         step,
@@ -59,10 +63,10 @@ export async function cancelPointlessWaits(pass: WorkPass): Promise<boolean> {
           message: `Stopped waiting because ${failedTarget} failed.`,
           terminal: true,
         },
-        stepLimits(definitionOf(pass, step.index)),
-        pass.host.now(),
+        stepLimits(definitionOf(session, step.index)),
+        session.host.now(),
       ),
   );
-  await saveAll(pass, cancelled);
+  await saveAll(session, cancelled);
   return cancelled.length > 0;
 }

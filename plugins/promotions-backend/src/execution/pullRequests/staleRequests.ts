@@ -9,7 +9,7 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import { Store } from '../../database/Store';
 import { hasResolved, keyOf } from '../../engine/healthChecks';
-import { createPass, WorkPass } from '../worker/pass';
+import { createSession, EarlierWork, WorkSession } from '../session/session';
 import { promotionUrl, withdraw } from './withdraw';
 import { ofPromotion, Work } from '../../engine/work/work';
 
@@ -21,19 +21,13 @@ export type EarlierWorkStore = Pick<
   'getPromotion' | 'listPromotions' | 'readWatched'
 >;
 
-/** A finished promotion, and its steps whose pull request may still be open. */
-export interface EarlierWork {
-  work: Work;
-  steps: StepRecord[];
-}
-
 /**
  * Closes the pull requests that earlier promotions stopped waiting for. This
  * happens before the first step: a later merge would change the repository
  * after this promotion has read it.
  */
-export function closeRequestsLeftOpen(pass: WorkPass): Promise<void> {
-  return closeStaleRequests(pass, {
+export function closeRequestsLeftOpen(session: WorkSession): Promise<void> {
+  return closeStaleRequests(session, {
     isCandidate: ({ target }) => target !== undefined,
     select: ({ work, steps }) =>
       steps.filter(({ target }) =>
@@ -49,38 +43,42 @@ export function closeRequestsLeftOpen(pass: WorkPass): Promise<void> {
  * @param ownChecks - the health checks that this promotion registers
  */
 export function closeUnreplacedRequests(
-  pass: WorkPass,
+  session: WorkSession,
   ownChecks: ConditionWatch[],
 ): Promise<void> {
   const replaced = new Set(ownChecks.map(keyOf));
-  return closeStaleRequests(pass, {
+  return closeStaleRequests(session, {
     isCandidate: watch => !replaced.has(keyOf(watch)),
     select: ({ steps }) => steps,
   });
 }
 
 async function closeStaleRequests(
-  pass: WorkPass,
+  session: WorkSession,
   filter: {
     isCandidate(watch: ConditionWatch): boolean;
     select(earlier: EarlierWork): StepRecord[];
   },
 ): Promise<void> {
-  const { host, ref, facts } = pass;
+  const { host, ref, facts } = session;
   if (ref.kind !== 'promotion' || !host.earlierWork) {
     return;
   }
-  const promoted = facts.freight.filter(({ id }) => pass.freight.includes(id));
+  const promoted = facts.freight.filter(({ id }) =>
+    session.freight.includes(id),
+  );
   const origins = promoted.map(({ origin }) => origin);
   for (const earlier of await host.earlierWork.find(
     origins,
     filter.isCandidate,
   )) {
     const steps = filter.select(earlier);
-    const isStale = earlier.work.freight.some(id => !pass.freight.includes(id));
+    const isStale = earlier.work.freight.some(
+      id => !session.freight.includes(id),
+    );
     if (isStale && steps.length > 0) {
       const earlierHost = host.earlierWork.hostFor(earlier.work);
-      await withdraw(await createPass(earlier.work, earlierHost), steps, {
+      await withdraw(await createSession(earlier.work, earlierHost), steps, {
         message: `Superseded by ${setName(promoted)}.`,
         url: promotionUrl(host, ref.id),
       });

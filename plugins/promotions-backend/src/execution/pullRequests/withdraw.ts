@@ -11,8 +11,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
 import { createStepContext, renderConfig } from '../stepContext/context';
 import { parseRevisions } from '../stepContext/reports';
-import { haltOf, throwIfLost } from '../worker/halt';
-import { EndPhase, WorkHost, WorkPass } from '../worker/pass';
+import { haltOf, throwIfLost } from '../halt';
+import { EndPhase, WorkHost, WorkSession } from '../session/session';
 
 /** Retry limits: attempts per step, delay between them, and total timeout. */
 const MAX_ATTEMPTS = 3;
@@ -24,11 +24,11 @@ const TIMEOUT_MS = 30_000;
  * left something open, such as a pull request.
  */
 export function stepsToWithdraw(
-  pass: Pick<WorkPass, 'host' | 'plan' | 'steps' | 'predatesPause'>,
+  session: Pick<WorkSession, 'host' | 'plan' | 'steps' | 'predatesPause'>,
   phase: EndPhase,
 ): StepRecord[] {
-  const { host, plan, steps } = pass;
-  if (pass.predatesPause) {
+  const { host, plan, steps } = session;
+  if (session.predatesPause) {
     return [];
   }
   const failed = targetPhases(plan.stage.promotion.steps, steps).filter(
@@ -53,16 +53,16 @@ export function promotionUrl(
 /**
  * Asks steps to close what they left open in external systems. Failures and
  * timeouts are written to the step's log and do not keep the work from
- * finishing. An effect that completed unnoticed is added to `pass.steps`.
+ * finishing. An effect that completed unnoticed is added to `session.steps`.
  *
  * @throws LeaseLostError if another worker owns the lease
  */
 export async function withdraw(
-  pass: WorkPass,
+  session: WorkSession,
   steps: StepRecord[],
   withdrawal: Withdrawal,
 ): Promise<void> {
-  const { host } = pass;
+  const { host } = session;
   const stop = new AbortController();
   const timer = setTimeout(
     () => stop.abort(new Error('Cleanup timed out.')),
@@ -79,7 +79,7 @@ export async function withdraw(
   onHalt();
   try {
     for (const { index } of steps) {
-      await withdrawStep(pass, index, withdrawal, stop.signal);
+      await withdrawStep(session, index, withdrawal, stop.signal);
     }
   } finally {
     clearTimeout(timer);
@@ -89,28 +89,28 @@ export async function withdraw(
 }
 
 async function withdrawStep(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   withdrawal: Withdrawal,
   signal: AbortSignal,
 ): Promise<void> {
-  const { host } = pass;
-  const step = pass.steps[index];
+  const { host } = session;
+  const step = session.steps[index];
   const runner = host.runner(step.uses);
   for (let attempt = 1; runner?.withdraw; attempt++) {
     try {
-      const rendered = await renderConfig(pass, index, runner);
+      const rendered = await renderConfig(session, index, runner);
       const { mask, flow } = rendered;
-      const context = createStepContext(pass, {
+      const context = createStepContext(session, {
         ...rendered,
         index,
         signal,
         replay: false,
-        trace: pass.plan.trace,
+        trace: session.plan.trace,
         withdrawing: true,
       });
       const recordRevisions = (revisions: OutsideRevision[]) => {
-        const known = writesOf(pass.steps)
+        const known = writesOf(session.steps)
           .filter(it => it.result === 'landed')
           .map(it => it.revision);
         const { left } = flow.redactResult({
@@ -118,7 +118,7 @@ async function withdrawStep(
           left: parseRevisions(mask.json(revisions), step.uses),
         });
         if (left?.some(it => !known.includes(it.revision))) {
-          pass.steps[index] = { ...step, left };
+          session.steps[index] = { ...step, left };
         }
       };
       const conditions = await runner

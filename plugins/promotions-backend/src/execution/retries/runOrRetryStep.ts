@@ -15,18 +15,23 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { recordCommittedFiles } from '../changes/recordCommittedFiles';
-import { logResult } from '../logs/logResult';
-import { AttemptOutcome, hasFailed, runAttempt } from './runAttempt';
+import { logResult } from './logResult';
+import {
+  AttemptOutcome,
+  hasFailed,
+  runAttempt,
+} from '../stepContext/runAttempt';
 import { RenderedConfig, renderConfig, runStep } from '../stepContext/context';
-import { RenderError } from '../stepContext/errors';
-import { haltOf, throwIfLost } from '../worker/halt';
-import { end, WorkPass, save, saveAll } from '../worker/pass';
+import { RenderError } from '../RenderError';
+import { haltOf, throwIfLost } from '../halt';
+import { end, WorkSession, save, saveAll } from '../session/session';
 import { markBuilt, prepareWorkDir } from '../workDirs/rebuild';
 import { redo, revisedSteps } from '../workDirs/redo';
-import { isRerunnable } from '../workDirs/stepsToRerun';
-import { resultOfError, ParsedStepResult } from './result';
-import { decideStartWithSecrets } from '../secrets/secrets';
+import { isRerunnable } from '../session/stepsToRerun';
+import { resultOfError } from '../stepContext/result';
+import { decideStartWithSecrets } from '../stepContext/secrets';
 import { definitionOf, nameOf } from '../../engine/work/work';
+import { ParsedStepResult } from '../ParsedStepResult';
 
 /** A step that is ready to run. */
 interface Attempt extends RenderedConfig {
@@ -38,55 +43,55 @@ interface Attempt extends RenderedConfig {
 /**
  * Makes one attempt at a step, after evaluating its `if` when it has not
  * started. On return the step has ended, is scheduled for a retry or poll
- * (`wakeAt`), or the pass is halted. `endAttempt` decides whether and when to
+ * (`wakeAt`), or the session is halted. `endAttempt` decides whether and when to
  * retry.
  */
 export async function runOrRetryStep(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
 ): Promise<void> {
-  const attempt = await prepare(pass, index);
+  const attempt = await prepare(session, index);
   if (!attempt) {
     return;
   }
   try {
-    if (await prepareDirectory(pass, attempt)) {
-      await runAndRecord(pass, attempt);
+    if (await prepareDirectory(session, attempt)) {
+      await runAndRecord(session, attempt);
     }
   } finally {
-    await recordInterruption(pass, attempt);
+    await recordInterruption(session, attempt);
   }
 }
 
-/** Shows on the step why a query ended the pass. It does not count as an error. */
+/** Shows on the step why a query ended the session. It does not count as an error. */
 async function recordInterruption(
-  pass: WorkPass,
+  session: WorkSession,
   { index, mask, flow }: Attempt,
 ): Promise<void> {
-  const { host } = pass;
+  const { host } = session;
   const failure = haltOf(host.halt)?.failure;
-  if (failure && !pass.steps[index].finishedAt) {
+  if (failure && !session.steps[index].finishedAt) {
     const cause = resultOfError(flow.error(mask.error(failure))).message;
     const message = `Interrupted by a failed backend query: ${cause}`;
-    const step = withWait(pass.steps[index], undefined, host.now());
+    const step = withWait(session.steps[index], undefined, host.now());
     host.log.loggerFor(step, host.logger).warn(message);
     // The database may be the cause, and is then unable to store it.
-    await save(pass, { ...step, message }).catch(() => undefined);
+    await save(session, { ...step, message }).catch(() => undefined);
   }
 }
 
 /** Returns undefined if the step ended without running. */
 async function prepare(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
 ): Promise<Attempt | undefined> {
-  const { host } = pass;
-  const step = pass.steps[index];
+  const { host } = session;
+  const step = session.steps[index];
   try {
     if (step.state === 'Pending') {
-      const decision = await decideStartWithSecrets(pass, index);
+      const decision = await decideStartWithSecrets(session, index);
       if (!decision.start) {
-        await end(pass, index, decision.state, decision.message);
+        await end(session, index, decision.state, decision.message);
         return undefined;
       }
     }
@@ -98,19 +103,19 @@ async function prepare(
     }
     const abandoned = whyAbandoned(step);
     if (abandoned !== undefined) {
-      await end(pass, index, 'Errored', abandoned);
+      await end(session, index, 'Errored', abandoned);
       return undefined;
     }
-    const limits = limitsOf(pass, index, runner);
+    const limits = limitsOf(session, index, runner);
     if (isTimedOut(step, limits, host.now())) {
-      await save(pass, timeOut(step, limits, host.now()));
+      await save(session, timeOut(step, limits, host.now()));
       return undefined;
     }
-    const rendered = await renderConfig(pass, index, runner);
+    const rendered = await renderConfig(session, index, runner);
     return { index, runner, limits, ...rendered };
   } catch (error) {
     if (error instanceof ExpressionError || error instanceof RenderError) {
-      await end(pass, index, 'Errored', error.message);
+      await end(session, index, 'Errored', error.message);
       return undefined;
     }
     throw error;
@@ -119,14 +124,14 @@ async function prepare(
 
 /** After an abort, a step times out with the other abort steps at the latest. */
 function limitsOf(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   runner: StepRunner,
 ): StepLimits {
-  const limits = stepLimits(definitionOf(pass, index), runner.defaults);
-  const now = pass.host.now();
-  const deadline = abortDeadline(pass, now);
-  const { startedAt = now.toISOString() } = pass.steps[index];
+  const limits = stepLimits(definitionOf(session, index), runner.defaults);
+  const now = session.host.now();
+  const deadline = abortDeadline(session, now);
+  const { startedAt = now.toISOString() } = session.steps[index];
   return deadline === undefined
     ? limits
     : {
@@ -140,39 +145,42 @@ function limitsOf(
 
 /** A failure to prepare the directory counts as a failed attempt. */
 async function prepareDirectory(
-  pass: WorkPass,
+  session: WorkSession,
   { index, runner, limits }: Attempt,
 ): Promise<boolean> {
-  const { ready, failure } = await prepareWorkDir(pass, index, runner);
+  const { ready, failure } = await prepareWorkDir(session, index, runner);
   if (failure) {
-    const { host } = pass;
-    await save(pass, {
-      ...endAttempt(pass.steps[index], failure, limits, host.now()),
+    const { host } = session;
+    await save(session, {
+      ...endAttempt(session.steps[index], failure, limits, host.now()),
       errorCode: 'WorkDirLost',
     });
   }
   return ready;
 }
 
-async function runAndRecord(pass: WorkPass, attempt: Attempt): Promise<void> {
-  const { host } = pass;
+async function runAndRecord(
+  session: WorkSession,
+  attempt: Attempt,
+): Promise<void> {
+  const { host } = session;
   const { index, limits } = attempt;
-  const { errorCode: _previous, ...step } = pass.steps[index];
+  const { errorCode: _previous, ...step } = session.steps[index];
   const started = startAttempt(step, host.now());
-  const workDir = pass.workDirs.of(started);
+  const workDir = session.workDirs.of(started);
   const before = workDir.lastIdentity;
-  await save(pass, started);
+  await save(session, started);
   throwIfLost(host.halt);
 
   // An attempt that hangs must time out even while a window is closed.
   const deadline = timesOutAt(withWait(started, undefined, host.now()), limits);
   const outcome = await runAttempt(
     signal =>
-      runStep(pass, {
+      runStep(session, {
         ...attempt,
         signal,
         replay: false,
-      }).then(stepResult => withWaitReason(pass, started, stepResult)),
+      }).then(stepResult => withWaitReason(session, started, stepResult)),
     {
       halt: host.halt,
       timeoutMs: deadline && deadline.getTime() - host.now().getTime(),
@@ -184,9 +192,9 @@ async function runAndRecord(pass: WorkPass, attempt: Attempt): Promise<void> {
     outcome.kind === 'result' &&
     (outcome.result.redoFrom !== undefined || isRerunnable(attempt.runner));
   if (!isRedoing) {
-    await pass.leases.releaseAll();
+    await session.leases.releaseAll();
   }
-  logResult(pass, started, outcome);
+  logResult(session, started, outcome);
   const workDirLost =
     hasFailed(outcome) && (await workDir.identity()) !== before;
   if (workDirLost) {
@@ -201,12 +209,12 @@ async function runAndRecord(pass: WorkPass, attempt: Attempt): Promise<void> {
   throwIfLost(host.halt);
   if (!workDirLost) {
     // Otherwise record nothing, so that the step restarts as after a crash.
-    await record(pass, attempt, outcome);
+    await record(session, attempt, outcome);
   }
 }
 
 function withWaitReason(
-  { plan, steps }: WorkPass,
+  { plan, steps }: WorkSession,
   step: StepRecord,
   stepResult: ParsedStepResult,
 ): ParsedStepResult {
@@ -219,25 +227,25 @@ function withWaitReason(
 }
 
 async function record(
-  pass: WorkPass,
+  session: WorkSession,
   attempt: Attempt,
   outcome: AttemptOutcome,
 ): Promise<void> {
-  const { host } = pass;
+  const { host } = session;
   const { index, limits } = attempt;
-  const step = pass.steps[index];
+  const step = session.steps[index];
   if (outcome.kind === 'timedOut') {
-    await save(pass, timeOut(step, limits, host.now()));
+    await save(session, timeOut(step, limits, host.now()));
   } else if (outcome.kind === 'result') {
-    await recordResult(pass, attempt, outcome.result);
+    await recordResult(session, attempt, outcome.result);
   } else if (outcome.halt.kind === 'abort') {
     await end(
-      pass,
+      session,
       index,
       'Aborted',
       outcome.settled
-        ? `${nameOf(pass)} was aborted.`
-        : `${nameOf(pass)} was aborted, but the step did not stop in time.`,
+        ? `${nameOf(session)} was aborted.`
+        : `${nameOf(session)} was aborted, but the step did not stop in time.`,
     );
   } else if (!outcome.settled) {
     // Keep the lease: no other worker may take over while the runner is active.
@@ -250,14 +258,14 @@ async function record(
  * step runs and reports them again.
  */
 async function recordResult(
-  pass: WorkPass,
+  session: WorkSession,
   attempt: Attempt,
   stepResult: ParsedStepResult,
 ): Promise<void> {
-  const { host } = pass;
+  const { host } = session;
   const { index, runner, limits } = attempt;
-  const step = pass.steps[index];
-  const { result, healthChecks } = withWatches(pass, stepResult);
+  const step = session.steps[index];
+  const { result, healthChecks } = withWatches(session, stepResult);
   const after: StepRecord = {
     ...endAttempt(step, result, limits, host.now()),
     ...(healthChecks && { healthChecks }),
@@ -267,31 +275,32 @@ async function recordResult(
     await host.report(step, stepResult.conditions);
   }
   if (after.state === 'Succeeded') {
-    await recordCommittedFiles(pass, attempt, after.output);
+    await recordCommittedFiles(session, attempt, after.output);
   }
   if (runner.buildsWorkDir && after.state === 'Succeeded') {
-    await markBuilt(pass, index);
+    await markBuilt(session, index);
   }
   if (stepResult.status === 'Running' && stepResult.redoFrom !== undefined) {
-    // Waiting would end the pass, and with it the leases.
-    const immediately = stepResult.retryAfterMs === 0 && !pass.leases.isEmpty;
-    await redo(pass, after, stepResult.redoFrom, immediately);
+    // Waiting would end the session, and with it the leases.
+    const immediately =
+      stepResult.retryAfterMs === 0 && !session.leases.isEmpty;
+    await redo(session, after, stepResult.redoFrom, immediately);
   } else if (stepResult.revised && after.state === 'Succeeded') {
-    await saveAll(pass, [
+    await saveAll(session, [
       after,
-      ...revisedSteps(pass, after, stepResult.revised),
+      ...revisedSteps(session, after, stepResult.revised),
     ]);
   } else {
-    await save(pass, after);
+    await save(session, after);
   }
   if (runner.changesFacts && after.state === 'Succeeded') {
-    pass.facts = await host.facts();
+    session.facts = await host.facts();
   }
 }
 
 /** An invalid health check turns the result into an error. */
 function withWatches(
-  pass: WorkPass,
+  session: WorkSession,
   { conditions, healthChecks, left, revised, ...result }: ParsedStepResult,
 ) {
   if (!healthChecks?.length || result.status !== 'Succeeded') {
@@ -300,7 +309,7 @@ function withWatches(
   try {
     return {
       result,
-      healthChecks: pass.host.watches(pass.facts, healthChecks),
+      healthChecks: session.host.watches(session.facts, healthChecks),
     };
   } catch (error) {
     return { result: resultOfError(error) };

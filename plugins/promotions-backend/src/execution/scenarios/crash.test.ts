@@ -8,7 +8,7 @@ import {
   runnerOf,
   StepSpec,
 } from '../worker/__testUtils__/work';
-import { sweepWorkDirs } from '../workDirs/WorkDirs';
+import { sweepWorkDirs } from '../session/WorkDirs';
 
 /*
  * Crashes a promotion before and after every write, with the working directory

@@ -5,7 +5,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../../lib/messageOf';
-import { isPlainObject } from '../stepContext/json';
+import { isPlainObject } from '../../lib/plainJson';
 import { formsOf } from './secretForms';
 
 export const MASK = '***';

@@ -12,7 +12,7 @@ import {
   hkdfSync,
   randomBytes,
 } from 'node:crypto';
-import { RenderError } from '../stepContext/errors';
+import { RenderError } from '../RenderError';
 import { MASK, Mask } from './Mask';
 
 const CIPHER = 'aes-256-gcm';

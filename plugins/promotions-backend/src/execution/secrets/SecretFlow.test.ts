@@ -170,7 +170,7 @@ describe('a value that is read back from a file with a secret', () => {
   ])('survives restarts when the working directory %s', async (_, restart) => {
     const again = { ...WAIT, id: 'again' };
     const host = hostOf(write('a'), WAIT, read('a'), again, given('use'));
-    for (let pass = 0; pass < 2; pass++) {
+    for (let session = 0; session < 2; session++) {
       await host.advance();
       host.time += 60_000;
       restart();

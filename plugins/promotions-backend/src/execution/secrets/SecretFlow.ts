@@ -7,9 +7,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { withLinkTargets } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
-import { ParsedStepResult } from '../retries/result';
 import { SecretPaths } from './SecretPaths';
-import { StepSecrets } from './secrets';
+import { StepSecrets } from './StepSecrets';
+import { ParsedStepResult } from '../ParsedStepResult';
 
 /** Replaces a message that may quote something computed from a secret. */
 export const HIDDEN =

@@ -1,6 +1,6 @@
 import { pathsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import { isPlainObject } from '../stepContext/json';
+import { isPlainObject } from '../../lib/plainJson';
 import { MASK } from './Mask';
 
 type Variables = Record<string, unknown>;

@@ -23,23 +23,24 @@ import {
   PushContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { RenderError } from './errors';
-import { formatIssues } from './json';
+import { RenderError } from '../RenderError';
+import { formatIssues } from '../../lib/plainJson';
 import { replacedRevisions } from './replacedRevisions';
 import { checkConfiguredTags, checkPushedTags } from './signedTags';
 import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
-import { WorkPass } from '../worker/pass';
-import { parseStepResult, ParsedStepResult } from '../retries/result';
+import { WorkSession } from '../session/session';
+import { parseStepResult } from './result';
 import { OutputSealer } from '../secrets/OutputSealer';
 import { HIDDEN, SecretFlow, secretFlows } from '../secrets/SecretFlow';
-import { secretsOf } from '../secrets/secrets';
-import { stepsToRerun } from '../workDirs/stepsToRerun';
+import { secretsOf } from './secrets';
+import { stepsToRerun } from '../session/stepsToRerun';
 import {
   definitionOf,
   idempotencyKeyOf,
   promotionOfStep,
 } from '../../engine/work/work';
+import { ParsedStepResult } from '../ParsedStepResult';
 
 /** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
@@ -57,17 +58,17 @@ export interface RenderedConfig {
  * @throws ExpressionError or RenderError with a user-facing message
  */
 export async function renderConfig(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   runner: StepRunner,
 ): Promise<RenderedConfig> {
-  const secrets = await secretsOf(pass, index, runner);
+  const secrets = await secretsOf(session, index, runner);
   const { mask, sealer } = secrets;
-  const { steps } = pass.plan.stage.promotion;
-  const isRollback = isRollbackPromotion(pass.promotion);
+  const { steps } = session.plan.stage.promotion;
+  const isRollback = isRollbackPromotion(session.promotion);
   const declared = effectiveConfig(
     steps,
-    definitionOf(pass, index),
+    definitionOf(session, index),
     isRollback,
   );
   const render = (work: StepWork) => {
@@ -92,7 +93,10 @@ export async function renderConfig(
     return rendered;
   };
   try {
-    const work = { ...secrets.work, promotion: promotionOfStep(pass, index) };
+    const work = {
+      ...secrets.work,
+      promotion: promotionOfStep(session, index),
+    };
     const empty = runner.omitsMissingDigests ? undefined : '';
     const rendered = allowMissingDigests(work, empty, render);
     const config = await parseConfig(rendered, runner);
@@ -137,17 +141,17 @@ async function parseConfig(
  * @throws the runner's error, or Error if the result is invalid
  */
 export async function runStep(
-  pass: WorkPass,
+  session: WorkSession,
   options: RunOptions & { runner: StepRunner },
 ): Promise<ParsedStepResult> {
   const { runner, mask, flow, sealer, index } = options;
-  const { host, plan } = pass;
+  const { host, plan } = session;
   const invoke = async (trace: TraceContext | undefined) => {
     try {
-      const workDir = pass.workDirs.of(pass.steps[index]);
+      const workDir = session.workDirs.of(session.steps[index]);
       await flow.trackFiles(workDir.path, workDir.secretPaths);
-      const context = createStepContext(pass, { ...options, trace });
-      await checkConfiguredTags(pass, context, options);
+      const context = createStepContext(session, { ...options, trace });
+      await checkConfiguredTags(session, context, options);
       const result = await runner.run(context);
       const parsed = parseStepResult(
         result,
@@ -162,7 +166,7 @@ export async function runStep(
     }
   };
   return host.traced
-    ? host.traced(pass.steps[index], invoke)
+    ? host.traced(session.steps[index], invoke)
     : invoke(plan.trace);
 }
 
@@ -174,14 +178,14 @@ interface RunOptions extends RenderedConfig {
   withdrawing?: boolean;
 }
 
-/** Builds a runner's context from copies, so that it cannot modify the pass. */
+/** Builds a runner's context from copies, so that it cannot modify the session. */
 export function createStepContext(
-  pass: WorkPass,
+  session: WorkSession,
   options: RunOptions & { trace: TraceContext | undefined },
 ): StepContext<unknown> {
-  const { task, plan, facts, host } = pass;
+  const { task, plan, facts, host } = session;
   const { stage } = plan;
-  const step = pass.steps[options.index];
+  const step = session.steps[options.index];
   // Blocks side effects of a runner that keeps running after its timeout.
   const beforeEffect = async () => {
     options.signal.throwIfAborted();
@@ -191,19 +195,19 @@ export function createStepContext(
   const copies = structuredClone({
     state: stepOutputs(
       stage.promotion.steps,
-      pass.steps,
+      session.steps,
       options.index,
     ) as StepContext<unknown>['state'],
     pipeline: facts.pipeline,
     entity: facts.entity,
     stage,
-    promotion: promotionOfStep(pass, options.index),
+    promotion: promotionOfStep(session, options.index),
     task,
     target: stage.targets.find(({ name }) => name === step.target),
     trace: options.trace,
     freightRequests: stage.freight,
     freight: facts.freight,
-    left: pass.steps
+    left: session.steps
       .slice(0, options.index)
       .filter(({ target }) => !target || !step.target || target === step.target)
       .flatMap(({ left = [] }) => left),
@@ -216,12 +220,12 @@ export function createStepContext(
     alias: step.id,
     get workDir() {
       options.flow.onWorkDirAccess();
-      return pass.workDirs.of(step).path;
+      return session.workDirs.of(step).path;
     },
     uiBaseUrl: host.uiBaseUrl,
-    logger: options.flow.logger(createStepLogger(pass, step, options.mask)),
+    logger: options.flow.logger(createStepLogger(session, step, options.mask)),
     signal: options.signal,
-    idempotencyKey: idempotencyKeyOf(pass, step),
+    idempotencyKey: idempotencyKeyOf(session, step),
     attempt: step.attempts,
     startedAt: step.startedAt ?? host.now().toISOString(),
     ...(step.consecutiveErrors === 0 && {
@@ -233,22 +237,22 @@ export function createStepContext(
     beforeEffect,
     ...(host.resourceLeases && {
       acquireLease: (name, signal) =>
-        pass.leases.acquire(
+        session.leases.acquire(
           name,
           AbortSignal.any([options.signal, signal ?? options.signal]),
         ),
     }),
     filesUsedSince: async (from, outputs) =>
       withLinkTargets(
-        pass.workDirs.of(step).path,
-        await filesUsedBy(pass, stepsToRerun(pass, step, from), outputs),
+        session.workDirs.of(step).path,
+        await filesUsedBy(session, stepsToRerun(session, step, from), outputs),
       ),
     outbound,
     shippedChanges: host.shippedChanges,
     replacedRevisions: async () =>
       replacedRevisions(
         (await host.promotedRevisions?.(facts.pipeline.id)) ?? [],
-        pass.promotion,
+        session.promotion,
         step.target,
       ),
     earlierOutput: async () => host.earlierOutput?.(step),
@@ -265,16 +269,18 @@ export function createStepContext(
       // A later commit can contain the pushed one, and set another version.
       const isReplaced =
         held.some(isOwn) &&
-        (await guard?.holdsVersions(pass, step.target, query.commit)) === false;
+        (await guard?.holdsVersions(session, step.target, query.commit)) ===
+          false;
       return isReplaced ? held.filter(commit => !isOwn(commit)) : held;
     },
     ...(guard && {
       beforePush: async push => {
-        await checkPushedTags(pass, context, push);
-        await guard.beforePush(pass, options, push);
+        await checkPushedTags(session, context, push);
+        await guard.beforePush(session, options, push);
       },
-      beforeMerge: merge => guard.beforeMerge(pass, options.index, merge),
-      beforeUpdate: update => guard.beforeUpdate(pass, options.index, update),
+      beforeMerge: merge => guard.beforeMerge(session, options.index, merge),
+      beforeUpdate: update =>
+        guard.beforeUpdate(session, options.index, update),
     }),
   };
   setLeaseRef(context, host.holder);
@@ -284,7 +290,7 @@ export function createStepContext(
 
 /** See `StepContext.filesUsedSince`. */
 async function filesUsedBy(
-  pass: WorkPass,
+  session: WorkSession,
   steps: StepRecord[],
   outputs: string[],
 ): Promise<string[]> {
@@ -292,14 +298,14 @@ async function filesUsedBy(
     steps.includes(step) ? outputs.filter(key => step.output?.[key]) : [];
   const paths: string[] = [];
   for (const { index, uses, state } of steps) {
-    const runner = pass.host.runner(uses);
-    if (readsOutput(pass, index, outputsOf)) {
+    const runner = session.host.runner(uses);
+    if (readsOutput(session, index, outputsOf)) {
       return ['.'];
     }
     if (state !== 'Skipped') {
       const rendered =
         runner &&
-        (await renderConfig(pass, index, runner).catch(() => undefined));
+        (await renderConfig(session, index, runner).catch(() => undefined));
       const files = rendered && runner.files?.(rendered.config);
       if (!files) {
         return ['.'];
@@ -312,7 +318,7 @@ async function filesUsedBy(
 
 /** Masks secrets before they reach either log. */
 function createStepLogger(
-  { ref, host }: WorkPass,
+  { ref, host }: WorkSession,
   step: StepRecord,
   mask: Mask,
 ) {

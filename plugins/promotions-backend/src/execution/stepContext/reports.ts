@@ -10,7 +10,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { formatIssues, toPlainJson } from './json';
+import { formatIssues, toPlainJson } from '../../lib/plainJson';
 import type { Mask } from '../secrets/Mask';
 
 /** Maximum number of entries in each list of a result. */

@@ -19,7 +19,7 @@ import {
   readMentions,
   Role,
 } from '../desiredState/mentions';
-import type { WorkPass } from '../worker/pass';
+import type { WorkSession } from '../session/session';
 
 /*
  * A signature covers a digest. If a stage requires one and writes only the tag,
@@ -30,11 +30,11 @@ type Context = StepContext<unknown>;
 
 /** Checks the tags in the files that a step is about to push. */
 export async function checkPushedTags(
-  pass: WorkPass,
+  session: WorkSession,
   context: Context,
   { reader, base, head }: PlannedPush,
 ): Promise<void> {
-  for (const image of signedImages(pass, context)) {
+  for (const image of signedImages(session, context)) {
     const changed = await reader.changedPaths(base, head);
     const [mentions] = await readMentions(reader, [head], changed);
     const isPinned = mentions.some(
@@ -45,19 +45,19 @@ export async function checkPushedTags(
         ? hasUnpinnedImage(mentions, image)
         : mentions.some(it => it.value.includes(image.tag))
     ) {
-      await assertUnmoved(pass, context, image);
+      await assertUnmoved(session, context, image);
     }
   }
 }
 
 /** Checks the tags in the configuration of a step that deploys without git. */
 export async function checkConfiguredTags(
-  pass: WorkPass,
+  session: WorkSession,
   context: Context,
   { index, runner }: { index: number; runner: StepRunner },
 ): Promise<void> {
   const writes =
-    runner.writes?.(definitionOf(pass, index).with) ??
+    runner.writes?.(definitionOf(session, index).with) ??
     (runner.files ? 'files' : 'resources');
   // A step that has an output is polling for what it has already started.
   if (
@@ -68,17 +68,17 @@ export async function checkConfiguredTags(
   ) {
     return;
   }
-  for (const image of signedImages(pass, context)) {
+  for (const image of signedImages(session, context)) {
     const mentions = mentionsIn('', [...valuesInDocuments([context.config])]);
     const isPinned = readsDigest(
-      pass.plan.stage.promotion.steps.slice(0, index + 1),
+      session.plan.stage.promotion.steps.slice(0, index + 1),
     );
     if (
       isPinned
         ? hasUnpinnedImage(mentions, image)
         : JSON.stringify(context.config).includes(image.tag)
     ) {
-      await assertUnmoved(pass, context, image);
+      await assertUnmoved(session, context, image);
     }
   }
 }
@@ -99,7 +99,7 @@ function hasUnpinnedImage(mentions: Mention[], { tag, digest }: TaggedImage) {
 
 /** An image that an earlier step has copied is deployed from its destination. */
 function signedImages(
-  { promotion, task, facts, freight }: WorkPass,
+  { promotion, task, facts, freight }: WorkSession,
   { state }: Context,
 ): TaggedImage[] {
   const isRequired = promotion?.decision.requirements.some(
@@ -118,7 +118,7 @@ function signedImages(
 }
 
 async function assertUnmoved(
-  { host, pipelineId }: WorkPass,
+  { host, pipelineId }: WorkSession,
   { logger }: Context,
   image: TaggedImage,
 ): Promise<void> {

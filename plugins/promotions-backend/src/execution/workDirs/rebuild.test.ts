@@ -10,7 +10,7 @@ import {
   promotionOf,
   runnerOf,
 } from '../worker/__testUtils__/work';
-import { sweepWorkDirs, WorkDir } from './WorkDirs';
+import { sweepWorkDirs, WorkDir } from '../session/WorkDirs';
 
 const directory = createMockDirectory();
 beforeEach(() => directory.clear());

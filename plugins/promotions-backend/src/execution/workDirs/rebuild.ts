@@ -7,16 +7,16 @@ import {
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
-import { runAttempt } from '../retries/runAttempt';
+import { runAttempt } from '../stepContext/runAttempt';
 import { renderConfig, runStep } from '../stepContext/context';
-import { haltOf, throwIfLost } from '../worker/halt';
-import { WorkPass } from '../worker/pass';
-import { WorkDir } from './WorkDirs';
+import { haltOf, throwIfLost } from '../halt';
+import { WorkSession } from '../session/session';
+import { WorkDir } from '../session/WorkDirs';
 
 /** Number of attempts to build a directory before the step fails. */
 const MAX_ATTEMPTS = 3;
 
-/** If not ready, `failure` is set unless the pass was halted. */
+/** If not ready, `failure` is set unless the session was halted. */
 interface Prepared {
   ready: boolean;
   failure?: AttemptResult & { status: 'Errored' };
@@ -29,17 +29,17 @@ interface Prepared {
  * in order. Their stored outputs do not change.
  */
 export async function prepareWorkDir(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   runner: StepRunner,
 ): Promise<Prepared> {
-  const { host } = pass;
-  const workDir = pass.workDirs.of(pass.steps[index]);
-  const builders = buildersBefore(pass, index);
+  const { host } = session;
+  const workDir = session.workDirs.of(session.steps[index]);
+  const builders = buildersBefore(session, index);
   const expected = builders.map(attemptKey);
   try {
     for (let attempt = 1; !(await workDir.isBuiltBy(expected)); attempt++) {
-      const result = await rebuild(pass, workDir, builders);
+      const result = await rebuild(session, workDir, builders);
       if (result === 'halted') {
         return { ready: false };
       }
@@ -63,28 +63,31 @@ export async function prepareWorkDir(
 }
 
 /** Records that a step has finished changing the directory. */
-export async function markBuilt(pass: WorkPass, index: number): Promise<void> {
-  const builders = [...buildersBefore(pass, index), pass.steps[index]];
-  const workDir = pass.workDirs.of(pass.steps[index]);
+export async function markBuilt(
+  session: WorkSession,
+  index: number,
+): Promise<void> {
+  const builders = [...buildersBefore(session, index), session.steps[index]];
+  const workDir = session.workDirs.of(session.steps[index]);
   try {
     await workDir.markBuilt(builders.map(attemptKey));
   } catch (error) {
     // Without the marker the directory is rebuilt, which is slower but correct.
-    pass.host.logger.warn(
+    session.host.logger.warn(
       `Failed to write the marker file of ${workDir.path}: ${messageOf(error)}`,
     );
   }
 }
 
 /** Returns the earlier steps that built this target's working directory. */
-function buildersBefore(pass: WorkPass, index: number): StepRecord[] {
-  return pass.steps
+function buildersBefore(session: WorkSession, index: number): StepRecord[] {
+  return session.steps
     .slice(0, index)
     .filter(
       step =>
-        step.target === pass.steps[index].target &&
+        step.target === session.steps[index].target &&
         step.state === 'Succeeded' &&
-        pass.host.runner(step.uses)?.buildsWorkDir === true,
+        session.host.runner(step.uses)?.buildsWorkDir === true,
     );
 }
 
@@ -94,23 +97,23 @@ function attemptKey(step: StepRecord): string {
 
 /** Returns undefined on success. */
 async function rebuild(
-  pass: WorkPass,
+  session: WorkSession,
   workDir: WorkDir,
   builders: StepRecord[],
 ): Promise<'halted' | (AttemptResult & { status: 'Errored' }) | undefined> {
   await workDir.clear();
   for (const step of builders) {
-    const { host } = pass;
+    const { host } = session;
     const runner = host.runner(step.uses);
     if (!runner) {
       throw new Error(`Step '${step.uses}' is no longer installed.`);
     }
     const outcome = await runAttempt(
       async signal =>
-        runStep(pass, {
+        runStep(session, {
           index: step.index,
           runner,
-          ...(await renderConfig(pass, step.index, runner)),
+          ...(await renderConfig(session, step.index, runner)),
           signal,
           replay: true,
         }),
@@ -149,7 +152,7 @@ function failed(message: string, terminal?: boolean) {
   };
 }
 
-/** Resolves early if the pass is halted. */
+/** Resolves early if the session is halted. */
 async function pause(milliseconds: number, halt: AbortSignal): Promise<void> {
   await sleep(milliseconds, undefined, { signal: halt }).catch(() => undefined);
 }

@@ -5,9 +5,9 @@ import {
   stepName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRevision } from '@promotions/backstage-plugin-promotions-node';
-import { WorkPass, save, saveAll } from '../worker/pass';
+import { WorkSession, save, saveAll } from '../session/session';
 import { idempotencyKeyOf } from '../../engine/work/work';
-import { stepsToRerun } from './stepsToRerun';
+import { stepsToRerun } from '../session/stepsToRerun';
 
 /**
  * Reruns earlier steps for a step that found their results outdated, and then
@@ -19,16 +19,16 @@ import { stepsToRerun } from './stepsToRerun';
  * @param immediately - ignores the requester's delay
  */
 export async function redo(
-  pass: WorkPass,
+  session: WorkSession,
   requester: StepRecord,
   from: string,
   immediately: boolean,
 ): Promise<void> {
-  const { host } = pass;
-  const toRerun = stepsToRerun(pass, requester, from);
+  const { host } = session;
+  const toRerun = stepsToRerun(session, requester, from);
   if (toRerun.length === 0) {
     const message = `Cannot rerun an earlier step: no step has the key '${from}'.`;
-    await save(pass, endStep(requester, 'Errored', message, host.now()));
+    await save(session, endStep(requester, 'Errored', message, host.now()));
     return;
   }
   const { wakeAt, ...rest } = requester;
@@ -47,17 +47,17 @@ export async function redo(
       );
   }
   await host.log.flush();
-  await saveAll(pass, changed);
+  await saveAll(session, changed);
 }
 
 /** Returns the earlier steps whose results a step has revised, as revised. */
 export function revisedSteps(
-  pass: WorkPass,
+  session: WorkSession,
   requester: StepRecord,
   revisions: StepRevision[],
 ): StepRecord[] {
-  return pass.steps.slice(0, requester.index).flatMap(step => {
-    const key = idempotencyKeyOf(pass, step);
+  return session.steps.slice(0, requester.index).flatMap(step => {
+    const key = idempotencyKeyOf(session, step);
     const revision = revisions.find(({ step: other }) => other === key);
     return revision && step.state === 'Succeeded'
       ? {

@@ -15,7 +15,7 @@ import { loadAbortedTask, withdrawAbortedTask } from './abortedTask';
 import { LeaseRenewer } from '../leases/LeaseRenewer';
 import { ResourceLeases } from '../leases/ResourceLeases';
 import { Work, workOf } from '../../engine/work/work';
-import { sweepWorkDirs } from '../workDirs/WorkDirs';
+import { sweepWorkDirs } from '../session/WorkDirs';
 import { createLogSink, workHost, WorkDependencies } from './workHost';
 
 /** Options of {@link StepWorker}. */
@@ -166,7 +166,7 @@ export class StepWorker {
     }
     const { work, renewer, log, host } = this.#createHost(lease, activeRun);
     if (work.predatesPause && work.task) {
-      // The pass aborts its whole run, which then does not count as a failure.
+      // The session aborts its whole run, which then does not count as a failure.
       await this.options.engine.reconcile(work.pipelineId);
       return undefined;
     }

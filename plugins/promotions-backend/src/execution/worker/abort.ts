@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { nameOf } from '../../engine/work/work';
 import { withdrawOpenEffects } from './finish';
-import { saveAll, WorkPass } from './pass';
+import { saveAll, WorkSession } from '../session/session';
 
 /**
  * Ends the steps that must not run after an abort. Only the abort steps of a
@@ -18,20 +18,22 @@ import { saveAll, WorkPass } from './pass';
  *
  * @throws LeaseLostError
  */
-export async function applyAbort(pass: WorkPass): Promise<void> {
-  const now = pass.host.now();
-  const unfinished = () => pass.steps.filter(step => !hasEnded(step));
+export async function applyAbort(session: WorkSession): Promise<void> {
+  const now = session.host.now();
+  const unfinished = () => session.steps.filter(step => !hasEnded(step));
   const aborted =
-    pass.task || pass.predatesPause ? unfinished() : stepsToAbort(pass);
-  const message = `${nameOf(pass)} was aborted.`;
+    session.task || session.predatesPause
+      ? unfinished()
+      : stepsToAbort(session);
+  const message = `${nameOf(session)} was aborted.`;
   await saveAll(
-    pass,
+    session,
     aborted.map(step => endStep(step, 'Aborted', message, now)),
   );
-  if ((abortDeadline(pass, now) ?? Infinity) <= now.getTime()) {
+  if ((abortDeadline(session, now) ?? Infinity) <= now.getTime()) {
     const limit = formatDuration(ABORT_STEPS_TIMEOUT_MS);
     await saveAll(
-      pass,
+      session,
       unfinished().map(step =>
         endStep(
           step,
@@ -47,10 +49,10 @@ export async function applyAbort(pass: WorkPass): Promise<void> {
 }
 
 /** Closes pull requests first, so that none is merged while abort steps run. */
-export async function prepareAbortSteps(pass: WorkPass): Promise<void> {
-  await applyAbort(pass);
-  const isBefore = abortedAt(pass) && stepsAfterAbort(pass).length === 0;
-  if (isBefore && !pass.steps.every(hasEnded)) {
-    await withdrawOpenEffects(pass, 'Aborted');
+export async function prepareAbortSteps(session: WorkSession): Promise<void> {
+  await applyAbort(session);
+  const isBefore = abortedAt(session) && stepsAfterAbort(session).length === 0;
+  if (isBefore && !session.steps.every(hasEnded)) {
+    await withdrawOpenEffects(session, 'Aborted');
   }
 }

@@ -1,7 +1,7 @@
 import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store, TaskLease } from '../../database/Store';
 import { withdrawalOf } from './finish';
-import { createPass, WorkHost } from './pass';
+import { createSession, WorkHost } from '../session/session';
 import { stepsToWithdraw, withdraw } from '../pullRequests/withdraw';
 import { Work } from '../../engine/work/work';
 
@@ -43,16 +43,16 @@ export async function withdrawAbortedTask(
   const open = stepsToWithdraw({ ...work, host }, 'Aborted');
   if (open.length > 0) {
     const noop = async () => {};
-    const pass = await createPass(work, {
+    const session = await createSession(work, {
       ...host,
       beforeEffect: noop,
       report: noop,
     });
     // The engine usually aborts the task, so do not name an actor.
     await withdraw(
-      pass,
+      session,
       open,
-      withdrawalOf({ ...pass, abortRequestedBy: undefined }),
+      withdrawalOf({ ...session, abortRequestedBy: undefined }),
     );
   }
 }

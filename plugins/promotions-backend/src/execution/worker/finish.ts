@@ -14,8 +14,8 @@ import {
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../../lib/messageOf';
 import { desiredStateAfter } from './desiredState';
-import { haltOf } from './halt';
-import { EndPhase, WorkPass, WorkEnd } from './pass';
+import { haltOf } from '../halt';
+import { EndPhase, WorkSession, WorkEnd } from '../session/session';
 import { recordMeasurement } from './repeat';
 import { closeUnreplacedRequests } from '../pullRequests/staleRequests';
 import {
@@ -32,8 +32,8 @@ import {
 /** Maximum number of failed targets that the message explains. */
 const MAX_REPORTED_TARGETS = 3;
 
-/** The result of a pass: the work has ended, or waits until `wakeAt`. */
-export type PassResult =
+/** The result of a session: the work has ended, or waits until `wakeAt`. */
+export type SessionResult =
   | { phase: EndPhase }
   | { phase: 'Running'; wakeAt: string };
 
@@ -41,14 +41,14 @@ export type PassResult =
  * Finishes work whose steps have all ended, after cleaning up what failed steps
  * left open.
  */
-export async function finish(pass: WorkPass): Promise<PassResult> {
-  const { host, workDirs } = pass;
-  const { promotion, requiredTargets } = pass.plan.stage;
+export async function finish(session: WorkSession): Promise<SessionResult> {
+  const { host, workDirs } = session;
+  const { promotion, requiredTargets } = session.plan.stage;
   // A failed abort step does not turn the abort into a failure.
-  const afterAbort = stepsAfterAbort(pass);
+  const afterAbort = stepsAfterAbort(session);
   const phase = promotionPhase(
     promotion.steps,
-    pass.steps.map(step =>
+    session.steps.map(step =>
       afterAbort.includes(step) ? { ...step, state: 'Skipped' } : step,
     ),
     requiredTargets,
@@ -56,36 +56,38 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
   if (phase === 'Running') {
     throw new Error(`Work cannot be ${phase} after all its steps have ended`);
   }
-  const message = messageFor(pass, phase);
+  const message = messageFor(session, phase);
   const retryNow = {
     phase: 'Running',
     wakeAt: host.now().toISOString(),
   } as const;
-  if (stepsToWithdraw(pass, phase).length > 0) {
-    if (haltOf(host.halt) && !pass.abortRequestedBy) {
-      // The next pass loads who requested the abort.
+  if (stepsToWithdraw(session, phase).length > 0) {
+    if (haltOf(host.halt) && !session.abortRequestedBy) {
+      // The next session loads who requested the abort.
       return retryNow;
     }
-    await withdrawOpenEffects(pass, phase);
+    await withdrawOpenEffects(session, phase);
     if (haltOf(host.halt)?.kind === 'stop') {
       return retryNow;
     }
   }
   if (phase === 'Succeeded') {
-    await closeUnreplacedRequests(pass, healthChecksOf(pass));
+    await closeUnreplacedRequests(session, healthChecksOf(session));
     if (haltOf(host.halt)?.kind === 'stop') {
       return retryNow;
     }
   }
-  const end = await recordMeasurement(pass, {
+  const end = await recordMeasurement(session, {
     phase,
     message,
-    healthChecks: healthChecksOf(pass),
+    healthChecks: healthChecksOf(session),
     desiredState:
       phase === 'Succeeded'
         ? undefined
-        : desiredStateAfter(pass.steps, pass.plan.stage.promotion.steps, uses =>
-            host.runner(uses),
+        : desiredStateAfter(
+            session.steps,
+            session.plan.stage.promotion.steps,
+            uses => host.runner(uses),
           ),
   });
   if (end.phase !== 'Running') {
@@ -100,13 +102,13 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
   }
   // The result is already stored. The step worker removes directories that a
   // crash leaves behind.
-  await recycleFiles(pass);
+  await recycleFiles(session);
   try {
     await workDirs.remove();
   } catch (error) {
     host.logger.warn(
-      `Failed to remove the working directory of ${pass.ref.kind} ${
-        pass.ref.id
+      `Failed to remove the working directory of ${session.ref.kind} ${
+        session.ref.id
       }: ${messageOf(error)}`,
     );
   }
@@ -114,16 +116,19 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
 }
 
 /** Withdraws what steps left open, and stores the effects that came first. */
-export async function withdrawOpenEffects(pass: WorkPass, phase: EndPhase) {
-  const open = stepsToWithdraw(pass, phase);
-  await withdraw(pass, open, withdrawalOf(pass));
-  for (const { index } of open.filter(step => !pass.steps.includes(step))) {
-    await pass.host.saveSteps([pass.steps[index]]);
+export async function withdrawOpenEffects(
+  session: WorkSession,
+  phase: EndPhase,
+) {
+  const open = stepsToWithdraw(session, phase);
+  await withdraw(session, open, withdrawalOf(session));
+  for (const { index } of open.filter(step => !session.steps.includes(step))) {
+    await session.host.saveSteps([session.steps[index]]);
   }
 }
 
 /** In reverse order, because a later clone may be nested in an earlier one. */
-async function recycleFiles({ host, steps, workDirs }: WorkPass) {
+async function recycleFiles({ host, steps, workDirs }: WorkSession) {
   // A step that timed out or was aborted may still be writing files.
   if (steps.some(({ state }) => state !== 'Succeeded' && state !== 'Skipped')) {
     return;
@@ -144,17 +149,17 @@ async function recycleFiles({ host, steps, workDirs }: WorkPass) {
  * The reason that is posted externally. Omits failure details, which may
  * contain secrets.
  */
-export function withdrawalOf(pass: WorkPass): Withdrawal {
-  const { host, promotion } = pass;
-  const page = supersededBy(pass) ?? promotion?.id;
+export function withdrawalOf(session: WorkSession): Withdrawal {
+  const { host, promotion } = session;
+  const page = supersededBy(session) ?? promotion?.id;
   return {
-    message: abortReason(pass) ?? `${nameOf(pass)} no longer needs this.`,
+    message: abortReason(session) ?? `${nameOf(session)} no longer needs this.`,
     ...(page && { url: promotionUrl(host, page) }),
   };
 }
 
 /** If several steps watch the same condition, the last one wins. */
-function healthChecksOf({ steps }: WorkPass): WorkEnd['healthChecks'] {
+function healthChecksOf({ steps }: WorkSession): WorkEnd['healthChecks'] {
   const byKey = new Map(
     steps
       .filter(({ state }) => state === 'Succeeded')
@@ -165,14 +170,14 @@ function healthChecksOf({ steps }: WorkPass): WorkEnd['healthChecks'] {
 }
 
 /** Returns the abort reason, even if a target had already failed. */
-function abortReason(pass: WorkPass): string | undefined {
-  const { abortRequestedBy: by, promotion } = pass;
-  if (pass.predatesPause) {
+function abortReason(session: WorkSession): string | undefined {
+  const { abortRequestedBy: by, promotion } = session;
+  if (session.predatesPause) {
     return ABORTED_BY_PAUSE;
   }
   const isExplained =
-    supersededBy(pass) ||
-    (by === ENGINE_ACTOR && pass.ref.kind === 'promotion');
+    supersededBy(session) ||
+    (by === ENGINE_ACTOR && session.ref.kind === 'promotion');
   return isExplained ? promotion?.message : by && abortedBy(by);
 }
 
@@ -180,21 +185,24 @@ function abortReason(pass: WorkPass): string | undefined {
  * Explains the final phase by the step that caused it, per target if there are
  * targets.
  */
-function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
+function messageFor(session: WorkSession, phase: EndPhase): string | undefined {
   if (phase === 'Aborted') {
-    const reason = abortReason(pass) ?? 'It was aborted.';
-    const failed = stepsAfterAbort(pass).find(
+    const reason = abortReason(session) ?? 'It was aborted.';
+    const failed = stepsAfterAbort(session).find(
       step => step.state !== 'Succeeded',
     );
     return failed
       ? `${reason} Cleanup failed. ${stepFailureMessage(failed)}`
       : reason;
   }
-  const targets = targetPhases(pass.plan.stage.promotion.steps, pass.steps);
+  const targets = targetPhases(
+    session.plan.stage.promotion.steps,
+    session.steps,
+  );
   if (targets.length === 0) {
-    return phase === 'Succeeded' ? undefined : failureMessage(pass, phase);
+    return phase === 'Succeeded' ? undefined : failureMessage(session, phase);
   }
-  const leftOpen = targetsLeftOpen(pass.steps);
+  const leftOpen = targetsLeftOpen(session.steps);
   const succeeded = targets.filter(
     target => target.phase === 'Succeeded' && !leftOpen.includes(target.target),
   );
@@ -204,7 +212,7 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   }
   const reasons = failed
     .slice(0, MAX_REPORTED_TARGETS)
-    .map(target => failureMessage(pass, target.phase, target.target));
+    .map(target => failureMessage(session, target.phase, target.target));
   const more = failed.length - reasons.length;
   return [
     ...reasons,
@@ -220,17 +228,17 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
 
 /** Describes the first step that ended in this phase. */
 function failureMessage(
-  pass: WorkPass,
+  session: WorkSession,
   phase: PromotionPhase,
   target?: string,
 ): string | undefined {
-  const step = pass.steps.find(
+  const step = session.steps.find(
     ({ index, state }) =>
       state === phase &&
-      definitionOf(pass, index).target === target &&
-      !continuesOnError(definitionOf(pass, index)),
+      definitionOf(session, index).target === target &&
+      !continuesOnError(definitionOf(session, index)),
   );
   // Messages about a task already name it, so its only step needs no prefix.
-  const isOnlyStep = pass.ref.kind === 'task' && pass.steps.length === 1;
+  const isOnlyStep = session.ref.kind === 'task' && session.steps.length === 1;
   return step && ((isOnlyStep && step.message) || stepFailureMessage(step));
 }

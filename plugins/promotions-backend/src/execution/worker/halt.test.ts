@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { LeaseLostError } from '../../database/Store';
 import { Bench } from './__testUtils__/bench';
 import { MemoryHost, StepSpec } from './__testUtils__/work';
-import { Halt } from './halt';
+import { Halt } from '../halt';
 
 const bench = new Bench(createMockDirectory());
 beforeEach(() => bench.clear());
@@ -124,7 +124,7 @@ describe('steps that call aborted()', () => {
     );
   });
 
-  it('have five minutes together, across passes', async () => {
+  it('have five minutes together, across sessions', async () => {
     const host = await abort([
       { ...cleanup, uses: 'running', id: 'slow' },
       cleanup,

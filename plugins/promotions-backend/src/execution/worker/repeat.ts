@@ -4,7 +4,7 @@ import {
   resetStep,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Work } from '../../engine/work/work';
-import { saveAll, WorkEnd, WorkPass } from './pass';
+import { saveAll, WorkEnd, WorkSession } from '../session/session';
 
 /** Returns when the next measurement is due, if that is in the future. */
 export function nextMeasurementAt(
@@ -21,13 +21,15 @@ export function nextMeasurementAt(
  *
  * @throws LeaseLostError
  */
-export async function resetPreviousMeasurement(pass: WorkPass): Promise<void> {
-  const nextAt = pass.task?.measurements?.nextAt;
-  const previous = pass.steps.filter(
+export async function resetPreviousMeasurement(
+  session: WorkSession,
+): Promise<void> {
+  const nextAt = session.task?.measurements?.nextAt;
+  const previous = session.steps.filter(
     ({ finishedAt }) =>
       nextAt && finishedAt && Date.parse(finishedAt) < Date.parse(nextAt),
   );
-  await saveAll(pass, previous.map(resetStep));
+  await saveAll(session, previous.map(resetStep));
 }
 
 /**
@@ -38,7 +40,7 @@ export async function resetPreviousMeasurement(pass: WorkPass): Promise<void> {
  * @throws LeaseLostError
  */
 export async function recordMeasurement(
-  { host, plan: { repeat }, steps, task }: WorkPass,
+  { host, plan: { repeat }, steps, task }: WorkSession,
   end: WorkEnd,
 ): Promise<WorkEnd | { phase: 'Running'; wakeAt: string }> {
   if (!repeat || !task?.measurements || end.phase === 'Aborted') {

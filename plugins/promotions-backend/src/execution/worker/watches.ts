@@ -9,7 +9,7 @@ import {
   HealthCheck,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { formatIssues } from '../stepContext/json';
+import { formatIssues } from '../../lib/plainJson';
 
 /** The context for validating health checks. */
 export interface WatchContext {

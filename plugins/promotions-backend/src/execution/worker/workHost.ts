@@ -21,12 +21,12 @@ import { readFacts, withPinnedInputs } from '../../engine/work/facts';
 import { PushGuard, UnreadableChangeError } from '../desiredState/PushGuard';
 import { MovedItemError } from '../desiredState/namedFields';
 import { VersionCheckError } from '../desiredState/VersionCheck';
-import { secretNames } from '../secrets/secrets';
+import { secretNames } from '../stepContext/secrets';
 import { writeUntilStored } from './writeUntilStored';
 import { LeaseRenewer } from '../leases/LeaseRenewer';
 import { findEarlierOutput } from '../stepContext/earlierOutput';
 import { LogSink } from '../logs/LogSink';
-import { WorkEnd, WorkHost, WorkLimits } from './pass';
+import { WorkEnd, WorkHost, WorkLimits } from '../session/session';
 import {
   EarlierWorkStore,
   findEarlierWork,
@@ -108,9 +108,9 @@ export function workHost(
   let attemptedOwnedWrite = false;
   const allowedSecrets = work.plan.keepsSecrets ? secretNames(work) : [];
   // A step must not fail because of the engine, such as when the database
-  // restarts. The pass ends instead. The step restarts as after a crash, once
+  // restarts. The session ends instead. The step restarts as after a crash, once
   // the lease has expired.
-  const endPass = (error: Error): never => {
+  const endSession = (error: Error): never => {
     const isRefusal =
       error instanceof MovedItemError ||
       error instanceof UnreadableChangeError ||
@@ -199,10 +199,12 @@ export function workHost(
     },
     ...(work.ref.kind === 'promotion' && {
       shippedChanges: async () =>
-        (await dependencies.shippedChanges?.(work.ref.id).catch(endPass)) ?? [],
-      promotedRevisions: id => store.readPromotedRevisions(id).catch(endPass),
+        (await dependencies.shippedChanges?.(work.ref.id).catch(endSession)) ??
+        [],
+      promotedRevisions: id =>
+        store.readPromotedRevisions(id).catch(endSession),
       earlierOutput: step =>
-        findEarlierOutput(store, work, step).catch(endPass),
+        findEarlierOutput(store, work, step).catch(endSession),
       committedFiles: {
         read: async () =>
           (await store.readPromotionChanges(work.ref.id)).committed,
@@ -224,10 +226,11 @@ export function workHost(
       await finish(engine, lease, end, written);
     },
     guard: guard && {
-      beforePush: (...args) => guard.beforePush(...args).catch(endPass),
-      beforeMerge: (...args) => guard.beforeMerge(...args).catch(endPass),
-      beforeUpdate: (...args) => guard.beforeUpdate(...args).catch(endPass),
-      holdsVersions: (...args) => guard.holdsVersions(...args).catch(endPass),
+      beforePush: (...args) => guard.beforePush(...args).catch(endSession),
+      beforeMerge: (...args) => guard.beforeMerge(...args).catch(endSession),
+      beforeUpdate: (...args) => guard.beforeUpdate(...args).catch(endSession),
+      holdsVersions: (...args) =>
+        guard.holdsVersions(...args).catch(endSession),
     },
     lookUpTag: dependencies.lookUpTag,
     checkAbort: async () => {

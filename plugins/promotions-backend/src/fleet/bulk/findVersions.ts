@@ -15,7 +15,7 @@ import {
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
-import { RowSource } from '../../database/fleet/sources';
+import { RowSource } from '../../database/pipelines/sources';
 import { Store } from '../../database/Store';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { StoredPlace } from '../../database/versions/VersionStore';

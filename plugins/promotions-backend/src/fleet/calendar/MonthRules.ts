@@ -11,7 +11,7 @@ import {
   RuledStage,
   Span,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { DatedFreeze } from '../../database/calendar/pastFreezes';
+import { DatedFreeze } from '../../database/administration/pastFreezes';
 import { toIso } from '../../database/sql/rows';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Reach } from './Reach';

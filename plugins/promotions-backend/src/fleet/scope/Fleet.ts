@@ -11,7 +11,6 @@ import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { Caller } from '../../permissions/Caller';
 import { Database } from '../../database/database';
-import { listEnvironments } from '../../database/administration/environments';
 import { freezes as storedFreezes } from '../../database/administration/rules';
 import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
@@ -26,6 +25,7 @@ import {
   projectFreezes,
 } from './rounds';
 import { toFacetFilters } from './facetFilters';
+import { listEnvironments } from '../../database/tables/environments';
 
 const CATCH_UP_INTERVAL = { seconds: 10 };
 

@@ -22,7 +22,7 @@ import {
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
-import { RowSource } from '../../database/fleet/sources';
+import { RowSource } from '../../database/pipelines/sources';
 import {
   FleetPipeline,
   FleetStage,

@@ -5,7 +5,7 @@ import {
   writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FoundRevision } from '@promotions/backstage-plugin-promotions-node';
-import { WritingStep } from '../../database/promotions/writers';
+import { PublishingStep } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';
 
 const MERGE_STEPS = [
@@ -25,7 +25,7 @@ const BATCH_SIZE = 100;
  * be a person's commit on a new branch
  */
 export async function recordedWriters(
-  store: Pick<Store, 'findWritingSteps'>,
+  store: Pick<Store, 'findPublishingSteps'>,
   pipelineId: string,
   revisions: FoundRevision[],
   { pushes = false } = {},
@@ -33,7 +33,7 @@ export async function recordedWriters(
   const writers: Array<string | undefined> = [];
   for (let start = 0; start < revisions.length; start += BATCH_SIZE) {
     const batch = revisions.slice(start, start + BATCH_SIZE);
-    const steps = await store.findWritingSteps({
+    const steps = await store.findPublishingSteps({
       pipelineId,
       uses: [...MERGE_STEPS, GIT_STEP.tag, ...(pushes ? [GIT_STEP.push] : [])],
       texts: batch.flatMap(({ commit, changeRequest }) => [
@@ -52,7 +52,7 @@ export function hasRepositoryKeyOf(a: unknown, b: string): boolean {
   return typeof a === 'string' && repositoryKey(a) === repositoryKey(b);
 }
 
-function wrote(step: WritingStep, found: FoundRevision): boolean {
+function wrote(step: PublishingStep, found: FoundRevision): boolean {
   const { repository, commit, tag, changeRequest } = found;
   // Tagging a commit does not make it the step's own.
   if ((step.uses === GIT_STEP.tag) !== (tag !== undefined)) {
@@ -60,10 +60,10 @@ function wrote(step: WritingStep, found: FoundRevision): boolean {
   }
   return (
     writesOf([step]).some(
-      left =>
-        left.revision === (tag ?? commit) &&
-        isPublished(left) &&
-        hasRepositoryKeyOf(left.repository, repository),
+      write =>
+        write.revision === (tag ?? commit) &&
+        isPublished(write) &&
+        hasRepositoryKeyOf(write.repository, repository),
     ) ||
     // A poll can see the merge before any step does.
     step.healthChecks.some(

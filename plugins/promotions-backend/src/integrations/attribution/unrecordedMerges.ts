@@ -20,7 +20,7 @@ export type AttributingPipeline = Pick<
  * @returns promotion or task IDs by merge commit
  */
 export async function unrecordedMerges(
-  store: Pick<Store, 'findWritingSteps' | 'listOpenRequestUrls'>,
+  store: Pick<Store, 'findPublishingSteps' | 'listOpenRequestUrls'>,
   forges: QueryContext,
   snapshot: AttributingPipeline,
   repository: string,
@@ -30,7 +30,7 @@ export async function unrecordedMerges(
   const open = await store.listOpenRequestUrls(pipelineId);
   const steps =
     open.length > 0
-      ? await store.findWritingSteps({
+      ? await store.findPublishingSteps({
           pipelineId,
           uses: [GIT_STEP.openRequest],
           texts: ['"number":'],

@@ -1,9 +1,9 @@
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ForgeReports } from '../../database/forges/reports';
 import { PipelineChanges } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { ReportOptions, ReportRound } from './ReportRound';
 import { reportsOf } from './reportsOf';
+import { ForgeReports } from '../../database/types/changes';
 
 /** Number of stages that one replica reports concurrently. */
 const CONCURRENCY = 4;

@@ -9,9 +9,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hash } from 'node:crypto';
 import { Outbounds } from '../../outbound';
-import { ForgeReports, ReportSubject } from '../../database/forges/reports';
 import { PipelineChanges } from '../../database/Store';
 import { commitsOf } from './repositories';
+import { ForgeReports, ReportSubject } from '../../database/types/changes';
 
 type Grants = Pick<Outbounds, 'forgeEnvironment'>;
 

@@ -7,7 +7,7 @@ import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
-import { OutboxMessage, dataOf } from '../../database/outbox/messages';
+import { OutboxMessage, dataOf } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
   audiences: Audience[];

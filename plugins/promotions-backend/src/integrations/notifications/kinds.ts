@@ -1,4 +1,4 @@
-import { OutboxMessage } from '../../database/outbox/messages';
+import { OutboxMessage } from '../../database/types/outboxMessages';
 
 /** Each kind is a notification topic that users can turn off. */
 export const NOTIFICATION_KINDS = [

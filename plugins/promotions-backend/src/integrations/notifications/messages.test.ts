@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor, Subject } from './messages';
-import { OutboxMessage } from '../../database/outbox/messages';
+import { OutboxMessage } from '../../database/types/outboxMessages';
 
 const pipeline = {
   id: 'pipe',

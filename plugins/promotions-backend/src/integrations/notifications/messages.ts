@@ -41,7 +41,7 @@ import {
   Text,
   unhealthyText,
 } from './texts';
-import { dataOf, OutboxMessage } from '../../database/outbox/messages';
+import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
 
 /** The data that a notification is built from. */
 export interface Subject {

@@ -13,7 +13,7 @@ import {
   stallOf,
   supersededBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ForwardedData } from '../../database/outbox/messages';
+import { ForwardedData } from '../../database/types/outboxMessages';
 
 /** The text of a notification, without the cause. */
 export interface Text {

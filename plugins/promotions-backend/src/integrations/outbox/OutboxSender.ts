@@ -12,7 +12,10 @@ import {
   toOutboxMessage,
 } from './outboxParts';
 import { withTimeout } from '../../lib/timeout';
-import { OutboxMessage, TimelineMessage } from '../../database/outbox/messages';
+import {
+  OutboxMessage,
+  TimelineMessage,
+} from '../../database/types/outboxMessages';
 
 /** Side effects of committed changes. Each may run more than once. */
 export interface Effects {

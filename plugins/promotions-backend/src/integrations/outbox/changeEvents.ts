@@ -3,7 +3,7 @@ import {
   PROMOTIONS_TOPIC,
   PromotionsEvent,
 } from '@promotions/backstage-plugin-promotions-node';
-import { TimelineMessage } from '../../database/outbox/messages';
+import { TimelineMessage } from '../../database/types/outboxMessages';
 
 /**
  * Publishes a timeline entry. Includes only IDs and kinds, since subscribers

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
-import { OutboxMessage } from '../../database/outbox/messages';
+import { OutboxMessage } from '../../database/types/outboxMessages';
 
 /** A failed delivery attempt. */
 export interface Failure {

@@ -346,7 +346,8 @@ export function createRevisionMatcher(
   histories?: Pick<HistorySearch, 'request'>,
 ): RevisionMatcher {
   return new RevisionMatcher({
-    query: (id, query) => queryPipeline(access, id, query, { withLeft: true }),
+    query: (id, query) =>
+      queryPipeline(access, id, query, { withPublished: true }),
     pipelines: new DeclaredPipelines(access.store),
     searchHistory: (id, lookup) => histories?.request(id, [lookup]),
     now: access.now,

@@ -26,18 +26,18 @@ export function promotedSources(
   place: { stage: Stage; target: string },
   { sources = [], revisions }: Pick<SeenDeployment, 'sources' | 'revisions'>,
 ): string[] {
-  const left = promotedRevisionsFor(snapshot, place);
+  const published = promotedRevisionsFor(snapshot, place);
   const exact = ({ revision }: PromotedRevision) =>
     sources.find(item => outsideLikeness(revision, item.revision) > 0);
   if (revisions.length === 0) {
-    return left.flatMap(item => exact(item)?.revision ?? []).slice(0, 1);
+    return published.flatMap(item => exact(item)?.revision ?? []).slice(0, 1);
   }
   requireFreight(snapshot, { revisions: sources.map(it => it.revision) });
   const written = place.stage.freight.flatMap(({ origin }) => {
     const freight = snapshot.freight.filter(item => item.origin === origin);
     return (
       sources.find(source => isChartOfOne(freight, source)) ??
-      left
+      published
         .filter(item => freight.some(({ id }) => id === item.freight))
         .flatMap(item => exact(item) ?? inRepository(sources, item) ?? [])
         .slice(0, 1)
@@ -58,9 +58,9 @@ export function promotedSources(
   const pushed = sources
     .filter(({ revision }) => commitOf(revision))
     .find(({ repository }) =>
-      left.length === 0
+      published.length === 0
         ? pushes
-        : !repository && left.some(item => item.repository),
+        : !repository && published.some(item => item.repository),
     );
   const source = pushed ?? meaning('freight') ?? meaning('open');
   return [(source ?? sources[0]).revision];

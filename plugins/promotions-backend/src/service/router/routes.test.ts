@@ -8,7 +8,7 @@ import {
   autoPromotionPolicy,
   createTestApi,
 } from '@promotions/testkit/api';
-import { upsertSteps } from '../../database/promotions/steps';
+import { upsertSteps } from '../../database/steps/steps';
 import { expectResponse } from './__testUtils__/expectResponse';
 
 const artifact = { kind: 'generic', name: 'app', version: '1.0.0' };

@@ -22,7 +22,7 @@ import { LRUCache } from 'lru-cache';
 import { hash } from 'node:crypto';
 import { DocumentFilesOptions } from '../../catalog/DocumentFiles';
 import { findEntity } from '../../catalog/entities';
-import { isTemplateRef } from '../../database/identity/matching/locations';
+import { isTemplateRef } from '../../database/identityMatching/locations';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Store } from '../../database/Store';
 import { runInSlices } from '../../lib/timeSlices';

@@ -1,4 +1,4 @@
-import { backfillChangeLog } from '../../database/changeLog/backfill';
+import { backfillChangeLog } from '../../database/backfillChangeLog';
 import { startDelivery } from '../../fleet/delivery/startDelivery';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';

@@ -22,9 +22,9 @@ export function writesOf<Step extends PartialStep>(
 ): StepWrite<Step>[] {
   return steps.flatMap((step): StepWrite<Step>[] => {
     const result = isProposal(step, steps) ? 'proposed' : 'landed';
-    const left = step.left ?? legacyPush(step);
-    if (left) {
-      return left.map(revision => ({
+    const published = step.left ?? legacyPush(step);
+    if (published) {
+      return published.map(revision => ({
         ...revision,
         step,
         result: revision.unchanged ? 'unchanged' : result,

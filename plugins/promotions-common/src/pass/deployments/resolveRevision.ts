@@ -75,11 +75,11 @@ export function resolveRevision(
   place: ReportedPlace,
   revision: string,
 ): ResolvedRevision {
-  const left = promotedRevisionsFor(snapshot, place);
+  const published = promotedRevisionsFor(snapshot, place);
   return (
-    byPromotion(snapshot, place.stage, left, revision) ??
+    byPromotion(snapshot, place.stage, published, revision) ??
     byArtifact(snapshot, place.stage, revision) ??
-    byContents(snapshot, place, left, revision)
+    byContents(snapshot, place, published, revision)
   );
 }
 
@@ -100,20 +100,22 @@ export function promotedRevisionsFor(
 function byPromotion(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  left: PromotedRevision[],
+  published: PromotedRevision[],
   revision: string,
 ): ResolvedRevision | undefined {
-  const scores = left.map(item => outsideLikeness(item.revision, revision));
+  const scores = published.map(item =>
+    outsideLikeness(item.revision, revision),
+  );
   const best = Math.max(0, ...scores);
   if (best === 0) {
     return undefined;
   }
-  const matched = left.filter((_, index) => scores[index] === best);
+  const matched = published.filter((_, index) => scores[index] === best);
   // Revisions with the same prefix can differ.
   const isOne =
     best === 2 || new Set(matched.map(item => item.revision)).size < 2;
   return isOne
-    ? withEarlier(snapshot, stage, left, matched[0])
+    ? withEarlier(snapshot, stage, published, matched[0])
     : { kind: 'ambiguous', freight: distinctFreight(snapshot, matched) };
 }
 
@@ -124,13 +126,13 @@ function byPromotion(
 function withEarlier(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  left: PromotedRevision[],
+  published: PromotedRevision[],
   matched: PromotedRevision,
 ): ResolvedRevision | undefined {
   const [freight, ...earlier] = distinctFreight(
     snapshot,
-    left
-      .slice(left.indexOf(matched))
+    published
+      .slice(published.indexOf(matched))
       .filter(
         ({ repository, branch }) =>
           repository === matched.repository && branch === matched.branch,
@@ -151,9 +153,9 @@ function withEarlier(
 /** The distinct freight of the revisions, in order. */
 function distinctFreight(
   { freight }: PipelineSnapshot,
-  left: PromotedRevision[],
+  published: PromotedRevision[],
 ): FreightWithStatus[] {
-  const ids = new Set(left.map(item => item.freight));
+  const ids = new Set(published.map(item => item.freight));
   return [...ids].flatMap(id => freight.find(item => item.id === id) ?? []);
 }
 
@@ -207,12 +209,12 @@ function promotedAmong(
 function byContents(
   snapshot: PipelineSnapshot,
   { stage, target }: ReportedPlace,
-  left: PromotedRevision[],
+  published: PromotedRevision[],
   revision: string,
 ): ResolvedRevision {
   const commit = commitOf(revision);
   const among = [
-    ...left.flatMap(({ revision: own, repository }) => {
+    ...published.flatMap(({ revision: own, repository }) => {
       const hash = commitOf(own);
       return hash && repository ? [{ repository, commit: hash }] : [];
     }),
@@ -236,7 +238,7 @@ function byContents(
   const newest = among.find(item => ancestors.includes(item.commit));
   return (
     (newest &&
-      (byPromotion(snapshot, stage, left, newest.commit) ??
+      (byPromotion(snapshot, stage, published, newest.commit) ??
         byArtifact(snapshot, stage, newest.commit))) ?? { kind: 'unknown' }
   );
 }

@@ -7,7 +7,7 @@ import {
   readPromotionChanges,
 } from '../../promotions/promotionChanges';
 import { toJson } from '../../sql/rows';
-import { allLines, deleteLines } from '../../promotions/stepLogs';
+import { allLines, deleteLines } from '../../steps/stepLogs';
 import { ArchiveOptions, insertArchiveRows, lockRows } from './records';
 
 const FINISHED = "phase not in ('Pending', 'Running')";

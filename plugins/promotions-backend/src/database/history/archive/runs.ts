@@ -3,8 +3,8 @@ import { storeReleases } from '../../changeLog/releases';
 import { keyIn } from '../../sql/dialect';
 import { getRun } from '../../stageRuns/runs';
 import { toJson } from '../../sql/rows';
-import { readSteps } from '../../promotions/steps';
-import { allLines, deleteLines } from '../../promotions/stepLogs';
+import { readSteps } from '../../steps/steps';
+import { allLines, deleteLines } from '../../steps/stepLogs';
 import { ArchiveOptions, insertArchiveRows, lockRows } from './records';
 
 interface RunRow {

@@ -21,7 +21,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { z } from 'zod';
 import { LeaseLostError, NewLogLine } from '../../../database/Store';
-import { advance, Halt, PassResult, WorkHost } from '../advance';
+import { advance, Halt, SessionResult, WorkHost } from '../advance';
 import { LogSink } from '../../logs/LogSink';
 import { ofPromotion, Work } from '../../../engine/work/work';
 
@@ -117,7 +117,7 @@ const facts: PromotionFacts = {
 };
 
 /**
- * An in-memory host. Stores steps as JSON, so that a later pass sees only what
+ * An in-memory host. Stores steps as JSON, so that a later session sees only what
  * was stored.
  */
 export class MemoryHost {
@@ -162,21 +162,21 @@ export class MemoryHost {
     this.#stop.abort(new Halt(kind));
   }
 
-  /** Runs one pass from the stored state. */
-  async advance(): Promise<PassResult> {
+  /** Runs one session from the stored state. */
+  async advance(): Promise<SessionResult> {
     return advance({ ...this.work, steps: this.steps }, this.#host());
   }
 
-  /** Runs passes until the work ends, advancing the clock to each `wakeAt`. */
-  async untilItEnds(): Promise<PassResult> {
-    for (let passes = 0; passes < 100; passes++) {
+  /** Runs sessions until the work ends, advancing the clock to each `wakeAt`. */
+  async untilItEnds(): Promise<SessionResult> {
+    for (let sessions = 0; sessions < 100; sessions++) {
       const result = await this.advance();
       if (result.phase !== 'Running') {
         return result;
       }
       this.time = Math.max(this.time, Date.parse(result.wakeAt));
     }
-    throw new Error('The work did not end within 100 passes.');
+    throw new Error('The work did not end within 100 sessions.');
   }
 
   #host(): WorkHost {

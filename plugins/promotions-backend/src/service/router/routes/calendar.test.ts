@@ -5,7 +5,7 @@ import {
   autoPromotionPolicy,
   BEN,
 } from '@promotions/testkit/api';
-import { savePastFreeze } from '../../../database/calendar/pastFreezes';
+import { savePastFreeze } from '../../../database/administration/pastFreezes';
 import { queriesOf } from '../../../database/__testUtils__/queries';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
 

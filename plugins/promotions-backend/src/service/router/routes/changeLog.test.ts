@@ -23,7 +23,7 @@ import { aPolicy, linearPipeline } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { service } from '../../../catalog/templates/__testUtils__/service';
 import { downTo } from '../../../database/__testUtils__/migrations';
-import { backfillChangeLog } from '../../../database/changeLog/backfill';
+import { backfillChangeLog } from '../../../database/backfillChangeLog';
 import { updateEntry } from '../../../database/changeLog/entries';
 import { migrate } from '../../../database/migrations/migrate';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';

@@ -1,4 +1,4 @@
-import { OutboxMessage } from '../../../../database/outbox/messages';
+import { OutboxMessage } from '../../../../database/types/outboxMessages';
 import { notificationKind } from '../../../../integrations/notifications/kinds';
 import type { Simulation } from './Simulation';
 import { PROGRESS_DEADLINE, SECOND, Site } from './world';

@@ -2,7 +2,7 @@ import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { hasEnded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { idempotencyKeyOf } from '../../engine/work/work';
-import { WorkPass } from '../worker/pass';
+import { WorkSession } from './session';
 
 /** Whether a step changes nothing but the working directory and its output. */
 export function isRerunnable(runner: StepRunner | undefined): boolean {
@@ -14,18 +14,20 @@ export function isRerunnable(runner: StepRunner | undefined): boolean {
  * key.
  */
 export function stepsToRerun(
-  pass: WorkPass,
+  session: WorkSession,
   requester: StepRecord,
   from: string,
 ): StepRecord[] {
-  const before = pass.steps
+  const before = session.steps
     .slice(0, requester.index)
     .filter(step => step.target === requester.target && hasEnded(step));
-  const first = before.findIndex(step => idempotencyKeyOf(pass, step) === from);
+  const first = before.findIndex(
+    step => idempotencyKeyOf(session, step) === from,
+  );
   return before.filter(
     (step, position) =>
       first >= 0 &&
       (position === first ||
-        (position > first && isRerunnable(pass.host.runner(step.uses)))),
+        (position > first && isRerunnable(session.host.runner(step.uses)))),
   );
 }

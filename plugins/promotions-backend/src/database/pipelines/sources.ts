@@ -3,13 +3,13 @@ import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows } from '../sql/dialect';
-import { PipelineRow } from '../pipelines/pipelines';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { toCurrent } from '../stageRuns/stays';
 import { TABLES } from '../tables';
 import { freight } from '../tables/freight';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
+import { PipelineRow } from '../tables/pipelines';
 
 /** The pipeline data that a fleet row is built from. */
 export type RowSource = Awaited<ReturnType<typeof readSources>>[number];

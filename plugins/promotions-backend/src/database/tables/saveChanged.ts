@@ -1,8 +1,8 @@
 import { Knex } from 'knex';
-import { inBatches } from './rows';
-import { Changed, FACT_NAMES, TableChanges, TABLES } from '../tables';
-import { Table } from '../tables/Table';
-import { queueInsert } from './batchedInserts';
+import { inBatches } from '../sql/rows';
+import { Changed, FACT_NAMES, TableChanges, TABLES } from './index';
+import { Table } from './Table';
+import { queueInsert } from '../sql/batchedInserts';
 
 /** Tables that are written by a plain upsert on their key. */
 const KEYED_TABLES = [

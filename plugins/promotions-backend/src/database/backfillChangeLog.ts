@@ -8,17 +8,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
-import { messageOf } from '../../lib/messageOf';
-import { Database } from '../database';
-import { TimelineRow, toEntry } from '../history/timeline';
-import { PipelineRow } from '../pipelines/pipelines';
-import { fromJson, Millis } from '../sql/rows';
-import { environmentsIn } from '../transactionEnvironments';
-import { oldRuleChangeId } from './backfillRules';
-import { addEntries } from './entries';
-import { namesOf, stageEnvironments } from './pipelines';
-import { lockPipeline, LoggedWork, readWork, saveWork } from './work';
-import { ownWrites } from './writes';
+import { messageOf } from '../lib/messageOf';
+import { Database } from './database';
+import { TimelineRow, toEntry } from './history/timeline';
+import { fromJson, Millis } from './sql/rows';
+import { environmentsIn } from './transactionEnvironments';
+import { oldRuleChangeId } from './administration/backfillRules';
+import { addEntries } from './changeLog/entries';
+import { namesOf, stageEnvironments } from './changeLog/pipelines';
+import { lockPipeline, LoggedWork, readWork, saveWork } from './changeLog/work';
+import { ownWrites } from './changeLog/writes';
+import { PipelineRow } from './tables/pipelines';
 
 /** Small, because an archived record includes its logs. */
 const BATCH_SIZE = 50;

@@ -9,14 +9,14 @@ import {
   RECENT_PROMOTIONS,
   WritingStep,
   WrittenField,
-} from '../../database/promotions/versionFields';
+} from '../../../database/promotions/versionFields';
 import {
   changePipeline,
   EngineSnapshot,
   PipelineAccess,
-} from '../../engine/changePipeline';
-import { withEarlierFreight } from '../../engine/commands/freight/createFreight';
-import { Write, writesTo } from '../desiredState/writes';
+} from '../../../engine/changePipeline';
+import { withEarlierFreight } from '../../../engine/commands/freight/createFreight';
+import { Write, writesTo } from '../writes';
 import { findReplaced } from './findReplaced';
 
 interface FirstRelease {

@@ -11,7 +11,7 @@ import {
   parseReference,
   withJoinedDigests,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WrittenField } from '../../database/promotions/versionFields';
+import { WrittenField } from '../../../database/promotions/versionFields';
 
 /** Excludes the placeholders of a service that was never deployed. */
 const VERSION =

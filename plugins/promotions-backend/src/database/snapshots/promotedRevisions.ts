@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { recordWork } from '../changeLog/work';
 import { compact, fromJson, optional, toJson } from '../sql/rows';
 import { selectCurrent } from '../stageRuns/stays';
-import { selectInFlight } from '../snapshots/snapshotPromotions';
+import { selectInFlight } from './snapshotPromotions';
 
 /**
  * Number of recent promotions whose external revisions are read, in addition to
@@ -66,10 +66,10 @@ export async function readPromotedRevisions(
     );
   return rows.flatMap(row => {
     const members = fromJson<string[]>(row.freight);
-    return fromJson<OutsideRevision[]>(row.left_outside).flatMap(left =>
+    return fromJson<OutsideRevision[]>(row.left_outside).flatMap(published =>
       members.map(freight =>
         compact({
-          ...left,
+          ...published,
           promotionId: row.id,
           stage: row.stage,
           target: optional(row.target),

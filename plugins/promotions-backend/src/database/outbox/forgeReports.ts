@@ -1,26 +1,7 @@
-import {
-  ForgeDeployment,
-  ForgeDeploymentState,
-} from '@promotions/backstage-plugin-promotions-node';
+import { ForgeDeploymentState } from '@promotions/backstage-plugin-promotions-node';
 import { Knex } from 'knex';
 import { inBatches, toJson } from '../sql/rows';
-
-/**
- * The details of a forge deployment that are fixed when its promotion starts.
- */
-export interface ReportSubject {
-  stage: string;
-  promotionId: string;
-  /**
-   * The stage's environment, which determines grants. Not the environment name
-   * in the forge.
-   */
-  stageEnvironment?: string;
-  freight: string;
-  version: string;
-  repository: string;
-  deployment: Omit<ForgeDeployment, 'state' | 'description' | 'url'>;
-}
+import { ForgeReports } from '../types/changes';
 
 /** State of a deployment as last reported to the forge. */
 export interface ReportProgress {
@@ -30,13 +11,6 @@ export interface ReportProgress {
   told?: ForgeDeploymentState;
   failingSince?: string;
   givenUp?: boolean;
-}
-
-/** The reports to forges that a pipeline change requires. */
-export interface ForgeReports {
-  started: ReportSubject[];
-  /** Stages in which a deployment may have changed state. */
-  stages: string[];
 }
 
 /**

@@ -11,7 +11,7 @@ const MAX_DELAY_MS = 500;
 type SaveSteps = (steps: StepRecord[]) => Promise<void>;
 
 /**
- * Batches the step writes of one pass. A step without side effects can be
+ * Batches the step writes of one session. A step without side effects can be
  * repeated, so its write may be deferred. Everything is flushed before the next
  * side effect.
  */

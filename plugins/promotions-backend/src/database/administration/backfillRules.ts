@@ -5,10 +5,9 @@ import {
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { listEnvironments } from '../administration/environments';
-import { freezes, policies } from '../administration/rules';
+import { freezes, policies } from './rules';
 import { fromJson } from '../sql/rows';
-import { digestOf } from './entries';
+import { digestOf } from '../changeLog/entries';
 import {
   environmentState,
   freezeState,
@@ -17,7 +16,8 @@ import {
   rolloutState,
   RuleState,
   templateState,
-} from './rules';
+} from '../changeLog/rules';
+import { listEnvironments } from '../tables/environments';
 
 /** Identifies an old change, which the timelines of many stages also mention. */
 export function oldRuleChangeId(kind: string, name: unknown, at: string) {

@@ -1,6 +1,6 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { AttemptOutcome, hasFailed } from '../retries/runAttempt';
-import { WorkPass } from '../worker/pass';
+import { AttemptOutcome, hasFailed } from '../stepContext/runAttempt';
+import { WorkSession } from '../session/session';
 
 /**
  * Copies the message of a result to the step's log, because the step record
@@ -8,7 +8,7 @@ import { WorkPass } from '../worker/pass';
  * Secrets are already masked.
  */
 export function logResult(
-  { ref, host }: WorkPass,
+  { ref, host }: WorkSession,
   step: StepRecord,
   outcome: AttemptOutcome,
 ): void {

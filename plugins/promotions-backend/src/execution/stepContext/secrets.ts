@@ -11,28 +11,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
-import { RenderError } from '../stepContext/errors';
-import { Mask } from './Mask';
-import { WorkPass } from '../worker/pass';
-import { OutputSealer } from './OutputSealer';
-import { HIDDEN } from './SecretFlow';
+import { RenderError } from '../RenderError';
+import { Mask } from '../secrets/Mask';
+import { WorkSession } from '../session/session';
+import { OutputSealer } from '../secrets/OutputSealer';
+import { HIDDEN } from '../secrets/SecretFlow';
 import { definitionOf, Work } from '../../engine/work/work';
-
-/** The secrets that go into a step. */
-export interface StepSecrets {
-  /** The secrets that the step names, by name. */
-  values: Record<string, string>;
-  /** Changes when a secret of the work is rotated or loses its grant. */
-  fingerprint: string;
-  /** The keys of `with` that contain a secret or a secret output. */
-  fields: string[];
-  /** Whether `with` reads a secret output of an earlier step. */
-  readsOutputs: boolean;
-  /** The work to render `with` against. */
-  work: StepWork;
-  mask: Mask;
-  sealer: OutputSealer;
-}
+import { StepSecrets } from '../secrets/StepSecrets';
 
 /**
  * Resolves the secrets of a step, as they are granted now. Those of the other
@@ -42,13 +27,13 @@ export interface StepSecrets {
  * is not granted, or is in a field that accepts none
  */
 export async function secretsOf(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   runner: StepRunner,
 ): Promise<StepSecrets> {
-  const definition = definitionOf(pass, index);
+  const definition = definitionOf(session, index);
   const names = stepSecrets(definition);
-  const derived = fieldsWithSecretOutputs(pass, index);
+  const derived = fieldsWithSecretOutputs(session, index);
   const fields = [...new Set([...fieldsWithSecrets(definition), ...derived])];
   for (const field of fields) {
     const refusal = secretFieldRefusal(runner, field);
@@ -60,7 +45,7 @@ export async function secretsOf(
       );
     }
   }
-  const { granted, refusal, sealer } = await grantedSecrets(pass);
+  const { granted, refusal, sealer } = await grantedSecrets(session);
   const values = [...names].map(name => {
     const value = granted.get(name);
     if (value === undefined) {
@@ -72,49 +57,51 @@ export async function secretsOf(
   });
   const readsOutputs = derived.length > 0;
   const outputs = readsOutputs
-    ? pass.steps.flatMap(step => textsIn(sealer.secretOutputs(step)))
+    ? session.steps.flatMap(step => textsIn(sealer.secretOutputs(step)))
     : [];
   return {
     values: Object.fromEntries(values),
     fingerprint: createHash('sha256')
-      .update(JSON.stringify([pass.ref.id, ...[...granted].sort()]))
+      .update(JSON.stringify([session.ref.id, ...[...granted].sort()]))
       .digest('base64'),
     fields,
     readsOutputs,
-    work: readsOutputs ? withOpenOutputs(pass, sealer) : pass,
-    mask: new Mask([...pass.masked, ...outputs]),
+    work: readsOutputs ? withOpenOutputs(session, sealer) : session,
+    mask: new Mask([...session.masked, ...outputs]),
     sealer,
   };
 }
 
 /** Evaluates the `if` of a step, which may read secret outputs. */
 export async function decideStartWithSecrets(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
 ): Promise<StartDecision> {
-  if (!conditionReadsSecretOutput(pass, index)) {
-    return decideStart(pass, index);
+  if (!conditionReadsSecretOutput(session, index)) {
+    return decideStart(session, index);
   }
-  const { sealer } = await grantedSecrets(pass);
-  const decision = decideStart(withOpenOutputs(pass, sealer), index);
+  const { sealer } = await grantedSecrets(session);
+  const decision = decideStart(withOpenOutputs(session, sealer), index);
   return !decision.start && decision.state === 'Errored'
     ? { ...decision, message: `The condition is not valid. ${HIDDEN}` }
     : decision;
 }
 
 /** The granted secrets among those that any step of the work names. */
-async function grantedSecrets(pass: WorkPass) {
-  const names = secretNames(pass);
+async function grantedSecrets(session: WorkSession) {
+  const names = secretNames(session);
   const all =
-    names.length > 0 ? await pass.host.secrets(pass.task?.readOnly) : undefined;
+    names.length > 0
+      ? await session.host.secrets(session.task?.readOnly)
+      : undefined;
   const granted = new Map(
     [...(all?.values ?? [])].filter(([name]) => names.includes(name)),
   );
-  granted.forEach(value => pass.masked.add(value));
+  granted.forEach(value => session.masked.add(value));
   return {
     granted,
     refusal: (name: string) => all?.refusal(name),
-    sealer: new OutputSealer(pass.ref.id, granted),
+    sealer: new OutputSealer(session.ref.id, granted),
   };
 }
 

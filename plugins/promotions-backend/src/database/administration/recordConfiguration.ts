@@ -16,7 +16,7 @@ import {
   rolloutState,
   RuleState,
   templateState,
-} from './rules';
+} from '../changeLog/rules';
 
 /** The rules in the Backstage configuration. */
 export interface Configuration {

@@ -22,33 +22,35 @@ import {
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
+  PlannedMerge,
+  PlannedPush,
+  PlannedUpdate,
   TaggedImage,
   TagTarget,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GrantedSecrets } from '../../outbound';
-import { LogLimits } from '../../database/promotions/stepLogs';
+import { LogLimits } from '../../database/steps/stepLogs';
 import { TaskProgress } from '../../engine/commands/stageRuns/saveTaskProgress';
 import { LeaseRef } from '../../engine/work/leaseRef';
-import type { PushGuard } from '../desiredState/PushGuard';
 import { HeldLeases } from '../leases/HeldLeases';
 import { ResourceLeases } from '../leases/ResourceLeases';
 import { LogSink } from '../logs/LogSink';
-import type { EarlierWork } from '../pullRequests/staleRequests';
+import { Mask } from '../secrets/Mask';
 import { StepWriter } from './StepWriter';
 import { Work } from '../../engine/work/work';
-import { WorkDirs } from '../workDirs/WorkDirs';
+import { WorkDirs } from './WorkDirs';
 
 export type EndPhase = Exclude<PromotionPhase, 'Pending' | 'Running'>;
 
 /**
- * The environment in which work runs. Any error that it throws ends the pass,
- * and the next pass resumes from the stored state.
+ * The environment in which work runs. Any error that it throws ends the session,
+ * and the next session resumes from the stored state.
  */
 export interface WorkHost {
   now(): Date;
   runner(uses: string): StepRunner | undefined;
   /**
-   * Loads the data that expressions and steps can read. Cached for the pass.
+   * Loads the data that expressions and steps can read. Cached for the session.
    */
   facts(): Promise<PromotionFacts>;
   /**
@@ -117,10 +119,7 @@ export interface WorkHost {
    */
   checkAbort?(): Promise<void>;
   /** Absent in previews, which push nothing. */
-  guard?: Pick<
-    PushGuard,
-    'beforePush' | 'beforeMerge' | 'beforeUpdate' | 'holdsVersions'
-  >;
+  guard?: WriteGuard;
   /** Absent in previews. */
   lookUpTag?(
     pipelineId: string,
@@ -145,7 +144,7 @@ export interface WorkHost {
     run: (trace: TraceContext | undefined) => Promise<T>,
   ): Promise<T>;
   log: LogSink;
-  /** Aborted with a `Halt` when the pass must end early. */
+  /** Aborted with a `Halt` when the session must end early. */
   halt: AbortSignal;
   /** Whether the worker is shutting down and must not start another step. */
   draining?(): boolean;
@@ -167,6 +166,30 @@ export interface WorkHost {
   rebuildDelayMs?: number;
 }
 
+/** The checks of a step's writes. `PushGuard` implements and documents them. */
+interface WriteGuard {
+  beforePush(
+    session: WorkSession,
+    step: { index: number; mask: Mask },
+    push: PlannedPush,
+  ): Promise<void>;
+  beforeMerge(
+    session: WorkSession,
+    index: number,
+    merge: PlannedMerge,
+  ): Promise<void>;
+  beforeUpdate(
+    session: WorkSession,
+    index: number,
+    update: PlannedUpdate,
+  ): Promise<void>;
+  holdsVersions(
+    work: Work,
+    target: string | undefined,
+    commit: string,
+  ): Promise<boolean>;
+}
+
 /** Size limits for the logs and outputs of steps. */
 export interface WorkLimits extends LogLimits {
   /** Maximum size of a step's output, as JSON. */
@@ -184,8 +207,8 @@ export interface WorkEnd {
   measurements?: Measurements;
 }
 
-/** The state of one pass: a single run of the work under one lease. */
-export interface WorkPass extends Work {
+/** The state of a worker while it runs the work under one lease. */
+export interface WorkSession extends Work {
   host: WorkHost;
   facts: PromotionFacts;
   workDirs: WorkDirs;
@@ -195,10 +218,10 @@ export interface WorkPass extends Work {
   masked: Set<string>;
 }
 
-export async function createPass(
+export async function createSession(
   work: Work,
   host: WorkHost,
-): Promise<WorkPass> {
+): Promise<WorkSession> {
   const facts = await host.facts();
   return {
     ...work,
@@ -216,14 +239,17 @@ export async function createPass(
 const FIRST_FENCE = 1;
 
 /**
- * Stores a step and updates the pass. Writes of pure steps are deferred, but
+ * Stores a step and updates the session. Writes of pure steps are deferred, but
  * only under the first lease: after a takeover each start is stored at once, to
  * detect a step that crashes the process.
  *
  * @throws LeaseLostError
  */
-export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
-  const { host, steps, writer } = pass;
+export async function save(
+  session: WorkSession,
+  step: StepRecord,
+): Promise<void> {
+  const { host, steps, writer } = session;
   const canWait =
     host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST_FENCE;
   await writer.save([step], canWait);
@@ -232,14 +258,14 @@ export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
 
 /** Stores steps in one transaction. @throws LeaseLostError */
 export async function saveAll(
-  pass: WorkPass,
+  session: WorkSession,
   steps: StepRecord[],
 ): Promise<void> {
   if (steps.length > 0) {
-    await pass.writer.save(steps);
+    await session.writer.save(steps);
   }
   for (const step of steps) {
-    pass.steps[step.index] = step;
+    session.steps[step.index] = step;
   }
 }
 
@@ -249,10 +275,19 @@ export async function saveAll(
  * @throws LeaseLostError
  */
 export async function end(
-  pass: WorkPass,
+  session: WorkSession,
   index: number,
   state: 'Skipped' | 'Aborted' | 'Errored',
   message: string,
 ): Promise<void> {
-  await save(pass, endStep(pass.steps[index], state, message, pass.host.now()));
+  await save(
+    session,
+    endStep(session.steps[index], state, message, session.host.now()),
+  );
+}
+
+/** A finished promotion, and its steps whose pull request may still be open. */
+export interface EarlierWork {
+  work: Work;
+  steps: StepRecord[];
 }

@@ -1,7 +1,7 @@
 import { Knex } from 'knex';
-import { pendingEvents } from '../events/events';
-import { leaseExpired, WORK } from '../leases/leases';
-import { Millis, toOptionalIso } from '../sql/rows';
+import { pendingEvents } from './events/events';
+import { leaseExpired, WORK } from './leases/leases';
+import { Millis, toOptionalIso } from './sql/rows';
 
 interface Waiting {
   waiting: number;

@@ -7,11 +7,11 @@ import {
   Mark,
   marksOf,
   MAX_MARKS,
-} from './matching/fingerprint';
-import { fileOf, hasSameHome } from './matching/locations';
-import { isWritten, Unchecked } from './matching/resemblance';
-import { PipelineRow } from '../pipelines/pipelines';
+} from '../identityMatching/fingerprint';
+import { fileOf, hasSameHome } from '../identityMatching/locations';
+import { isWritten, Unchecked } from '../identityMatching/resemblance';
 import { fromJson, fromOptionalJson, toJson } from '../sql/rows';
+import { PipelineRow } from '../tables/pipelines';
 
 type IdentityColumns = Pick<
   PipelineRow,

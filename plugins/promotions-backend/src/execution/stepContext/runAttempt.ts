@@ -1,6 +1,7 @@
 import { resultWithin, MAX_TIMER_MS } from '../../lib/timeout';
-import { Halt, haltOf } from '../worker/halt';
-import { resultOfError, ParsedStepResult } from './result';
+import { Halt, haltOf } from '../halt';
+import { resultOfError } from './result';
+import { ParsedStepResult } from '../ParsedStepResult';
 
 export type AttemptOutcome =
   | { kind: 'result'; result: ParsedStepResult }

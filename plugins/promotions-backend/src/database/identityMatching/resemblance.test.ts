@@ -1,6 +1,6 @@
 import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-common';
-import { createRegistry } from '../../../engine/registry';
-import { builtInSteps } from '../../../execution/steps';
+import { createRegistry } from '../../engine/registry';
+import { builtInSteps } from '../../execution/steps';
 import { kindOf, Mark, marksOf } from './fingerprint';
 import { repositoryOf } from './locations';
 import { Fingerprinted, RENAME_WINDOW_MS, Resemblances } from './resemblance';

@@ -2,7 +2,7 @@ import {
   NewTimelineEntry,
   TypedTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { dataOf, OutboxMessage, toMessage } from './messages';
+import { dataOf, OutboxMessage, toMessage } from './outboxMessages';
 
 const fields = {
   id: '01',

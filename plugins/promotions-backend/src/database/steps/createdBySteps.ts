@@ -1,8 +1,8 @@
 import { MadeBySteps } from '@promotions/backstage-plugin-promotions-common';
 import { madeBySteps } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn } from './sql/dialect';
-import { COLUMNS, StepColumns, STEPS, toSteps } from './promotions/steps';
+import { keyIn } from '../sql/dialect';
+import { COLUMNS, StepColumns, STEPS, toSteps } from './steps';
 
 /**
  * Returns the commits and change requests that each promotion's steps created,

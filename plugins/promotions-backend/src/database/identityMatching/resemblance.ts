@@ -1,4 +1,4 @@
-import { mapInSlices, runInSlices } from '../../../lib/timeSlices';
+import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { kindOf, Mark, MarkKind } from './fingerprint';
 
 /**

@@ -1,4 +1,4 @@
-import { LeaseLostError } from '../../database/Store';
+import { LeaseLostError } from '../database/Store';
 
 /**
  * The abort reason of the host's halt signal:
@@ -24,7 +24,7 @@ export class Halt extends Error {
   }
 }
 
-/** Returns why the pass was halted, or undefined if it was not. */
+/** Returns why the session was halted, or undefined if it was not. */
 export function haltOf(signal: AbortSignal): Halt | undefined {
   if (!signal.aborted) {
     return undefined;
@@ -40,7 +40,7 @@ export function throwIfLost(signal: AbortSignal): void {
   }
 }
 
-/** @throws LeaseLostError or Halt if the pass was halted */
+/** @throws LeaseLostError or Halt if the session was halted */
 export function throwIfHalted(signal: AbortSignal): void {
   throwIfLost(signal);
   const halt = haltOf(signal);

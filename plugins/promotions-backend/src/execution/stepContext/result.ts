@@ -3,34 +3,18 @@ import {
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  HealthCheck,
   isTerminal,
-  OutsideRevision,
-  StepCondition,
-  StepRevision,
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { messageOf, shorten } from '../../lib/messageOf';
-import { formatIssues, isPlainObject, toPlainJson } from '../stepContext/json';
+import { formatIssues, isPlainObject, toPlainJson } from '../../lib/plainJson';
 import type { Mask } from '../secrets/Mask';
-import {
-  parseConditions,
-  parseHealthChecks,
-  parseRevisions,
-} from '../stepContext/reports';
+import { parseConditions, parseHealthChecks, parseRevisions } from './reports';
+import { ParsedStepResult } from '../ParsedStepResult';
 
 /** Default maximum size of a step's output, as JSON. */
 const MAX_OUTPUT_BYTES = 64 * 1024;
-
-/** The result of an attempt, and what it reports about the stage. */
-export type ParsedStepResult = AttemptResult & {
-  conditions?: StepCondition[];
-  healthChecks?: HealthCheck[];
-  left?: OutsideRevision[];
-  redoFrom?: string;
-  revised?: StepRevision[];
-};
 
 const resultSchema = z.union([
   z.object({

@@ -1,0 +1,16 @@
+import { AttemptResult } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  HealthCheck,
+  OutsideRevision,
+  StepCondition,
+  StepRevision,
+} from '@promotions/backstage-plugin-promotions-node';
+
+/** The result of an attempt, and what it reports about the stage. */
+export type ParsedStepResult = AttemptResult & {
+  conditions?: StepCondition[];
+  healthChecks?: HealthCheck[];
+  left?: OutsideRevision[];
+  redoFrom?: string;
+  revised?: StepRevision[];
+};
