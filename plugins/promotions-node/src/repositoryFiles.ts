@@ -49,6 +49,11 @@ export interface RepositoryQuery {
   signal: AbortSignal;
 }
 
+export interface BranchQuery extends RepositoryQuery {
+  branch: string;
+  head: string;
+}
+
 /** The branches of a repository at one time. */
 export interface Branches {
   heads: ReadonlyMap<string, string>;
@@ -65,9 +70,14 @@ export interface RepositoryFiles {
   branches(query: RepositoryQuery & { fresh: boolean }): Promise<Branches>;
   /** Opens a cached copy that has at least this head of the branch. */
   open<T>(
-    query: RepositoryQuery & { branch: string; head: string },
+    query: BranchQuery,
     read: (reader: HistoryReader) => Promise<T>,
   ): Promise<T>;
+  /**
+   * Returns a reader for commits that many callers read. `has`, and `read` of
+   * one hash, start git once for all of them. Other calls cost more than in `open`.
+   */
+  sharedReader(query: BranchQuery): Promise<HistoryReader>;
 }
 
 /** The git module's extension of the stable commit history API. */

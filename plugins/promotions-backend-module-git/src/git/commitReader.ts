@@ -6,17 +6,17 @@ import { randomUUID } from 'node:crypto';
 import { git, GitCall } from './Git';
 
 /** The header that `git cat-file --batch` prints for a file. */
-const BLOB = /^([0-9a-f]+) blob \d+\n/;
+export const BLOB = /^([0-9a-f]+) blob (\d+)\n/;
 
 /** Reads the commits of a local repository, with one process per call. */
 export function commitReader(call: GitCall): CommitReader {
   return {
     async read(commits, all) {
-      const paths = all.filter(path => !/[\r\n]|(^|\/)\.\.?\//.test(path));
+      const paths = all.filter(isReadablePath);
       const names = commits.flatMap(commit =>
         paths.map(path => `${commit}:${path}`),
       );
-      const files = names.length > 0 ? await readObjects(names, call) : [];
+      const files = await readObjects(names, call);
       return commits.map(
         (_, position) =>
           new Map(
@@ -50,19 +50,37 @@ export function commitReader(call: GitCall): CommitReader {
   };
 }
 
-async function readObjects(
+/** Excludes paths that git would misread in a list of object names. */
+export function isReadablePath(path: string): boolean {
+  return !/[\r\n]|(^|\/)\.\.?\//.test(path);
+}
+
+export async function readObjects(
   names: string[],
   call: GitCall,
 ): Promise<Array<CommittedFile | undefined>> {
-  // The sizes in the output count bytes, not characters. Git's answer for an
-  // object that cannot exist separates the files instead.
-  const separator = randomUUID();
-  const { stdout } = await git(['cat-file', '--batch', '--follow-symlinks'], {
-    ...call,
-    input: names.map(name => `${name}\n${separator}\n`).join(''),
-  });
-  return stdout.split(`${separator} missing\n`).map(output => {
+  return (await catFile('--batch', names, call)).map(output => {
     const [header, hash] = BLOB.exec(output) ?? [];
     return header ? { hash, text: output.slice(header.length, -1) } : undefined;
   });
+}
+
+/** Returns git's output for each object, with at most one process. */
+export async function catFile(
+  mode: '--batch' | '--batch-check',
+  names: string[],
+  call: GitCall,
+): Promise<string[]> {
+  if (names.length === 0) {
+    return [];
+  }
+  // The sizes in the output count bytes, not characters. Git's answer for an
+  // object that cannot exist separates the files instead.
+  const separator = randomUUID();
+  const args = ['cat-file', mode, '--follow-symlinks', '--buffer'];
+  const { stdout } = await git(args, {
+    ...call,
+    input: names.map(name => `${name}\n${separator}\n`).join(''),
+  });
+  return stdout.split(`${separator} missing\n`).slice(0, -1);
 }

@@ -1,6 +1,7 @@
 import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Branches,
+  BranchQuery,
   HistoryReader,
   RepositoryFiles,
 } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -19,12 +20,16 @@ import {
 } from '../git/remote';
 import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
+import { FileIndex } from './FileIndex';
 
 /** Number of commits in the first fetch of a branch. Later fetches add to them. */
 const DEPTH = 200;
 const MAX_LISTINGS = 2_000;
 const LISTING_TTL_MS = 60_000;
 const LISTING_TIMEOUT_MS = 30_000;
+const MAX_INDEXES = 10_000;
+
+const HASH = /^[0-9a-f]{40,64}$/;
 
 interface Listing {
   result: Promise<Branches>;
@@ -37,6 +42,28 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
     max: MAX_LISTINGS,
     ttl: LISTING_TTL_MS,
   });
+  const indexes = new LRUCache<string, FileIndex>({ max: MAX_INDEXES });
+
+  function indexOf(access: Access, branch: string): FileIndex {
+    const key = `${access.url} ${branch}`;
+    const index = indexes.get(key) ?? new FileIndex(key);
+    indexes.set(key, index);
+    return index;
+  }
+
+  function openCopy<T>(
+    access: Access,
+    { branch, head, signal }: BranchQuery,
+    read: (reader: HistoryReader) => Promise<T>,
+  ): Promise<T> {
+    return cache.open(access, { detail: 'files', signal }, async call => {
+      if (!(await hasCommit(head, call))) {
+        await fetchBranch(access, branch, call);
+      }
+      return read(historyReader(access, branch, call));
+    });
+  }
+
   return {
     async branches({ outbound, repository, fresh }) {
       const access = await resolveAccess(outbound, repository);
@@ -59,43 +86,92 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
       listings.set(key, listing);
       return listing.result;
     },
-    async open({ outbound, repository, branch, head, signal }, read) {
-      const access = await resolveAccess(outbound, repository);
-      return cache.open(access, { detail: 'files', signal }, async call => {
-        const ref = `refs/heads/${branch}`;
-        const fetchBranch = async () => {
-          const isFirst = !(await hasCommit(ref, call));
-          const options = isFirst ? [`--depth=${DEPTH}`] : [];
-          await fetchRefs(access, { specs: [`+${ref}:${ref}`], options }, call);
-        };
-        if (!(await hasCommit(head, call))) {
-          await fetchBranch();
-        }
-        return read(historyReader(access, call, fetchBranch));
-      });
+    async open(query, read) {
+      const access = await resolveAccess(query.outbound, query.repository);
+      const index = indexOf(access, query.branch);
+      return openCopy(access, query, reader =>
+        read({
+          ...reader,
+          read(commits, paths) {
+            // Reports will need the files that observations read.
+            index.track(paths);
+            return reader.read(commits, paths);
+          },
+        }),
+      );
+    },
+    async sharedReader(query) {
+      const { branch, signal } = query;
+      const access = await resolveAccess(query.outbound, query.repository);
+      const index = indexOf(access, branch);
+      const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
+        openCopy(access, query, read);
+      const load = (commit: string, paths: string[]) =>
+        cache.open(access, { detail: 'files', signal }, call =>
+          withFetch({ access, branch, commit }, call, () =>
+            index.load(commit, paths, call),
+          ),
+        );
+      const filesAt = async (commit: string, paths: string[]) => {
+        index.track(paths);
+        const find = () => index.find(commit, paths);
+        // The first caller loads what those that wait for the lock need.
+        const findOrLoad = async () => find() ?? load(commit, paths);
+        return find() ?? cache.folder.withLock(index.key, findOrLoad, signal);
+      };
+      return {
+        has: async commit => (await filesAt(commit, [])) !== undefined,
+        read: async (commits, paths) =>
+          commits.length === 1 && HASH.test(commits[0])
+            ? [(await filesAt(commits[0], paths)) ?? new Map()]
+            : open(reader => reader.read(commits, paths)),
+        contains: (...args) => open(reader => reader.contains(...args)),
+        changedPaths: (...args) => open(reader => reader.changedPaths(...args)),
+        log: range => open(reader => reader.log(range)),
+      };
     },
   };
 }
 
+async function fetchBranch(access: Access, branch: string, call: GitCall) {
+  const ref = `refs/heads/${branch}`;
+  const isFirst = !(await hasCommit(ref, call));
+  const options = isFirst ? [`--depth=${DEPTH}`] : [];
+  await fetchRefs(access, { specs: [`+${ref}:${ref}`], options }, call);
+}
+
+/** Repeats a read that returns nothing, after fetching its commit. */
+async function withFetch<T>(
+  {
+    access,
+    branch,
+    commit,
+  }: { access: Access; branch: string; commit: string },
+  call: GitCall,
+  read: () => Promise<T>,
+): Promise<T | undefined> {
+  const local =
+    (await read()) || (await fetchBranch(access, branch, call).then(read));
+  if (local) {
+    return local;
+  }
+  // A fetch with a depth can shorten the history, so it comes last.
+  const refs = { specs: [commit], options: [`--depth=${DEPTH}`] };
+  const isFetched = await ignoreUnknownCommit(fetchRefs(access, refs, call));
+  return isFetched ? read() : undefined;
+}
+
 function historyReader(
   access: Access,
+  branch: string,
   call: GitCall,
-  fetchBranch: () => Promise<void>,
 ): HistoryReader {
   return {
     ...commitReader(call),
     async has(commit) {
-      if (await hasCommit(commit, call)) {
-        return true;
-      }
-      // A fetch with a depth can shorten the history, so it comes last.
-      await fetchBranch();
-      if (await hasCommit(commit, call)) {
-        return true;
-      }
-      const refs = { specs: [commit], options: [`--depth=${DEPTH}`] };
+      const check = () => hasCommit(commit, call);
       return (
-        (await ignoreUnknownCommit(fetchRefs(access, refs, call))) ?? false
+        (await withFetch({ access, branch, commit }, call, check)) ?? false
       );
     },
     async contains(commit, ancestor) {

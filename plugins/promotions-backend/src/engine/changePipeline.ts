@@ -80,6 +80,11 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: Planned): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
+  /**
+   * Looks up the commits of pending events, so that one pass can store and
+   * resolve them. Does not wait for a slow repository.
+   */
+  withReadings?(snapshot: EngineSnapshot): Promise<EngineSnapshot>;
   /** Cached reasons why promotions would fail. */
   setup?: {
     problemsOf(
@@ -193,7 +198,7 @@ export interface Change<T> {
   result: T;
 }
 
-type Decide<T> = (
+export type Decide<T> = (
   snapshot: EngineSnapshot,
   now: Date,
 ) => Change<T> | Promise<Change<T>>;
@@ -205,21 +210,33 @@ type Decide<T> = (
  *
  * @param decide - must be pure, because it may be called several times
  * @param options - the snapshot is `partial` by default. `holder` is the lease
- * of the writing worker; nothing is written once that lease is lost
+ * of the writing worker; nothing is written once that lease is lost.
+ * `deferEvents` leaves pending events to the next pass
  * @throws LeaseLostError if the lease is lost
  */
 export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, ...options }: ReadOptions & { holder?: LeaseRef } = {},
+  {
+    holder,
+    deferEvents,
+    ...options
+  }: ReadOptions & { holder?: LeaseRef; deferEvents?: boolean } = {},
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     const { before, after, now, isEdited, pass, changes, started, result } =
       await querySnapshot(
         access,
         await readSnapshot(access, pipelineId, { partial: true, ...options }),
-        snapshot => planChange(access, snapshot, decide),
+        async snapshot =>
+          planChange(
+            access,
+            deferEvents
+              ? { ...snapshot, events: [] }
+              : (await access.withReadings?.(snapshot)) ?? snapshot,
+            decide,
+          ),
       );
     access.setup?.refresh(before, pass?.awaitingSetup ?? []);
     const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)

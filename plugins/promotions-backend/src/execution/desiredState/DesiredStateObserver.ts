@@ -18,6 +18,7 @@ import {
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
+  HistoryReader,
   RepositoryFiles,
   RepositoryQuery,
   WithFiles,
@@ -72,7 +73,11 @@ interface Source extends Records {
   destination: Destination;
   /** Whether the branch heads must be requested again. */
   fresh: boolean;
+  /** Whether other pipelines read the same commits. */
+  isShared?: boolean;
 }
+
+type CommitFields = FieldReading & { freight: string[] };
 
 /** Reads from git what the version fields of stages hold. */
 export class DesiredStateObserver {
@@ -163,47 +168,59 @@ export class DesiredStateObserver {
    */
   async readCommit(
     pipelineId: string,
-    { stage: name, target }: { stage: string; target?: string },
+    place: Scope,
     commit: string,
-  ): Promise<(FieldReading & { freight: string[] }) | undefined> {
-    const records = await this.#records(pipelineId);
-    const [stage, steps] =
-      [...(records?.steps ?? [])].find(([it]) => it.name === name) ?? [];
+  ): Promise<CommitFields | undefined> {
+    return (await this.readCommits(pipelineId, place, [commit])).get(commit);
+  }
+
+  /**
+   * Like `readCommit`, for several commits.
+   *
+   * @param snapshot - Optional. Saves reading the pipeline.
+   */
+  async readCommits(
+    pipelineId: string,
+    { stage: name, target }: Scope,
+    commits: string[],
+    snapshot?: EngineSnapshot,
+  ): Promise<Map<string, CommitFields>> {
+    const found = new Map<string, CommitFields>();
+    const records = await this.#records(pipelineId, { stage: name, snapshot });
+    const [[stage, steps] = []] = records?.steps ?? [];
     if (!records || !stage || !steps) {
-      return undefined;
+      return found;
     }
     const stored = desiredStatesOf(records.snapshot, name);
     // A repository that could never be read, say for its size, must not block reports.
     if (stored.some(it => it.error !== undefined && !it.searchedCommit)) {
-      return undefined;
+      return found;
     }
     for (const destination of destinationsOf(
       this.#runnerOf,
       records.snapshot,
       stage,
       steps,
-    )) {
-      const isOfTarget = (destination.target ?? target) === target;
+    ).filter(it => (it.target ?? target) === target)) {
+      const unread = commits.filter(commit => !found.has(commit));
+      if (unread.length === 0) {
+        break;
+      }
       const source = { ...records, stage, destination, fresh: false };
-      const reading =
-        isOfTarget &&
-        (await this.#read(source, async reader =>
-          (await reader.git.has(commit))
-            ? reader.readAt(commit).catch(undefinedIfTerminal)
-            : undefined,
-        ).catch(undefinedIfTerminal));
-      if (reading && (reading.freight.length > 0 || reading.value)) {
-        const { fields, written, freight } = reading;
-        // The report may be the first sign of an outside change.
-        if (!stored.some(it => isDeepStrictEqual(it.freight, freight))) {
-          await this.observe(pipelineId, {
-            scopes: [{ stage: name, target: destination.target }],
-          });
-        }
-        return { fields, written, freight };
+      const readings = await this.#read({ ...source, isShared: true }, reader =>
+        readEach(reader, unread),
+      ).catch(undefinedIfTerminal);
+      readings?.forEach((reading, commit) => found.set(commit, reading));
+      const isStored = ({ freight }: CommitFields) =>
+        stored.some(it => isDeepStrictEqual(it.freight, freight));
+      // The report may be the first sign of an outside change.
+      if (![...(readings?.values() ?? [])].every(isStored)) {
+        await this.observe(pipelineId, {
+          scopes: [{ stage: name, target: destination.target }],
+        });
       }
     }
-    return undefined;
+    return found;
   }
 
   /** Returns the recent freight of a pipeline, and all that the values name. */
@@ -248,12 +265,16 @@ export class DesiredStateObserver {
     }
   }
 
-  async #records(pipelineId: string): Promise<Records | undefined> {
+  /** @param options - `stage` defaults to all stages */
+  async #records(
+    pipelineId: string,
+    options: { stage?: string; snapshot?: EngineSnapshot } = {},
+  ): Promise<Records | undefined> {
     const read = async (snapshot: EngineSnapshot) => {
       if (snapshot.summary.state === 'Archived') {
         return undefined;
       }
-      const steps = await this.#steps(snapshot);
+      const steps = await this.#steps(snapshot, options.stage);
       const freight = [...steps.values()]
         .flat()
         .flatMap(it => [
@@ -264,17 +285,21 @@ export class DesiredStateObserver {
       return { snapshot, steps };
     };
     const { access } = this.options;
-    return (
-      this.files &&
-      queryPipeline(access, pipelineId, read, { withPublished: true })
-    );
+    if (!this.files) {
+      return undefined;
+    }
+    return options.snapshot
+      ? querySnapshot(access, options.snapshot, read)
+      : queryPipeline(access, pipelineId, read, { withPublished: true });
   }
 
-  async #steps({ pipelineId, pipeline }: PipelineSnapshot) {
+  async #steps({ pipelineId, pipeline }: PipelineSnapshot, only?: string) {
     const { store } = this.options.access;
     const steps = new Map<Stage, WritingStep[]>();
     for (const stage of pipeline.stages.filter(pushesToGit)) {
-      steps.set(stage, await store.readWritingSteps(pipelineId, stage.name));
+      if ((only ?? stage.name) === stage.name) {
+        steps.set(stage, await store.readWritingSteps(pipelineId, stage.name));
+      }
     }
     return steps;
   }
@@ -285,7 +310,7 @@ export class DesiredStateObserver {
 
   /** Returns undefined if the branch does not exist. */
   #read<T>(
-    { snapshot, steps, stage, destination, fresh }: Source,
+    { snapshot, steps, stage, destination, fresh, isShared }: Source,
     read: (reader: PlaceReader, head: string) => Promise<T>,
   ): Promise<T | undefined> {
     const { repository, target, declared } = destination;
@@ -313,11 +338,15 @@ export class DesiredStateObserver {
             ),
         };
         const head = heads.get(branch);
-        return head === undefined
-          ? undefined
-          : files.open({ ...query, branch, head }, async git =>
-              read(await PlaceReader.open(known, git), head),
-            );
+        if (head === undefined) {
+          return undefined;
+        }
+        const branchQuery = { ...query, branch, head };
+        const use = async (git: HistoryReader) =>
+          read(await PlaceReader.open(known, git), head);
+        return isShared
+          ? use(await files.sharedReader(branchQuery))
+          : files.open(branchQuery, use);
       },
     );
   }
@@ -404,6 +433,21 @@ export class DesiredStateObserver {
       return unknown(messageOf(error));
     }
   }
+}
+
+/** Omits commits that do not exist, or in which the fields name nothing. */
+async function readEach(reader: PlaceReader, commits: string[]) {
+  const readings = new Map<string, CommitFields>();
+  for (const commit of commits) {
+    const reading =
+      (await reader.git.has(commit)) &&
+      (await reader.readAt(commit).catch(undefinedIfTerminal));
+    if (reading && (reading.freight.length > 0 || reading.value)) {
+      const { fields, written, freight } = reading;
+      readings.set(commit, { fields, written, freight });
+    }
+  }
+  return readings;
 }
 
 /** A commit by hand can have the values that a promotion only proposed. */

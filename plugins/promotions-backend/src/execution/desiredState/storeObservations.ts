@@ -6,7 +6,11 @@ import {
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
+import {
+  changePipeline,
+  Decide,
+  PipelineAccess,
+} from '../../engine/changePipeline';
 import { Observation } from './observePlace';
 
 /** A stage, or one of its targets. */
@@ -64,7 +68,7 @@ export async function storeObservations(
     return true;
   }
   const keys = new Set(observations.map(({ state }) => placeKey(state)));
-  return changePipeline(access, basis.pipelineId, (snapshot, now) => {
+  const store: Decide<boolean> = (snapshot, now) => {
     if (!isDeepStrictEqual(inScope(snapshot), inScope(basis))) {
       return { result: false };
     }
@@ -79,5 +83,7 @@ export async function storeObservations(
         : next;
     }
     return { next, result: true };
-  });
+  };
+  // The lookup of a pending report may be waiting for this observation.
+  return changePipeline(access, basis.pipelineId, store, { deferEvents: true });
 }

@@ -8,6 +8,7 @@ import pLimit from 'p-limit';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { pushesToGit } from '../../execution/desiredState/destinations';
+import { groupBy } from '../../lib/groupBy';
 import { messageOf } from '../../lib/messageOf';
 
 /** Number of pipelines that are observed, and repositories polled, at a time. */
@@ -178,14 +179,4 @@ export class DesiredStatePoller {
 function keyOf(row: Row): string {
   const { pipelineId, searchedCommit, error } = row;
   return JSON.stringify([pipelineId, placeKey(row), searchedCommit, error]);
-}
-
-function groupBy<T>(items: T[], key: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(key(item)) ?? [];
-    group.push(item);
-    groups.set(key(item), group);
-  }
-  return [...groups.values()];
 }

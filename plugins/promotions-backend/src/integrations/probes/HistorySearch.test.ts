@@ -14,7 +14,7 @@ async function setUp() {
     store: {
       readSnapshot: jest.fn().mockResolvedValue({ pipeline: pipeline() }),
     },
-    readCommit: async () => undefined,
+    readCommits: async () => new Map(),
     histories: () => [{ held }],
     outboundFor: () => outboundTo(),
     onResult: () => {},

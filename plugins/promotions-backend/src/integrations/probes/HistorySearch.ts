@@ -12,7 +12,11 @@ import { LRUCache } from 'lru-cache';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
-import { withTimeoutMessage } from '../../lib/timeout';
+import { EngineSnapshot } from '../../engine/changePipeline';
+import { pushesToGit } from '../../execution/desiredState/destinations';
+import { groupBy } from '../../lib/groupBy';
+import { resultWithin, withTimeoutMessage } from '../../lib/timeout';
+import { unreadReports } from './unreadReports';
 
 /** Maximum number of pipelines with cached results. */
 const MAX_PIPELINES = 10_000;
@@ -21,10 +25,14 @@ const MAX_PIPELINES = 10_000;
  * pending reports.
  */
 const MAX_RESULTS = 100;
+/** How long a pass waits for git before it stores a report as unresolved. */
+const MAX_WAIT_MS = 1_000;
+/** The same for a failure, which is lost if a newer report replaces it first. */
+const MAX_FAILURE_WAIT_MS = 10_000;
 
 export interface HistorySearchOptions {
   store: Pick<Store, 'readSnapshot'>;
-  readCommit: DesiredStateObserver['readCommit'];
+  readCommits: DesiredStateObserver['readCommits'];
   /** The commit histories that modules provide. */
   histories(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
@@ -44,7 +52,9 @@ export class HistorySearch {
   readonly #results = new LRUCache<string, SearchResults>({
     max: MAX_PIPELINES,
   });
-  readonly #running = new Map<string, Promise<void>>();
+  readonly #running = new Map<string, Promise<SearchResults>>();
+  /** By commit, when the first of its running searches started. */
+  readonly #startedAt = new Map<string, number>();
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: HistorySearchOptions) {}
@@ -59,41 +69,107 @@ export class HistorySearch {
     lookups: readonly HistoryLookup[],
   ): Promise<void> {
     await Promise.all(
-      lookups.map(lookup => {
-        const key = `${pipelineId} ${lookupKey(lookup)}`;
-        const running =
-          this.#running.get(key) ??
-          this.#request(pipelineId, lookup).finally(() =>
-            this.#running.delete(key),
-          );
-        this.#running.set(key, running);
-        return running;
+      this.#start(pipelineId, lookups).map(async search => {
+        if (Object.keys(await search).length > 0) {
+          this.options.onResult(pipelineId);
+        }
       }),
     );
+  }
+
+  /** See `PipelineAccess.withReadings`. */
+  async withReadings(snapshot: EngineSnapshot): Promise<EngineSnapshot> {
+    const { pipelineId, pipeline, events } = snapshot;
+    if (events.length === 0) {
+      return snapshot;
+    }
+    const reports = unreadReports(
+      snapshot,
+      pipeline.stages.filter(pushesToGit),
+    );
+    const lookups = reports.map(({ lookup }) => lookup);
+    const searches = this.#start(pipelineId, lookups, snapshot);
+    // Measured from the first search of a commit, so that a slow repository
+    // does not delay the pass of every pipeline that reports it.
+    const startedAt = Math.min(
+      ...lookups.map(({ commit }) => this.#startedAt.get(commit) ?? Infinity),
+      Date.now(),
+    );
+    const maxWaitMs = reports.some(it => it.isReplacedFailure)
+      ? MAX_FAILURE_WAIT_MS
+      : MAX_WAIT_MS;
+    const found = await resultWithin(
+      Math.max(0, startedAt + maxWaitMs - Date.now()),
+      Promise.all(searches),
+    );
+    const cached = this.resultsFor(pipelineId);
+    const readings = Object.assign(
+      {},
+      snapshot.readings,
+      cached,
+      ...(found ?? []),
+    );
+    return { ...snapshot, readings };
   }
 
   stop(): void {
     this.#stopped.abort();
   }
 
-  async #request(pipelineId: string, lookup: HistoryLookup): Promise<void> {
-    const { logger, timeoutMs, onResult, readCommit } = this.options;
-    const { place, commit } = lookup;
+  /** Starts one search per place, or joins those that are running. */
+  #start(
+    pipelineId: string,
+    lookups: readonly HistoryLookup[],
+    snapshot?: EngineSnapshot,
+  ): Array<Promise<SearchResults>> {
+    const keyOf = (it: HistoryLookup) => `${pipelineId} ${lookupKey(it)}`;
+    const fresh = lookups.filter(it => !this.#running.has(keyOf(it)));
+    for (const group of groupBy(fresh, it => JSON.stringify(it.place))) {
+      const first = group.filter(it => !this.#startedAt.has(it.commit));
+      first.forEach(({ commit }) => this.#startedAt.set(commit, Date.now()));
+      const search = this.#search(pipelineId, group, snapshot).finally(() => {
+        group.forEach(it => this.#running.delete(keyOf(it)));
+        first.forEach(({ commit }) => this.#startedAt.delete(commit));
+      });
+      group.forEach(it => this.#running.set(keyOf(it), search));
+    }
+    return [...new Set(lookups.map(it => this.#running.get(keyOf(it))!))];
+  }
+
+  /** @param lookups - all of the same place */
+  async #search(
+    pipelineId: string,
+    lookups: HistoryLookup[],
+    snapshot: EngineSnapshot | undefined,
+  ): Promise<SearchResults> {
+    const { logger, timeoutMs, readCommits } = this.options;
+    const [{ place }] = lookups;
+    const commits = [...new Set(lookups.map(({ commit }) => commit))];
+    const results: SearchResults = {};
+    const search = async (signal: AbortSignal) => {
+      const readings =
+        place && (await readCommits(pipelineId, place, commits, snapshot));
+      for (const lookup of lookups) {
+        results[lookupKey(lookup)] ??= readings?.get(lookup.commit) ?? {
+          contains: await this.#find(pipelineId, lookup, signal),
+        };
+      }
+    };
     try {
-      const reading = await withTimeoutMessage(
+      const message = `Timed out after ${timeoutMs} ms.`;
+      await withTimeoutMessage(
         timeoutMs,
-        `Timed out after ${timeoutMs} ms.`,
-        async signal =>
-          (place && (await readCommit(pipelineId, place, commit))) ?? {
-            contains: await this.#find(pipelineId, lookup, signal),
-          },
+        message,
+        search,
         this.#stopped.signal,
       );
-      this.#cacheResult(pipelineId, lookupKey(lookup), reading);
-      onResult(pipelineId);
+      this.#cacheResults(pipelineId, results);
+      return results;
     } catch (error) {
       // The next engine pass retries the search.
+      const commit = commits.at(-1);
       logger.warn(`Failed to read reported commit ${commit}`, error as Error);
+      return {};
     }
   }
 
@@ -107,7 +183,9 @@ export class HistorySearch {
     signal: AbortSignal,
   ): Promise<string[]> {
     const { store, histories, outboundFor, logger } = this.options;
-    const snapshot = await store.readSnapshot(pipelineId, { partial: true });
+    const snapshot =
+      among.length > 0 &&
+      (await store.readSnapshot(pipelineId, { partial: true }));
     if (!snapshot) {
       return [];
     }
@@ -132,12 +210,9 @@ export class HistorySearch {
     return held;
   }
 
-  #cacheResult(pipelineId: string, key: string, reading: CommitReading) {
-    const before = Object.entries(this.#results.get(pipelineId) ?? {});
-    this.#results.set(
-      pipelineId,
-      Object.fromEntries([...before.slice(1 - MAX_RESULTS), [key, reading]]),
-    );
+  #cacheResults(pipelineId: string, results: SearchResults) {
+    const all = Object.entries({ ...this.resultsFor(pipelineId), ...results });
+    this.#results.set(pipelineId, Object.fromEntries(all.slice(-MAX_RESULTS)));
   }
 }
 

@@ -135,7 +135,7 @@ export async function createCore(
   const histories: HistorySearch = new HistorySearch({
     store,
     // eslint-disable-next-line @typescript-eslint/no-use-before-define -- snapshots have the results of lookups, which read snapshots
-    readCommit: (...args) => observer.readCommit(...args),
+    readCommits: (...args) => observer.readCommits(...args),
     histories: () => registry.commitHistories,
     outboundFor: outbounds.outboundFor,
     onResult: id => queue.wake({ kind: 'pipeline', id }),
@@ -166,6 +166,7 @@ export async function createCore(
     forges: reporter,
     written: listener.written,
     readings: pipelineId => histories.resultsFor(pipelineId),
+    withReadings: snapshot => histories.withReadings(snapshot),
   };
   const createObserver = () =>
     new DesiredStateObserver({

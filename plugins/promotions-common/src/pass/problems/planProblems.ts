@@ -150,6 +150,9 @@ function withTracked<T extends Tracked & { id: string }>(
   tracked: ReadonlyMap<string, Tracked>,
 ): T[] {
   const updated = records.map(record => {
+    if (!record.progress && !record.problem && !tracked.has(record.id)) {
+      return record;
+    }
     const { progress: oldProgress, problem: oldProblem, ...rest } = record;
     const { progress, problem } = tracked.get(record.id) ?? {};
     return JSON.stringify([oldProgress, oldProblem]) ===
