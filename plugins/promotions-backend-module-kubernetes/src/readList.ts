@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { z } from 'zod';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /**
  * Reads and validates a list in the configuration.
@@ -16,10 +16,12 @@ export function readList<T>(
     .array(item)
     .safeParse(config.getOptional(key) ?? []);
   if (error) {
-    const problems = error.issues.map(
-      ({ path, message }) => `${key}${z.core.toDotPath(path)}: ${message}`,
+    throw new ConfigError(
+      error.issues.map(({ path, message }) => ({
+        path: key + z.core.toDotPath(path),
+        message,
+      })),
     );
-    throw new InputError(`Invalid configuration: ${problems.join('; ')}`);
   }
   return data;
 }

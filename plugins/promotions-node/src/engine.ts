@@ -8,6 +8,7 @@ export * from './checkout';
 export * from './collectPages';
 export * from './commentOnce';
 export * from './commitStatuses';
+export { ConfigError } from './ConfigError';
 export { argoCdDeployment } from './controllers/argocd';
 export * from './controllers/argocdFacts';
 export {

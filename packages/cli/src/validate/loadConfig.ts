@@ -36,18 +36,9 @@ export function unsetVariables(data: unknown): string[] {
   return [...new Set(Array.from(matches, ([, name]) => name))];
 }
 
-/** Whether a message quotes a placeholder, or names the key of one. */
-export function isAboutPlaceholder(message: string, data: unknown): boolean {
-  const keys: string[] =
-    message.match(/\b(promotions|permission)\.[\w.[\]-]*[\w\]]/g) ?? [];
-  const valueAt = (key: string) =>
-    key
-      .split(/[.[\]]+/)
-      .filter(Boolean)
-      .reduce((parent, name) => Object(parent)[name], data);
-  return [message, ...keys.map(valueAt)].some(
-    value => typeof value === 'string' && value.includes(PLACEHOLDER),
-  );
+/** Whether the value is a text that contains a placeholder. */
+export function hasPlaceholder(value: unknown): boolean {
+  return typeof value === 'string' && value.includes(PLACEHOLDER);
 }
 
 async function load(

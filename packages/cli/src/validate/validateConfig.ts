@@ -16,11 +16,14 @@ import {
   isRecord,
   withCustomKinds,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { readWebhookSecrets } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  ConfigError,
+  readWebhookSecrets,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { resolve } from 'node:path';
 import { Io } from '../io';
 import { builtInKinds } from './builtInKinds';
-import { isAboutPlaceholder, loadConfig, unsetVariables } from './loadConfig';
+import { hasPlaceholder, loadConfig, unsetVariables } from './loadConfig';
 
 interface ConfigValidation {
   errors: string[];
@@ -50,23 +53,14 @@ export async function validateConfig(
 
   const config = ConfigReader.fromConfigs(configs);
   const data = config.getOptional() ?? {};
-  const isUnset = (message: string) => isAboutPlaceholder(message, data);
   const { errors, warnings } = runReaders(config);
-  // One error can list several problems.
-  const problemsOf = (error: string) =>
-    error.split(/; (?=promotions\.|permission\.)/);
+  const actual = errors.map(error => withoutUnset(error, data));
   return {
-    errors: errors
-      .map(error =>
-        problemsOf(error)
-          .filter(it => !isUnset(it))
-          .join('; '),
-      )
-      .filter(Boolean),
+    errors: actual.flatMap(message => message ?? []),
     warnings: [
       ...replacedLists(configs),
-      ...warnings.filter(warning => !isUnset(warning)),
-      ...(errors.some(isUnset)
+      ...warnings.filter(warning => !hasPlaceholder(warning)),
+      ...(errors.some((error, index) => error.message !== actual[index])
         ? [
             'The check stopped at a value that needs an unset environment variable. Set it to check the rest.',
           ]
@@ -76,9 +70,35 @@ export async function validateConfig(
   };
 }
 
+/** Returns the error's message without the problems that placeholders cause. */
+function withoutUnset(error: Error, data: unknown): string | undefined {
+  const isUnset = ({
+    path = '',
+    message,
+  }: {
+    path?: string;
+    message: string;
+  }) =>
+    hasPlaceholder(message) ||
+    hasPlaceholder(
+      path
+        .split(/[.[\]]+/)
+        .filter(Boolean)
+        .reduce((parent, name) => Object(parent)[name], data),
+    );
+  if (error instanceof ConfigError) {
+    const problems = error.problems.filter(problem => !isUnset(problem));
+    return problems.length > 0 ? new ConfigError(problems).message : undefined;
+  }
+  // Backstage's own errors name their key only in the message.
+  const { message } = error;
+  const path = /'((?:promotions|permission)\.[^']+)'/.exec(message)?.[1];
+  return isUnset({ path, message }) ? undefined : message;
+}
+
 function runReaders(config: Config) {
   const kinds = withCustomKinds(builtInKinds());
-  const errors = new Set<string>();
+  const errors = new Map<string, Error>();
   const warnings: string[] = [];
   const readers: Array<(config: Config) => unknown> = [
     () => {
@@ -104,13 +124,13 @@ function runReaders(config: Config) {
     try {
       read(config);
     } catch (error) {
-      errors.add((error as Error).message);
+      errors.set((error as Error).message, error as Error);
     }
   }
   if (!config.has('promotions') && !config.has('permission')) {
     warnings.push('No `promotions` key, so nothing was checked.');
   }
-  return { errors: [...errors], warnings };
+  return { errors: [...errors.values()], warnings };
 }
 
 /** Modules keep their secrets in `promotions.<module>.webhookSecrets`. */

@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** Allowed range of the pull request polling interval, in milliseconds. */
 export const INTERVAL_LIMITS = {
@@ -21,8 +21,9 @@ export function readInterval(config: Config): number {
   if (!config.has(KEY)) {
     return DEFAULT_INTERVAL_MS;
   }
-  const invalid = new InputError(
-    `Invalid configuration: ${KEY}: must be a duration from 1 second to 1 day, such as '30s' or { minutes: 1 }`,
+  const invalid = ConfigError.at(
+    KEY,
+    "must be a duration from 1 second to 1 day, such as '30s' or { minutes: 1 }",
   );
   let interval: number;
   try {

@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** Disk limits for repositories. */
 export interface GitLimits {
@@ -66,6 +66,6 @@ function age(config: Config, key: string, defaultValue: number): number {
   }
 }
 
-function invalidConfig(key: string, reason: string): InputError {
-  return new InputError(`Invalid configuration: ${PATH}.${key}: ${reason}`);
+function invalidConfig(key: string, reason: string): ConfigError {
+  return ConfigError.at(`${PATH}.${key}`, reason);
 }

@@ -1,7 +1,7 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { isAbsolute } from 'node:path';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** The configuration under `promotions.helm` or `promotions.kustomize`. */
 export interface ProgramOptions {
@@ -68,6 +68,6 @@ function readTimeout(config: Config, program: string): number {
   return timeout;
 }
 
-function invalidConfig(key: string, reason: string): InputError {
-  return new InputError(`Invalid configuration: promotions.${key}: ${reason}`);
+function invalidConfig(key: string, reason: string): ConfigError {
+  return ConfigError.at(`promotions.${key}`, reason);
 }

@@ -90,24 +90,24 @@ export function registryIndex(session: Session, { api }: Address): BuildIndex {
 }
 
 /**
- * Explains why a tag's build does not qualify. Returns undefined if it does.
+ * Explains why a tag's build does not qualify, as the rest of a sentence about
+ * the tag. Returns undefined if it does.
  */
 export function skipReasonOf(
-  tag: string,
   build: Build | undefined,
   { kind, platforms }: Selection,
 ): string | undefined {
   if (!build) {
-    return `Tag ${tag} is missing from the registry, incomplete, or blocked by a policy.`;
+    return 'is missing from the registry, incomplete, or blocked by a policy.';
   }
   if (build.kind !== kind) {
-    return `Tag ${tag} is not a supported ${kind}.`;
+    return `is not a supported ${kind}.`;
   }
   const missing = platforms.filter(
     required =>
       !build.platforms.some(has => `${has}/`.startsWith(`${required}/`)),
   );
   return missing.length > 0
-    ? `Tag ${tag} has no image for ${missing.join(', ')}.`
+    ? `has no image for ${missing.join(', ')}.`
     : undefined;
 }

@@ -31,6 +31,7 @@ export async function selectByName(
   { newest, seen, moved, firstLimit }: SelectionInput,
 ): Promise<Selected> {
   const skipped: LeftOut[] = [];
+  let firstSkipped: string | undefined;
   async function read(names: string[], limit: number) {
     const builds: TaggedBuild[] = [];
     let count = 0;
@@ -39,9 +40,10 @@ export async function selectByName(
         break;
       }
       const build = await buildIndex.build(tag, newest);
-      const reason = skipReasonOf(tag, build, selection);
+      const reason = skipReasonOf(build, selection);
       if (reason) {
-        skipped.push({ name: tag, reason });
+        skipped.push({ name: tag, reason: `The tag ${reason}` });
+        firstSkipped ??= `Tag ${tag} ${reason}`;
       } else if (build) {
         builds.unshift({ ...build, tag });
       }
@@ -56,7 +58,7 @@ export async function selectByName(
     reached < 0 ? tags : tags.slice(0, reached + 1),
     limit,
   );
-  const message = skipped[0]?.reason;
+  const message = firstSkipped;
   const isCut = builds.length === limit && reached > limit + skipped.length;
   const hashes = seenHashes(seen);
   const listed = new Map(tags.map(tag => [shortHash(tag), tag]));

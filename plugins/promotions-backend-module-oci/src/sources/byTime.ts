@@ -53,8 +53,10 @@ export async function selectByTime(
 
   async function read(tag: string) {
     const build = await buildIndex.build(tag, newest);
-    const skipReason = skipReasonOf(tag, build, selection);
-    const reason = skipReason ?? whyUnordered(build, newest);
+    const skipReason = skipReasonOf(build, selection);
+    const reason = skipReason
+      ? `The tag ${skipReason}`
+      : whyUnordered(build, newest);
     const isKnown = skipped.get(tag)?.reason === reason;
     skipped.delete(tag);
     if (reason) {
@@ -70,7 +72,7 @@ export async function selectByTime(
       (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)
     ) {
       unfinished.add(tag);
-      message = skipReason;
+      message = `Tag ${tag} ${skipReason}`;
     } else {
       unfinished.delete(tag);
     }

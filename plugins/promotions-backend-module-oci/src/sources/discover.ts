@@ -173,11 +173,7 @@ export async function discover(
         : []),
     ],
     excluded: groupLeftOut([
-      ...skipped.map(({ name, reason }) => ({
-        name,
-        // The tag is shown next to the reason, and equal reasons are grouped.
-        reason: reason.replace(`Tag ${name} `, 'The tag '),
-      })),
+      ...skipped,
       ...leftOut,
       ...unused.map(name => ({ name, reason: whyUnused(selection) })),
     ]),

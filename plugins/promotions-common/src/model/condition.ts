@@ -15,6 +15,9 @@ export const conditionFields = {
   ),
   reason: text.optional(),
   message: text.optional(),
+  lastKnownStatus: text
+    .optional()
+    .describe('While its probe fails, the status that it last reported.'),
   source: text.describe(
     'The reporter, such as `promotions`, `probe:http` or `sender:<name>`.',
   ),

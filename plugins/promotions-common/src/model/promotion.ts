@@ -181,6 +181,11 @@ export const promotionFields = {
   message: text
     .optional()
     .describe('Why it failed, or what it is waiting for.'),
+  cause: text
+    .optional()
+    .describe(
+      'Once its steps have ended, `message` without the names of steps.',
+    ),
   priority: z.number(),
   reason: text.optional(),
   trigger: promotionTriggerSchema,

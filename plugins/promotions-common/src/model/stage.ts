@@ -191,6 +191,11 @@ export const stageTaskFields = {
   blocking: flag,
   state: taskStateSchema,
   message: text.optional().describe('Human-readable status.'),
+  cause: text
+    .optional()
+    .describe(
+      'Once its steps have ended, `message` without the names of steps.',
+    ),
   createdAt: timestamp,
   startedAt: timestamp.optional(),
   finishedAt: timestamp.optional(),

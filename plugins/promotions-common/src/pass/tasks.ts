@@ -119,16 +119,17 @@ export function taskEnded(options: {
   task: StageTask;
   phase: Exclude<PromotionPhase, 'Pending' | 'Running'>;
   message?: string;
+  cause?: string;
   measurements?: Measurements;
   now: Date;
 }): Pick<UntypedPassChanges, 'tasksUpdated' | 'timeline'> {
-  const { snapshot, task, phase, message, measurements, now } = options;
+  const { snapshot, task, phase, message, cause, measurements, now } = options;
   const state = STATE_OF[phase];
   const update: TaskUpdate = {
     id: task.id,
     state,
     finishedAt: now.toISOString(),
-    ...(message !== undefined && { message }),
+    ...(message !== undefined && { message, cause }),
     ...(measurements && { measurements }),
   };
   const ended = { ...task, ...update };

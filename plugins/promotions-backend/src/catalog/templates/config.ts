@@ -1,5 +1,4 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import {
   DocumentError,
   DocumentRegistry,
@@ -11,6 +10,7 @@ import {
   runToEnd,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { check, formatError } from '../../engine/administration/schemas';
 import { validateTemplate, rolloutErrors } from './validation';
 
@@ -70,10 +70,6 @@ export function readTemplates(
   return { versions, rollouts: new Map(Object.entries(rollouts)) };
 }
 
-function configError(key: string, errors: DocumentError[]): InputError {
-  return new InputError(
-    `Invalid configuration: ${KEY}.${key}: ${errors
-      .map(formatError)
-      .join('; ')}`,
-  );
+function configError(key: string, errors: DocumentError[]): ConfigError {
+  return ConfigError.at(`${KEY}.${key}`, errors.map(formatError).join('; '));
 }

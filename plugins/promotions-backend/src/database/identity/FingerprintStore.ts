@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { Fingerprinted, Resemblance } from '../identityMatching/resemblance';
 import { Database } from '../database';
-import { keyIn } from '../sql/dialect';
+import { asJson, keyIn } from '../sql/dialect';
 import { recordTimelineEntry } from '../pipelines/documents';
 import { lockPipelines, wakePipelines } from '../pipelines/pipelineLinks';
 import {
@@ -81,7 +81,9 @@ export class FingerprintStore {
     const row = await this.database.single(async tx =>
       tx('pipelines')
         .whereRaw('unchecked is not null and archived_at is null')
-        .where('unchecked', 'like', '%"isNew":false%')
+        .whereRaw(
+          `cast(${asJson(tx, 'unchecked')} -> 'isNew' as text) = 'false'`,
+        )
         .first('id'),
     );
     return row !== undefined;

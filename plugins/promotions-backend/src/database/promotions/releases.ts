@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { releaseRun } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn } from '../sql/dialect';
+import { asJson, isPostgres, keyIn } from '../sql/dialect';
 import { carries } from './promotions';
 import { Selection, readBatch } from '../sql/batchedReads';
 import { runs } from '../tables/runs';
@@ -143,6 +143,13 @@ function selectRollbacks(
     )
     // Without a limit, PostgreSQL may rerun the subquery for every joined row.
     .limit(released.flatMap(({ freight }) => freight).length);
+  const rollsBack = (promotion: string, freight: string) => {
+    const each = isPostgres(tx) ? 'json_array_elements_text' : 'json_each';
+    const details = asJson(tx, `${promotion}.rollback_details`);
+    return tx
+      .fromRaw(`${each}(${details} -> 'from') as item`)
+      .whereRaw(`item.value = ${freight}.id`);
+  };
   const staysOfReturned = () =>
     tx('stays')
       .whereRaw('stays.pipeline_id = back.pipeline_id')
@@ -166,14 +173,12 @@ function selectRollbacks(
         .where(either =>
           either
             .whereRaw('back.rollback_of = gone.id')
-            .orWhereRaw(`back.rollback_details like '%"' || gone.id || '"%'`)
+            .orWhereExists(rollsBack('back', 'gone'))
             .orWhere(unrecorded =>
               unrecorded
                 .whereRaw('(come.sort_key, come.id) < (gone.sort_key, gone.id)')
                 // Undoing a rollback is not a return.
-                .whereRaw(
-                  `coalesce(gone.rollback_details, '') not like '%"' || come.id || '"%'`,
-                )
+                .whereNotExists(rollsBack('gone', 'come'))
                 .where(ran =>
                   ran.whereExists(ranBefore).orWhereExists(ranLongAgo),
                 ),

@@ -3,7 +3,7 @@ import {
   OutsideRevision,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { keyIn } from '../sql/dialect';
+import { asJson, isPostgres, keyIn } from '../sql/dialect';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { STEPS } from '../steps/steps';
 
@@ -63,21 +63,27 @@ export async function readWriter(
 }
 
 /**
- * Returns the recent steps of these kinds whose revisions or health checks
- * contain one of the texts, newest first. Callers check for exact matches.
+ * Returns the recent steps of these kinds, newest first.
  *
- * @param query - `onlyOwn` excludes the steps of other pipelines
+ * @param query - `matching` keeps the steps that published one of the revisions
+ * or watch one of the pull requests, in any repository. `onlyOwn` excludes the
+ * steps of other pipelines.
  */
 export async function findPublishingSteps(
   tx: Knex,
   query: {
     pipelineId: string;
     uses: string[];
-    texts: string[];
+    matching?: { revisions: string[]; requestNumbers: string[] };
     onlyOwn?: boolean;
   },
 ): Promise<PublishingStep[]> {
-  const { pipelineId, uses, texts, onlyOwn } = query;
+  const { pipelineId, uses, matching, onlyOwn } = query;
+  const each = isPostgres(tx) ? 'json_array_elements' : 'json_each';
+  const items = (column: string, path: string, values: string[]) =>
+    tx
+      .fromRaw(`${each}(${asJson(tx, column)}) as item`)
+      .where(keyIn(tx, tx.raw(`cast(item.value ${path} as text)`), values));
   const found: PublishingStep[] = [];
   for (const { table, steps } of WORK) {
     const newest = (limit: number, where = {}) =>
@@ -96,14 +102,21 @@ export async function findPublishingSteps(
       .join(`${steps.table} as s`, `s.${steps.owner}`, 'w.id')
       .whereIn('w.id', onlyOwn ? recent : recent.union(newest(RECENT_WORK)))
       .where(keyIn(tx, 's.uses', uses))
-      .where(any =>
-        texts.forEach(text =>
-          any.orWhereRaw(
-            "coalesce(s.left_outside, '') || coalesce(s.health_checks, '') like ?",
-            [`%${text}%`],
-          ),
-        ),
-      )
+      .where(any => {
+        if (matching) {
+          any
+            .whereExists(
+              items('s.left_outside', "->> 'revision'", matching.revisions),
+            )
+            .orWhereExists(
+              items(
+                's.health_checks',
+                "-> 'config' ->> 'number'",
+                matching.requestNumbers,
+              ),
+            );
+        }
+      })
       .orderBy('w.id', 'desc')
       .select<
         Array<

@@ -24,7 +24,11 @@ export function assertSupported(knex: Knex): void {
  * SQL condition: the column is one of the keys. Uses a single parameter,
  * whereas `in (…)` needs one per key.
  */
-export function keyIn(knex: Knex, column: string, keys: string[]): Knex.Raw {
+export function keyIn(
+  knex: Knex,
+  column: string | Knex.Raw,
+  keys: string[],
+): Knex.Raw {
   return isPostgres(knex)
     ? knex.raw('?? = any(?::text[])', [column, keys])
     : knex.raw('?? in (select value from json_each(?))', [
@@ -111,4 +115,15 @@ export function hasKeyIn(knex: Knex, column: string, keys: string[]): Knex.Raw {
     column,
     keyIn(knex, 'member.value', keys),
   ]);
+}
+
+/**
+ * SQL for a column of serialized JSON, as an operand of `->` and `->>`.
+ * PostgreSQL rejects the escapes of NUL and of lone surrogates anywhere in the
+ * value, so they become other characters.
+ */
+export function asJson(knex: Knex, column: string): string {
+  return isPostgres(knex)
+    ? `cast(replace(replace(${column}, '\\u0000', '\\ufffd'), '\\ud', '\\uf') as json)`
+    : column;
 }

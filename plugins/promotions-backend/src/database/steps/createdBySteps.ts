@@ -1,7 +1,7 @@
 import { MadeBySteps } from '@promotions/backstage-plugin-promotions-common';
 import { madeBySteps } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn } from '../sql/dialect';
+import { asJson, keyIn } from '../sql/dialect';
 import { COLUMNS, StepColumns, STEPS, toSteps } from './steps';
 
 /**
@@ -13,13 +13,13 @@ export async function readCreatedBySteps(
   promotionIds: string[],
 ): Promise<Map<string, MadeBySteps | undefined>> {
   const { table, owner } = STEPS.promotion;
+  const output = asJson(tx, 'output');
   const rows: Array<StepColumns & { [owner]: string }> = await tx(table)
     .where(keyIn(tx, owner, promotionIds))
     // Skip other outputs, which can be large.
-    .whereRaw('(output like ? or output like ?)', [
-      '%"commit":%',
-      '%"number":%',
-    ])
+    .whereRaw(
+      `coalesce(${output} -> 'commit', ${output} -> 'number') is not null`,
+    )
     .select(owner, ...COLUMNS);
   return new Map(
     promotionIds.map(id => [

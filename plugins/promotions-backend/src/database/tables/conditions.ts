@@ -15,6 +15,7 @@ export const conditions = new Table<Condition>({
     status: text('status'),
     reason: text('reason'),
     message: text('message'),
+    lastKnownStatus: text('last_known_status'),
     source: text('source'),
     url: text('url'),
     freight: text('freight_id'),

@@ -1,8 +1,7 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { flag, instant, json, number, text } from './column';
-import { Table } from './Table';
-import { Changed } from './index';
+import { Changed, Table } from './Table';
 
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',
@@ -14,6 +13,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     freight: json('freight'),
     phase: text('phase'),
     message: text('message'),
+    cause: text('cause'),
     priority: number('priority'),
     reason: text('reason'),
     trigger: text('trigger'),

@@ -20,6 +20,7 @@ export const tasks = new Table<StageTask>({
     blocking: flag('blocking'),
     state: text('state'),
     message: text('message'),
+    cause: text('cause'),
     createdAt: instant('created_at'),
     startedAt: instant('started_at'),
     finishedAt: instant('finished_at'),

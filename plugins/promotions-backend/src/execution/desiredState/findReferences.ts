@@ -7,7 +7,7 @@ import { documentsOf, linesOf, MAX_VALUE_LENGTH, WORD } from './fieldValues';
 
 const STRUCTURED = /\.(ya?ml|json)$|(^|\/)Kustomization$/;
 /** A small number is a version only under such a key. */
-const VERSION_KEY = /tag|version|revision|build/i;
+const NUMERIC_VERSION_KEY = /tag|version|revision|build/i;
 const CREDENTIALS = /:\/\/[^/]*@/;
 
 type IsReference = (value: string) => boolean;
@@ -29,7 +29,7 @@ export async function findReferences(
     if (
       /\d/.test(value) &&
       value.length <= MAX_VALUE_LENGTH &&
-      !(label && /^\d{1,6}$/.test(value) && !VERSION_KEY.test(label)) &&
+      !(label && /^\d{1,6}$/.test(value) && !NUMERIC_VERSION_KEY.test(label)) &&
       !CREDENTIALS.test(`${place.linePrefix}${value}`)
     ) {
       results.set(value, results.get(value) ?? namesVersion(value));

@@ -201,6 +201,8 @@ export interface WorkEnd {
   phase: EndPhase;
   /** Undefined if everything succeeded. */
   message: string | undefined;
+  /** The message without the names of steps. */
+  cause?: string;
   /** Health checks that the steps registered. Applied only on success. */
   healthChecks: ConditionWatch[];
   desiredState?: Promotion['desiredState'];

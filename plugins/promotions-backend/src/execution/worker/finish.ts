@@ -1,4 +1,7 @@
-import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
+import {
+  PromotionPhase,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   ABORTED_BY_PAUSE,
   abortedBy,
@@ -6,6 +9,7 @@ import {
   continuesOnError,
   formatList,
   promotionPhase,
+  stepCause,
   stepsAfterAbort,
   supersededBy,
   targetPhases,
@@ -56,7 +60,8 @@ export async function finish(session: WorkSession): Promise<SessionResult> {
   if (phase === 'Running') {
     throw new Error(`Work cannot be ${phase} after all its steps have ended`);
   }
-  const message = messageFor(session, phase);
+  const message = messageFor(session, phase, stepFailureMessage);
+  const cause = messageFor(session, phase, stepCause);
   const retryNow = {
     phase: 'Running',
     wakeAt: host.now().toISOString(),
@@ -80,6 +85,7 @@ export async function finish(session: WorkSession): Promise<SessionResult> {
   const end = await recordMeasurement(session, {
     phase,
     message,
+    cause,
     healthChecks: healthChecksOf(session),
     desiredState:
       phase === 'Succeeded'
@@ -185,22 +191,26 @@ function abortReason(session: WorkSession): string | undefined {
  * Explains the final phase by the step that caused it, per target if there are
  * targets.
  */
-function messageFor(session: WorkSession, phase: EndPhase): string | undefined {
+function messageFor(
+  session: WorkSession,
+  phase: EndPhase,
+  describe: (step: StepRecord) => string,
+): string | undefined {
   if (phase === 'Aborted') {
     const reason = abortReason(session) ?? 'It was aborted.';
     const failed = stepsAfterAbort(session).find(
       step => step.state !== 'Succeeded',
     );
-    return failed
-      ? `${reason} Cleanup failed. ${stepFailureMessage(failed)}`
-      : reason;
+    return failed ? `${reason} Cleanup failed. ${describe(failed)}` : reason;
   }
   const targets = targetPhases(
     session.plan.stage.promotion.steps,
     session.steps,
   );
   if (targets.length === 0) {
-    return phase === 'Succeeded' ? undefined : failureMessage(session, phase);
+    return phase === 'Succeeded'
+      ? undefined
+      : failureMessage(session, describe, phase);
   }
   const leftOpen = targetsLeftOpen(session.steps);
   const succeeded = targets.filter(
@@ -212,7 +222,9 @@ function messageFor(session: WorkSession, phase: EndPhase): string | undefined {
   }
   const reasons = failed
     .slice(0, MAX_REPORTED_TARGETS)
-    .map(target => failureMessage(session, target.phase, target.target));
+    .map(target =>
+      failureMessage(session, describe, target.phase, target.target),
+    );
   const more = failed.length - reasons.length;
   return [
     ...reasons,
@@ -229,6 +241,7 @@ function messageFor(session: WorkSession, phase: EndPhase): string | undefined {
 /** Describes the first step that ended in this phase. */
 function failureMessage(
   session: WorkSession,
+  describe: (step: StepRecord) => string,
   phase: PromotionPhase,
   target?: string,
 ): string | undefined {
@@ -240,5 +253,5 @@ function failureMessage(
   );
   // Messages about a task already name it, so its only step needs no prefix.
   const isOnlyStep = session.ref.kind === 'task' && session.steps.length === 1;
-  return step && ((isOnlyStep && step.message) || stepFailureMessage(step));
+  return step && ((isOnlyStep && step.message) || describe(step));
 }

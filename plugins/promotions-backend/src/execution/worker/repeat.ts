@@ -46,17 +46,18 @@ export async function recordMeasurement(
   if (!repeat || !task?.measurements || end.phase === 'Aborted') {
     return end;
   }
-  const { measurements, phase, message } = addMeasurement(
-    repeat,
-    task.measurements,
-    measurementOf(steps, {
-      state: end.phase,
-      message: end.message,
-      now: host.now(),
-    }),
-  );
+  const before = task.measurements;
+  const state = end.phase;
+  const add = (message?: string) =>
+    addMeasurement(
+      repeat,
+      before,
+      measurementOf(steps, { state, message, now: host.now() }),
+    );
+  const { measurements, phase, message } = add(end.message);
   if (phase !== 'Running') {
-    return { ...end, phase, message, measurements };
+    const cause = add(end.cause).message;
+    return { ...end, phase, message, cause, measurements };
   }
   await host.saveProgress?.({ measurements, message });
   return { phase, wakeAt: measurements.nextAt! };

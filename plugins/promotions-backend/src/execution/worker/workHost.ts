@@ -292,7 +292,7 @@ export function createLogSink(
 async function finish(
   engine: WorkDependencies['engine'],
   lease: WorkLease,
-  { phase, message, healthChecks, desiredState, measurements }: WorkEnd,
+  { phase, message, cause, healthChecks, desiredState, measurements }: WorkEnd,
   written: StoredDesiredState[] | undefined,
 ): Promise<void> {
   if (lease.kind === 'promotion') {
@@ -305,8 +305,16 @@ async function finish(
       healthChecks,
       desiredState,
       written,
+      cause,
     );
   } else {
-    await engine.finishTask(lease, phase, message, healthChecks, measurements);
+    await engine.finishTask(
+      lease,
+      phase,
+      message,
+      healthChecks,
+      measurements,
+      cause,
+    );
   }
 }

@@ -14,9 +14,6 @@ const MERGE_STEPS = [
   GIT_STEP.merge,
 ];
 
-/** Keeps the SQL expression within the limits of SQLite. */
-const BATCH_SIZE = 100;
-
 /**
  * Finds the promotion or task behind each revision in the results of steps,
  * for tags and for merges whose message names no writer.
@@ -30,22 +27,18 @@ export async function recordedWriters(
   revisions: FoundRevision[],
   { pushes = false } = {},
 ): Promise<Array<string | undefined>> {
-  const writers: Array<string | undefined> = [];
-  for (let start = 0; start < revisions.length; start += BATCH_SIZE) {
-    const batch = revisions.slice(start, start + BATCH_SIZE);
-    const steps = await store.findPublishingSteps({
-      pipelineId,
-      uses: [...MERGE_STEPS, GIT_STEP.tag, ...(pushes ? [GIT_STEP.push] : [])],
-      texts: batch.flatMap(({ commit, changeRequest }) => [
-        commit,
-        ...(changeRequest ? [`"number":${changeRequest}`] : []),
-      ]),
-    });
-    writers.push(
-      ...batch.map(found => steps.find(step => wrote(step, found))?.writer),
-    );
+  if (revisions.length === 0) {
+    return [];
   }
-  return writers;
+  const steps = await store.findPublishingSteps({
+    pipelineId,
+    uses: [...MERGE_STEPS, GIT_STEP.tag, ...(pushes ? [GIT_STEP.push] : [])],
+    matching: {
+      revisions: revisions.map(({ tag, commit }) => tag ?? commit),
+      requestNumbers: revisions.flatMap(it => it.changeRequest ?? []),
+    },
+  });
+  return revisions.map(found => steps.find(step => wrote(step, found))?.writer);
 }
 
 export function hasRepositoryKeyOf(a: unknown, b: string): boolean {

@@ -33,7 +33,6 @@ export async function unrecordedMerges(
       ? await store.findPublishingSteps({
           pipelineId,
           uses: [GIT_STEP.openRequest],
-          texts: ['"number":'],
           onlyOwn: true,
         })
       : [];

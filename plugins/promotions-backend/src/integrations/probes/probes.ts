@@ -7,6 +7,7 @@ import {
   nothingDeployed,
   pipelineContext,
   refersToFreight,
+  sentence,
   sourceVariables,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -42,6 +43,8 @@ export interface ProbeContext extends QueryContext, WriteContext {
   extend(found: Observation): Promise<boolean>;
 }
 
+type ProbeResult = ConditionReport & Pick<Condition, 'lastKnownStatus'>;
+
 /** Maximum delay between failing probes. */
 const MAX_BACKOFF_MS = 5 * 60_000;
 
@@ -61,7 +64,7 @@ export async function probeOnce(
   const { pipelineId, stage, watch } = probe;
   const { version, watchRevision } = input;
   const { queriedAt, outcome } = await request(context, probe, input, watched);
-  const toCondition = (report: ConditionReport) =>
+  const toCondition = (report: ProbeResult) =>
     conditionOf(probe, report, { queriedAt, version });
   const write = (from: Parameters<typeof writeResult>[3]) =>
     writeResult(context, probe, version, from);
@@ -140,7 +143,7 @@ async function request(
 
 function conditionOf(
   { stage, watch, askedBy }: Probe,
-  { status, reason, message, url }: ConditionReport,
+  { status, reason, message, lastKnownStatus, url }: ProbeResult,
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
@@ -152,6 +155,7 @@ function conditionOf(
     status,
     reason,
     message,
+    lastKnownStatus,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,
@@ -164,18 +168,16 @@ function conditionOf(
   };
 }
 
-function unknown(
-  error: string,
-  stored: Condition | undefined,
-): ConditionReport {
-  const last =
-    stored && stored.status !== 'Unknown'
-      ? ` It was ${stored.status} before.`
-      : stored?.message?.match(/ It was \S+ before\.$/)?.[0] ?? '';
+function unknown(error: string, stored: Condition | undefined): ProbeResult {
+  const lastKnownStatus =
+    stored?.status === 'Unknown' ? stored.lastKnownStatus : stored?.status;
   return {
     status: 'Unknown',
     reason: 'ProbeFailed',
-    message: last && !/[.!?]$/.test(error) ? `${error}.${last}` : error + last,
+    message: lastKnownStatus
+      ? `${sentence(error)} It was ${lastKnownStatus} before.`
+      : error,
+    lastKnownStatus,
     url: stored?.url,
   };
 }

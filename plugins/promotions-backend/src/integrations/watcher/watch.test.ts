@@ -260,6 +260,7 @@ describeSqlite('a watched condition', databases => {
       status: 'Unknown',
       reason: 'ProbeFailed',
       message: 'fetch failed: It is closed. It was True before.',
+      lastKnownStatus: 'True',
     });
   });
 

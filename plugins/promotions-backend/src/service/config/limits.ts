@@ -1,4 +1,5 @@
 import { Config } from '@backstage/config';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   DAY,
   HOUR,
@@ -9,7 +10,6 @@ import {
   SECOND,
   sectionOf,
   duration,
-  configError,
 } from './numbers';
 import {
   NOTIFICATION_KINDS,
@@ -82,7 +82,7 @@ export interface LimitsConfig {
 export function readLimits(config: Config | undefined): LimitsConfig {
   const outbox = readNumbers(config, 'outbox', OUTBOX);
   if (outbox.timeout > outbox.lease / 2) {
-    throw configError(
+    throw ConfigError.at(
       'promotions.outbox.timeout',
       'must be at most half of promotions.outbox.lease',
     );
@@ -92,7 +92,7 @@ export function readLimits(config: Config | undefined): LimitsConfig {
     ? readNumbers(config, 'history', ARCHIVE_FOR, Object.keys(HISTORY))
     : { archiveFor: undefined };
   if (archiveFor !== undefined && archiveFor < history.for) {
-    throw configError(
+    throw ConfigError.at(
       'promotions.history.archiveFor',
       'must be at least as long as promotions.history.for',
     );
@@ -119,7 +119,7 @@ function notificationKinds(
   const section = sectionOf(config, 'notifications');
   for (const key of section?.keys() ?? []) {
     if (key !== 'enabled' && key !== 'kinds') {
-      throw configError(
+      throw ConfigError.at(
         `${path}.${key}`,
         'not a valid setting. Valid settings: enabled, kinds',
       );
@@ -127,11 +127,11 @@ function notificationKinds(
   }
   const enabled = section?.getOptional('enabled') ?? true;
   if (typeof enabled !== 'boolean') {
-    throw configError(`${path}.enabled`, 'must be true or false');
+    throw ConfigError.at(`${path}.enabled`, 'must be true or false');
   }
   const kinds: unknown = section?.getOptional('kinds') ?? NOTIFICATION_KINDS;
   if (!Array.isArray(kinds) || !kinds.every(isKind)) {
-    throw configError(
+    throw ConfigError.at(
       `${path}.kinds`,
       `must be a list. Valid entries: ${NOTIFICATION_KINDS.join(', ')}`,
     );

@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** A configurable number, or a duration in milliseconds. */
 export interface NumberSetting {
@@ -49,7 +49,7 @@ export function readNumbers<Key extends string>(
   const keys = Object.keys(settings) as Key[];
   for (const key of values?.keys() ?? []) {
     if (!Object.hasOwn(settings, key) && !otherKeys.includes(key)) {
-      throw configError(
+      throw ConfigError.at(
         `${path}.${key}`,
         `not a valid setting. Valid settings: ${[...keys, ...otherKeys].join(
           ', ',
@@ -73,7 +73,7 @@ export function sectionOf(
   try {
     return config?.getOptionalConfig(section);
   } catch {
-    throw configError(`promotions.${section}`, 'must be an object');
+    throw ConfigError.at(`promotions.${section}`, 'must be an object');
   }
 }
 
@@ -89,11 +89,11 @@ function readSetting(
   const value =
     kind === 'time' ? readTime(section, path, key) : readNumber(section, key);
   if (typeof value !== 'number' || !Number.isInteger(value)) {
-    throw configError(path, 'must be an integer');
+    throw ConfigError.at(path, 'must be an integer');
   }
   if (value < min || value > max) {
     const format = kind === 'time' ? formatTime : String;
-    throw configError(
+    throw ConfigError.at(
       path,
       `must be between ${format(min)} and ${format(max)}`,
     );
@@ -115,7 +115,7 @@ function readTime(section: Config, path: string, key: string): number {
   try {
     return readDuration(section, key);
   } catch {
-    throw configError(
+    throw ConfigError.at(
       path,
       "must be a duration such as '30s', 'P90D' or { minutes: 5 }",
     );
@@ -132,8 +132,4 @@ function formatTime(ms: number): string {
     ] as const
   ).find(([each]) => ms >= each && ms % each === 0) ?? [1, 'ms'];
   return `${ms / unit} ${name}`;
-}
-
-export function configError(path: string, reason: string): InputError {
-  return new InputError(`Invalid configuration: ${path}: ${reason}`);
 }

@@ -1,4 +1,5 @@
 import { Config } from '@backstage/config';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   DAY,
   MINUTE,
@@ -7,7 +8,6 @@ import {
   SECOND,
   sectionOf,
   duration,
-  configError,
 } from './numbers';
 
 /** Numeric settings of `promotions.queue`. */
@@ -41,13 +41,13 @@ export function readQueue(config: Config | undefined): QueueConfig {
     schema !== undefined &&
     !(typeof schema === 'string' && /^[a-zA-Z_][\w-]{0,49}$/.test(schema))
   ) {
-    throw configError(
+    throw ConfigError.at(
       'promotions.queue.schema',
       'must be at most 50 letters, digits, dashes and underscores, and start with a letter or an underscore',
     );
   }
   if (typeof listen !== 'boolean') {
-    throw configError('promotions.queue.listen', 'must be true or false');
+    throw ConfigError.at('promotions.queue.listen', 'must be true or false');
   }
   return {
     queue: { ...(schema !== undefined && { schema }), listen, pollMs: poll },

@@ -1,5 +1,4 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import {
   Environment,
   Freeze,
@@ -11,6 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { PUSH_TOPICS } from '../../catalog/RepositoryPushes';
 import { Contacts } from '../../engine/administration/rules';
 import { check, entities, host } from '../../engine/administration/schemas';
@@ -222,8 +222,9 @@ function unique<T extends { name: string }>(key: string, items: T[]): T[] {
   const seen = new Set<string>();
   for (const [index, item] of items.entries()) {
     if (seen.has(item.name)) {
-      throw new InputError(
-        `Invalid configuration: promotions.${key}[${index}].name: duplicate name ${item.name}. Names must be unique`,
+      throw ConfigError.at(
+        `promotions.${key}[${index}].name`,
+        `duplicate name ${item.name}. Names must be unique`,
       );
     }
     seen.add(item.name);

@@ -1,10 +1,10 @@
-import { InputError } from '@backstage/errors';
 import {
   Environment,
   Freeze,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import { ParseGatesOptions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   EnvironmentFields,
   FreezeFields,
@@ -13,7 +13,6 @@ import {
   Parsed,
   parsePolicy,
   PolicyFields,
-  formatError,
 } from '../../engine/administration/schemas';
 import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
@@ -93,8 +92,9 @@ export function configuredEnvironments(values: unknown[]): Environment[] {
 /** @throws InputError if the removed `promotions.autoPromotion` key is set */
 export function rejectLegacyKey(legacyPolicies: unknown): void {
   if (legacyPolicies !== undefined) {
-    throw new InputError(
-      'Invalid configuration: promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true` or `autoPromotion: false`',
+    throw ConfigError.at(
+      'promotions.autoPromotion',
+      'no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true` or `autoPromotion: false`',
     );
   }
 }
@@ -108,9 +108,7 @@ function configured(value: unknown): Pick<Policy, 'id' | 'source'> {
 
 function orThrow<T>({ value, problems }: Parsed<T>): T {
   if (problems) {
-    throw new InputError(
-      `Invalid configuration: ${problems.map(formatError).join('; ')}`,
-    );
+    throw new ConfigError(problems);
   }
   return value;
 }

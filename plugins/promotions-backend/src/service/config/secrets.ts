@@ -1,5 +1,5 @@
-import { InputError } from '@backstage/errors';
 import { z } from 'zod';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** Names must be usable in an expression as `secrets.<name>`. */
 const NAME_PATTERN = /^[A-Za-z][A-Za-z0-9_]*$/;
@@ -73,8 +73,9 @@ function assertKnown(
 ) {
   const position = names.findIndex(name => !configured.has(name));
   if (position >= 0) {
-    throw new InputError(
-      `Invalid configuration: ${path}[${position}]: secret ${names[position]} not found in promotions.secrets`,
+    throw ConfigError.at(
+      `${path}[${position}]`,
+      `secret ${names[position]} not found in promotions.secrets`,
     );
   }
 }

@@ -1,8 +1,8 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import { parseEntityRef } from '@backstage/catalog-model';
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { entities } from '../../engine/administration/schemas';
 import { ask } from './ask';
 import {
@@ -204,15 +204,17 @@ export function validateSenderTopics(
   const names = new Set(all.map(({ name }) => name));
   const seen = new Set<string>();
   for (const [index, { topic, sender }] of eventTopics.entries()) {
-    const path = `Invalid configuration: promotions.events.topics[${index}]`;
+    const path = `promotions.events.topics[${index}]`;
     if (!names.has(sender)) {
-      throw new InputError(
-        `${path}.sender: sender ${sender} not found in promotions.senders`,
+      throw ConfigError.at(
+        `${path}.sender`,
+        `sender ${sender} not found in promotions.senders`,
       );
     }
     if (seen.has(topic)) {
-      throw new InputError(
-        `${path}.topic: duplicate topic ${topic}. Remove one of the entries`,
+      throw ConfigError.at(
+        `${path}.topic`,
+        `duplicate topic ${topic}. Remove one of the entries`,
       );
     }
     seen.add(topic);
@@ -224,8 +226,9 @@ export function validateSenderTopics(
       !eventTopics.some(({ sender }) => sender === name),
   );
   if (unusable >= 0) {
-    throw new InputError(
-      `Invalid configuration: promotions.senders[${unusable}].secrets: ${all[unusable].name} needs a secret, a topic in promotions.events.topics, or ask`,
+    throw ConfigError.at(
+      `promotions.senders[${unusable}].secrets`,
+      `${all[unusable].name} needs a secret, a topic in promotions.events.topics, or ask`,
     );
   }
 }
@@ -244,8 +247,9 @@ export function withUniqueSecrets<
     for (const secret of item.secrets) {
       const owner = owners.get(secret);
       if (owner !== undefined && owner !== item.name) {
-        throw new InputError(
-          `Invalid configuration: promotions.senders[${index}].secrets: ${item.name} has the same secret as ${owner}. Give each sender its own secret`,
+        throw ConfigError.at(
+          `promotions.senders[${index}].secrets`,
+          `${item.name} has the same secret as ${owner}. Give each sender its own secret`,
         );
       }
       owners.set(secret, item.name);

@@ -135,7 +135,7 @@ function entityShape(): Shape {
 export const HTTP_RESPONSE = shapeOf(['status', 'headers', 'body']);
 
 const CONDITION_FIELDS = Object.keys(conditionFields).filter(
-  name => !['type', 'stage', 'target'].includes(name),
+  name => !['type', 'stage', 'target', 'lastKnownStatus'].includes(name),
 );
 
 /** Returns the variables whose fields are the same throughout a pipeline. */

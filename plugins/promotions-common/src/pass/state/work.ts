@@ -26,6 +26,7 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'abortRequestedBy'
       | 'phase'
       | 'message'
+      | 'cause'
       | 'startedAt'
       | 'finishedAt'
       | 'decision'
@@ -45,6 +46,7 @@ export type TaskUpdate = Pick<StageTask, 'id'> &
       StageTask,
       | 'state'
       | 'message'
+      | 'cause'
       | 'startedAt'
       | 'finishedAt'
       | 'abortRequestedBy'

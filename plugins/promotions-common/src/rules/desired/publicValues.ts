@@ -1,7 +1,7 @@
 import { DesiredState, VersionField } from '../../model';
 
 /** A key such as `newTag` or `APP_VERSION`, or an image of a kustomization. */
-const VERSION_KEY =
+const REFERENCE_KEY =
   /(^images name=.*|tag|version|image|digest|revision|commit|(\b|_|git|commit|image)sha)( value)?\W*$/i;
 /** A tag, digest or image. Excludes URLs, which can contain credentials. */
 const REFERENCE = /^(?!.*:\/\/)[\w.+:/@-]*$/;
@@ -17,7 +17,7 @@ export function isPublicValue(field: VersionField): boolean {
   const { key = [], linePrefix = key.join(' '), value = '' } = field;
   return (
     VERSION_NUMBER.test(value) ||
-    (VERSION_KEY.test(linePrefix) && REFERENCE.test(value))
+    (REFERENCE_KEY.test(linePrefix) && REFERENCE.test(value))
   );
 }
 

@@ -3,6 +3,7 @@ import { outsideChangeMessage } from '../../rules/desired/outsideChanges';
 import { nameOf as taskName } from '../../execution/lifecycle/tasks';
 import { Condition, Promotion } from '../../model';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { formatList, parenthetical } from '../../lib/sentences';
@@ -177,9 +178,7 @@ export function promotionSituation(stage: StageFacts): Situation | undefined {
     name && {
       ...situationBadge(name, unhealthyCondition(stage) !== undefined),
       freight: promotion.freight,
-      cause: stage.promotion
-        ? problem?.message
-        : withoutStepIds(promotion.message),
+      cause: stage.promotion ? problem?.message : failureCause(promotion),
       advice: problem?.advice,
       url: request?.url,
     }
@@ -252,13 +251,8 @@ function taskFailure({ run, tasks = [] }: SituationFacts): string | undefined {
     ({ state, blocking, round }) =>
       state === 'Failed' && blocking && round === run?.round,
   );
-  const cause = parenthetical(withoutStepIds(failed.at(0)?.message));
+  const cause = parenthetical(failureCause(failed.at(0) ?? {}));
   return failed.length > 0
     ? `${formatList(failed.map(taskName))} failed${cause}`
     : undefined;
-}
-
-/** Reduces `Step 'step-3' in eu: HTTP 500` to `eu: HTTP 500`. */
-function withoutStepIds(message?: string): string | undefined {
-  return message?.replace(/Step '[^']*'(?: in (\S+: )|: )/g, '$1');
 }

@@ -3,7 +3,10 @@ import {
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageActions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  failureCause,
+  stageActions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
 import {
@@ -107,12 +110,11 @@ export function ReleaseNotice(props: {
   }
   const { failedPhaseName, parts: own } = releaseFailure(promotion);
   const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
-  // Show a single failed step once, under its name in the list. Messages stored
-  // by earlier versions use its generated ID.
+  // Show a single failed step once, under its name in the list.
   const isStepMessage =
-    failedPhaseName === 'steps' &&
     parts.length === 1 &&
-    message?.endsWith(`: ${parts[0].message}`);
+    parts[0].cause !== undefined &&
+    parts[0].cause === failureCause(promotion);
   const summary = isStepMessage ? undefined : message;
   return (
     <Alert

@@ -4,6 +4,7 @@ import {
   TaskPhase,
   TaskState,
 } from '@promotions/backstage-plugin-promotions-common';
+import { failureCause } from '@promotions/backstage-plugin-promotions-common/engine';
 
 export interface RunPhase {
   name: 'deploy' | TaskPhase;
@@ -85,11 +86,13 @@ export function stateInRun(
 }
 
 /**
- * Returns a task's message without the step prefix, which repeats the task's
- * name.
+ * Returns a task's message. Earlier releases named the step even if it was the
+ * task's only one, which repeats the task's name.
  */
 export function taskMessage(
-  task: Pick<StageTask, 'message' | 'title' | 'name'>,
+  task: Pick<StageTask, 'message' | 'cause' | 'uses'>,
 ): string | undefined {
-  return task.message?.replace(`Step '${task.title ?? task.name}': `, '');
+  return task.cause === undefined && task.uses.length === 1
+    ? failureCause(task)
+    : task.message;
 }

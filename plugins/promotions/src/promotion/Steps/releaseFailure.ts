@@ -1,5 +1,8 @@
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
-import { failedPhase } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  failedPhase,
+  stepCause,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { taskMessage } from '../StageRun/stageRun';
 import { stepName } from './stepProgress';
 
@@ -8,6 +11,8 @@ export interface FailedPart {
   /** Link to the details: an anchor or an external URL. */
   href: string;
   message?: string;
+  /** For a step, its part of the promotion's `cause`. */
+  cause?: string;
 }
 
 /** The failed phase of a release, with its failed steps or tasks. */
@@ -42,6 +47,7 @@ export function releaseFailure({
           name: stepName(step),
           href: `#${stepAnchor(step.id)}`,
           message: step.message,
+          cause: step.message && stepCause(step),
         })),
     };
   }

@@ -41,6 +41,7 @@ export async function finishPromotion(
   healthChecks: ConditionWatch[] = [],
   desiredState?: Promotion['desiredState'],
   written: StoredDesiredState[] = [],
+  cause?: string,
 ): Promise<void> {
   const { id, pipelineId } = promotion;
   const stored =
@@ -67,6 +68,7 @@ export async function finishPromotion(
         phase,
         finishedAt: at,
         desiredState,
+        cause: message === reason ? cause : undefined,
         // It may have succeeded before it could be superseded.
         message: message ?? (latest?.message ? '' : undefined),
       },

@@ -34,6 +34,7 @@ export async function finishTask(
   message?: string,
   healthChecks: ConditionWatch[] = [],
   measurements?: Measurements,
+  cause?: string,
 ): Promise<void> {
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const { tasksUpdated, timeline } = taskEnded({
@@ -41,6 +42,7 @@ export async function finishTask(
       task,
       phase,
       message,
+      cause,
       measurements,
       now,
     });

@@ -1,0 +1,16 @@
+import { Promotion, StepRecord } from '../../model';
+
+/** Why a step did not succeed, such as `eu: HTTP 500`. */
+export function stepCause(step: StepRecord): string {
+  const { target, state, message = state } = step;
+  return target ? `${target}: ${message}` : message;
+}
+
+/** Why a promotion or task did not succeed, without the names of its steps. */
+export function failureCause({
+  cause,
+  message,
+}: Pick<Promotion, 'cause' | 'message'>): string | undefined {
+  // Rows that were stored by 1.0.0 and earlier have only the message.
+  return cause ?? message?.replace(/Step '.*?'(?: in (\S+: )|: )/g, '$1');
+}
