@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Environments } from '../outbound/environments/Environments';
 import { assertSupported, isPostgres } from './sql/dialect';
 import { takeDue } from './scheduling/due';
+import { withUrgency } from './scheduling/urgency';
 import { toStoreError } from './sql/errors';
 import { backfillSortKeys } from './freight/freightOrder';
 import { assertCompatibleSchema, migrate } from './migrations/migrate';
@@ -106,7 +107,7 @@ export class Database {
       const result = await work(tx);
       const due = takeDue(tx);
       if (due.length > 0) {
-        await this.enqueue?.(tx, due);
+        await this.enqueue?.(tx, await withUrgency(tx, due));
       }
       return result;
     }, {});

@@ -19,6 +19,8 @@ export class KeyedScheduler {
   readonly #groups = new Map<string, Entry[]>();
   /** Due entries, oldest first. */
   readonly #due = new Set<Entry>();
+  /** The due entries that are urgent. */
+  readonly #urgent = new Set<Entry>();
   /** Waiting entries by due time. */
   readonly #waiting = new Map<number, Set<Entry>>();
   #timer?: NodeJS.Timeout;
@@ -35,17 +37,18 @@ export class KeyedScheduler {
 
   /**
    * Adds or replaces a job, which is due immediately. A job that returns no
-   * `nextInMs` runs once.
+   * `nextInMs` runs once. An urgent job starts before the other due jobs.
    */
-  set(key: string, run: Job) {
+  set(key: string, run: Job, { isUrgent = false } = {}) {
     const group = this.#groups.get(groupOf(key)) ?? [];
     const existing = group.find(entry => entry.key === key);
     if (existing) {
       existing.run = run;
+      existing.isUrgent ||= isUrgent;
       this.#makeDue(existing);
       return;
     }
-    const entry: Entry = { key, run, state: 'idle', at: 0 };
+    const entry: Entry = { key, run, isUrgent, state: 'idle', at: 0 };
     group.push(entry);
     this.#groups.set(groupOf(key), group);
     this.#makeDue(entry);
@@ -96,6 +99,7 @@ export class KeyedScheduler {
     this.#stopped = true;
     clearTimeout(this.#timer);
     this.#due.clear();
+    this.#urgent.clear();
     if (this.#running > 0) {
       await new Promise<void>(resolve => this.#idle.push(resolve));
     }
@@ -116,6 +120,7 @@ export class KeyedScheduler {
       this.#groups.delete(name);
     }
     this.#due.delete(entry);
+    this.#urgent.delete(entry);
     this.#stopWaiting(entry);
     entry.state = 'dropped';
   }
@@ -133,6 +138,9 @@ export class KeyedScheduler {
   #enqueue(entry: Entry) {
     if (!this.#stopped) {
       this.#due.add(entry);
+      if (entry.isUrgent) {
+        this.#urgent.add(entry);
+      }
     }
   }
 
@@ -141,11 +149,10 @@ export class KeyedScheduler {
     if (freeSlots < Math.min(this.minBatchSize, this.#due.size)) {
       return;
     }
-    for (const entry of this.#due) {
-      if (this.#running >= this.concurrency) {
-        return;
-      }
+    while (this.#running < this.concurrency && this.#due.size > 0) {
+      const [entry] = this.#urgent.size > 0 ? this.#urgent : this.#due;
       this.#due.delete(entry);
+      this.#urgent.delete(entry);
       void this.#run(entry);
     }
   }
@@ -239,6 +246,7 @@ type Job = () => Promise<{ nextInMs: number } | undefined>;
 interface Entry {
   readonly key: string;
   run: Job;
+  isUrgent: boolean;
   /** `again`: became due while running. */
   state: 'idle' | 'running' | 'again' | 'dropped';
   /** Due time on the `performance.now()` clock. */

@@ -58,7 +58,7 @@ export class InProcessQueue implements WorkQueue {
   }
 
   /** Ignored before `start`: the first scan finds the work. */
-  wake({ kind, id }: WakeRef) {
+  wake({ kind, id, isUrgent }: WakeRef) {
     if (!this.#pools) {
       return;
     }
@@ -67,7 +67,7 @@ export class InProcessQueue implements WorkQueue {
     if (scheduler.isRunning(id)) {
       handler.woken?.(id);
     }
-    scheduler.set(id, async () => {
+    const job = async () => {
       const at = await runHandler({ kind, handler, logger }, id);
       if (at !== undefined) {
         this.#scanner.schedule(at);
@@ -76,7 +76,8 @@ export class InProcessQueue implements WorkQueue {
         this.#scanner.drained();
       }
       return undefined;
-    });
+    };
+    scheduler.set(id, job, { isUrgent });
   }
 
   schedule(at: string) {

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
+import { withUrgency } from '../scheduling/urgency';
 import { fromJson, Millis, toIso, toMillis } from '../sql/rows';
 import {
   readSteps,
@@ -69,10 +70,11 @@ export async function claimableWork(
       })),
     );
   }
-  return found
+  const due = found
     .sort((a, b) => a.since - b.since || (a.id < b.id ? -1 : 1))
     .slice(0, limit)
     .map(({ kind, id }) => ({ kind, id }));
+  return withUrgency(tx, due);
 }
 
 /** Returns the next time at which waiting work becomes due. */

@@ -4,6 +4,7 @@ import { recordOutsideChanges } from '../changeLog/pipelines';
 import { recordFinishedWork } from '../changeLog/work';
 import { recordDeployments } from '../delivery/record';
 import { markDue } from '../scheduling/due';
+import { workBeforeRollbacks } from '../scheduling/urgency';
 import { isUniqueViolation } from '../sql/errors';
 import { settleEvents } from '../events/events';
 import { saveForgeReports } from '../outbox/forgeReports';
@@ -88,6 +89,7 @@ export async function applyChanges(
     ...(stepsWoken.length > 0 ? await wakeSteps(tx, id, stepsWoken) : []),
     ...(isDueAgain ? [{ kind: 'pipeline' as const, id }] : []),
     ...workToWake(changes),
+    ...(await workBeforeRollbacks(tx, id, changes)),
   ]);
 }
 

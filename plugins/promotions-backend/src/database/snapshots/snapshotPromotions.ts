@@ -3,10 +3,9 @@ import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn, tableOfKeys, hasKeyIn } from '../sql/dialect';
 import { IS_SET } from '../promotions/promotions';
 import { Selection } from '../sql/batchedReads';
-import { promotions } from '../tables/promotions';
+import { IN_FLIGHT, promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 
-const IN_FLIGHT = "phase in ('Pending', 'Running')";
 export const FINISHED = "phase not in ('Pending', 'Running')";
 const FINISHED_ROLLBACK = `${FINISHED} and rollback_of is not null`;
 const SUCCEEDED = "phase = 'Succeeded'";

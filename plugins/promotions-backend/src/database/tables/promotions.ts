@@ -3,6 +3,9 @@ import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-commo
 import { flag, instant, json, number, text } from './column';
 import { Changed, Table } from './Table';
 
+/** A literal, so that the planner can use the partial index. */
+export const IN_FLIGHT = "phase in ('Pending', 'Running')";
+
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',
   key: ['id'],

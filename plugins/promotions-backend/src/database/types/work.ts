@@ -23,7 +23,10 @@ export interface WorkRef {
 }
 
 /** Anything that can become due: work, or a pass over a pipeline. */
-export type WakeRef = WorkRef | { kind: 'pipeline'; id: string };
+export type WakeRef = (WorkRef | { kind: 'pipeline'; id: string }) & {
+  /** Runs before other queued work of its kind. */
+  isUrgent?: boolean;
+};
 
 /**
  * Queues due work in the transaction that made it due, so that it runs as soon

@@ -38,7 +38,11 @@ export class Jobs {
         waiting.push(
           ...jobs
             .filter(({ id }) => !inserted.has(id))
-            .map(({ data }) => ({ kind, id: data.id })),
+            .map(({ data, priority }) => ({
+              kind,
+              id: data.id,
+              isUrgent: priority > 0,
+            })),
         );
       }
     }
@@ -50,12 +54,13 @@ export class Jobs {
 function jobsOf(due: WakeRef[], kind: WakeRef['kind']) {
   return due
     .filter(ref => ref.kind === kind)
-    .map(({ id }) => id)
-    .sort()
-    .map(id => ({
+    .map(({ id, isUrgent }) => ({
       id: randomUUID(),
       data: { id },
-      singletonKey: id,
+      // A queued job of normal priority would otherwise suppress an urgent one.
+      singletonKey: isUrgent ? `${id} urgent` : id,
+      priority: isUrgent ? 1 : 0,
       group: { id },
-    }));
+    }))
+    .sort((a, b) => (a.singletonKey < b.singletonKey ? -1 : 1));
 }

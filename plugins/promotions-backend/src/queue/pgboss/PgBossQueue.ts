@@ -175,7 +175,7 @@ export class PgBossQueue implements WorkQueue {
     if (this.#woken.size === 0) {
       setImmediate(() => void this.#flush());
     }
-    this.#woken.set(`${work.kind} ${work.id}`, work);
+    this.#woken.set(`${work.kind} ${work.id} ${!!work.isUrgent}`, work);
   }
 
   schedule(at: string) {
