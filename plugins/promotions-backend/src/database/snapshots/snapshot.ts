@@ -7,7 +7,7 @@ import { freezes, policies as policyTable } from '../administration/rules';
 import { selectOverrides } from '../gates/overrides';
 import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
 import { readPlanParts } from '../gates/planParts';
-import { toLocks } from '../gates/locks';
+import { selectLocks, toLocks } from '../gates/locks';
 import { readPromotedRevisions } from './promotedRevisions';
 import { fromJson, toOptionalIso } from '../sql/rows';
 import { selectRuns, toRuns } from '../stageRuns/runs';
@@ -18,7 +18,7 @@ import {
   toEarlierStays,
 } from '../stageRuns/stays';
 import { selectFreight } from './snapshotFreight';
-import { dependenciesOf, selectGateLocks } from './snapshotDependencies';
+import { dependenciesOf, lockNamesOf } from './snapshotDependencies';
 import {
   selectFinished,
   selectInFlight,
@@ -30,7 +30,12 @@ import { FACT_NAMES, FactName, Facts, TABLES } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
-import { Selection, readBatch, sortedBy } from '../sql/batchedReads';
+import {
+  Selection,
+  readBatch,
+  readCachedBatch,
+  sortedBy,
+} from '../sql/batchedReads';
 import { WATCH_REVISION } from '../conditions/watchRevision';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins, selectUnindexed } from './recentFreight';
@@ -52,6 +57,8 @@ const DECISION_COLUMNS = [
   'rests_until',
   'unchecked',
 ] as const;
+
+const HOUR_MS = 3_600_000;
 
 type DecisionRow = Pick<PipelineRow, (typeof DECISION_COLUMNS)[number]>;
 
@@ -105,19 +112,25 @@ export async function readSnapshot(
     (partial && options.recent) || Infinity,
     freightLimit,
   );
-  const first = await readBatch(tx, {
-    current: selectCurrent(tx, id),
-    events: selectPendingEvents(tx, id),
-    inFlight: selectInFlight(tx, id),
-    targets: TABLES.targets.of(tx, id),
-    waits: TABLES.waits.of(tx, id),
-    ...selectFacts(tx, row),
-    policies: policyTable.select(tx),
-    freezes: freezes.select(tx),
-    environments: selectEnvironments(tx),
-    origins: selectOrigins(tx, id, recent),
-    unindexed: selectUnindexed(tx, id),
-  });
+  // Rounded, so that the cached SQL outlasts a write.
+  const updatedAt = Math.floor(Number(row.updated_at) / HOUR_MS) * HOUR_MS;
+  const first = await readCachedBatch(
+    tx,
+    ['state', id, recent, updatedAt],
+    () => ({
+      current: selectCurrent(tx, id),
+      events: selectPendingEvents(tx, id),
+      inFlight: selectInFlight(tx, id),
+      targets: TABLES.targets.of(tx, id),
+      waits: TABLES.waits.of(tx, id),
+      ...selectFacts(tx, { id, updated_at: updatedAt }),
+      policies: policyTable.select(tx),
+      freezes: freezes.select(tx),
+      environments: selectEnvironments(tx),
+      origins: selectOrigins(tx, id, recent),
+      unindexed: selectUnindexed(tx, id),
+    }),
+  );
   const isWhole = first.origins.every(({ omitted }) => omitted === null);
   const isPartial = !isWhole && recent < freightLimit;
   if (isPartial && first.unindexed.length > 0) {
@@ -153,7 +166,15 @@ export async function readSnapshot(
   const policies = policyTable.fromRows(first.policies);
   const entity = fromJson<Record<string, unknown>>(row.entity);
   const gateInputs = { ...options, pipeline, entity, policies };
-  const rows = await readBatch(tx, {
+  const stays = [
+    ...current.map(({ stage, freight }) => ({ stage, freight })),
+    ...inFlight.flatMap(({ stage, freight }) =>
+      freight.map(item => ({ stage, freight: item })),
+    ),
+  ];
+  const locks = lockNamesOf(gateInputs);
+  const key = ['freight', id, freightIds, stages, stays, locks];
+  const rows = await readCachedBatch(tx, key, () => ({
     freight: selectFreightRows(tx, id, freightIds),
     ...selectStatus(tx, id, freightIds),
     approvals: TABLES.approvals.of(tx, id, freightIds),
@@ -161,17 +182,9 @@ export async function readSnapshot(
     runs: selectRuns(tx, id, stages, freightIds),
     tasks: selectTasks(tx, id),
     ended: selectFinished(tx, id, stages, freightIds),
-    earlierStays: selectEarlierStays(tx, id, [
-      ...current,
-      ...inFlight.flatMap(promotion =>
-        promotion.freight.map(item => ({
-          stage: promotion.stage,
-          freight: item,
-        })),
-      ),
-    ]),
-    locks: selectGateLocks(tx, id, gateInputs),
-  });
+    earlierStays: selectEarlierStays(tx, id, stays),
+    locks: selectLocks(tx, id, locks),
+  }));
   const newestFirst = sortedBy(rows.freight, ['sort_key', 'id']).reverse();
   const freight = await runInSlices(
     toWithStatus(await runInSlices(mapInSlices(newestFirst, toFreight)), rows),
@@ -282,7 +295,7 @@ type StageFact = Exclude<FactName, 'approvals'>;
 
 const STAGE_FACTS = FACT_NAMES.filter(name => name !== 'approvals');
 
-function selectFacts(tx: Knex, row: DecisionRow) {
+function selectFacts(tx: Knex, row: Pick<DecisionRow, 'id' | 'updated_at'>) {
   const parts = STAGE_FACTS.map(name => [name, TABLES[name].of(tx, row.id)]);
   return {
     ...(Object.fromEntries(parts) as Record<StageFact, Selection<Row>>),

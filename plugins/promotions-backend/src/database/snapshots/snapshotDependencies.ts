@@ -40,10 +40,13 @@ export function selectGateLocks(
   pipelineId: string,
   sources: GateSources,
 ): Selection<Row> {
-  const names = gatesOf(sources)
+  return selectLocks(tx, pipelineId, lockNamesOf(sources));
+}
+
+export function lockNamesOf(sources: GateSources): string[] {
+  return gatesOf(sources)
     .filter(isLock)
     .map(({ lock }) => lock);
-  return selectLocks(tx, pipelineId, names);
 }
 
 /** Reads the stages of other pipelines that the gates depend on. */

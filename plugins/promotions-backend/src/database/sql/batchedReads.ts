@@ -1,6 +1,7 @@
 import { Knex } from 'knex';
+import { LRUCache } from 'lru-cache';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import { isPostgres } from './dialect';
+import { CompiledQuery, isPostgres } from './dialect';
 import { manyRows } from './manyRows';
 import { preparedRows } from './preparedStatements';
 
@@ -21,6 +22,21 @@ type RowsOf<Parts> = {
     : never;
 };
 
+interface Batch extends CompiledQuery {
+  names: string[];
+}
+
+/** Limited to 10 MB. The bindings repeat parts of the key. */
+const batches = new LRUCache<string, Batch>({
+  maxSize: 10_000_000,
+  sizeCalculation: (_batch, key) => 1_000 + 10 * key.length,
+});
+/** Lets the batches of all pipelines share one copy of their SQL. */
+const sqlTexts = new LRUCache<string, string>({
+  max: 200,
+  memoMethod: sql => sql,
+});
+
 /**
  * Reads several selections in one query, because round trips dominate the cost
  * of small reads. Rows are unordered and transferred as JSON, so numbers are
@@ -29,26 +45,51 @@ type RowsOf<Parts> = {
 export async function readBatch<
   Parts extends { [Name in keyof Parts]: AnySelection },
 >(tx: Knex, parts: Parts): Promise<RowsOf<Parts>> {
+  return runBatch(tx, compileBatch(tx, parts));
+}
+
+/**
+ * Like `readBatch`, but reuses the SQL, because Knex takes longer to build a
+ * large batch than the database takes to run it.
+ *
+ * @param key - everything that the selections depend on
+ */
+export async function readCachedBatch<
+  Parts extends { [Name in keyof Parts]: AnySelection },
+>(tx: Knex, key: unknown[], select: () => Parts): Promise<RowsOf<Parts>> {
+  const id = JSON.stringify([isPostgres(tx), key]);
+  let batch = batches.get(id);
+  if (!batch) {
+    batch = compileBatch(tx, select());
+    batch.sql = sqlTexts.memo(batch.sql);
+    batches.set(id, batch);
+  }
+  return runBatch(tx, batch);
+}
+
+function compileBatch(tx: Knex, parts: object): Batch {
   const named: Array<[string, AnySelection]> = Object.entries(parts);
   const [first, ...rest] = named.map(([name, { columns, rows }]) =>
     tx
       .from(rows.select(tx.raw(namesOf(columns))).as('part'))
       .select(tx.raw(`'${name}' as name`), asJson(tx, columns)),
   );
+  const { sql, bindings } = first.unionAll(rest).toSQL();
+  return { sql, bindings, names: Object.keys(parts) };
+}
+
+async function runBatch<Rows>(tx: Knex, batch: Batch): Promise<Rows> {
   const found = Object.fromEntries(
-    named.map(([name]) => [name, [] as object[]]),
+    batch.names.map(name => [name, [] as object[]]),
   );
   const rowsOf = isPostgres(tx) ? preparedRows : manyRows;
-  const all = await rowsOf<{ name: string; content: string }>(
-    tx,
-    first.unionAll(rest),
-  );
+  const all = await rowsOf<{ name: string; content: string }>(tx, batch);
   await runInSlices(
     mapInSlices(all, ({ name, content }) =>
       found[name].push(JSON.parse(content)),
     ),
   );
-  return found as RowsOf<Parts>;
+  return found as Rows;
 }
 
 /** One raw string, because Knex is slow at formatting columns one by one. */

@@ -6,6 +6,11 @@ import { Knex } from 'knex';
  */
 export const INLINE_LIMIT = { skipBinding: true };
 
+export interface CompiledQuery {
+  sql: string;
+  bindings: readonly Knex.Value[];
+}
+
 export function isPostgres(knex: Knex): boolean {
   return String(knex.client.config.client).includes('pg');
 }

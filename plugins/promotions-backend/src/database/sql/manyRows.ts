@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
 import { runInSlices } from '../../lib/timeSlices';
+import { CompiledQuery, rowsOf } from './dialect';
 
 /** The subset of a better-sqlite3 statement that is used here. */
 interface Statement<Row> {
@@ -13,13 +14,12 @@ interface Statement<Row> {
  */
 export async function manyRows<Row>(
   tx: Knex,
-  query: Knex.QueryBuilder,
+  { sql, bindings }: CompiledQuery,
 ): Promise<Row[]> {
   const { client } = tx;
   if (!tx.isTransaction || client.config.client !== 'better-sqlite3') {
-    return query;
+    return rowsOf(tx, sql, bindings);
   }
-  const { sql, bindings } = query.toSQL().toNative();
   const connection = await client.acquireConnection();
   client.emit('query', { sql, bindings });
   const statement: Statement<Row> = connection.prepare(sql);

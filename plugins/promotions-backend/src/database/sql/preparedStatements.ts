@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
+import { CompiledQuery, rowsOf } from './dialect';
 
 /** Transactions that are retried if a prepared statement is missing. */
 const preparing = new WeakSet<Knex>();
@@ -19,12 +20,11 @@ export function enablePreparedStatements(tx: Knex): void {
  */
 export async function preparedRows<Row>(
   tx: Knex,
-  query: Knex.QueryBuilder,
+  { sql, bindings }: CompiledQuery,
 ): Promise<Row[]> {
   if (!preparing.has(tx)) {
-    return query;
+    return rowsOf(tx, sql, bindings);
   }
-  const { sql, bindings } = query.toSQL();
   const name = createHash('sha1').update(sql).digest('hex');
   const result = await tx
     .raw(sql, bindings as Knex.RawBinding[])

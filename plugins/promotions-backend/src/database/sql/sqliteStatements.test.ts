@@ -41,7 +41,9 @@ describe('cacheSqliteStatements', () => {
 
   it('runs one query concurrently with different bindings', async () => {
     const rows = await knex.transaction(tx =>
-      Promise.all([1, 2].map(n => manyRows(tx, tx('numbers').where({ n })))),
+      Promise.all(
+        [1, 2].map(n => manyRows(tx, tx('numbers').where({ n }).toSQL())),
+      ),
     );
 
     expect(rows).toEqual([[{ n: 1 }], [{ n: 2 }]]);
