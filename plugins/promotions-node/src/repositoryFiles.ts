@@ -76,8 +76,9 @@ export interface RepositoryFiles {
   /**
    * Returns a reader for commits that many callers read. `has`, and `read` of
    * one hash, start git once for all of them. Other calls cost more than in `open`.
+   * Cached reads check no access, so `head` must come from `branches`.
    */
-  sharedReader(query: BranchQuery): Promise<HistoryReader>;
+  sharedReader(query: BranchQuery): HistoryReader;
 }
 
 /** The git module's extension of the stable commit history API. */

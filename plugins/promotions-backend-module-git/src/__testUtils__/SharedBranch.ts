@@ -151,13 +151,15 @@ function pipelineDriver(
       const { items } = await client.listTimeline(id, { limit: 100 });
       return items.filter(it => it.kind === 'stage.changedOutside').reverse();
     },
-    /** Reports a deployment to target `eu`, and waits until it is resolved. */
-    async report(name: string, revision: string, phase = 'Succeeded') {
-      await reportDeployment(
+    send: (name: string, revision: string, phase: string) =>
+      reportDeployment(
         backend.url,
         { name: 'cluster', secret: SECRET },
         { pipeline: id, stage: name, target: 'eu', revision, phase },
-      );
+      ),
+    /** Reports a deployment to target `eu`, and waits until it is resolved. */
+    async report(name: string, revision: string, phase = 'Succeeded') {
+      await this.send(name, revision, phase);
       return this.stageWhen(
         name,
         ({ targets: [{ state }] }) =>

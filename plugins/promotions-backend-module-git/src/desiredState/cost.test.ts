@@ -9,15 +9,22 @@ import {
 const PIPELINES = ['shop', 'billing', 'search', 'mail'];
 const STAGES = ['dev', 'staging', 'prod'];
 
+/** The version in git after the promotions below. */
+const tagOf = (name: string, stage: string) =>
+  name === 'shop' && stage === 'dev' ? '3.0.0' : '1.0.0';
+
 describe('the cost of the desired state', () => {
   let remote: BareRemote;
   let running: Awaited<ReturnType<typeof startOnBranch>>;
   let calls: GitCalls;
   let requests = 0;
+  /** Delays the responses of the git server. */
+  let outage: Promise<void> | undefined;
 
   beforeAll(async () => {
     const forge = async () => {
       requests += 1;
+      await outage;
       return false;
     };
     const paths = PIPELINES.flatMap(name =>
@@ -27,7 +34,9 @@ describe('the cost of the desired state', () => {
       { forge },
       Object.fromEntries(paths.map(path => [path, values('1.0.0')])),
     );
-    const stages = STAGES.map(name => valuesStage(remote.url, name));
+    const stages = STAGES.map(name =>
+      valuesStage(remote.url, name, { targets: [{ name: 'eu' }] }),
+    );
     running = await startOnBranch(remote, {
       pipelines: Object.fromEntries(PIPELINES.map(name => [name, stages])),
     });
@@ -66,5 +75,56 @@ describe('the cost of the desired state', () => {
     expect(calls.take().join(' ')).toBe(
       'pull status commit diff cat-file push',
     );
+  });
+
+  it.each([
+    ['no file of a stage', () => ({ 'README.md': 'Typo' })],
+    [
+      'every file, but no version',
+      () =>
+        Object.fromEntries(
+          PIPELINES.flatMap(name =>
+            STAGES.map(stage => [
+              `${name}/${stage}.yaml`,
+              `# ${name} ${stage}\n${values(tagOf(name, stage))}`,
+            ]),
+          ),
+        ),
+    ],
+  ])(
+    'is a few processes if all targets report a commit that changes %s',
+    async (_, files) => {
+      const commit = await remote.commit('Unrelated', files());
+      calls.take();
+      for (const name of PIPELINES) {
+        const pipeline = running.pipeline(name);
+        for (const stage of STAGES) {
+          const [{ state }] = (await pipeline.report(stage, commit)).targets;
+          expect(state?.drift).toBe(tagOf(name, stage) === '1.0.0');
+        }
+      }
+      expect(calls.take().length).toBeLessThanOrEqual(10);
+    },
+  );
+
+  it('does not lose a failure that is replaced before its commit is read', async () => {
+    const shop = running.pipeline('shop');
+    const freight = await shop.release('4.0.0');
+    await shop.promote('dev', freight);
+    const failed = await remote.commit('One', { 'README.md': '1' });
+    const next = await remote.commit('Two', { 'README.md': '2' });
+    let recover = () => {};
+    outage = new Promise(resolve => {
+      recover = resolve;
+    });
+    await shop.send('dev', failed, 'Failed');
+    await shop.send('dev', next, 'Started');
+    recover();
+    await shop.stageWhen(
+      'dev',
+      ({ targets: [{ state }] }) => state?.revision === next && state.freight,
+    );
+    const { items } = await shop.client.listTimeline(shop.id, { freight });
+    expect(items.map(({ kind }) => kind)).toContain('stage.failed');
   });
 });

@@ -44,18 +44,18 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
   });
   const indexes = new LRUCache<string, FileIndex>({ max: MAX_INDEXES });
 
-  function indexOf(access: Access, branch: string): FileIndex {
-    const key = `${access.url} ${branch}`;
+  function indexOf({ repository, branch }: BranchQuery): FileIndex {
+    const key = `${repository} ${branch}`;
     const index = indexes.get(key) ?? new FileIndex(key);
     indexes.set(key, index);
     return index;
   }
 
-  function openCopy<T>(
-    access: Access,
-    { branch, head, signal }: BranchQuery,
+  async function openCopy<T>(
+    { outbound, repository, branch, head, signal }: BranchQuery,
     read: (reader: HistoryReader) => Promise<T>,
   ): Promise<T> {
+    const access = await resolveAccess(outbound, repository);
     return cache.open(access, { detail: 'files', signal }, async call => {
       if (!(await hasCommit(head, call))) {
         await fetchBranch(access, branch, call);
@@ -86,10 +86,9 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
       listings.set(key, listing);
       return listing.result;
     },
-    async open(query, read) {
-      const access = await resolveAccess(query.outbound, query.repository);
-      const index = indexOf(access, query.branch);
-      return openCopy(access, query, reader =>
+    open(query, read) {
+      const index = indexOf(query);
+      return openCopy(query, reader =>
         read({
           ...reader,
           read(commits, paths) {
@@ -100,18 +99,19 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
         }),
       );
     },
-    async sharedReader(query) {
-      const { branch, signal } = query;
-      const access = await resolveAccess(query.outbound, query.repository);
-      const index = indexOf(access, branch);
+    sharedReader(query) {
+      const { outbound, repository, branch, signal } = query;
+      const index = indexOf(query);
       const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
-        openCopy(access, query, read);
-      const load = (commit: string, paths: string[]) =>
-        cache.open(access, { detail: 'files', signal }, call =>
+        openCopy(query, read);
+      const load = async (commit: string, paths: string[]) => {
+        const access = await resolveAccess(outbound, repository);
+        return cache.open(access, { detail: 'files', signal }, call =>
           withFetch({ access, branch, commit }, call, () =>
             index.load(commit, paths, call),
           ),
         );
+      };
       const filesAt = async (commit: string, paths: string[]) => {
         index.track(paths);
         const find = () => index.find(commit, paths);

@@ -1,8 +1,14 @@
 import { acceptDeployment, deploymentChanges } from './deployments';
 import { freeAlias } from '../versions';
-import { PendingEvent, PipelineSnapshot } from '../model';
+import {
+  PendingEvent,
+  PipelineSnapshot,
+  TargetReport,
+  TargetState,
+} from '../model';
 import {
   applyToSnapshot,
+  isEmpty,
   mergeChanges,
   noChanges,
   PassChanges,
@@ -27,8 +33,10 @@ const MAX_WAVES = 100;
  * of the pass, because they may depend on its effects.
  */
 export function planEvents(context: PassContext): PassChanges {
-  let { snapshot } = context;
-  let changes = noChanges();
+  let changes = dropReplaced(context);
+  let snapshot = isEmpty(changes)
+    ? context.snapshot
+    : applyToSnapshot(context.snapshot, changes);
   for (const event of nextWave(snapshot.events)) {
     const planned = planEvent({ ...context, snapshot }, event);
     changes = mergeChanges(changes, planned);
@@ -44,6 +52,52 @@ export function planEvents(context: PassContext): PassChanges {
 export function wavesInPass({ pipeline, freight }: PipelineSnapshot): number {
   const decisions = pipeline.stages.length * Math.max(1, freight.length);
   return Math.max(1, Math.min(MAX_WAVES, Math.floor(PASS_BUDGET / decisions)));
+}
+
+/**
+ * Settles the leading events that repeat a successful deployment, except the
+ * last of each target. Each commit to a shared branch causes such an event for
+ * every target, so a backlog consists mostly of them.
+ */
+function dropReplaced({ snapshot }: PassContext): PassChanges {
+  const { events, targets } = snapshot;
+  const isRepeat = (event: PendingEvent) => {
+    const stored = targets.find(it => isSameTarget(it, event));
+    const options = { snapshot, event, sender: event.sender };
+    const next =
+      stored?.phase === 'Succeeded' &&
+      stored.freight !== undefined &&
+      acceptDeployment({ ...options, now: new Date(event.receivedAt) }).target;
+    return !!next && statusOf(next) === statusOf(stored);
+  };
+  const changes = noChanges();
+  for (const [index, event] of events.entries()) {
+    const newer = events.find((it, n) => n > index && isSameTarget(it, event));
+    if (!newer || newer.at < event.at || ![event, newer].every(isRepeat)) {
+      break;
+    }
+    const message = 'Event ignored: a newer event reports the same version.';
+    changes.eventsSettled.push({ sender: event.sender, id: event.id, message });
+  }
+  return changes;
+}
+
+function isSameTarget(a: PendingEvent | TargetState, b: PendingEvent): boolean {
+  return a.stage === b.stage && a.target === b.target;
+}
+
+/** What a target reports, without the revision, the times and the texts. */
+function statusOf(state: TargetState): string {
+  const reports: TargetReport[] = [state, ...(state.reports ?? [])];
+  return JSON.stringify(
+    reports.map(it => [
+      it.phase,
+      it.freight,
+      it.drift,
+      it.expected,
+      it.imageMatch,
+    ]),
+  );
 }
 
 function nextWave(events: PendingEvent[]): PendingEvent[] {

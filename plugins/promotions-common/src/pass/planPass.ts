@@ -24,7 +24,7 @@ import { planProblems } from './problems';
 import { planRollback } from './rollback';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
-import { historyLookups, planTargets } from './targets';
+import { historyLookups, planTargets, resolvesFailure } from './targets';
 import { waitsOf } from './waits';
 import { Waking, nextWake } from './wake';
 import { stagesAwaitingSetup, watchedDecisions } from './watched';
@@ -113,6 +113,10 @@ export function planPass<S extends PipelineSnapshot>(options: {
       }
     }
   };
+  // An event would replace a failure whose commit has only now been read.
+  if (snapshot.events.length > 0 && resolvesFailure(context())) {
+    settle();
+  }
   const waves = wavesInPass(snapshot);
   let wave = 0;
   do {

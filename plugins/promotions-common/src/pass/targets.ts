@@ -50,6 +50,15 @@ export function planTargets(context: PassContext): PassChanges {
   return changes;
 }
 
+/** Whether `planTargets` attributes a stored failure to a version. */
+export function resolvesFailure(context: PassContext): boolean {
+  return placesOf(context.snapshot).some(
+    place =>
+      place.known?.phase === 'Failed' &&
+      resolveAgain(context, place)?.state.freight !== undefined,
+  );
+}
+
 /** The commit lookups needed to resolve reports. */
 export function historyLookups(snapshot: PipelineSnapshot): HistoryLookup[] {
   return placesOf(snapshot).flatMap(place => {

@@ -39,7 +39,7 @@ import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
 import { recordBaselines } from './baseline/recordBaselines';
 import { Destination, destinationsOf, pushesToGit } from './destinations';
-import { pathsOf } from './fieldValues';
+import { hasValue, pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
 import { PlaceReader } from './PlaceReader';
 import {
@@ -211,8 +211,14 @@ export class DesiredStateObserver {
         readEach(reader, unread),
       ).catch(undefinedIfTerminal);
       readings?.forEach((reading, commit) => found.set(commit, reading));
-      const isStored = ({ freight }: CommitFields) =>
-        stored.some(it => isDeepStrictEqual(it.freight, freight));
+      const isStored = ({ freight, fields }: CommitFields) =>
+        stored.some(
+          it =>
+            isDeepStrictEqual(it.freight, freight) ||
+            // A stored value can name a version that was created later.
+            (it.value !== undefined &&
+              fields.every(field => hasValue(it.fields, field))),
+        );
       // The report may be the first sign of an outside change.
       if (![...(readings?.values() ?? [])].every(isStored)) {
         await this.observe(pipelineId, {
@@ -345,7 +351,7 @@ export class DesiredStateObserver {
         const use = async (git: HistoryReader) =>
           read(await PlaceReader.open(known, git), head);
         return isShared
-          ? use(await files.sharedReader(branchQuery))
+          ? use(files.sharedReader(branchQuery))
           : files.open(branchQuery, use);
       },
     );

@@ -1,6 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
+import { EngineSnapshot } from '../../engine/changePipeline';
 import { HistorySearch } from './HistorySearch';
 
 /** The first search never finishes. */
@@ -49,6 +50,19 @@ describe('a history search that ignores its signal', () => {
     expect(Object.values(histories.resultsFor('p') ?? {})).toEqual([
       { contains: ['old'] },
     ]);
+  });
+
+  it('delays passes only until a deadline that they share', async () => {
+    const { histories } = await setUp();
+    const snapshot = { pipelineId: 'p' } as EngineSnapshot;
+    const among = [{ repository: 'shop', commit: 'old' }];
+    const done = jest.fn();
+    await jest.advanceTimersByTimeAsync(400);
+    void histories.read(snapshot, [{ commit: 'new', among }], 500).then(done);
+    await jest.advanceTimersByTimeAsync(99);
+    expect(done).not.toHaveBeenCalled();
+    await jest.advanceTimersByTimeAsync(1);
+    expect(done).toHaveBeenCalledWith({ pipelineId: 'p', readings: {} });
   });
 
   it('clears its timer on stop', async () => {

@@ -79,7 +79,7 @@ export class HistorySearch {
 
   /** See `PipelineAccess.withReadings`. */
   async withReadings(snapshot: EngineSnapshot): Promise<EngineSnapshot> {
-    const { pipelineId, pipeline, events } = snapshot;
+    const { pipeline, events } = snapshot;
     if (events.length === 0) {
       return snapshot;
     }
@@ -88,6 +88,23 @@ export class HistorySearch {
       pipeline.stages.filter(pushesToGit),
     );
     const lookups = reports.map(({ lookup }) => lookup);
+    const isFailure = reports.some(it => it.isReplacedFailure);
+    return lookups.length === 0
+      ? snapshot
+      : this.read(
+          snapshot,
+          lookups,
+          isFailure ? MAX_FAILURE_WAIT_MS : MAX_WAIT_MS,
+        );
+  }
+
+  /** Adds the results of the searches that end in time. The others continue. */
+  async read(
+    snapshot: EngineSnapshot,
+    lookups: HistoryLookup[],
+    maxWaitMs = MAX_WAIT_MS,
+  ): Promise<EngineSnapshot> {
+    const { pipelineId } = snapshot;
     const searches = this.#start(pipelineId, lookups, snapshot);
     // Measured from the first search of a commit, so that a slow repository
     // does not delay the pass of every pipeline that reports it.
@@ -95,9 +112,6 @@ export class HistorySearch {
       ...lookups.map(({ commit }) => this.#startedAt.get(commit) ?? Infinity),
       Date.now(),
     );
-    const maxWaitMs = reports.some(it => it.isReplacedFailure)
-      ? MAX_FAILURE_WAIT_MS
-      : MAX_WAIT_MS;
     const found = await resultWithin(
       Math.max(0, startedAt + maxWaitMs - Date.now()),
       Promise.all(searches),

@@ -1,5 +1,6 @@
 import {
   emptyFreightStatus,
+  lookupKey,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
@@ -15,7 +16,9 @@ import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { attributeFailure } from './attributeFailure';
 import { RevisionMatcher } from './RevisionMatcher';
 
-const [OURS, NEXT, LATER, OTHER] = [...'abcd'].map(digit => digit.repeat(40));
+const [OURS, NEXT, LATER, OTHER, QUICK] = [...'abcde'].map(digit =>
+  digit.repeat(40),
+);
 const repository = 'https://git.example.com/shop/deploy.git';
 const version = (n: number) =>
   freight(n, {
@@ -50,6 +53,13 @@ describeSqlite('RevisionMatcher', databases => {
       query: async (_id, query) => query(snapshot),
       pipelines: new DeclaredPipelines(store),
       searchHistory: (_, { commit }) => void searched.push(commit),
+      read: async (unread, lookup) =>
+        lookup.commit === QUICK
+          ? {
+              ...unread,
+              readings: { [lookupKey(lookup)]: { contains: [OURS] } },
+            }
+          : unread,
       now: () => new Date(minute(minutes)),
     });
     const place = { pipelineId: id, stage: 'dev', target: 'dev' };
@@ -195,6 +205,12 @@ describeSqlite('RevisionMatcher', databases => {
         await matcher.checkImages(whole, { images: ['shop:2'] }),
       ).toMatchObject({ image: 'shop:2' });
     });
+  });
+
+  it('answers at once for a commit that is quick to read', async () => {
+    const { isCurrent, searched } = await setUp();
+    expect(await isCurrent(QUICK)).toBe(true);
+    expect(searched).toEqual([]);
   });
 
   it('searches the history of an unknown commit', async () => {

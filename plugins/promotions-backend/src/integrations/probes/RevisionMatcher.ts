@@ -14,7 +14,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { LRUCache } from 'lru-cache';
 import { EventSender } from '../../engine/callers';
-import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
+import {
+  EngineSnapshot,
+  PipelineAccess,
+  queryPipeline,
+} from '../../engine/changePipeline';
 import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { validateEvent } from '../../engine/events/validateEvent';
 import type { SentEvent } from '../events/formats';
@@ -69,6 +73,11 @@ export class RevisionMatcher {
         pipelineId: string,
         lookup: HistoryLookup,
       ): Promise<void> | void;
+      /** Adds the result of a search to the snapshot, unless it takes long. */
+      read?(
+        snapshot: PipelineSnapshot,
+        lookup: HistoryLookup,
+      ): Promise<PipelineSnapshot>;
       now(): Date;
     },
   ) {}
@@ -213,13 +222,18 @@ export class RevisionMatcher {
     version: unknown,
   ): Promise<boolean | undefined> {
     return this.#cached([place, sources, version], CURRENT_TTL_MS, () =>
-      this.#query<boolean | undefined>(place, false, (snapshot, at) => {
+      this.#query<boolean | undefined>(place, false, async (snapshot, at) => {
         const revisions = sources.map(({ revision }) => revision);
         for (const item of promotedSources(snapshot, at, {
           sources,
           revisions,
         })) {
-          const meaning = resolveRevision(snapshot, at, item);
+          let meaning = resolveRevision(snapshot, at, item);
+          // Otherwise, every commit to the branch interrupts the health status.
+          if (meaning.kind === 'open' && this.options.read) {
+            const read = await this.options.read(snapshot, meaning.lookup);
+            meaning = resolveRevision(read, at, item);
+          }
           if (meaning.kind === 'open') {
             void this.options.searchHistory(place.pipelineId, meaning.lookup);
             return undefined;
@@ -343,13 +357,17 @@ function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {
 
 export function createRevisionMatcher(
   access: PipelineAccess,
-  histories?: Pick<HistorySearch, 'request'>,
+  histories?: Pick<HistorySearch, 'request' | 'read'>,
 ): RevisionMatcher {
   return new RevisionMatcher({
     query: (id, query) =>
       queryPipeline(access, id, query, { withPublished: true }),
     pipelines: new DeclaredPipelines(access.store),
     searchHistory: (id, lookup) => histories?.request(id, [lookup]),
+    read:
+      histories &&
+      ((snapshot: EngineSnapshot, lookup) =>
+        histories.read(snapshot, [lookup])),
     now: access.now,
   });
 }
