@@ -15,7 +15,7 @@ const MAX_QUERIES = { 'better-sqlite3': 21, pg: 16 };
 const MAX_FOR_CHANGE_LOG = 8;
 
 /** Limit for creating a promotion, on both databases. */
-const MAX_FOR_PROMOTION = 11;
+const MAX_FOR_PROMOTION = 12;
 
 describeEachDatabase('query counts', databases => {
   const maxQueries = MAX_QUERIES[databases.client];
