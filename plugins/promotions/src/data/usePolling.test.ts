@@ -18,7 +18,8 @@ const advance = (ms: number) =>
 
 beforeEach(() => {
   // These tests count milliseconds, so the clock must not run by itself.
-  jest.useFakeTimers();
+  // React's `act` waits for `setImmediate`.
+  jest.useFakeTimers({ doNotFake: ['setImmediate', 'queueMicrotask'] });
   visibility = 'visible';
   jest
     .spyOn(document, 'visibilityState', 'get')
@@ -44,6 +45,36 @@ describe('polling', () => {
     load.mockResolvedValue('two');
     await advance(3000);
     expect(result.current.data).toBe('two');
+    expect(load).toHaveBeenCalledTimes(2);
+  });
+
+  it.each([
+    [2_000, 30],
+    [3_000, 7],
+    [15_000, 2],
+    [60_000, 1],
+  ])(
+    'with an interval of %d ms, makes at most %d requests a minute while the user is inactive',
+    async (ms, perMinute) => {
+      const load = jest.fn().mockResolvedValue('one');
+      poll(load, () => ms);
+      await advance(120_000);
+      load.mockClear();
+      await advance(9 * 60_000);
+      expect(Math.ceil(load.mock.calls.length / 9)).toBe(perMinute);
+    },
+  );
+
+  it('catches up as soon as the user returns', async () => {
+    const load = jest.fn().mockResolvedValue('one');
+    const { result } = poll(load);
+    await advance(121_000);
+    load.mockClear().mockResolvedValue('two');
+    document.dispatchEvent(new Event('pointermove'));
+    document.dispatchEvent(new Event('pointermove'));
+    await advance(0);
+    expect(result.current.data).toBe('two');
+    await advance(3000);
     expect(load).toHaveBeenCalledTimes(2);
   });
 

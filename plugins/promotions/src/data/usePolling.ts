@@ -2,6 +2,7 @@ import { toError } from '@backstage/errors';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorKind } from './errorKind';
+import { watchInactivity } from './inactivity';
 import { useReportStale } from './staleness';
 
 const MAX_BACKOFF_MS = 30_000;
@@ -51,7 +52,8 @@ interface State<T> {
 
 /**
  * Polls while the page is visible. Pauses in a hidden tab, resumes immediately
- * when it is shown, and backs off on errors and timeouts.
+ * when it is shown, and slows down while the user is inactive, and backs off on
+ * errors and timeouts.
  */
 export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
   const { key, revision, enabled = true } = options;
@@ -70,6 +72,7 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
     let failures = 0;
     let lastData: T | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
+    const inactivity = watchInactivity(poll);
 
     function schedule() {
       clearTimeout(timer);
@@ -84,7 +87,7 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
                 initialMs: delayMs,
                 maxMs: MAX_BACKOFF_MS,
               })
-            : delayMs,
+            : inactivity.intervalFor(delayMs),
         );
       }
     }
@@ -142,6 +145,7 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
     poll();
     return () => {
       stopped = true;
+      inactivity.stop();
       pollNow.current = () => {};
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', onVisibility);
