@@ -40,8 +40,9 @@ export interface Config {
     /** Pipeline documents. */
     documents?: {
       /**
-       * How often all documents are refreshed, at least 1 second. Default: 1
-       * minute.
+       * How often all documents are reread, at least 1 second. Default: 6
+       * documents per host each minute, in rotation, and any document that is
+       * older than a minute when it is used.
        */
       refreshInterval?: HumanDuration | string;
       /** Maximum size of a document in bytes. Default: 1048576 (1 MiB). */
@@ -59,7 +60,10 @@ export interface Config {
     };
     /** Discovery of new freight from origins. */
     discovery?: {
-      /** Polling interval, at least 1 second. Default: 1 minute. */
+      /**
+       * Polling interval, at least 1 second. Default: 1 minute, or 2 minutes
+       * for origins with an image or a chart.
+       */
       interval?: HumanDuration | string;
       /** Timeout for one discovery. Default: 1 minute. */
       timeout?: HumanDuration | string;

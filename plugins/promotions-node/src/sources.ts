@@ -243,6 +243,11 @@ export interface DiscoveryInput {
    * fix for an older release line would become the newest freight.
    */
   order?: Origin['order'];
+  /**
+   * No webhook, promotion or configured interval caused this poll, so the
+   * source may postpone expensive checks of known artifacts.
+   */
+  routine?: boolean;
 }
 
 /** @public */

@@ -3,3 +3,4 @@ export * from './discovery';
 export * from './documentReader';
 export * from './registerModules';
 export * from './startBackend';
+export * from './fakeDate';

@@ -94,7 +94,7 @@ it.each(['token', 'access_token'])(
         .filter(({ url }) => url.pathname === '/token')
         .map(({ url }) => Object.fromEntries(url.searchParams)),
     ).toEqual(
-      Array(4).fill({ service: 'a, b', scope: 'repository:acme/app:pull' }),
+      Array(3).fill({ service: 'a, b', scope: 'repository:acme/app:pull' }),
     );
     await expect(subscribe('public/app')()).rejects.toThrow(
       'requires credentials',

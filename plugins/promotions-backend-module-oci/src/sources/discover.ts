@@ -24,12 +24,17 @@ import { digestOf, findWithdrawals, tagOf } from './withdrawals';
 type Cursor = Progress & {
   watched: string;
   rotation?: number;
+  /** Time of the last routine poll with a full check, in milliseconds. */
+  checkedAt?: number;
   /**
    * Short hashes of the tags that were known before `seen` was first stored.
    * They may have moved long ago, so moving does not make them new.
    */
   inherited?: string;
 };
+
+/** Between full checks, a routine poll reads only the listing and the newest tag. */
+const FULL_CHECK_INTERVAL_MS = 30 * 60_000;
 
 interface Subject {
   /** The artifact fields that all builds of the repository share. */
@@ -56,6 +61,10 @@ export async function discover(
       (!selection.tag || tagOf(artifact) === selection.tag),
   );
   const all = selection.tag ? [selection.tag] : await buildIndex.tags();
+  const isFull =
+    !input.routine ||
+    Date.now() - (before.checkedAt ?? 0) >= FULL_CHECK_INTERVAL_MS;
+  const checkedAt = isFull && input.routine ? Date.now() : before.checkedAt;
   const { moved, rotation, ...withdrawals } = await findWithdrawals(
     buildIndex,
     selection,
@@ -69,6 +78,8 @@ export async function discover(
           ? await buildIndex.tags()
           : all,
       rotation: before.rotation ?? 0,
+      isFull,
+      newest: before.newest?.tag,
     },
   );
   const { ranked, leftOut } = candidates(all, selection);
@@ -76,7 +87,7 @@ export async function discover(
   if (tags.length === 0) {
     return {
       artifacts: [],
-      cursor: before,
+      cursor: { ...before, checkedAt },
       message: explainNoCandidates(all, selection, leftOut),
       excluded: groupLeftOut(leftOut),
       ...withdrawals,
@@ -160,6 +171,7 @@ export async function discover(
       watched,
       ...progress,
       rotation,
+      checkedAt,
       inherited,
       newest: builds.at(-1) ?? newest,
     } satisfies Cursor,

@@ -6,7 +6,7 @@ import {
 import { BuildIndex } from './BuildIndex';
 import { Selection } from './config';
 
-/** Each poll checks the digests of the newest tags, and of others in rotation. */
+/** A full check covers the digests of the newest tags, and of others in rotation. */
 const NEWEST_CHECKED = 5;
 const OTHERS_CHECKED = 5;
 /** Maximum number of deleted, and of reappeared, tags to confirm per poll. */
@@ -37,6 +37,7 @@ export function digestOf(artifact: Artifact): string | undefined {
  *
  * @param known - of this repository, oldest first
  * @param listed - all tags of the repository
+ * @param isFull - checks whether other tags than `newest` have moved
  */
 export async function findWithdrawals(
   buildIndex: BuildIndex,
@@ -45,7 +46,15 @@ export async function findWithdrawals(
     known,
     listed,
     rotation,
-  }: { known: KnownArtifact[]; listed: string[]; rotation: number },
+    isFull,
+    newest,
+  }: {
+    known: KnownArtifact[];
+    listed: string[];
+    rotation: number;
+    isFull: boolean;
+    newest?: string;
+  },
 ): Promise<Withdrawals> {
   const byTag = new Map<string, KnownArtifact[]>();
   for (const item of [...known].reverse()) {
@@ -65,17 +74,23 @@ export async function findWithdrawals(
   const present = selection.kind === 'image' ? tagsWhere(true, true) : [];
   const others = present.slice(NEWEST_CHECKED);
   const start = rotation < others.length ? rotation : 0;
+  const next = others.length > OTHERS_CHECKED ? start + OTHERS_CHECKED : 0;
   const result: Withdrawals = {
     withdrawn: [],
     restored: [],
     moved: [],
-    rotation: others.length > OTHERS_CHECKED ? start + OTHERS_CHECKED : 0,
+    rotation: isFull ? next : start,
   };
+  const checked = isFull
+    ? [
+        ...present.slice(0, NEWEST_CHECKED),
+        ...others.slice(start, start + OTHERS_CHECKED),
+      ]
+    : present.filter(tag => tag === newest);
   for (const tag of [
     ...tagsWhere(false, true).slice(0, MAX_CONFIRMED),
     ...tagsWhere(true, false).slice(0, MAX_CONFIRMED),
-    ...present.slice(0, NEWEST_CHECKED),
-    ...others.slice(start, start + OTHERS_CHECKED),
+    ...checked,
   ]) {
     const items = byTag.get(tag) ?? [];
     // A failure proves nothing, and must not hide new versions.

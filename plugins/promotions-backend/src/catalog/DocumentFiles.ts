@@ -12,7 +12,8 @@ import {
 import { createHash } from 'node:crypto';
 import { Environments } from '../outbound/environments/Environments';
 import { runInSlices } from '../lib/timeSlices';
-import { readDocument } from './readDocument';
+import { HostPauses } from './HostPauses';
+import { readDocument, ReadResult } from './readDocument';
 import { displayUrlOf, DocumentReference } from './references';
 
 export interface DocumentFilesOptions {
@@ -67,11 +68,14 @@ export class DocumentFiles {
   /** Keyed by entity ref, then by file reference. */
   readonly #cache = new Map<string, Map<string, CachedFile>>();
 
-  constructor(private readonly options: DocumentFilesOptions) {}
+  constructor(
+    private readonly options: DocumentFilesOptions,
+    private readonly pauses: HostPauses,
+  ) {}
 
   async read(request: FileRequest): Promise<FileContent> {
     const { entityRef, entity, reference, takenNames, stored } = request;
-    const { reader, registry, reachFor, maxBytes, timeoutMs } = this.options;
+    const { registry, reachFor, maxBytes } = this.options;
     if (reference.url === undefined) {
       return broken(reference.error ?? 'The reference cannot be resolved.');
     }
@@ -79,12 +83,21 @@ export class DocumentFiles {
     const contextHash = hash(JSON.stringify([entity, [...takenNames]]));
     const before: CachedFile | undefined = files.get(reference.ref);
     const cached = before?.contextHash === contextHash ? before : undefined;
-    const result = await readDocument(reader, reference.url, {
-      name: displayUrlOf(reference) ?? reference.ref,
+    const name = displayUrlOf(reference) ?? reference.ref;
+    const result = await this.#fetch(reference.url, {
+      name,
       etag: stored && !cached?.errors ? cached?.etag : undefined,
-      timeoutMs,
-      maxBytes,
     });
+    if (result.kind === 'rateLimited') {
+      // The next read parses the file, because the entity may have changed.
+      files.delete(reference.ref);
+      return stored
+        ? { kind: 'unchanged' }
+        : broken(
+            `Failed to read ${name}: rate limit exceeded. Retrying later.`,
+            { transient: true },
+          );
+    }
     if (result.kind !== 'read') {
       return result.kind === 'failed'
         ? { kind: 'broken', errors: [result.error] }
@@ -119,12 +132,11 @@ export class DocumentFiles {
       : { kind: 'good', pipelines, text, etag };
   }
 
-  /** Whether all files were valid when last read and are unchanged since. */
+  /** Whether all files were valid when last read, and no change is known. */
   async areUnchanged(
     entityRef: string,
     references: DocumentReference[],
   ): Promise<boolean> {
-    const { reader, maxBytes, timeoutMs } = this.options;
     for (const reference of references) {
       const { ref, url } = reference;
       const cached = this.#cache.get(entityRef)?.get(ref);
@@ -133,9 +145,9 @@ export class DocumentFiles {
       }
       const { etag, textHash } = cached;
       const name = displayUrlOf(reference) ?? ref;
-      const options = { name, etag, timeoutMs, maxBytes };
-      const result = await readDocument(reader, url, options);
+      const result = await this.#fetch(url, { name, etag });
       const isSame =
+        result.kind === 'rateLimited' ||
         result.kind === 'unchanged' ||
         (result.kind === 'read' && hash(result.text) === textHash);
       if (!isSame) {
@@ -157,6 +169,27 @@ export class DocumentFiles {
       this.#cache.delete(entityRef);
     }
   }
+
+  async #fetch(
+    url: string,
+    file: { name: string; etag?: string },
+  ): Promise<ReadResult> {
+    const { reader, maxBytes, timeoutMs } = this.options;
+    if (this.pauses.isPaused(url)) {
+      return { kind: 'rateLimited' };
+    }
+    const result = await readDocument(reader, url, {
+      ...file,
+      maxBytes,
+      timeoutMs,
+    });
+    if (result.kind === 'rateLimited') {
+      this.pauses.pause(url);
+    } else if (!this.pauses.isPaused(url)) {
+      this.pauses.resume(url);
+    }
+    return result;
+  }
 }
 
 /**
@@ -172,8 +205,11 @@ function withSourceLines(
     : parsed;
 }
 
-function broken(message: string): FileContent {
-  const error = { path: '', line: 0, column: 0, message };
+function broken(
+  message: string,
+  more?: Pick<DocumentError, 'transient'>,
+): FileContent {
+  const error = { path: '', line: 0, column: 0, message, ...more };
   return { kind: 'broken', errors: [error] };
 }
 

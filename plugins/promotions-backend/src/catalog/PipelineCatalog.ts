@@ -1,6 +1,6 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
-import { NotFoundError } from '@backstage/errors';
+import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
@@ -14,9 +14,11 @@ import {
 import { TemplatedPipelines } from './templates/TemplatedPipelines';
 import { assignPipelines, Assignment, ReadFile } from './assignPipelines';
 import { DocumentFiles, DocumentFilesOptions } from './DocumentFiles';
+import { deferredEntities } from './deferredEntities';
+import { HostPauses } from './HostPauses';
 import { LocalFiles } from './LocalFiles';
 import { declaringEntities, declaresPipelines, findEntity } from './entities';
-import { displayUrlOf, documentReferences } from './references';
+import { displayUrlOf, documentReferences, hostOf } from './references';
 import { SyncedEntities } from './SyncedEntities';
 import { toStoredEntity } from '../database/pipelines/storedEntity';
 
@@ -29,6 +31,8 @@ export interface PipelineCatalogOptions extends DocumentFilesOptions {
   now: () => Date;
   /** Maximum number of entities whose documents are read concurrently. */
   concurrency: number;
+  /** Whether a sync rereads only some of each host's documents, in rotation. */
+  rotates?: boolean;
   /** Handles entities that have no document of their own. */
   templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'release'>;
   identities: PipelineIdentities;
@@ -44,6 +48,7 @@ type Saved = Awaited<ReturnType<Store['savePipelineDocument']>>;
  */
 export class PipelineCatalog {
   readonly #files: DocumentFiles;
+  readonly #pauses: HostPauses;
   readonly #synced = new SyncedEntities();
   /**
    * Reads in progress by entity ref, so that reads of one entity run in
@@ -52,15 +57,20 @@ export class PipelineCatalog {
   readonly #reading = new Map<string, Promise<void>>();
 
   constructor(private readonly options: PipelineCatalogOptions) {
-    this.#files = new DocumentFiles({
-      ...options,
-      reader: new LocalFiles(options.reader),
-    });
+    this.#pauses = new HostPauses(options);
+    this.#files = new DocumentFiles(
+      {
+        ...options,
+        reader: new LocalFiles(options.reader),
+      },
+      this.#pauses,
+    );
   }
 
   /**
-   * Reads the documents of all entities, and archives the pipelines of removed
-   * entities. Archives nothing if the catalog is unavailable.
+   * Reads the documents that are due and those of new or changed entities, and
+   * archives the pipelines of removed entities. Archives nothing if the catalog
+   * is unavailable.
    */
   async syncAll(signal?: AbortSignal): Promise<void> {
     try {
@@ -74,6 +84,9 @@ export class PipelineCatalog {
     const { catalog, auth, store, logger, concurrency, now } = this.options;
     const limit = pLimit(concurrency);
     const declared = new Set<string>();
+    const deferred = this.options.rotates
+      ? deferredEntities(await store.listReadings(), now())
+      : undefined;
     for await (const entities of declaringEntities(catalog, auth)) {
       const refs = entities.map(stringifyEntityRef);
       refs.forEach(entityRef => declared.add(entityRef));
@@ -86,7 +99,14 @@ export class PipelineCatalog {
       const unchanged: string[] = [];
       const read = async (entity: Entity, entityRef: string) => {
         const stored = readings.get(entityRef) ?? [];
-        if (await this.#isUnchanged(entity, stored)) {
+        const isSynced = this.#synced.has(entity, stored);
+        const isDeferred =
+          deferred?.has(entityRef) ||
+          stored.some(({ url }) => this.#pauses.isPaused(url));
+        if (isSynced && isDeferred) {
+          return;
+        }
+        if (isSynced && (await this.#isUnchanged(entity, stored))) {
           unchanged.push(...stored.map(({ id }) => id));
         } else {
           await this.#syncEntity(entity);
@@ -123,14 +143,26 @@ export class PipelineCatalog {
     }
   }
 
-  /** Rereads the documents of the pipeline's entity, bypassing the cache. */
+  /**
+   * Rereads the documents of the pipeline's entity, bypassing the cache and a
+   * pause of the host.
+   */
   async refresh(pipelineId: string): Promise<void> {
     const summary = await this.options.store.getPipeline(pipelineId);
     if (!summary) {
       throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
     }
     this.#files.evict(summary.entityRef);
+    const { url = '' } = summary.document;
+    this.#pauses.resume(url);
     await this.sync(summary.entityRef);
+    if (this.#pauses.isPaused(url)) {
+      throw new ServiceUnavailableError(
+        `Rate limit exceeded on ${hostOf(
+          url,
+        )}. The last valid document stays in use. Try again later.`,
+      );
+    }
   }
 
   /** Reads the entity's documents that have changed. */
@@ -147,7 +179,7 @@ export class PipelineCatalog {
     stored: DocumentReading[],
   ): Promise<boolean> {
     return (
-      this.#synced.has(entity, stored) &&
+      stored.every(({ state }) => state === 'Good') &&
       this.#files.areUnchanged(
         stringifyEntityRef(entity),
         documentReferences(entity, this.options.resolveUrl),
@@ -237,18 +269,14 @@ export class PipelineCatalog {
     const refs = savedPipelines.map(({ document }) => document.ref);
     await store.archivePipelines(entityRef, refs, now());
     this.#files.evict(entityRef, references);
-    if (savedPipelines.every(({ document }) => document.state === 'Good')) {
-      this.#synced.add(
-        entity,
-        savedPipelines.map(({ id, declared, document: { state } }) => ({
-          id,
-          declared,
-          state,
-        })),
-      );
-    } else {
-      this.#synced.delete(entityRef);
-    }
+    this.#synced.add(
+      entity,
+      savedPipelines.map(({ id, declared, document: { state } }) => ({
+        id,
+        declared,
+        state,
+      })),
+    );
   }
 
   async #updateOf({

@@ -8,9 +8,9 @@ import { DocumentReading } from '../database/Store';
 type Stored = Pick<DocumentReading, 'id' | 'declared' | 'state'>;
 
 /**
- * Tracks entities whose documents were all valid when this process last read
- * them. While the entity and its stored pipelines are unchanged, a sync only
- * needs to check the files for changes.
+ * Tracks the entities whose documents this process has read. While the entity
+ * and its stored pipelines are unchanged, a sync only needs to check the files
+ * for changes.
  */
 export class SyncedEntities {
   /** One hash per entity, to save memory with thousands of entities. */

@@ -7,8 +7,12 @@ import { decodeText } from './decodeText';
 
 export type ReadResult =
   | { kind: 'unchanged' }
+  | { kind: 'rateLimited' }
   | { kind: 'read'; text: string; etag?: string }
   | { kind: 'failed'; error: DocumentError };
+
+/** Backstage's URL readers report the status only in the message. */
+const RATE_LIMITED = /, 429\b|\(rate limit exceeded\)/;
 
 /**
  * Reads a file unless its ETag is unchanged. Failures are returned as document
@@ -50,6 +54,9 @@ export async function readDocument(
       isNamed(error, 'NotModifiedError')
     ) {
       return { kind: 'unchanged' };
+    }
+    if (RATE_LIMITED.test(messageOf(error))) {
+      return { kind: 'rateLimited' };
     }
     if (isNamed(error, 'NotFoundError')) {
       return failed(

@@ -153,3 +153,7 @@ function baseOf(entity: Entity, text: string): string {
   }
   return target;
 }
+
+export function hostOf(url: string): string {
+  return URL.canParse(url) ? new URL(url).host : '';
+}

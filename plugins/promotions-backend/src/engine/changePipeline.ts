@@ -31,6 +31,7 @@ import {
   withRules,
   ReadOptions,
 } from './administration/rules';
+import { InputRefresher } from './InputRefresher';
 import { readReleasesFor } from './earlierReleases';
 import { startedPromotions, startedWork } from './startedWork';
 import type { Registry } from './registry';
@@ -85,6 +86,7 @@ export interface PipelineAccess extends RulesAccess {
    * resolve them. Does not wait for a slow repository.
    */
   withReadings?(snapshot: EngineSnapshot): Promise<EngineSnapshot>;
+  refresher?: InputRefresher;
   /** Cached reasons why promotions would fail. */
   setup?: {
     problemsOf(
@@ -206,7 +208,8 @@ export type Decide<T> = (
 /**
  * The only way to change a pipeline: reads a snapshot, computes the desired
  * one, plans the consequences, and writes the difference if the revision is
- * unchanged. On a conflict, it retries from a fresh snapshot.
+ * unchanged. On a conflict, it retries from a fresh snapshot. It does the same
+ * if a promotion would start from an outdated document or tag listing.
  *
  * @param decide - must be pure, because it may be called several times
  * @param options - the snapshot is `partial` by default. `holder` is the lease
@@ -224,6 +227,7 @@ export async function changePipeline<T>(
     ...options
   }: ReadOptions & { holder?: LeaseRef; deferEvents?: boolean } = {},
 ): Promise<T> {
+  let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
     const { before, after, now, isEdited, pass, changes, started, result } =
       await querySnapshot(
@@ -238,6 +242,17 @@ export async function changePipeline<T>(
             decide,
           ),
       );
+    const promotions = startedPromotions(changes).map(change => change.after);
+    if (promotions.length > 0 && !isRefreshed) {
+      isRefreshed = true;
+      // Freight that this change creates cannot be outdated.
+      const registries = before.freight.some(({ id }) =>
+        promotions.some(({ freight }) => freight.includes(id)),
+      );
+      if (await access.refresher?.refresh(before.summary, { registries })) {
+        continue;
+      }
+    }
     access.setup?.refresh(before, pass?.awaitingSetup ?? []);
     const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
       ? { wakeAt: now.toISOString() }
@@ -281,7 +296,7 @@ export async function changePipeline<T>(
         lookups: pass?.questions ?? [],
         snapshot: after,
         stagesToProbe: stagesWithVersionChanges(changes),
-        started: startedPromotions(changes).map(change => change.after),
+        started: promotions,
       });
       return result;
     } catch (error) {

@@ -144,8 +144,10 @@ export function createEngine(
     },
 
     async refresh(pipelineId: string): Promise<PipelineSummary> {
-      await hooks.refreshDocument(pipelineId);
-      await hooks.observe?.(pipelineId);
+      // Git is read even if the document's host is rate limited.
+      await hooks
+        .refreshDocument(pipelineId)
+        .finally(() => hooks.observe?.(pipelineId));
       const summary = await access.store.getPipeline(pipelineId);
       if (!summary) {
         throw new NotFoundError(`Pipeline ${pipelineId} not found.`);

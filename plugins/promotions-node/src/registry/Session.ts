@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { addressOf } from './address';
 import {
   unexpectedResponse,
+  lifetimeOf,
   retryDelayOf,
   readJson,
   statusError,
@@ -31,7 +32,7 @@ interface CachedToken {
 const tokenResponseSchema = z.object({
   token: z.string().nullish(),
   access_token: z.string().nullish(),
-  expires_in: z.number().positive().catch(60),
+  expires_in: z.number().positive().optional().catch(undefined),
 });
 
 const MAX_BYTES = 4 * 1024 * 1024;
@@ -90,23 +91,22 @@ export class Session {
     }
     // Azure uses separate scopes for listing and pulling.
     const isList = url.includes('/tags/list?');
-    const key = `token ${repository} ${isList} ${this.#pushScopes()}`;
-    const cachedToken = this.cache.get<CachedToken>(key);
-    // An upload cannot be repeated, and directly follows another request.
-    const token =
-      cachedToken && (request.upload || cachedToken.until > Date.now())
-        ? cachedToken.authorization
-        : undefined;
+    const key = `challenge ${repository} ${isList} ${this.#pushScopes()}`;
     const takesBasic = this.cache.get(`basic ${repository}`);
-    let response = await this.#send(url, request, takesBasic ? basic : token);
+    let response = await this.#send(
+      url,
+      request,
+      takesBasic ? basic : await this.#currentToken(key, request),
+    );
     if (response.status === 401 && !request.upload) {
       const service = tokenService(response.headers['www-authenticate']);
       this.cache.set(`basic ${repository}`, !service);
       if (service) {
-        this.#signingIn ??= this.#signIn(service, key).finally(() => {
-          this.#signingIn = undefined;
-        });
-        response = await this.#send(url, request, await this.#signingIn);
+        response = await this.#send(
+          url,
+          request,
+          await this.#newToken(key, service.href),
+        );
       } else if (basic && !takesBasic) {
         response = await this.#send(url, request, basic);
       }
@@ -153,7 +153,39 @@ export class Session {
     return value;
   }
 
-  async #signIn(service: URL, key: string): Promise<string> {
+  /** Renews an expired token without waiting for the challenge to be repeated. */
+  async #currentToken(challengeKey: string, { upload }: OutboundRequest) {
+    const service = this.cache.get<string>(challengeKey);
+    if (!service) {
+      return undefined;
+    }
+    const token = this.cache.get<CachedToken>(this.#tokenKey(service));
+    // An upload cannot be repeated, and directly follows another request.
+    return token && (upload || token.until > Date.now())
+      ? token.authorization
+      : this.#newToken(challengeKey, service);
+  }
+
+  async #newToken(challengeKey: string, service: string): Promise<string> {
+    this.#signingIn ??= this.#signIn(service).finally(() => {
+      this.#signingIn = undefined;
+    });
+    // Forget the challenge on failure, because the token service may have moved.
+    const token = await this.#signingIn.catch(error => {
+      this.cache.set(challengeKey, '');
+      throw error;
+    });
+    this.cache.set(challengeKey, service);
+    return token;
+  }
+
+  /** Requests with the same challenge share a token. */
+  #tokenKey(service: string): string {
+    return `token ${this.options.repository} ${service} ${this.#pushScopes()}`;
+  }
+
+  async #signIn(url: string): Promise<string> {
+    const service = new URL(url);
     const { basic, repository } = this.options;
     const { protocol, pathname } = new URL(repository);
     if (protocol === 'https:' && service.protocol !== 'https:') {
@@ -177,9 +209,9 @@ export class Session {
     }
     const cachedToken: CachedToken = {
       authorization: `Bearer ${token}`,
-      until: Date.now() + 0.9 * body.expires_in * 1000,
+      until: Date.now() + 0.9 * (body.expires_in ?? lifetimeOf(token)) * 1000,
     };
-    this.cache.set(key, cachedToken);
+    this.cache.set(this.#tokenKey(url), cachedToken);
     return cachedToken.authorization;
   }
 

@@ -90,3 +90,15 @@ export function tokenService(header = ''): URL | undefined {
   }
   return url;
 }
+
+const claimsSchema = z.object({ iat: z.number(), exp: z.number() });
+
+/**
+ * Returns the lifetime in seconds of a token without `expires_in`: that of its
+ * claims if it is a JWT, or else the default of the distribution specification.
+ */
+export function lifetimeOf(token: string): number {
+  const payload = Buffer.from(token.split('.')[1] ?? '', 'base64url');
+  const { data } = claimsSchema.safeParse(parseJson(payload.toString()));
+  return data ? data.exp - data.iat : 60;
+}

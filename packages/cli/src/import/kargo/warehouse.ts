@@ -54,7 +54,7 @@ export function translateWarehouse(
   const interval = spec.get('interval');
   if (!USUAL_INTERVAL.test(interval.string() ?? '5m')) {
     interval.changed(
-      'All origins are polled at `promotions.discovery.interval`, which defaults to one minute.',
+      'All origins are polled at `promotions.discovery.interval`, which defaults to one minute, or two for registries.',
     );
   }
   reportShard(spec);

@@ -145,11 +145,15 @@ export async function setUp(databases: TestDatabases) {
       ...more,
     });
   const templates = startTemplates();
-  const pipelines = new PipelineCatalog({
-    ...common,
-    templated: templates.pipelines,
-    identities: templates.identities,
-  });
+  /** Creates a catalog sync with empty caches, like another replica. */
+  const startReplica = (more: Partial<PipelineCatalogOptions> = {}) =>
+    new PipelineCatalog({
+      ...common,
+      templated: templates.pipelines,
+      identities: templates.identities,
+      ...more,
+    });
+  const pipelines = startReplica();
   const list = async () =>
     (await store.listPipelines({ limit: 100 })).items.filter(
       p => p.state !== 'Archived',
@@ -162,6 +166,7 @@ export async function setUp(databases: TestDatabases) {
     pipelines,
     templates,
     startTemplates,
+    startReplica,
     saved,
     list,
     fail: (now: boolean) => {

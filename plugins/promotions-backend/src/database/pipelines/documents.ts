@@ -109,20 +109,29 @@ export async function savePipelineDocument(
   return { ...toSummary(row), declared: row.declared };
 }
 
-/** Returns the document state of the entities' active pipelines. */
+/** Returns the document state of the entities' active pipelines, or of all. */
 export async function listReadings(
   tx: Knex,
-  entityRefs: string[],
+  entityRefs?: string[],
 ): Promise<DocumentReading[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .whereNull('archived_at')
-    .where(keyIn(tx, 'entity_ref', entityRefs))
-    .select('id', 'entity_ref', 'declared', 'document_state');
+    .where(entityRefs ? keyIn(tx, 'entity_ref', entityRefs) : {})
+    .select(
+      'id',
+      'entity_ref',
+      'declared',
+      'document_state',
+      'document_url',
+      'read_at',
+    );
   return rows.map(row => ({
     id: row.id,
     entityRef: row.entity_ref,
     declared: row.declared,
     state: row.document_state,
+    url: row.document_url ?? undefined,
+    readAt: Number(row.read_at),
   }));
 }
 

@@ -73,6 +73,10 @@ export interface DocumentReading {
   /** Incremented when the document or the entity changes. */
   declared: number;
   state: DocumentStatus['state'];
+  /** Absent for local files and templates. */
+  url?: string;
+  /** Time of the last read attempt, in milliseconds. */
+  readAt: number;
 }
 
 /** The part of a snapshot that is needed to probe conditions. */

@@ -39,6 +39,8 @@ export interface DiscoveryContext {
   logger: LoggerService;
   /** Timeout for polling one subscription. */
   timeoutMs: number;
+  /** See `DiscoveryInput.routine`. */
+  routine?: boolean;
 }
 
 /**
@@ -113,6 +115,7 @@ export async function pollSubscription(
         })),
         backfill: criteria !== undefined,
         order: originOrder(origin),
+        routine: context.routine,
         pipeline: {
           id: snapshot.pipelineId,
           name: snapshot.pipeline.name,

@@ -100,6 +100,54 @@ async function setUp(first: TestDatabase) {
 }
 
 describeEachDatabase('a shared poll', databases => {
+  it.each([
+    ['image', 120_000, { inMs: 120_000, routine: true }],
+    ['image', undefined, { inMs: 60_000, routine: false }],
+    ['git', 120_000, { inMs: 60_000, routine: false }],
+  ])(
+    'of %s with the registry interval %s is scheduled as %j',
+    async (uses, registryIntervalMs, { inMs, routine }) => {
+      const document = pipeline({
+        origins: [
+          {
+            name: 'app',
+            creation: 'Automatic',
+            subscriptions: [{ uses, config: {} }],
+          },
+        ],
+      });
+      const { id, store, access } = await createTestEngine(
+        await databases.create(),
+        { pipeline: document, now: () => new Date() },
+      );
+      const settleProbes = jest.spyOn(store, 'settleProbes');
+      const discover = jest.fn().mockResolvedValue({ artifacts: [] });
+      const source = { uses, description: '', schema: z.unknown(), discover };
+      const shared = {
+        access,
+        logger: mockServices.logger.mock(),
+        outboundFor: () => nothing,
+      };
+      const watcher = new Watcher({
+        probes: { ...shared, secretsFor: noSecrets, source: () => undefined },
+        discovery: { ...shared, source: () => source, timeoutMs: 1_000 },
+        discoveryIntervalMs: 60_000,
+        registryIntervalMs,
+        concurrency: 4,
+      });
+      watcher.watch(id, document, []);
+      await until(() => settleProbes.mock.calls.length > 0);
+      expect(settleProbes.mock.calls[0][0]).toMatchObject([{ inMs }]);
+      await watcher.discover(id);
+      await until(() => discover.mock.calls.length > 1);
+      await watcher.stop();
+      expect(discover.mock.calls.map(([input]) => input.routine)).toEqual([
+        routine,
+        false,
+      ]);
+    },
+  );
+
   it('runs once across replicas', async () => {
     const setup = await setUp(await databases.create());
     const { watchers, document, id, asked: probed, looked: discovered } = setup;

@@ -26,12 +26,17 @@ const LEASE_MARGIN_MS = 15_000;
  */
 const MAX_LEASED_INTERVAL_MS = 60_000;
 
+const REGISTRY_SOURCES = ['image', 'chart'];
+
 /**
  * Polls the conditions of stages and the subscriptions of origins. Every
  * replica runs a watcher, but only one of them runs each poll.
  */
 export class Watcher {
   readonly #origins = new Map<string, Origin[]>();
+  /** Keys of the origins whose next poll was requested, not merely due. */
+  readonly #requested = new Set<string>();
+  readonly #discovering = new Set<string>();
   readonly #scheduler: KeyedScheduler;
   readonly #coordinator: PollCoordinator;
   readonly #limiter: RequestLimiter;
@@ -44,6 +49,8 @@ export class Watcher {
       probes: CheckContext & Pick<ProbeContext, 'deployments'>;
       discovery: DiscoveryContext;
       discoveryIntervalMs: number;
+      /** Replaces the interval for origins that subscribe to a registry. */
+      registryIntervalMs?: number;
       concurrency: number;
     },
   ) {
@@ -86,7 +93,7 @@ export class Watcher {
     this.#origins.set(pipelineId, pipeline.origins);
     for (const origin of pipeline.origins) {
       if (origin.subscriptions.length > 0) {
-        const key = `${pipelineId}/origin/${origin.name}`;
+        const key = originKey(pipelineId, origin);
         keys.add(key);
         this.#scheduler.set(key, () => this.#discover(pipelineId, origin));
       }
@@ -141,8 +148,43 @@ export class Watcher {
 
   /** Polls all origins of a pipeline immediately. */
   async discover(pipelineId: string): Promise<void> {
+    for (const origin of this.#origins.get(pipelineId) ?? []) {
+      this.#requested.add(originKey(pipelineId, origin));
+    }
     await this.#coordinator.wake(pipelineId, '');
     this.#scheduler.kick(`${pipelineId}/origin/`);
+  }
+
+  /**
+   * Polls the origins with the slower interval that were last polled before the
+   * time, and waits for them. Skips a poll in progress, which may be the caller.
+   *
+   * @returns whether there were any
+   */
+  async pollRegistries(pipelineId: string, before: Date): Promise<boolean> {
+    const { store } = this.options.discovery.access;
+    const origins = (this.#origins.get(pipelineId) ?? []).filter(
+      origin =>
+        this.#slowerInterval(origin) &&
+        !this.#discovering.has(originKey(pipelineId, origin)),
+    );
+    const states =
+      origins.length > 0 ? await store.readSubscriptions(pipelineId) : [];
+    const stale = origins.filter(({ name }) =>
+      states.some(
+        it => it.origin === name && new Date(it.checkedAt ?? 0) < before,
+      ),
+    );
+    if (stale.length > 0) {
+      await this.#coordinator.wake(pipelineId, '');
+      await Promise.all(
+        stale.map(origin => {
+          this.#requested.add(originKey(pipelineId, origin));
+          return this.#discover(pipelineId, origin);
+        }),
+      );
+    }
+    return stale.length > 0;
   }
 
   async stop() {
@@ -217,17 +259,22 @@ export class Watcher {
     pipelineId: string,
     origin: Origin,
   ): Promise<{ nextInMs: number } | undefined> {
-    const { discovery, discoveryIntervalMs } = this.options;
+    const { discoveryIntervalMs } = this.options;
+    const key = originKey(pipelineId, origin);
+    const slowerMs = this.#slowerInterval(origin);
+    const routine = !this.#requested.delete(key) && slowerMs !== undefined;
+    const discovery = { ...this.options.discovery, routine };
     return this.#coordinator.poll(
       {
         pipelineId,
         stage: '',
-        key: `${pipelineId}/origin/${origin.name}`,
+        key,
         definition: origin,
         holdMs:
           discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS,
       },
       async () => {
+        this.#discovering.add(key);
         try {
           const { store } = discovery.access;
           const snapshot = await store.readWatched(pipelineId);
@@ -245,10 +292,21 @@ export class Watcher {
             error as Error,
           );
         }
-        return { failures: 0, inMs: discoveryIntervalMs };
+        this.#discovering.delete(key);
+        return { failures: 0, inMs: slowerMs ?? discoveryIntervalMs };
       },
     );
   }
+
+  #slowerInterval({ subscriptions }: Origin): number | undefined {
+    return subscriptions.some(({ uses }) => REGISTRY_SOURCES.includes(uses))
+      ? this.options.registryIntervalMs
+      : undefined;
+  }
+}
+
+function originKey(pipelineId: string, { name }: Origin): string {
+  return `${pipelineId}/origin/${name}`;
 }
 
 function probeKey(probe: Probe): string {

@@ -25,6 +25,9 @@ const DISCOVERY = {
   timeout: duration(MINUTE, 100, HOUR),
 } satisfies Record<string, NumberSetting>;
 
+/** A poll costs a token, a listing and a digest, and most tokens last a minute. */
+const REGISTRY_INTERVAL_MS = 2 * MINUTE;
+
 const OVERRIDES = {
   maxDuration: duration(7 * DAY, MINUTE, 3650 * DAY),
 } satisfies Record<string, NumberSetting>;
@@ -40,8 +43,19 @@ const PEOPLE = {
 
 /** Refresh intervals, timeouts and durations, in milliseconds. */
 export interface IntervalsConfig {
-  documents: { refreshIntervalMs: number; maxBytes: number; timeoutMs: number };
-  discovery: { intervalMs: number; timeoutMs: number };
+  documents: {
+    refreshIntervalMs: number;
+    /** Whether documents are reread in rotation, because no interval is set. */
+    rotates: boolean;
+    maxBytes: number;
+    timeoutMs: number;
+  };
+  discovery: {
+    intervalMs: number;
+    /** The slower interval of registries. Absent if an interval is set. */
+    registryIntervalMs?: number;
+    timeoutMs: number;
+  };
   overrides: { maxDurationMs: number };
   releases: { progressDeadline: number; healthGracePeriod: number };
   /** How long group memberships are cached. */
@@ -60,11 +74,15 @@ export function readIntervals(config: Config | undefined): IntervalsConfig {
   return {
     documents: {
       refreshIntervalMs: documents.refreshInterval,
+      rotates: !config?.has('documents.refreshInterval'),
       maxBytes: documents.maxBytes,
       timeoutMs: documents.timeout,
     },
     discovery: {
       intervalMs: discovery.interval,
+      registryIntervalMs: config?.has('discovery.interval')
+        ? undefined
+        : REGISTRY_INTERVAL_MS,
       timeoutMs: discovery.timeout,
     },
     overrides: { maxDurationMs: overrides.maxDuration },

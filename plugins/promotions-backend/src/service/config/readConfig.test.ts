@@ -16,8 +16,12 @@ describe('readConfig', () => {
   it('has defaults that grant nothing', () => {
     const config = readConfig(new ConfigReader({}));
     expect(config).toMatchObject({
-      documents: { refreshIntervalMs: 60_000, maxBytes: 1_048_576 },
-      discovery: { intervalMs: 60_000 },
+      documents: {
+        refreshIntervalMs: 60_000,
+        rotates: true,
+        maxBytes: 1_048_576,
+      },
+      discovery: { intervalMs: 60_000, registryIntervalMs: 120_000 },
       grants: [],
       secrets: new Map(),
       senders: [],
@@ -36,8 +40,8 @@ describe('readConfig', () => {
         discovery: { interval: '2s' },
       }),
     ).toMatchObject({
-      documents: { refreshIntervalMs: 3000 },
-      discovery: { intervalMs: 2000 },
+      documents: { refreshIntervalMs: 3000, rotates: false },
+      discovery: { intervalMs: 2000, registryIntervalMs: undefined },
     });
   });
 

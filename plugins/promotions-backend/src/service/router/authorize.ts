@@ -55,13 +55,30 @@ export async function authorize<O extends Operation>(
   const { permission, check } = operation;
   caller.prepare(batchedPermissions(operation));
   const params = input.params as Record<string, string>;
-  const resource = await openResource(sources.store, caller, params);
+  let resource = await openResource(sources.store, caller, params);
+  // Before the checks, so that they apply to the document that will be used.
+  if (
+    resource.pipeline &&
+    needsCurrentDocument(operation) &&
+    (await sources.refresher?.refresh(resource.pipeline.summary, {
+      registries: operation.id === 'createPromotion',
+    }))
+  ) {
+    resource = await openResource(sources.store, caller, params);
+  }
   const call = { ...input, ...resource, caller, actor: caller.actor };
   // The declaration of the operation determines which fields a call has.
   const checked = await (check
     ? permissionChecks[check](call as never, permission as never, sources)
     : permission && checkPermission(call as never, permission));
   return { ...call, ...checked } as AuthorizedCall<O>;
+}
+
+/** A refresh reads the document itself, and monitors report conditions constantly. */
+function needsCurrentDocument({ id, method }: Operation): boolean {
+  return method === 'get'
+    ? ['getBoard', 'getDecisions'].includes(id)
+    : !['refreshPipeline', 'reportCondition'].includes(id);
 }
 
 /** Checks a permission on the instance, the pipeline or the stage. */

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Templates } from '../../catalog/templates/createTemplates';
 import { Engine } from '../../engine/createEngine';
+import { InputRefresher } from '../../engine/InputRefresher';
 import { Previewer } from '../../execution/preview/Previewer';
 import { Fleet } from '../../fleet/scope';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
@@ -25,6 +26,7 @@ export interface HandlerSources {
   templates: Templates;
   validator: DocumentValidator;
   grantAudit?: GrantAudit;
+  refresher?: InputRefresher;
   /** Adds digests to the images of new freight. */
   resolver?: ImageResolver;
   /** Base URL of the API, for the OpenAPI document. */

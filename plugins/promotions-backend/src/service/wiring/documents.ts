@@ -3,6 +3,7 @@ import { PipelineCatalog } from '../../catalog';
 import { RepositoryPushes } from '../../catalog/RepositoryPushes';
 import { createTemplates } from '../../catalog/templates/createTemplates';
 import { readSnapshotIfDeclared } from '../../engine/changePipeline';
+import { InputRefresher } from '../../engine/InputRefresher';
 import { DocumentValidator } from '../validation/DocumentValidator';
 import { GrantAudit } from '../validation/GrantAudit';
 import { Core } from './core';
@@ -46,8 +47,18 @@ export function createDocuments(parts: Core & Watching) {
     maxBytes: config.documents.maxBytes,
     timeoutMs: config.documents.timeoutMs,
     concurrency: config.limits.documents,
+    rotates: config.documents.rotates,
     saved: summary => watched.follow(summary),
   });
+  const refresher = new InputRefresher({
+    readDocuments: config.documents.rotates
+      ? entityRef => pipelines.sync(entityRef)
+      : undefined,
+    pollRegistries: (id, before) => parts.watcher.pollRegistries(id, before),
+    now,
+    logger,
+  });
+  parts.access.refresher = refresher;
   const pushes = new RepositoryPushes({
     store,
     bitbucketServers: integrations.bitbucketServer

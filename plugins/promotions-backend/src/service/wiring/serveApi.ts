@@ -32,6 +32,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     templates,
     validator,
     grantAudit: parts.grantAudit,
+    refresher: access.refresher,
     resolver,
     auditor,
     baseUrl: await services.discovery.getExternalBaseUrl('promotions'),

@@ -56,6 +56,7 @@ export function createWatching(parts: Core) {
     },
     discovery,
     discoveryIntervalMs: config.discovery.intervalMs,
+    registryIntervalMs: config.discovery.registryIntervalMs,
     concurrency: config.limits.probes,
   });
   const forges = createForges({

@@ -1,0 +1,42 @@
+import { DocumentReading } from '../database/Store';
+import { hostOf } from './references';
+
+/** With a sync per minute, 360 of the 1,000 an hour that Bitbucket Cloud allows. */
+const FILES_PER_SYNC = 6;
+/** A host with more files gets a larger budget, so that none waits longer. */
+const MAX_SYNCS_PER_ROTATION = 60;
+/** A broken document ages faster, because a fix or a recovery is expected. */
+const BROKEN_AGE_FACTOR = 10;
+
+/**
+ * Returns the entities that a sync skips to stay within the request budget of
+ * each host. The least recently read go first. Read times are stored, so all
+ * replicas share one rotation.
+ */
+export function deferredEntities(
+  readings: DocumentReading[],
+  now: Date,
+): Set<string> {
+  const ageOf = ({ readAt, state }: DocumentReading) =>
+    (now.getTime() - readAt) * (state === 'Good' ? 1 : BROKEN_AGE_FACTOR);
+  const filesByHost = new Map<string, Map<string, string>>();
+  for (const { url, entityRef } of [...readings].sort(
+    (a, b) => ageOf(b) - ageOf(a),
+  )) {
+    if (url !== undefined) {
+      const files = filesByHost.get(hostOf(url)) ?? new Map();
+      filesByHost.set(hostOf(url), files.set(`${entityRef} ${url}`, entityRef));
+    }
+  }
+  const deferred = new Set(
+    readings.flatMap(({ url, entityRef }) => (url ? entityRef : [])),
+  );
+  for (const files of filesByHost.values()) {
+    const budget = Math.max(
+      FILES_PER_SYNC,
+      Math.ceil(files.size / MAX_SYNCS_PER_ROTATION),
+    );
+    [...files.values()].slice(0, budget).forEach(ref => deferred.delete(ref));
+  }
+  return deferred;
+}

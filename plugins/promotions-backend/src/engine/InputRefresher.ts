@@ -1,0 +1,78 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import { LRUCache } from 'lru-cache';
+import { resultWithin } from '../lib/timeout';
+
+const MAX_AGE_MS = 60_000;
+/** After this time the caller continues with stored data, as in an outage. */
+const MAX_WAIT_MS = 3_000;
+const MAX_CACHED_READS = 10_000;
+
+interface Options {
+  /** Absent if documents are read at a configured interval. */
+  readDocuments?(entityRef: string): Promise<void>;
+  /** Returns whether any registry was last polled before the time. */
+  pollRegistries(pipelineId: string, before: Date): Promise<boolean>;
+  now(): Date;
+  logger: LoggerService;
+}
+
+/**
+ * Rereads the slowly polled inputs of a pipeline when they are about to be
+ * used. Never throws.
+ */
+export class InputRefresher {
+  /** By entity. Concurrent callers share a read, and a failed one is not repeated at once. */
+  readonly #reads = new LRUCache<string, { at: Date; done: Promise<boolean> }>({
+    max: MAX_CACHED_READS,
+  });
+
+  constructor(private readonly options: Options) {}
+
+  /** @returns whether the stored pipeline may have changed */
+  async refresh(
+    summary: PipelineSummary,
+    { registries }: { registries: boolean },
+  ): Promise<boolean> {
+    const { pollRegistries, now } = this.options;
+    if (summary.state === 'Archived') {
+      return false;
+    }
+    const before = new Date(now().getTime() - MAX_AGE_MS);
+    const results = await Promise.all([
+      this.#readDocuments(summary, before),
+      registries && this.#waitFor(pollRegistries(summary.id, before)),
+    ]);
+    return results.includes(true);
+  }
+
+  #readDocuments({ entityRef, document }: PipelineSummary, before: Date) {
+    const { readDocuments, now } = this.options;
+    // Local files and templates have no URL, and are read by every sync.
+    if (
+      !readDocuments ||
+      !document.url ||
+      new Date(document.readAt ?? 0) >= before
+    ) {
+      return false;
+    }
+    let read = this.#reads.get(entityRef);
+    if (!read || read.at < before) {
+      const done = this.#waitFor(readDocuments(entityRef).then(() => true));
+      read = { at: now(), done };
+      this.#reads.set(entityRef, read);
+    }
+    return read.done;
+  }
+
+  async #waitFor(work: Promise<boolean>): Promise<boolean> {
+    const logged = work.catch(error => {
+      this.options.logger.warn(
+        'Failed to refresh a pipeline; using stored data',
+        error,
+      );
+      return false;
+    });
+    return (await resultWithin(MAX_WAIT_MS, logged)) ?? false;
+  }
+}
