@@ -39,6 +39,13 @@ export function rankOf(words: string[]): number {
   );
 }
 
+/** The words that name no environment. Equal for `values-dev` and `values-prod`. */
+export function withoutEnvironment(text: string): string {
+  return wordsOf(text)
+    .filter(word => rankOf([word]) < 0)
+    .join('-');
+}
+
 export function namesProduction(words: string[]): boolean {
   return rankOf(words) === PRODUCTION_RANK;
 }

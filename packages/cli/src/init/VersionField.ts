@@ -1,4 +1,4 @@
-import { ImageValue } from './imageValues';
+import { ImageValue, isPlaceholder } from './imageValues';
 import { Manifest } from './Manifests';
 
 /** A place in the repository where a promotion can write a version. */
@@ -15,4 +15,21 @@ export interface VersionField extends ImageValue {
   chart?: string;
   /** Whether the value comes from a base or from the chart's defaults. */
   isInherited?: boolean;
+}
+
+/** Whether the image is only a name that a tool such as Skaffold replaces. */
+export function isAlias(field: VersionField): boolean {
+  const {
+    repository = '',
+    prefix,
+    overlayImage,
+    digest,
+    tag = 'latest',
+  } = field;
+  return (
+    Boolean(prefix ?? overlayImage) &&
+    /^[^/]+$|[A-Z]/.test(repository) &&
+    !digest &&
+    (tag === 'latest' || isPlaceholder(tag))
+  );
 }

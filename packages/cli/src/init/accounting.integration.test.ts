@@ -37,7 +37,7 @@ describe('branches that are named for environments', () => {
       'a',
     );
     git('update-ref', 'refs/remotes/origin/eu-prod', 'HEAD');
-    git('branch', 'feature');
+    git('branch', 'feature-for-prod');
     git('branch', 'dependabot/production-feature');
     const args = ['init', 'shop', 'gitops'];
 

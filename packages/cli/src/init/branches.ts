@@ -1,4 +1,9 @@
-import { namesProduction, rankOf, wordsOf } from '../generate/environmentNames';
+import {
+  namesProduction,
+  rankOf,
+  withoutEnvironment,
+  wordsOf,
+} from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { gitIn } from './checkout';
 import { Draft } from './pipeline';
@@ -24,14 +29,21 @@ export async function otherBranches({ checkout, stages }: Draft) {
   const git = gitIn(checkout.root);
   const files = stages.flatMap(({ fields }) => fields.map(it => it.file));
   const refs = await git('branch', '--all', '--format=%(refname)');
+  // Other branches, such as `fix-prod-login`, are for work in progress.
+  const forms = [
+    '',
+    'env',
+    'deploy',
+    'release',
+    ...stages.map(it => withoutEnvironment(it.branch)),
+  ];
   const found = [];
   for (const ref of refs?.split('\n') ?? []) {
     const [, branch = ''] =
       /^refs\/(?:heads|remotes\/origin)\/(.+)/.exec(ref) ?? [];
-    const isBot = /^(dependabot|renovate)\//.test(branch);
     if (
       environmentIn(branch) &&
-      !isBot &&
+      forms.includes(withoutEnvironment(branch)) &&
       !stages.some(it => it.branch === branch)
     ) {
       const names = await git('ls-tree', '--name-only', ref, '--', ...files);

@@ -76,10 +76,10 @@ export function withoutOverridden(
   all: Candidate[],
   { overlays }: Repository,
 ): Candidate[] {
+  const overlayOf = ({ field }: Candidate) =>
+    overlays.find(({ folder }) => folder === field.path);
   const hasBase = (outer: Candidate, inner: Candidate) =>
-    overlays
-      .find(({ folder }) => folder === outer.field.path)
-      ?.bases.includes(inner.field.path);
+    overlayOf(outer)?.bases.includes(inner.field.path);
   const includes = (outer: Candidate, inner: Candidate) =>
     outer.environment.rank === inner.environment.rank && hasBase(outer, inner);
   // A stage's folder can contain the base of other stages.
@@ -89,6 +89,23 @@ export function withoutOverridden(
         it => includes(it, base) && isInside(base.field.path, it.field.path),
       ) || !all.some(it => hasBase(it, base) && !includes(it, base)),
   );
+  // An outer overlay wins if it sets the version, or has containers that the inner ones lack.
+  const overrides = (outer: Candidate) => {
+    const inner = candidates.filter(it => includes(outer, it));
+    return (
+      !outer.field.isInherited ||
+      (inner.every(it => it.field.isInherited) &&
+        overlayOf(outer)?.containers.some(
+          ({ repository, manifest }) =>
+            repository === outer.field.overlayImage &&
+            !inner.some(it => overlayOf(it)?.manifests.includes(manifest)),
+        ))
+    );
+  };
+  const isUnlisted = ({ field }: Candidate, other: Candidate) =>
+    field.manifest?.value.kind &&
+    other.field.path === posix.dirname(field.path) &&
+    !overlays.some(it => it.files.includes(field.file));
   const winsIn = (
     controller: Controller,
     { field, environment }: Candidate,
@@ -118,8 +135,9 @@ export function withoutOverridden(
       (readers.length === 0 || readers.some(it => winsIn(it, candidate))) &&
       !candidates.some(
         other =>
-          (includes(other, candidate) && !other.field.isInherited) ||
-          (includes(candidate, other) && field.isInherited),
+          isUnlisted(candidate, other) ||
+          (includes(other, candidate) && overrides(other)) ||
+          (includes(candidate, other) && !overrides(candidate)),
       )
     );
   });

@@ -1,9 +1,13 @@
 import { CliError } from '../exitCodes';
-import { mentions, rankOf, wordsOf } from '../generate/environmentNames';
+import {
+  mentions,
+  withoutEnvironment,
+  wordsOf,
+} from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { Candidate, NamedStage, Place } from './candidates';
 import { IMAGE_PLACEHOLDER, Question } from './question';
-import { VersionField } from './VersionField';
+import { isAlias, VersionField } from './VersionField';
 
 export interface Artifact {
   /** The image repository, or the URL of the chart's repository. */
@@ -32,10 +36,7 @@ export function namedAfter<T extends Place>(places: T[], name: string): T[] {
     ...field.path.split('/'),
     ...controllers.map(it => it.name),
   ];
-  const bare = (text: string) =>
-    wordsOf(text.replace(/\..*/, ''))
-      .filter(word => rankOf([word]) < 0)
-      .join();
+  const bare = (text: string) => withoutEnvironment(text.replace(/\..*/, ''));
   const mentioning = places.filter(place =>
     namesOf(place).some(text => mentions(text, name)),
   );
@@ -47,7 +48,7 @@ export function namedAfter<T extends Place>(places: T[], name: string): T[] {
 
 const isMain = ({ field }: Place) =>
   Boolean(field.overlayImage) ||
-  /^(spec\.values\.)?image/.test(field.key.join('.'));
+  /^(spec\.values\.)?((app|deployment)\.)?image/.test(field.key.join('.'));
 
 /** The places that names relate to the component, from the strongest evidence down. */
 function related(places: Place[], all: Place[], { component, image }: Search) {
@@ -73,11 +74,11 @@ function related(places: Place[], all: Place[], { component, image }: Search) {
     open.filter(({ field }) => mentions(field.key.join('.'), component)),
     own.filter(({ field }) => mentions(field.chart ?? '', component)),
     own.filter(isMain),
-    // A key such as `proxyImageTag` names another image.
-    own.filter(
-      ({ field }) =>
-        field.repository ||
-        !/.image_?(tag|version)$/i.test(`${field.key.at(-1)}`),
+    // Keys such as `proxyImageTag` and `redis.image` name another image.
+    own.filter(({ field: { repository, key } }) =>
+      repository
+        ? !key.includes(lastSegment(repository))
+        : !/.image_?(tag|version)$/i.test(`${key.at(-1)}`),
     ),
   ];
 }
@@ -108,7 +109,11 @@ export function chooseArtifact(
     given.filter(isOpen).filter(isMain),
     given.filter(isOpen),
     ...related(all, all, search),
-    only.filter(it => isOpen(it) && (it.field.repository || ranks.length > 1)),
+    only.filter(
+      it =>
+        (isOpen(it) || isAlias(it.field)) &&
+        (it.field.repository || ranks.length > 1),
+    ),
     byRank.filter(it => search.isScoped && !it.field.repository && isMain(it)),
   ].find(places => places.length > 0);
 
@@ -153,6 +158,12 @@ export function chooseArtifact(
       it => it.field === place.field || (isLike(place, it) && isOwn(place)),
     ),
   );
+  if (!image && places.every(it => isAlias(it.field))) {
+    throw new Question(
+      `${field.path} has only the placeholder ${repository}, but not the image's repository.`,
+      [{ image: IMAGE_PLACEHOLDER }],
+    );
+  }
   return { artifact: { repository, chart: field.chart }, places };
 }
 

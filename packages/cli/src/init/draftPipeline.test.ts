@@ -320,6 +320,42 @@ describe('Helm values', () => {
     expect(guesses).toContain('replaces the range >=1.0.0');
   });
 
+  it('follows a patch to the HelmRelease that it targets', () => {
+    const image = { repository: IMAGE, tag: '1.0.0' };
+    const { names } = draft({
+      'base/kustomization.yaml': { resources: ['release.yaml'] },
+      'base/release.yaml': helmRelease(undefined, { values: { image } }),
+      ...forEach(BOTH, name => ({
+        [`${name}/kustomization.yaml`]: {
+          resources: ['../base'],
+          patches: [{ path: 'patch.yaml', target: { name: 'shop' } }],
+        },
+        [`${name}/patch.yaml`]: {
+          ...helmRelease(undefined, {}),
+          metadata: { name: 'any' },
+        },
+      })),
+    });
+    expect(names).toEqual(BOTH);
+  });
+
+  it('adds the tag that only the templates name', () => {
+    const { prod } = draft(
+      {
+        'shop/Chart.yaml': { name: 'shop' },
+        'shop/templates/web.yaml': 'image: {{ .Values.image.tag }}',
+        ...forEach(BOTH, name => ({
+          [`shop/values-${name}.yaml`]: { replicas: 1 },
+        })),
+      },
+      { image: IMAGE },
+    );
+    expect(prod.update).toMatchObject({
+      set: { 'image.tag': VERSION },
+      create: true,
+    });
+  });
+
   it("changes an Application's own parameter, but does not sync it", () => {
     const parameters = [{ name: 'image.tag', value: '1.0.0' }];
     const { prod, guesses } = draft(
@@ -360,6 +396,19 @@ describe('edits', () => {
     ],
   ])('keeps the digest pin of %j', (value, set) => {
     expect(draft(values(value)).prod.update.set).toEqual(set);
+  });
+
+  it.each([
+    [{ web: { image: IMAGE, version: '1.0.0' } }, 'web.version'],
+    [
+      { deployment: { image: { registry: '', name: 'web', tag: '1.0.0' } } },
+      'deployment.image.tag',
+    ],
+  ])('finds the tag in %j', (value, key) => {
+    const files = forEach(BOTH, name => ({ [`${name}/shop.yaml`]: value }));
+    expect(draft(files, { image: IMAGE }).prod.update.set).toEqual({
+      [key]: VERSION,
+    });
   });
 
   it('changes every file of a stage in one commit', () => {
@@ -458,6 +507,44 @@ describe('doubts', () => {
   it('leaves out another component that shares the image', () => {
     const files = { ...overlays(BOTH, 'shop/'), ...overlays(BOTH, 'worker/') };
     expect(draft(files).prod.kustomize.path).toBe('shop/overlays/prod');
+  });
+
+  it("stops at an environment that adds a word to the component's name", () => {
+    const files = overlays(['shop-dev', 'shop-prod', 'shop-prod-eu']);
+    expect(answersTo(files)).toEqual([
+      'dev=overlays/shop-dev prod=overlays/shop-prod prod-eu=overlays/shop-prod-eu',
+      'dev=overlays/shop-dev prod=overlays/shop-prod',
+    ]);
+  });
+
+  it("proposes a folder's manifests as one stage, and no image scan", () => {
+    const files = {
+      'scan.yaml': { kind: 'ImageRepository', spec: { image: IMAGE } },
+      ...forEach(['blue/web', 'blue/job', 'green/web', 'green/job'], path => ({
+        [`${path}.yaml`]: deployment('web', `${IMAGE}:1.0.0`),
+      })),
+    };
+    expect(answersTo(files)).toContain(
+      'blue=blue/web.yaml blue=blue/job.yaml green=green/web.yaml green=green/job.yaml',
+    );
+  });
+
+  it('proposes each folder with its environments that have unknown names', () => {
+    const files = {
+      ...overlays(['dev', 'main'], 'aws/'),
+      ...overlays(['dev'], 'gcp/'),
+    };
+    expect(answersTo(files)).toContain(
+      'dev=aws/overlays/dev main=aws/overlays/main',
+    );
+  });
+
+  it("does not take a subchart's image in the component's files", () => {
+    const files = {
+      'shop/values-prod.yaml': { redis: { image: 'acme/redis:7' } },
+      'cart.yaml': { image: 'acme/cart:1' },
+    };
+    expect(() => draft(files)).toThrow('No version of shop');
   });
 
   it('stops at unknown names, until the stages are listed', () => {

@@ -6,7 +6,7 @@ import { Artifact, lastSegment } from './chooseArtifact';
 import { Manifest, Manifests, textAt, valueAt } from './Manifests';
 import { Draft } from './pipeline';
 import { Stage } from './stages';
-import { VersionField } from './VersionField';
+import { isAlias, VersionField } from './VersionField';
 
 const VERSION = '${{ freight.version }}';
 
@@ -17,13 +17,15 @@ const digestOf = ({ repository }: Artifact) =>
 export function otherRepositories({ fields }: Stage, artifact: Artifact) {
   const source = fullImageName(artifact.repository);
   return unique(
-    fields.flatMap(({ repository, chart }) =>
-      !chart &&
-      repository &&
-      !`/${fullImageName(repository)}`.endsWith(`/${source}`)
-        ? repository
-        : [],
-    ),
+    fields
+      .filter(it => !isAlias(it))
+      .flatMap(({ repository, chart }) =>
+        !chart &&
+        repository &&
+        !`/${fullImageName(repository)}`.endsWith(`/${source}`)
+          ? repository
+          : [],
+      ),
   );
 }
 
@@ -50,6 +52,7 @@ function edit(fields: VersionField[], { artifact, checkout }: Draft) {
   if (!manifest) {
     const images = fields.map(field => ({
       name: field.overlayImage!,
+      newName: isAlias(field) ? artifact.repository : undefined,
       tag: VERSION,
       digest: field.digest && digest,
     }));
@@ -66,7 +69,11 @@ function edit(fields: VersionField[], { artifact, checkout }: Draft) {
       with: { path: posix.dirname(file), charts, keepLocked: true },
     };
   }
-  const values = fields.flatMap(({ key, prefix = '', digestKey, ...field }) => {
+  const values = fields.flatMap(field => {
+    const { key, digestKey } = field;
+    const prefix = isAlias(field)
+      ? field.prefix!.replace(/[^=]*$/, `${artifact.repository}:`)
+      : field.prefix ?? '';
     const pin = field.digest && !digestKey ? `@${digest}` : '';
     return [
       [keyPath(key, manifest.value), `${prefix}${VERSION}${pin}`],

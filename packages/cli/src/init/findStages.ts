@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { CliError } from '../exitCodes';
 import {
+  environmentOf,
   mentions,
   namesProduction,
   wordsOf,
@@ -64,7 +65,12 @@ export function findStages(
     named.length > 0 ? matching : withoutOtherComponents(matching, search),
     repository,
   );
-  const stages = toStages(withOneLayout(own, guess));
+  const isUnassigned = ({ field }: Place) =>
+    !matching.some(it => it.field === field);
+  const unnamed = otherPlaces(places, [], repository)
+    .filter(it => isUnassigned(it) && !it.field.isInherited)
+    .map(({ field }) => field.path);
+  const stages = toStages(withOneLayout(own, unique(unnamed), guess));
   const images = stages.flatMap(it => it.fields.map(f => f.repository));
   const outside = everywhere.filter(
     it => !inFolder.includes(it) && it.field.repository === artifact.repository,
@@ -86,12 +92,21 @@ export function findStages(
   if (named.length > 0) {
     assertComplete(named, stages, artifact);
   } else {
-    const isUnassigned = ({ field }: Place) =>
-      !matching.some(it => it.field === field);
+    // `shop-prod-eu` next to `shop-prod` is a region or another component.
+    const variants = others.filter(
+      it =>
+        places.includes(it) &&
+        !it.field.isInherited &&
+        mentions(it.field.path, component),
+    );
     const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
       isUnassigned,
     );
-    assertCertain(stages, unassigned, others, artifact, repository, checkout);
+    const doubtful = unique([...unassigned, ...variants]);
+    assertCertain(stages, doubtful, others, artifact, repository, {
+      ...checkout,
+      component,
+    });
     const order = groupBy(stages, ({ rank }) => `${rank}`).map(group =>
       group.map(({ name }) => name).join(' and '),
     );
@@ -160,14 +175,14 @@ function otherPlaces(places: Place[], stages: Stage[], repository: Repository) {
   );
 }
 
-/** Stops if a place with an unknown name is likely to be a missing stage. */
+/** Stops if a place in no stage is likely to be a missing stage. */
 function assertCertain(
   stages: Stage[],
-  unassigned: Place[],
+  doubtful: Place[],
   others: Place[],
   { chart, repository }: Artifact,
   { overlays }: Repository,
-  { branch }: Checkout,
+  { branch, component }: { branch: string; component: string },
 ) {
   const hasProduction = stages.some(it => namesProduction(wordsOf(it.name)));
   // Production can also be the base of the other environments.
@@ -180,7 +195,7 @@ function assertCertain(
         place.field.tag &&
         place.field.path !== place.field.file) ||
       (!hasProduction && stages.length === 1 && place.field.tag));
-  const deployable = unassigned.filter(isDeployable).map(({ field }) => field);
+  const deployable = doubtful.filter(isDeployable).map(({ field }) => field);
   const isWrapper = ({ path, isInherited }: VersionField) =>
     isInherited &&
     overlays
@@ -196,25 +211,33 @@ function assertCertain(
     path => !hasProduction || !known.some(it => isInside(it.path, path)),
   );
   if (stages.length === 0 && paths.length === 0) {
-    const shared = unique(unassigned.map(({ field }) => field.path)).join(', ');
+    const shared = unique(doubtful.map(({ field }) => field.path)).join(', ');
     throw new CliError(
       'usage',
       `No environment found. Only a base, a variable or the defaults of a chart set the version: ${shared}. Set it in a YAML file or overlay for each environment.`,
     );
   }
+  const ranks = paths.map(path => environmentOf(path, component)?.rank);
   if (
     paths.length === 0 ||
-    (hasProduction && stages.length > 1 && paths.length <= stages.length)
+    (hasProduction &&
+      stages.length > 1 &&
+      paths.length <= stages.length &&
+      ranks.every(rank => rank === undefined))
   ) {
     return;
   }
   const fallback = hasProduction ? 'default' : environmentIn(branch);
   const all = proposeStages(paths, known, fallback);
+  // An inherited version can belong to a release that does not run the image.
+  const pinned = toNamedStages(
+    stages.filter(it => !it.fields[0].isInherited || !ranks.includes(it.rank)),
+  );
   throw new Question(
-    `Cannot tell the stages from their names. No name such as dev, staging or prod is in these paths, which have ${
+    `Cannot tell the stages from their names. These paths may be stages, because they have ${
       chart ?? repository
     }: ${paths.join(', ')}.`,
-    [all, known]
+    [all, proposeStages(paths, pinned, fallback), known]
       .filter(list => list.length > 0)
       .map(list => ({ stages: list })),
   );

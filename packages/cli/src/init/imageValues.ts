@@ -81,12 +81,13 @@ function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
   ]
     .map(field => textAt(map, field))
     .find(Boolean);
+  const isUntagged = /^[^@]*\/[^:@]+$/.test(textAt(map, 'image') ?? '');
   const tagKey = Object.keys(map).find(
     field =>
       typeof map[field] === 'string' &&
       (TAG_KEY.test(field) ||
         (/^(tag|newTag)$/.test(field) && (isImage || name)) ||
-        (field === 'version' && isImage)),
+        (field === 'version' && (isImage || isUntagged))),
   );
   const digestKey = ['digest', 'sha', 'imageDigest'].find(field =>
     textAt(map, field)?.startsWith('sha256:'),
@@ -97,11 +98,14 @@ function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
   }
   const [tag, digest] = textAt(map, tagKey ?? '')?.split('@') ?? [];
   const registry = textAt(map, 'registry');
+  // The registry is then set outside of these values.
+  const isPartial = map.registry === '' && !name?.includes('/');
   return {
     key: [...key, field],
     repository:
-      name &&
-      parseReference(registry ? `${registry}/${name}` : name)?.repository,
+      name && !isPartial
+        ? parseReference(registry ? `${registry}/${name}` : name)?.repository
+        : undefined,
     tag,
     digest: digestKey ? textAt(map, digestKey) : digest,
     digestKey: digestKey ? [...key, digestKey] : undefined,

@@ -261,3 +261,61 @@ it('lists every other place that has the image', async () => {
     /neither promoted to nor protected[^]*overlays\/sales/,
   );
 });
+
+it('takes the outer overlay if it has containers that the inner ones lack', async () => {
+  const { checks, stages } = await init({
+    ...overlays(['prod']),
+    'overlays/dev/kustomization.yaml': { resources: ['../../base', 'jobs'] },
+    'overlays/dev/jobs/kustomization.yaml': { resources: ['job.yaml'] },
+    'overlays/dev/jobs/job.yaml': deployment('job', IMAGE),
+  });
+
+  expect(checks).toEqual(PROVEN);
+  expect(stages[0].check.reason).toMatch(/job.*web|web.*job/);
+});
+
+it("leaves out a file that its folder's kustomization does not list", async () => {
+  const { spec, leftOut } = await init({
+    ...overlays(BOTH),
+    'overlays/prod/old.yaml': deployment('web', `${IMAGE}:0.1.0`),
+  });
+
+  expect(spec.stages[1].promotion).toEqual({
+    kustomize: { path: 'overlays/prod' },
+  });
+  expect(leftOut).toEqual([
+    { path: 'overlays/prod/old.yaml', reason: 'has 0.1.0' },
+  ]);
+});
+
+it.each(['shop', 'gcr.io/PROJECT/IMAGE:TAG'])(
+  'replaces the placeholder %s with the image that the user names',
+  async alias => {
+    const { commands } = await init({
+      ...overlays([], '', alias),
+      'dev/kustomization.yaml': { resources: ['../base'] },
+      'prod/web.yaml': deployment('web', alias),
+    });
+    const { spec } = await init({}, '--image', IMAGE);
+
+    expect(commands).toEqual([expect.stringContaining("--image '<image>'")]);
+    expect(spec.stages[0].promotion.kustomize.images[0].newName).toBe(IMAGE);
+    expect(Object.values(spec.stages[1].promotion.update.set)).toEqual([
+      `${IMAGE}:${VERSION}`,
+    ]);
+  },
+);
+
+it('lists an environment whose version cannot be read', async () => {
+  const { leftOut } = await init({
+    'values-dev.yaml': { image: `${IMAGE}:1.0.0` },
+    'values-staging.yaml': { release: '1.0.0' },
+    'values-prod.yaml': { image: `${IMAGE}:1.0.0` },
+  });
+  expect(leftOut).toEqual([
+    {
+      path: 'values-staging.yaml',
+      reason: expect.stringContaining('no readable version'),
+    },
+  ]);
+});

@@ -1,4 +1,8 @@
 import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  environmentOf,
+  withoutEnvironment,
+} from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { Place } from './candidates';
 import { gitIn } from './checkout';
@@ -75,7 +79,21 @@ export async function findLeftOut(
     .split('\0')
     .filter(file => file && !known.has(file) && !isInput(file) && !isScan(file))
     .map(path => ({ path, reason: 'mentions the image' }));
-  const all = [...others.flatMap(describe), ...mentions];
+  // An environment can set its version in a way that is not read.
+  const siblings = manifests.files.flatMap(path => {
+    const like = stages.find(({ fields }) =>
+      fields.some(
+        it => withoutEnvironment(it.file) === withoutEnvironment(path),
+      ),
+    );
+    return like && !known.has(path) && environmentOf(path, component)
+      ? {
+          path,
+          reason: `is like the file of ${like.name}, but has no readable version`,
+        }
+      : [];
+  });
+  const all = [...others.flatMap(describe), ...mentions, ...siblings];
   return unique(all.map(({ path }) => path)).map(
     path => all.find(it => it.path === path)!,
   );

@@ -38,6 +38,8 @@ export interface Overlay {
   files: string[];
   /** The images that it renders. */
   images: { repository: string; tag?: string; digest?: string }[];
+  /** The images of its containers, including those of bases. */
+  containers: { repository?: string; manifest: Manifest }[];
   /** Whether it can render documents that `manifests` lacks. */
   isOpen: boolean;
   fields: VersionField[];
@@ -131,6 +133,7 @@ function describe(
     images: fields.flatMap(({ repository, tag, digest }) =>
       repository ? [{ repository, tag, digest }] : [],
     ),
+    containers: [...bases.flatMap(base => base.containers), ...containers],
     isOpen,
     fields,
   };

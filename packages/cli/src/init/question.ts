@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { CliError } from '../exitCodes';
+import { groupBy } from '../generate/lists';
 import { Io, print } from '../io';
 import { endsInProduction } from './branches';
 import { NamedStage } from './candidates';
@@ -14,8 +15,11 @@ export interface Answer {
 
 /** Thrown if the repository allows several pipelines. The likeliest answer is first. */
 export class Question extends Error {
-  constructor(message: string, readonly answers: Answer[]) {
+  readonly answers: Answer[];
+
+  constructor(message: string, answers: Answer[]) {
     super(message);
+    this.answers = groupBy(answers, it => JSON.stringify(it)).map(([it]) => it);
   }
 }
 

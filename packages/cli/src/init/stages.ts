@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import {
   FILLER,
   PRODUCTION_RANK,
@@ -8,6 +9,7 @@ import { groupBy, unique } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Candidate, NamedStage } from './candidates';
 import { Controller } from './controllers';
+import { isInside } from './Manifests';
 import { Question } from './question';
 import { VersionField } from './VersionField';
 
@@ -48,17 +50,27 @@ export function proposeStages(
   const wordsIn = (path: string) =>
     wordsOf(path.replace(/([a-z]{3})(dev|int|stg|prod)\b/g, '$1-$2'));
   const stages = [...known];
-  for (const path of paths) {
-    const words = wordsIn(path).filter(
+  const isOneFolder = unique(all.map(it => posix.dirname(it))).length === 1;
+  // The manifests of one folder and environment form one stage.
+  const stageOf = (path: string) => {
+    const { dir, base } = posix.parse(path);
+    const words = wordsIn(base).filter(word => rankOf([word]) >= 0);
+    const isManifest = /\.(ya?ml|tmpl)$/.test(base) && !/values/.test(path);
+    return isManifest && (words.length > 0 || !isOneFolder)
+      ? `${dir}/${words}`
+      : path;
+  };
+  for (const group of groupBy(paths, stageOf)) {
+    const words = wordsIn(
+      group.length > 1 ? stageOf(group[0]) : group[0],
+    ).filter(
       word =>
         !FILLER.test(word) &&
         !all.every(other => wordsIn(other).includes(word)),
     );
     const taken = stages.map(({ name }) => name);
-    stages.push({
-      name: toName(unique(words).join('-') || fallback, taken),
-      path,
-    });
+    const name = toName(unique(words).join('-') || fallback, taken);
+    stages.push(...group.map(path => ({ name, path })));
   }
   const rank = ({ name }: NamedStage) => {
     const usual = rankOf(wordsOf(name));
@@ -79,9 +91,14 @@ function stageName(candidate: Candidate, all: Candidate[]): string {
   return toName(unique(words.filter(isDistinctive)).join('-') || words[0]);
 }
 
-/** Chooses among folders that each have the same environments. */
+/**
+ * Chooses among folders that each have the same environments.
+ *
+ * @param unnamed - paths that have a version, but name no environment
+ */
 export function withOneLayout(
   candidates: Candidate[],
+  unnamed: string[],
   guess: (text: string) => void,
 ): Candidate[] {
   const layouts = groupBy(candidates, ({ environment }) => environment.parent);
@@ -102,9 +119,15 @@ export function withOneLayout(
   const [best, next] = layouts.sort((a, b) => score(b) - score(a));
   if (score(best) === score(next)) {
     const all = proposeStages(unique(candidates.map(it => it.field.path)));
+    const answers = layouts.map(layout =>
+      proposeStages(
+        unnamed.filter(it => isInside(it, layout[0].environment.parent)),
+        toNamedStages(toStages(layout)),
+      ),
+    );
     throw new Question(
       `Several folders have the same environments: ${parents.join(', ')}.`,
-      [...layouts.map(it => toNamedStages(toStages(it))), all].map(stages => ({
+      [...answers, all].map(stages => ({
         stages,
       })),
     );

@@ -1,4 +1,8 @@
-import { rankTags } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  FULL_VERSION_TAG,
+  NON_BUILD_TAG,
+  rankTags,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { unique } from '../generate/lists';
 import { toWholeMatch } from '../import/kargo/patterns';
 import { isPlaceholder } from './imageValues';
@@ -7,7 +11,6 @@ import { Draft } from './pipeline';
 
 export const ORIGIN = 'default';
 const SEMVER = /^v?\d+\.\d+\.\d+$/;
-const FULL_VERSION = String.raw`v?\d+\.\d+\.\d.*`;
 const RANGE = /[<>^~* ]|\.x$/;
 const PRERELEASES = { constraint: '>=0.0.0-0' };
 const MARKER = /"\$imagepolicy":\s*"[^:"]+:([^:"]+)/;
@@ -63,12 +66,14 @@ export function subscription(draft: Draft, guess: (text: string) => void) {
 function excluded(tags: string[], { select = 'semver', ...rule }: Selection) {
   const { ranked } = rankTags(tags, {
     ...rule,
-    // The registry source skips `latest` and, without `regex`, partial versions.
-    regex: rule.regex ?? (select === 'semver' ? FULL_VERSION : undefined),
     select: select === 'semver' || select === 'numeric' ? select : 'lexical',
   });
+  const needsFullVersion = select === 'semver' && !rule.regex;
   return tags.filter(
-    tag => tag === 'latest' || !ranked.some(it => it.tag === tag),
+    tag =>
+      NON_BUILD_TAG.test(tag) ||
+      (needsFullVersion && !FULL_VERSION_TAG.test(tag)) ||
+      !ranked.some(it => it.tag === tag),
   );
 }
 

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { Controller } from './controllers';
 import { imageValues, mergeValues } from './imageValues';
 import {
+  isInside,
   joinPath,
   Key,
   listAt,
@@ -39,7 +40,8 @@ export function versionFields(repository: Repository): VersionField[] {
     if (value.kind) {
       // A Flux Kustomization overrides the images of what it deploys.
       const isOwn = value.kind === 'Kustomization' || !inOverlays.has(manifest);
-      return isOwn ? fieldsIn(manifest, ['spec'], []) : [];
+      const isScan = value.kind === 'ImageRepository';
+      return isOwn && !isScan ? fieldsIn(manifest, ['spec'], []) : [];
     }
     return isValuesFile(file, repository)
       ? fieldsIn(manifest, [], defaultValues(file, repository))
@@ -114,22 +116,19 @@ function defaultValues(file: string, repository: Repository): unknown[] {
   const controller = controllers.find(it => it.valueFiles.includes(file));
   if (controller) {
     const { valueFiles } = controller;
-    return chartValues(
-      controller.folders,
-      valueFiles.slice(0, valueFiles.indexOf(file)),
-      manifests,
-    );
+    const earlier = valueFiles.slice(0, valueFiles.indexOf(file));
+    return [chartValues(controller.folders, earlier, manifests)];
   }
   const candidates = likelyCharts(file, manifests);
   return candidates.length === 1
-    ? chartValues(candidates, [], manifests)
+    ? [chartValues(candidates, [], manifests)]
     : // The values of an umbrella chart have a key for each subchart.
       candidates
         .filter(chart =>
           valueAt(manifests.inFile(file)[0].value, posix.basename(chart)),
         )
         .map(chart => ({
-          [posix.basename(chart)]: chartValues([chart], [], manifests)[0],
+          [posix.basename(chart)]: chartValues([chart], [], manifests),
         }));
 }
 
@@ -153,9 +152,16 @@ export function likelyCharts(file: string, manifests: Manifests): string[] {
 }
 
 function chartValues(charts: string[], files: string[], manifests: Manifests) {
-  return [...charts.map(chart => joinPath(chart, 'values.yaml')), ...files]
+  // The templates can read a tag that has no default.
+  const readsTag = manifests.inputs.some(
+    ({ file, text }) =>
+      charts.some(chart => isInside(file, joinPath(chart, 'templates'))) &&
+      text.includes('.Values.image.tag'),
+  );
+  const values = [...charts.map(it => joinPath(it, 'values.yaml')), ...files]
     .flatMap(file => manifests.inFile(file))
     .map(({ value }) => value);
+  return mergeValues(readsTag && { image: { tag: '' } }, ...values);
 }
 
 /** The values and the chart version in a HelmRelease or an Application. */
@@ -180,16 +186,21 @@ function releaseFields(
       ),
     ];
   }
-  // A patch completes the HelmRelease of the same name in a base.
-  const name = textAt(value, 'metadata', 'name');
-  const included =
-    overlays
-      .filter(overlay => overlay.manifests.includes(manifest))
-      .sort((a, b) => a.manifests.length - b.manifests.length)[0]?.manifests ??
-    [];
+  // A patch completes the HelmRelease that it names or targets.
+  const [overlay] = overlays
+    .filter(it => it.manifests.includes(manifest))
+    .sort((a, b) => a.manifests.length - b.manifests.length);
+  const patch = listAt(overlay?.kustomization.value, 'patches').find(
+    it => joinPath(overlay.folder, textAt(it, 'path') ?? '') === manifest.file,
+  );
+  const names = [
+    textAt(value, 'metadata', 'name'),
+    textAt(patch, 'target', 'name'),
+  ];
+  const included = overlay?.manifests ?? [];
   const layers = [...included.slice(0, included.indexOf(manifest)), manifest]
     .flatMap(layer => controllers.filter(it => it.manifest === layer))
-    .filter(it => it.kind === 'HelmRelease' && it.name === name);
+    .filter(it => it.kind === 'HelmRelease' && names.includes(it.name));
   const specs = layers.map(layer => layer.manifest.value.spec);
   const chart = valueAt(mergeValues(...specs), 'chart', 'spec');
   const source = manifests
@@ -204,7 +215,7 @@ function releaseFields(
       manifest,
       ['spec', 'values'],
       [
-        ...chartValues(
+        chartValues(
           layers.flatMap(layer => layer.folders),
           layers.flatMap(layer => layer.valueFiles),
           manifests,

@@ -1,13 +1,12 @@
 import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
+  FULL_VERSION_TAG,
   LeftOut,
+  NON_BUILD_TAG,
   RankedTag,
   rankTags,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Selection } from './config';
-
-/** Tags of signatures, attestations, the `latest` alias and build caches. */
-const NON_BUILD_TAG = /^(sha256-[0-9a-f]{64}(\..+)?|latest|(build)?cache)$/;
 
 /** Returns the eligible tags, lowest first, and why the others are not. */
 export function candidates(
@@ -46,7 +45,7 @@ export function candidates(
   allowed = keep(allowed, tag => !matches(ignore, tag), 'Matched by `ignore`.');
   // Prefer full versions: `1.4` is a floating tag, and `20260930` would outrank
   // every version. With `regex`, the document has chosen the form.
-  const form = allow.length > 0 ? /\d\.\d+\.\d/ : /^v?\d+\.\d+\.\d/;
+  const form = allow.length > 0 ? /\d\.\d+\.\d/ : FULL_VERSION_TAG;
   if (
     select === 'semver' &&
     regex === undefined &&
