@@ -201,6 +201,16 @@ it('proposes templates as stages, and does not prove a placeholder', async () =>
   );
 });
 
+it('does not prove a stage whose image Argo CD overrides', async () => {
+  const { checks } = await init({
+    ...overlays(BOTH),
+    'overlays/dev/.argocd-source-shop.yaml': {
+      kustomize: { images: [`${IMAGE}:2.0.0`] },
+    },
+  });
+  expect(checks).toEqual(['dev not-checked', 'prod proven']);
+});
+
 it('names the remote dependency that a chart fails without', async () => {
   const dependencies = [
     {

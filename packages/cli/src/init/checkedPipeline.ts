@@ -8,6 +8,7 @@ import { lastSegment } from './chooseArtifact';
 import { draftPipeline, Request } from './draftPipeline';
 import { isPlaceholder } from './imageValues';
 import { findLeftOut, IGNORED } from './leftOut';
+import { joinPath } from './Manifests';
 import { Draft, PipelineStage } from './pipeline';
 import { Answer, Question } from './question';
 import { proposeStages, toNamedStages } from './stages';
@@ -33,7 +34,7 @@ export async function checkedPipeline(
   const branches = await otherBranches(draft);
   assertProductionBranch(draft, branches);
   const checks = (await tryPipeline(draft, repository, io)).map(
-    (check, index) => withDoubts(check, draft.stages[index]),
+    (check, index) => withDoubts(check, draft.stages[index], checkout),
   );
   const problems = checks.flatMap(({ status, reason }, index) =>
     status === 'disproven' ? `\n  ${draft.stages[index].name}: ${reason}` : [],
@@ -103,12 +104,24 @@ function assertProductionBranch({ stages }: Draft, others: string[]) {
 }
 
 /** Rendering proves nothing if the cluster gets other files than these. */
-function withDoubts(check: StageCheck, stage: PipelineStage): StageCheck {
+function withDoubts(
+  check: StageCheck,
+  stage: PipelineStage,
+  { manifests }: Checkout,
+): StageCheck {
   const { name, branch, fields, isProduction } = stage;
   const word = environmentIn(branch);
   const rank = rankOf(isProduction ? ['production'] : wordsOf(name));
   const tag = fields.map(it => it.tag).find(isPlaceholder);
+  const override = manifests.inputs.find(
+    ({ file, text }) =>
+      fields.some(it =>
+        file.startsWith(joinPath(it.file, '../.argocd-source')),
+      ) && /image/i.test(text),
+  );
   const doubts = [
+    override &&
+      `Argo CD applies ${override.file}, which can override the version`,
     word &&
       rank >= 0 &&
       rank !== rankOf([word]) &&

@@ -48,7 +48,7 @@ export function namedAfter<T extends Place>(places: T[], name: string): T[] {
 
 const isMain = ({ field }: Place) =>
   Boolean(field.overlayImage) ||
-  /^(spec\.values\.)?((app|deployment)\.)?image/.test(field.key.join('.'));
+  /^(spec\.values\.)?image/.test(field.key.join('.'));
 
 /** The places that names relate to the component, from the strongest evidence down. */
 function related(places: Place[], all: Place[], { component, image }: Search) {
@@ -104,6 +104,7 @@ export function chooseArtifact(
   const only = unique(all.map(nameOf)).length === 1 ? [...byRank, ...all] : [];
   const ranks = unique(byRank.map(({ environment }) => environment.rank));
   const isOpen = ({ field }: Place) => !image || !field.repository;
+  const nameless = byRank.filter(it => search.isScoped && !it.field.repository);
   const found = [
     ...related(byRank, stages.length > 0 ? byRank : all, search),
     given.filter(isOpen).filter(isMain),
@@ -114,7 +115,10 @@ export function chooseArtifact(
         (isOpen(it) || isAlias(it.field)) &&
         (it.field.repository || ranks.length > 1),
     ),
-    byRank.filter(it => search.isScoped && !it.field.repository && isMain(it)),
+    nameless.filter(isMain),
+    nameless.every(it => it.field.file === nameless[0].field.file)
+      ? []
+      : nameless,
   ].find(places => places.length > 0);
 
   // A values file can omit the repository that another one has for that key.
@@ -128,7 +132,19 @@ export function chooseArtifact(
     lastSegment(field.repository ?? '') === lastSegment(image ?? component);
   const exact = found?.find(hasName);
   const first = exact ?? found?.find(it => it.field.repository) ?? found?.[0];
-  if (!found || !first || (!exact && !found.every(it => isLike(it, first)))) {
+  // One use of the name outside the component's own files can be a fork or a copy.
+  const isStray =
+    !image &&
+    found?.length === 1 &&
+    own.length > 0 &&
+    stages.length === 0 &&
+    !own.some(it => isLike(it, found[0]));
+  if (
+    !found ||
+    !first ||
+    isStray ||
+    (!exact && !found.every(it => isLike(it, first)))
+  ) {
     throw whichImage(found && [...found, ...own], all, search);
   }
 

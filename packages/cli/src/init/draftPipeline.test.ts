@@ -454,6 +454,17 @@ describe('edits', () => {
     });
   });
 
+  it.each(['ghcr.io/acme', 'oci://ghcr.io/acme/shop'])(
+    "releases the chart of an Application's registry %s",
+    repoURL => {
+      const source = { repoURL, chart: 'shop', targetRevision: '1.0.0' };
+      const { spec } = draft({ 'prod.yaml': application('shop', source) });
+      expect(spec.origins[0].subscriptions).toEqual([
+        { chart: { repository: 'oci://ghcr.io/acme/shop' } },
+      ]);
+    },
+  );
+
   it('releases the chart of a Flux OCIRepository', () => {
     const { prod } = draft(
       forEach(BOTH, name => ({
@@ -537,6 +548,28 @@ describe('doubts', () => {
     expect(answersTo(files)).toContain(
       'dev=aws/overlays/dev main=aws/overlays/main',
     );
+  });
+
+  it("stops at the name's only use if the component's files have other images", () => {
+    const files = {
+      'prod/shop/web.yaml': deployment('web', 'acme/store:1'),
+      'prod/experiment/web.yaml': deployment('web', 'someone/shop:1'),
+    };
+    expect(answersTo(files)).toEqual(['acme/store', 'someone/shop']);
+  });
+
+  it("prefers the tags in the component's own folder to a shared chart", () => {
+    const repository = 'https://charts.example.com';
+    const files = forEach(BOTH, name => ({
+      [`.infra/${name}/Chart.yaml`]: {
+        dependencies: [{ name: 'stack', version: '1.0.0', repository }],
+      },
+      [`.infra/${name}/values.yaml`]: { stack: { image: { tag: '1.0.0' } } },
+    }));
+    expect(answersTo(files, {}, '.infra')).toEqual(['<image>']);
+    expect(draft(files, { image: IMAGE }, '.infra').prod.update.set).toEqual({
+      'stack.image.tag': VERSION,
+    });
   });
 
   it("does not take a subchart's image in the component's files", () => {

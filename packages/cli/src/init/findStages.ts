@@ -30,6 +30,8 @@ import {
 import { VersionField } from './VersionField';
 import { Repository, versionFields } from './versionFields';
 
+const NO_STAGE = /\b(bases?|common|shared|local)\b/;
+
 /**
  * Finds the component's stages, and the other places that have its version.
  *
@@ -69,7 +71,8 @@ export function findStages(
     !matching.some(it => it.field === field);
   const unnamed = otherPlaces(places, [], repository)
     .filter(it => isUnassigned(it) && !it.field.isInherited)
-    .map(({ field }) => field.path);
+    .map(({ field }) => field.path)
+    .filter(path => !NO_STAGE.test(path));
   const stages = toStages(withOneLayout(own, unique(unnamed), guess));
   const images = stages.flatMap(it => it.fields.map(f => f.repository));
   const outside = everywhere.filter(
@@ -102,7 +105,10 @@ export function findStages(
     const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
       isUnassigned,
     );
-    const doubtful = unique([...unassigned, ...variants]);
+    const doubtful =
+      stages.length > 0 || unassigned.some(it => others.includes(it))
+        ? unique([...unassigned, ...variants])
+        : unassigned;
     assertCertain(stages, doubtful, others, artifact, repository, {
       ...checkout,
       component,
@@ -188,7 +194,7 @@ function assertCertain(
   // Production can also be the base of the other environments.
   const isDeployable = (place: Place) =>
     !place.field.tag?.includes('${') &&
-    !/\b(bases?|common|shared)\b/.test(place.field.path) &&
+    !NO_STAGE.test(place.field.path) &&
     (others.includes(place) ||
       (!hasProduction &&
         stages.length > 0 &&

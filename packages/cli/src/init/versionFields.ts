@@ -82,6 +82,8 @@ function listedCharts(manifest: Manifest): VersionField[] {
 function isValuesFile(file: string, { controllers }: Repository): boolean {
   return (
     !/(^|\/)(\.|docker-compose|kustomization\.|skaffold)/.test(file) ||
+    // Folders such as `.helm` have values, but those of `.github` are for CI.
+    /^(?!\.git).*\/values[^/]*$/.test(file) ||
     controllers.some(({ valueFiles }) => valueFiles.includes(file))
   );
 }
@@ -176,14 +178,21 @@ function releaseFields(
       : listAt(value, 'spec', 'sources').map((_, i) => ['spec', 'sources', i]);
     return [
       ...fieldsIn(manifest, ['spec'], []),
-      ...sources.flatMap(source =>
-        chartField(
+      ...sources.flatMap(source => {
+        const chart = textAt(value, ...source, 'chart');
+        const url = textAt(value, ...source, 'repoURL');
+        // With the scheme `oci://`, Argo CD's URL includes the chart.
+        const registry =
+          url?.startsWith('oci://') && url.endsWith(`/${chart}`)
+            ? posix.dirname(url)
+            : url?.replace(/^(?!\w+:)/, 'oci://');
+        return chartField(
           manifest,
           [...source, 'targetRevision'],
-          textAt(value, ...source, 'chart'),
-          textAt(value, ...source, 'repoURL')?.replace(/^(?!\w+:)/, 'oci://'),
-        ),
-      ),
+          chart,
+          registry,
+        );
+      }),
     ];
   }
   // A patch completes the HelmRelease that it names or targets.
