@@ -2,7 +2,8 @@
  * Measures a promotion that clones, edits, commits and pushes, from request to
  * completion. The peer is plain git on the same server: the same commands in a
  * small repository, and `git fetch` plus `git push` in an existing clone of a
- * large one.
+ * large one. The peer edits another file, so that no promotion finds an outside
+ * change to its version.
  *
  *   yarn bench git [commits] [megabytes]
  */
@@ -11,6 +12,7 @@ import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
 import { documentFor, Promoter } from './git/Promoter';
 import { plainGit, fillRepository, VALUES } from './git/repositories';
+import { median } from './git/median';
 import { line, ratio } from './lib/measure';
 import { run } from './lib/run';
 
@@ -20,6 +22,7 @@ if (!(commits >= 1 && megabytes > 0)) {
 }
 
 const ROUNDS = 7;
+const PEER_FILE = 'by-hand.yaml';
 
 async function timed(work: () => Promise<unknown>): Promise<number> {
   const start = performance.now();
@@ -38,8 +41,6 @@ async function compare(
     ours.push(await promoter.promote());
     peers.push(await peer(round));
   }
-  const median = (times: number[]) =>
-    times.sort((item, other) => item - other)[Math.floor(times.length / 2)];
   return { ours: median(ours), peers: median(peers) };
 }
 
@@ -53,7 +54,10 @@ function print(name: string, { ours, peers }: { ours: number; peers: number }) {
 }
 
 async function prepare(): Promise<Remote> {
-  const remote = await Remote.start({}, { [VALUES]: 'image: none\n' });
+  const remote = await Remote.start(
+    {},
+    { [VALUES]: 'image: none\n', [PEER_FILE]: 'image: none\n' },
+  );
   await remote.commit(
     'Document',
     { 'promotions.yaml': documentFor(remote.url) },
@@ -63,7 +67,7 @@ async function prepare(): Promise<Remote> {
 }
 
 const edit = (clone: string, value: string) =>
-  writeFile(join(clone, VALUES), `image: ${value}\n`);
+  writeFile(join(clone, PEER_FILE), `image: ${value}\n`);
 
 async function measureSmall(remote: Remote, promoter: Promoter) {
   await promoter.promote();

@@ -62,7 +62,7 @@ async function measure(
   );
   try {
     const fleet = await Fleet.start(remote, files);
-    const ms = await fleet.promoteAll().finally(() => fleet.stop());
+    const ms = await fleet.promote().finally(() => fleet.stop());
     const commits = (await remote.subjects()).length - 1;
     if (commits !== files.length) {
       throw new Error(`${files.length} promotions made ${commits} commits.`);

@@ -34,13 +34,17 @@ export class Fleet {
     return new Fleet(backend, pipelines);
   }
 
-  /** @returns milliseconds from the first request to the last completion */
-  async promoteAll(): Promise<number> {
+  /**
+   * @param count - number of pipelines. Defaults to all
+   * @returns milliseconds from the first request to the last completion
+   */
+  async promote(count?: number): Promise<number> {
     const { client } = this.backend;
+    const pipelines = this.pipelines.slice(0, count);
     this.versions += 1;
     const version = `1.0.${this.versions}`;
     const freight: string[] = [];
-    for (const pipeline of this.pipelines) {
+    for (const pipeline of pipelines) {
       const { alias } = await client.createFreight(pipeline, {
         artifacts: [{ kind: 'generic', name: 'app', version }],
       });
@@ -48,7 +52,7 @@ export class Fleet {
     }
     const start = Date.now();
     const created = await Promise.all(
-      this.pipelines.map((pipeline, n) =>
+      pipelines.map((pipeline, n) =>
         client.createPromotion(pipeline, { stage: 'dev', freight: freight[n] }),
       ),
     );

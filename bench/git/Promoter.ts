@@ -60,6 +60,8 @@ export class Promoter {
       freight: alias,
     });
     for (;;) {
+      // Polling would take CPU time from the promotion.
+      await sleep(1_000);
       const { phase, createdAt, finishedAt, steps } = await client.getPromotion(
         promotion!.id,
       );
@@ -69,7 +71,6 @@ export class Promoter {
       if (finishedAt) {
         return Date.parse(finishedAt) - Date.parse(createdAt);
       }
-      await sleep(500);
     }
   }
 

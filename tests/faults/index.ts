@@ -1,4 +1,5 @@
 export { EFFECTS } from './lib/documents';
+export { extractRelease } from './lib/extractRelease';
 export { checkIdle } from './lib/idle';
 export { checkOutcome } from './lib/invariants';
 export { type Journey, runJourney } from './lib/journey';
