@@ -3,7 +3,8 @@ import { GitCall } from '../git/Git';
 import { shareObjects } from '../git/shareObjects';
 import { Commit, pathsOf, readCommits, RecentChanges } from './commits';
 import { isAffected } from './isAffected';
-import { hasLaterSteps, LostRace, Push, send } from './send';
+import { Affected, LostRace } from './outcome';
+import { hasLaterSteps, Push, send } from './send';
 import { transplant } from './transplant';
 
 /**
@@ -48,11 +49,11 @@ export class Batch {
 
   /**
    * @param beforeSend - receives the included steps
-   * @returns `affected` if the leader's steps must be rerun
+   * @returns undefined on success
    */
   async push(
     beforeSend: (included: Push[]) => void,
-  ): Promise<LostRace | 'affected' | undefined> {
+  ): Promise<LostRace | Affected | undefined> {
     const { leader, remote } = this;
     const { repository } = leader;
     if (this.followers.length === 0 && remote === repository.base) {
@@ -72,7 +73,7 @@ export class Batch {
       }
       members = allowed;
     }
-    return 'affected';
+    return { kind: 'affected' };
   }
 
   async #select(): Promise<Member[]> {

@@ -6,26 +6,19 @@ import { Arrivals } from './Arrivals';
 import { Batch } from './Batch';
 import { mayShare } from './mayShare';
 import { branchKey, leaseBranch } from './branchLease';
-import { Commit, RecentChanges } from './commits';
-import { LostRace, Push } from './send';
+import { RecentChanges } from './commits';
+import { Affected, Batched, LostRace } from './outcome';
+import { Push } from './send';
 
 /** Forges limit the number of commits in the event for a push. */
 const MAX_BATCH_SIZE = 20;
-
-/** The result of a successful push. */
-export interface Pushed {
-  /** The step's commits, if they had to be read or recreated. */
-  commits?: Commit[];
-  /** Number of steps that shared the push. */
-  batchSize: number;
-}
 
 interface Waiter {
   push: Push;
   stopWaiting: AbortController;
   /** Set while another step's batch may include this one. */
   batch?: { left: Promise<void>; leave(): void };
-  pushed?: Pushed;
+  pushed?: Batched;
 }
 
 /**
@@ -45,12 +38,13 @@ export class PushQueue {
    * Waits for the lease on the branch, or for another step to push the commits.
    *
    * @param canJoin - whether another step may push the commits
-   * @returns neither if the branch is still busy
    */
   async wait(
     push: Push,
     canJoin: boolean,
-  ): Promise<{ lease?: ResourceLease; pushed?: Pushed }> {
+  ): Promise<
+    Batched | { kind: 'leased'; lease: ResourceLease } | { kind: 'busy' }
+  > {
     const { context, access, branch } = push;
     const waiter: Waiter = { push, stopWaiting: new AbortController() };
     this.arrivals.arrived(push.repository.clonedBy);
@@ -63,24 +57,25 @@ export class PushQueue {
       waiter.stopWaiting.signal,
     ).finally(() => this.#waiters.delete(waiter));
     await waiter.batch?.left;
-    return { lease, pushed: waiter.pushed };
+    if (waiter.pushed) {
+      return waiter.pushed;
+    }
+    context.signal.throwIfAborted();
+    return lease ? { kind: 'leased', lease } : { kind: 'busy' };
   }
 
   /**
    * Pushes the recorded commits of a clone to the cloned branch, with those of
    * the waiting steps. Call it with the lease.
-   *
-   * @returns `affected` if files that the steps used have changed, or the
-   * branch may already have the commits
    */
-  push(leader: Push): Promise<Pushed | LostRace | 'affected'> {
+  push(leader: Push): Promise<Batched | LostRace | Affected> {
     const push = () => this.#push(leader);
     return this.#canShare(leader, leader)
       ? this.arrivals.after(leader.repository.url, push)
       : push();
   }
 
-  async #push(leader: Push) {
+  async #push(leader: Push): Promise<Batched | LostRace | Affected> {
     const { repository, access, branch } = leader;
     const { base } = repository;
     let mustFetch = this.#outdated.has(headKey(leader, base));
@@ -89,19 +84,22 @@ export class PushQueue {
         ? await fetchBranch(repository, access, { branch })
         : base;
       if (!remote) {
-        return 'affected' as const;
+        return { kind: 'affected' };
       }
       const result = await this.#pushBatch(leader, remote);
       const isWrongGuess =
-        !mustFetch && typeof result === 'object' && 'isUnsent' in result;
-      if (result !== 'retry' && !isWrongGuess) {
+        !mustFetch && result.kind === 'lost' && result.isUnsent;
+      if (result.kind !== 'isolated' && !isWrongGuess) {
         return result;
       }
       mustFetch = true;
     }
   }
 
-  async #pushBatch(leader: Push, remote: string) {
+  async #pushBatch(
+    leader: Push,
+    remote: string,
+  ): Promise<Batched | LostRace | Affected | { kind: 'isolated' }> {
     let followers = [...this.#waiters]
       .filter(({ push, batch }) => !batch && this.#canShare(leader, push))
       .slice(0, MAX_BATCH_SIZE - 1);
@@ -115,7 +113,7 @@ export class PushQueue {
     const batch = new Batch(leader, pushes(), remote, this.#recent);
     try {
       const failure = await batch.push(keepOnly);
-      if (failure !== 'affected') {
+      if (failure?.kind !== 'affected') {
         const parents = [...batch.published.values()].flat().map(c => c.parent);
         for (const head of [remote, ...parents]) {
           this.#outdated.set(headKey(leader, head), true);
@@ -127,18 +125,22 @@ export class PushQueue {
       const batchSize = followers.length + 1;
       for (const waiter of followers) {
         const commits = batch.published.get(waiter.push);
-        waiter.pushed = { commits, batchSize };
+        waiter.pushed = { kind: 'batched', commits, batchSize };
         this.#waiters.delete(waiter);
         waiter.stopWaiting.abort();
       }
-      return { commits: batch.published.get(leader), batchSize };
+      return {
+        kind: 'batched',
+        commits: batch.published.get(leader),
+        batchSize,
+      };
     } catch (error) {
       if (followers.length === 0 || leader.context.signal.aborted) {
         throw error;
       }
       // Any member may be the cause, so each gets its own answer.
       [leader, ...pushes()].forEach(push => this.#isolated.add(push));
-      return 'retry' as const;
+      return { kind: 'isolated' };
     } finally {
       keepOnly([]);
     }

@@ -9,6 +9,7 @@ import { Committer } from '../git/identity';
 import { translateErrors } from '../git/remote';
 import { fetchBranch } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
+import { LostRace } from './outcome';
 import { isRejection, uncertainAttempts } from './rejections';
 
 /** A `git-push` step and its destination. */
@@ -32,15 +33,6 @@ export function hasLaterSteps({ context }: Push): boolean {
     step => step.target === target?.name,
   );
   return own[own.length - 1]?.id !== alias;
-}
-
-/** A push that lost to a concurrent one. */
-export interface LostRace {
-  error: Error;
-  /** The head of the branch that the push expected. */
-  remote?: string;
-  /** The push was not sent, because the branch had already moved. */
-  isUnsent?: boolean;
 }
 
 /**
@@ -73,7 +65,7 @@ export async function send(
     );
     // An earlier attempt already pushed it.
     return isExact && /^Everything up-to-date$/m.test(stderr)
-      ? { error: new Error(stderr), remote, isUnsent: true }
+      ? { kind: 'lost', error: new Error(stderr), remote, isUnsent: true }
       : undefined;
   } catch (error) {
     if (!isRejection(error) && !isLostRace(error)) {
@@ -86,12 +78,12 @@ export async function send(
       throw error;
     }
     if (/\(stale info\)/.test(error.stderr)) {
-      return { error, remote, isUnsent: true };
+      return { kind: 'lost', error, remote, isUnsent: true };
     }
     const moved = async () =>
       (await fetchBranch(repository, access, { branch })) !== remote;
     if (isLostRace(error) || (await moved().catch(() => false))) {
-      return { error, remote };
+      return { kind: 'lost', error, remote };
     }
     throw isRejection(error)
       ? new TerminalError(

@@ -1,36 +1,19 @@
-import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
-import {
-  createStepRunner,
-  OutsideRevision,
-  stepOwner,
-  TerminalError,
-} from '@promotions/backstage-plugin-promotions-node';
+import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { assertMayPush } from '../git/changedPaths';
 import { CommitterFor } from '../git/identity';
 import { resolveAccess } from '../git/remote';
-import { stepOf } from '../git/trailers';
-import { findUnpublished, Unpublished } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
-import { adopt, adoptPublished } from '../push/adopt';
-import { waitingForBranch } from '../push/branchLease';
-import {
-  basesOn,
-  pushesAllFiles,
-  targetBranchOf,
-  tipToPush,
-} from '../push/destination';
-import {
-  assertNoForeignCommits,
-  createTargetBranch,
-  isEmptyProposal,
-} from '../push/pullRequestPush';
-import { Pushed, PushQueue } from '../push/PushQueue';
+import { delay } from '../push/attempts';
+import { basesOn, targetBranchOf } from '../push/destination';
+import { Affected, Outcome } from '../push/outcome';
+import { pushAlone } from '../push/pushAlone';
+import { PushQueue } from '../push/PushQueue';
 import { reportingRejections } from '../push/rejections';
-import { Push, send } from '../push/send';
+import { Push } from '../push/send';
+import { stepResultOf } from '../push/stepResult';
 import { survivingOutages } from './pullRequestFaults';
 
 const config = z
@@ -92,9 +75,6 @@ const output = z.object({
  */
 const MAX_REJECTIONS_WITHOUT_CHANGE = 10;
 
-/** Number of reruns that keep the lease on the branch, instead of backing off. */
-const MAX_IMMEDIATE_RERUNS = 3;
-
 /**
  * `git-push`: pushes the commits of a clone to a branch, one step at a time. If
  * the cloned branch has moved, the commits are rebased, unless the files that
@@ -113,7 +93,7 @@ export function createGitPushRunner(
     schema: { config, output },
     run: survivingOutages(
       reportingRejections(async context => {
-        const { path, maxAttempts = Infinity } = context.config;
+        const { path } = context.config;
         const repository = await WorkRepository.open(
           { workDir: context.workDir, path },
           { signal: context.signal },
@@ -131,277 +111,60 @@ export function createGitPushRunner(
           reader: repository.reader(),
           basesOn: name => basesOn(push, name),
         });
-        const before = attemptsBefore(push);
-        let canBatch =
-          branch === repository.branch &&
-          !repository.isNewBranch &&
-          (before ?? 0) < maxAttempts &&
-          (await repository.hasOnlyRecordedCommits());
-        if (canBatch) {
-          // In a batch, the commits change the same paths.
-          const tip = await repository.head();
-          const remote = repository.base;
-          await assertMayPush(access, repository, { ref: branch, remote, tip });
-        }
-        const { lease, pushed } = await queue.wait(push, canBatch);
-        if (pushed) {
-          return pushedInBatch(push, pushed, (before ?? 0) + 1);
-        }
-        context.signal.throwIfAborted();
-        if (!lease) {
-          return waitingForBranch(repository.url, branch);
-        }
-        let last: { remote?: string; times: number } | undefined;
-        for (let attempts = before ?? 0; ; attempts++) {
-          const batched =
-            canBatch && attempts < maxAttempts
-              ? await queue.push(push)
-              : 'affected';
-          if (batched !== 'affected' && 'batchSize' in batched) {
-            await lease.release();
-            return pushedInBatch(push, batched, attempts + 1);
-          }
-          canBatch = batched !== 'affected';
-          const result =
-            batched === 'affected'
-              ? await pushAlone(push, { attempts, before })
-              : batched;
-          if ('status' in result) {
-            return result;
-          }
-          const { remote, error } = result;
-          const times = last && last.remote === remote ? last.times + 1 : 1;
-          last = { remote, times };
-          if (times === MAX_REJECTIONS_WITHOUT_CHANGE) {
-            throw error;
-          }
-          context.logger.info(
-            `Push to branch "${branch}" lost to a concurrent push. Retrying.`,
-          );
-          await sleep(delay(times), undefined, { signal: context.signal });
-        }
+        const { outcome, ...counts } = await pushWithRetries(push, queue);
+        return stepResultOf(push, outcome, counts);
       }),
     ),
   });
 }
 
-/** Fetches the branch, and pushes the commits that it does not have yet. */
-async function pushAlone(
-  push: Push,
-  { attempts, before }: { attempts: number; before?: number },
-) {
+/** Waits for the branch, and pushes until an attempt does not lose a race. */
+async function pushWithRetries(push: Push, queue: PushQueue) {
   const { repository, access, branch, context } = push;
-  const state = await fetchState(push);
-  const { remote } = state;
-  const moved = hasMoved(push, state)
-    ? remote
-    : await createTargetBranch(push, state);
-  if (moved) {
-    // A branch that moved before the first push also counts as an attempt.
-    const isLost = attempts === before;
-    return restartFromClone(
-      push,
-      { ...state, remote: moved },
-      isLost ? attempts + 1 : attempts,
-    );
-  }
-  await assertNoForeignCommits(push, state);
-  if (isEmptyProposal(push, state)) {
-    return {
-      ...resultOf(push, state.head, false, attempts),
-      message: `Nothing to push: branch "${repository.branch}" is up to date.`,
-      left: [unchangedBase(repository)],
-    };
-  }
-  const allFiles = pushesAllFiles(push);
-  if (isPublished(state) && (!allFiles || state.published)) {
-    const revised =
-      branch === repository.branch && state.publishedBySteps
-        ? await adoptPublished(push, state.publishedBySteps)
-        : undefined;
-    const tip = revised ? await repository.head() : state.remote;
-    const result = await succeeded(push, { ...state, tip, attempts });
-    return { ...result, ...(revised && { revised }) };
-  }
-  checkAttempts(push, attempts);
-  const tip = await tipToPush(push, state);
-  if (tip === remote) {
-    // The branch already contains identical changes.
-    return succeeded(push, { ...state, tip, attempts });
-  }
-  const withHistory = allFiles && remote !== undefined;
-  await assertMayPush(access, repository, {
-    ref: branch,
-    remote,
-    tip,
-    withHistory,
-  });
-  // The worker may have lost its lease while fetching and rebasing.
-  await context.beforeEffect();
-  const lost = await send(push, { remote, tip });
-  if (lost) {
-    return lost;
-  }
-  const result = await succeeded(push, {
-    tip,
-    published: tip,
-    attempts: attempts + 1,
-  });
-  const isEmptyCopy =
-    !remote &&
-    state.commits.length === 0 &&
-    !repository.isDetached &&
-    branch !== repository.branch;
-  return isEmptyCopy
-    ? { ...result, left: [unchangedBase(repository)] }
-    : result;
-}
-
-async function pushedInBatch(
-  push: Push,
-  { commits, batchSize }: Pushed,
-  attempts: number,
-) {
-  if (batchSize > 1) {
-    push.context.logger.info(`Pushed in a batch of ${batchSize} promotions.`);
-  }
-  const revised =
-    commits &&
-    (await adopt(
-      push,
-      commits[0].parent,
-      new Map(commits.map(({ message, hash }) => [stepOf(message), hash])),
-    ));
-  const commit = commits?.at(-1)?.hash ?? (await push.repository.head());
-  return {
-    ...resultOf(push, commit, true, attempts),
-    ...(revised && { revised }),
-  };
-}
-
-/**
- * A new branch without commits, such as that of a pull request with nothing to
- * propose, changes nothing: the cloned branch already has the desired state.
- */
-function unchangedBase({ base, url, branch }: WorkRepository): OutsideRevision {
-  return { revision: base, repository: url, branch, unchanged: true };
-}
-
-/** Number of earlier attempts, if the step is rerun after a conflict. */
-function attemptsBefore({ context }: Push): number | undefined {
-  return output.safeParse(context.lastOutput).data?.attempts;
-}
-
-/** @throws Error if `maxAttempts` is reached. */
-function checkAttempts(push: Push, attempts: number) {
-  const { maxAttempts } = push.context.config;
-  if (maxAttempts !== undefined && attempts >= maxAttempts) {
-    throw new Error(
-      `Push to branch "${push.branch}" of ${repositoryName(
-        push.repository.url,
-      )} lost to a concurrent push ${maxAttempts} times. Retry later, or raise maxAttempts.`,
-    );
-  }
-}
-
-/**
- * Whether the cloned branch has moved, so that the steps worked on stale files.
- */
-function hasMoved({ repository, branch }: Push, state: Unpublished): boolean {
-  const isDone = isPublished(state) && state.published !== undefined;
-  return branch === repository.branch && !state.fastForward && !isDone;
-}
-
-function restartFromClone(push: Push, state: Unpublished, attempts: number) {
-  checkAttempts(push, attempts);
-  const { repository, branch } = push;
-  return {
-    status: 'Running' as const,
-    message: `Branch "${repository.branch}" of ${repositoryName(
-      repository.url,
-    )} has moved to ${state.remote?.slice(
-      0,
-      12,
-    )} since it was cloned. Restarting from the clone step.`,
-    output: { commit: state.head, branch, pushed: false, attempts },
-    retryAfterMs: attempts < MAX_IMMEDIATE_RERUNS ? 0 : delay(attempts),
-    redoFrom: repository.clonedBy,
-  };
-}
-
-async function fetchState(push: Push): Promise<Unpublished> {
-  const { repository, access, branch, context } = push;
-  const state = await findUnpublished(repository, access, {
-    branch,
-    owner: stepOwner(context),
-    committer: push.committer,
-    signal: context.signal,
-  });
-  if (
-    !state.remote &&
+  const { maxAttempts = Infinity } = context.config;
+  const beforeRerun = output.safeParse(context.lastOutput).data?.attempts;
+  let attempts = beforeRerun ?? 0;
+  let canBatch =
     branch === repository.branch &&
-    !repository.isNewBranch
-  ) {
-    throw new TerminalError(
-      `Branch "${branch}" of ${repositoryName(
-        repository.url,
-      )} was deleted after it was cloned.`,
+    !repository.isNewBranch &&
+    attempts < maxAttempts &&
+    (await repository.hasOnlyRecordedCommits());
+  if (canBatch) {
+    // In a batch, the commits change the same paths.
+    const tip = await repository.head();
+    const remote = repository.base;
+    await assertMayPush(access, repository, { ref: branch, remote, tip });
+  }
+
+  const waited = await queue.wait(push, canBatch);
+  if (waited.kind !== 'leased') {
+    return { outcome: waited, attempts, beforeRerun };
+  }
+
+  let last: { remote?: string; times: number } | undefined;
+  for (; ; attempts++) {
+    let outcome: Outcome | Affected | undefined =
+      canBatch && attempts < maxAttempts ? await queue.push(push) : undefined;
+    if (!outcome || outcome.kind === 'affected') {
+      canBatch = false;
+      outcome = await pushAlone(push, attempts);
+    }
+    if (outcome.kind === 'batched') {
+      await waited.lease.release();
+    }
+    if (outcome.kind !== 'lost') {
+      return { outcome, attempts, beforeRerun };
+    }
+
+    const { remote, error } = outcome;
+    const times = last && last.remote === remote ? last.times + 1 : 1;
+    last = { remote, times };
+    if (times === MAX_REJECTIONS_WITHOUT_CHANGE) {
+      throw error;
+    }
+    context.logger.info(
+      `Push to branch "${branch}" lost to a concurrent push. Retrying.`,
     );
+    await sleep(delay(times), undefined, { signal: context.signal });
   }
-  return state;
-}
-
-function isPublished(
-  state: Unpublished,
-): state is Unpublished & { remote: string } {
-  return state.remote !== undefined && state.commits.length === 0;
-}
-
-/** Moves the clone to the branch head, so that later steps build on it. */
-async function succeeded(
-  push: Push,
-  result: { tip: string; published?: string; attempts: number },
-) {
-  const { repository } = push;
-  const { tip, published, attempts } = result;
-  const head = await repository.head();
-  if (tip !== head && !(await repository.contains(tip, head))) {
-    // Preserves uncommitted changes. If they conflict, the clone stays as it is
-    // and the next push detects the published commits.
-    await repository.git(['reset', '--quiet', '--keep', tip], {
-      answers: [1, 128],
-    });
-  }
-  const commit = published ?? (await repository.head());
-  return resultOf(push, commit, published !== undefined, attempts);
-}
-
-function resultOf(
-  { repository, branch }: Push,
-  commit: string,
-  pushed: boolean,
-  attempts: number,
-) {
-  return {
-    status: 'Succeeded' as const,
-    message:
-      attempts > 0 && pushed
-        ? `Pushed ${commit.slice(0, 12)} to branch "${branch}".`
-        : `Branch "${branch}" already has ${commit.slice(0, 12)}.`,
-    output: { commit, branch, pushed, attempts },
-    left: [
-      {
-        revision: commit,
-        repository: repository.url,
-        branch,
-        ...(!pushed && { unchanged: true }),
-      },
-    ],
-  };
-}
-
-/** Exponential backoff with jitter, in milliseconds. */
-function delay(attempts: number): number {
-  const maxMs = backoffDelay(attempts, { initialMs: 100, maxMs: 3_000 });
-  return maxMs * (0.3 + 0.7 * Math.random());
 }
