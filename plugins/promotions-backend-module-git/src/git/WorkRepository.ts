@@ -246,8 +246,16 @@ export class WorkRepository {
   reader(): CommitReader {
     const reader = commitReader({ cwd: this.directory, ...this.options });
     const { lastCommit: last } = this.state;
+    let cached: { key: string; files: ReturnType<CommitReader['read']> };
     return {
-      ...reader,
+      // The checks before a push usually read the same files one after another.
+      read(commits, paths) {
+        const key = JSON.stringify([commits, [...paths].sort()]);
+        if (cached?.key !== key) {
+          cached = { key, files: reader.read(commits, paths) };
+        }
+        return cached.files;
+      },
       changedPaths: async (from, to) =>
         last?.parent === from && last.hash === to
           ? last.paths

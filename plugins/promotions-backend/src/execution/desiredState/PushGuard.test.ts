@@ -28,11 +28,8 @@ const push = {
   },
 } as unknown as PlannedPush;
 
-it.each([
-  ['oci-copy', ['prod', 'staging']],
-  ['git-push', ['prod']],
-])('an automatic push after %s checks %j for changes', async (uses, stages) => {
-  const observe = jest.fn();
+/** An automatic promotion, whose push follows a step that has written. */
+function automaticPush(uses: string, observe: jest.Mock) {
   const guard = new PushGuard(
     {
       readDesiredStates: async () => [staging],
@@ -64,10 +61,57 @@ it.each([
     },
     steps: [{ uses, left: [{ revision: 'a' }] }, { uses: 'git-push' }],
   } as unknown as WorkSession;
+  const stop = new AbortController();
+  const step = { index: 1, mask: new Mask([]), signal: stop.signal };
+  return { session, stop, check: () => guard.beforePush(session, step, push) };
+}
 
-  await guard.beforePush(session, { index: 1, mask: new Mask([]) }, push);
+it.each([
+  ['oci-copy', ['prod', 'staging']],
+  ['git-push', ['prod']],
+])('an automatic push after %s checks %j for changes', async (uses, stages) => {
+  const observe = jest.fn();
+
+  await automaticPush(uses, observe).check();
 
   expect(observe.mock.calls[0][1].scopes).toMatchObject(
     stages.map(name => ({ stage: name })),
   );
+});
+
+describe('the record of a step that checks for outside changes', () => {
+  it('is unchanged if the push may go ahead, even by a later abort', async () => {
+    const observe = jest.fn();
+    const { session, stop, check } = automaticPush('git-push', observe);
+    observe.mockImplementation(() =>
+      expect(session.steps[1].left).toBeUndefined(),
+    );
+
+    await check();
+    stop.abort();
+
+    expect(session.steps[1].left).toBeUndefined();
+  });
+
+  it('shows that nothing was written if the check fails', async () => {
+    const observe = jest.fn().mockRejectedValue(new Error('Aborted'));
+    const { session, check } = automaticPush('git-push', observe);
+
+    await expect(check()).rejects.toThrow('Aborted');
+
+    expect(session.steps[1].left).toEqual([]);
+  });
+
+  it('shows that nothing was written if the step is stopped while git hangs', async () => {
+    const observe = jest.fn();
+    const { session, stop, check } = automaticPush('git-push', observe);
+    await new Promise(started => {
+      observe.mockImplementation(() => new Promise(() => started(undefined)));
+      void check();
+    });
+
+    stop.abort();
+
+    expect(session.steps[1].left).toEqual([]);
+  });
 });

@@ -4,6 +4,7 @@ import {
   isSameBranch,
   placeKey,
   StoredDesiredState,
+  VersionField,
   writeOn,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -15,18 +16,20 @@ import {
 import { Store } from '../../database/Store';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';
-import { messageOf } from '../../lib/messageOf';
 import { Mask } from '../secrets/Mask';
 import type { WorkSession } from '../session/session';
-import { declaredPushes } from './declaredPushes';
 import { DesiredStateObserver } from './DesiredStateObserver';
 import { pushesToGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
-import { MovedItemError } from './namedFields';
 import { publicField } from './PlaceReader';
-import { recordWrite } from './recordWrite';
+import {
+  Declaration,
+  declarationOf,
+  markUnwritten,
+  readWrite,
+} from './plannedWrite';
 import { VersionCheck } from './VersionCheck';
-import { coversStage, withCurrentOrigins, writesTo } from './writes';
+import { coversStage, withCurrentOrigins, Write, writesTo } from './writes';
 
 /** After a longer promotion, git is read again before the promotion ends. */
 const MAX_UNOBSERVED_MS = 30_000;
@@ -38,6 +41,16 @@ type GuardStore = Pick<
   Store,
   'readDesiredStates' | 'readWritingSteps' | 'savePushRecord'
 >;
+
+interface OutsideCheck {
+  index: number;
+  /** The step's signal. */
+  signal: AbortSignal;
+  place: WritePlace;
+  last?: Write;
+  /** The fields whose values in the clone are not those of the last write. */
+  differing: VersionField[];
+}
 
 /**
  * Connects promotions with the desired state. A promotion to a stage that is as
@@ -56,115 +69,58 @@ export class PushGuard {
    * Records what a step is about to push. If the clone shows an outside change,
    * that is stored first, which makes the engine abort an automatic promotion.
    *
-   * @throws Halt if the promotion is aborted, UnreadableChangeError or
-   * VersionCheckError
+   * @throws Halt if the promotion is aborted, MovedItemError,
+   * UnreadableChangeError or VersionCheckError
    */
   async beforePush(
     session: WorkSession,
-    { index, mask }: { index: number; mask: Mask },
+    { index, mask, signal }: { index: number; mask: Mask; signal: AbortSignal },
     push: PlannedPush,
   ): Promise<void> {
-    const { pipelineId, plan, facts, host, promotion } = session;
-    const { stage } = plan;
-    const { target } = session.steps[index];
-    const pushes = declaredPushes(
-      uses => host.runner(uses),
-      stage,
-      stage.promotion.steps,
-      facts,
-    ).filter(each => each.target === target);
-    const own = pushes.find(({ step }) => step === index);
-    const place = {
-      stage: stage.name,
-      target,
-      repository: push.repository,
-      branch: own?.isProposal
-        ? own.destination?.branch ?? push.clonedBranch
-        : push.branch,
-    };
+    const declared = declarationOf(session, index, push);
+    const { place } = declared;
     const check = this.#versionCheck(session, index);
     if (session.task) {
       await check?.checkPush(push, { branch: place.branch });
       return;
     }
-    const steps = await this.store.readWritingSteps(pipelineId, stage.name);
-    const declared = pushes.flatMap(({ fields }) => fields);
-    const last = writesTo(place, steps, declared).find(({ commit }) => commit);
-    const previous =
-      last?.values && withCurrentOrigins(last.values, stage, facts.freight);
+
+    const last = await this.#lastWrite(session, declared);
+    const previous = last?.values;
     const staleOrigins = await check?.checkPush(push, {
       branch: place.branch,
-      isOnlyPush: pushes.length === 1,
+      isOnlyPush: declared.isOnlyPush,
       undeclaredPaths: pathsOf(
-        (declared.length === 0 && previous?.fields) || [],
+        (declared.allFields.length === 0 && previous?.fields) || [],
       ),
     });
-    const members = facts.freight.filter(({ id }) =>
-      session.freight.includes(id),
-    );
-    const written = await recordWrite({
-      ...push,
-      members,
-      declared: own?.fields ?? [],
+
+    const written = await readWrite(session, push, {
+      declared: declared.fields,
       previous,
-    }).catch(error => {
-      host.halt.throwIfAborted();
-      host.logger.warn(
-        `Failed to read the version fields: ${messageOf(error)}`,
-      );
+      staleOrigins,
     });
     if (!written) {
       return;
     }
-    const { before, versions, refusal } = written;
-    if (refusal) {
-      throw new MovedItemError(refusal);
-    }
-    const fields = written.fields.map(field => {
-      const { origin = members[0].origin } = field;
-      return members.some(it => it.origin === origin)
-        ? { ...field, ineffective: staleOrigins?.includes(origin) || undefined }
-        : field;
-    });
-    const isAutomatic = promotion?.trigger === 'policy';
-    const isCloned = place.branch === push.clonedBranch;
-    const differing = before.filter(
+
+    const differing = written.before.filter(
       it => !hasValue(previous?.fields ?? [], it),
     );
-    // The clone is no proof if the records are incomplete, or about another branch.
-    const isUnchecked =
-      (isAutomatic && !coversStage(previous, stage)) ||
-      (last !== undefined && (!previous?.fields.length || !isCloned));
-    // A copied image is no push: it changes no desired state.
-    const isFirstPush = !session.steps.some(
-      ({ uses, left }, at) =>
-        left?.length &&
-        host.runner(uses)?.writes?.(stage.promotion.steps[at].with) !==
-          'artifacts',
-    );
-    const scopes = [
-      ...(differing.length > 0 || isUnchecked ? [place] : []),
-      ...(isAutomatic && isFirstPush
-        ? await this.#changedElsewhere(session, place, push)
-        : []),
-    ];
-    if (scopes.length > 0) {
-      // An abort must show that this step has changed nothing.
-      const step = session.steps[index];
-      session.steps[index] = { ...step, left: step.left ?? [] };
-      await this.observer.observe(pipelineId, { scopes });
-      await host.checkAbort?.();
-      if (isAutomatic && isCloned && differing.some(({ value }) => value)) {
-        await this.#assertKnown(pipelineId, place);
-      }
-      session.steps[index] = step;
-    }
-    await host.beforeEffect();
+    await this.#checkOutsideChanges(session, push, {
+      index,
+      signal,
+      place,
+      last,
+      differing,
+    });
+
+    await session.host.beforeEffect();
     await this.store.savePushRecord(session.ref.id, index, {
       repository: place.repository,
       branch: place.branch,
-      versions,
-      fields: fields.filter(
+      versions: written.versions,
+      fields: written.fields.filter(
         it => mask.text(JSON.stringify(it)) === JSON.stringify(it),
       ),
     });
@@ -241,6 +197,58 @@ export class PushGuard {
     return freight.every(id => reading?.freight.includes(id) ?? true);
   }
 
+  /** Returns the last write that reached the place, with today's origins. */
+  async #lastWrite(
+    { pipelineId, plan: { stage }, facts }: WorkSession,
+    { place, allFields }: Declaration,
+  ): Promise<Write | undefined> {
+    const steps = await this.store.readWritingSteps(pipelineId, stage.name);
+    const last = writesTo(place, steps, allFields).find(({ commit }) => commit);
+    const values =
+      last?.values && withCurrentOrigins(last.values, stage, facts.freight);
+    return last && { ...last, values };
+  }
+
+  /** Reads git for the places that the clone does not show to be unchanged. */
+  async #checkOutsideChanges(
+    session: WorkSession,
+    push: PlannedPush,
+    { index, signal, place, last, differing }: OutsideCheck,
+  ): Promise<void> {
+    const { pipelineId, plan, promotion, host } = session;
+    const isAutomatic = promotion?.trigger === 'policy';
+    const isCloned = place.branch === push.clonedBranch;
+    // The clone is no proof if the records are incomplete, or about another branch.
+    const isUnchecked =
+      (isAutomatic && !coversStage(last?.values, plan.stage)) ||
+      (last !== undefined && (!last.values?.fields.length || !isCloned));
+    const scopes = [
+      ...(differing.length > 0 || isUnchecked ? [place] : []),
+      ...(isAutomatic && isFirstPush(session)
+        ? await this.#changedElsewhere(session, place, push)
+        : []),
+    ];
+    if (scopes.length === 0) {
+      return;
+    }
+    // After an abort or a timeout, the worker may end the step before this throws.
+    const onStop = () => markUnwritten(session, index);
+    signal.addEventListener('abort', onStop);
+    try {
+      signal.throwIfAborted();
+      await this.observer.observe(pipelineId, { scopes });
+      await host.checkAbort?.();
+      if (isAutomatic && isCloned && differing.some(({ value }) => value)) {
+        await this.#assertKnown(pipelineId, place);
+      }
+    } catch (error) {
+      onStop();
+      throw error;
+    } finally {
+      signal.removeEventListener('abort', onStop);
+    }
+  }
+
   /**
    * Lists the stage's other places, and those of other stages that have the
    * promoted version, unless the clone shows that they are unchanged.
@@ -280,6 +288,16 @@ export class PushGuard {
       );
     }
   }
+}
+
+/** A copied image is no push: it changes no desired state. */
+function isFirstPush({ steps, plan, host }: WorkSession): boolean {
+  return !steps.some(
+    ({ uses, left }, index) =>
+      left?.length &&
+      host.runner(uses)?.writes?.(plan.stage.promotion.steps[index].with) !==
+        'artifacts',
+  );
 }
 
 /** The desired state after a step that pushed straight to its destination. */

@@ -17,7 +17,13 @@ import { posix } from 'node:path';
 import { messageOf } from '../../lib/messageOf';
 import type { WorkSession } from '../session/session';
 import { valuesInDocuments } from './findReferences';
-import { Mention, mentionsIn, readMentions, without } from './mentions';
+import {
+  Mention,
+  mentionsIn,
+  readMentions,
+  scanPush,
+  without,
+} from './mentions';
 import { namesStage } from './namesStage';
 import {
   deploysApproved,
@@ -25,6 +31,7 @@ import {
   findStaleVersions,
   versionOf,
 } from './otherVersions';
+import { markUnwritten } from './plannedWrite';
 
 /** Maximum number of values that are looked up among the old versions. */
 const MAX_LOOKUPS = 200;
@@ -93,8 +100,7 @@ export class VersionCheck {
    */
   async checkPush(push: PlannedPush, options: PushOptions): Promise<string[]> {
     const { base, head, reader } = push;
-    const changed = await this.#git(reader.changedPaths(base, head));
-    const [before, after] = await this.#read(reader, [base, head], changed);
+    const { changed, before, after } = await this.#git(scanPush(push));
     await this.#assertApproved(before, after, () =>
       this.#readDeleted(reader, base, head, changed),
     );
@@ -235,9 +241,7 @@ export class VersionCheck {
   }
 
   #fail(message: string): never {
-    // The failure must show that this step has changed nothing.
-    const step = this.session.steps[this.index];
-    this.session.steps[this.index] = { ...step, left: step.left ?? [] };
+    markUnwritten(this.session, this.index);
     throw new VersionCheckError(message);
   }
 }

@@ -2,7 +2,10 @@ import {
   parseReference,
   withJoinedDigests,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  CommitReader,
+  PlannedPush,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { posix } from 'node:path';
 import { WORD } from './fieldValues';
 import { FoundValue, valuesIn } from './findReferences';
@@ -35,6 +38,21 @@ const PREVIOUS_KEY = /previous/i;
 const PROSE = /\.(md|adoc|rst)$/i;
 /** Maximum number of files that are in memory at once. */
 const READ_BATCH_SIZE = 200;
+
+const scans = new WeakMap<PlannedPush, ReturnType<typeof scan>>();
+
+/** Scans the files that a push changes, once for all its checks. */
+export function scanPush(push: PlannedPush) {
+  const result = scans.get(push) ?? scan(push);
+  scans.set(push, result);
+  return result;
+}
+
+async function scan({ reader, base, head }: PlannedPush) {
+  const changed = await reader.changedPaths(base, head);
+  const [before, after] = await readMentions(reader, [base, head], changed);
+  return { changed, before, after };
+}
 
 /** Returns the mentions in the files, for each commit. */
 export async function readMentions(

@@ -13,12 +13,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { definitionOf } from '../../engine/work/work';
 import { valuesInDocuments } from '../desiredState/findReferences';
-import {
-  Mention,
-  mentionsIn,
-  readMentions,
-  Role,
-} from '../desiredState/mentions';
+import { Mention, mentionsIn, Role, scanPush } from '../desiredState/mentions';
 import type { WorkSession } from '../session/session';
 
 /*
@@ -32,11 +27,10 @@ type Context = StepContext<unknown>;
 export async function checkPushedTags(
   session: WorkSession,
   context: Context,
-  { reader, base, head }: PlannedPush,
+  push: PlannedPush,
 ): Promise<void> {
   for (const image of signedImages(session, context)) {
-    const changed = await reader.changedPaths(base, head);
-    const [mentions] = await readMentions(reader, [head], changed);
+    const { after: mentions } = await scanPush(push);
     const isPinned = mentions.some(
       it => it.role === Role.Image && it.value.includes(image.digest),
     );
