@@ -161,8 +161,8 @@ async function main() {
     results.push(cost);
   };
   line('set one value', 'CPU time', 'longest stall', 'of the peer');
-  // The longest files that the main thread parses, and the longest allowed.
-  for (const size of [30, 1000]) {
+  // The longest files that the main thread parses, longer ones, and the longest allowed.
+  for (const size of [14, 30, 1000]) {
     for (const shape of SHAPES) {
       await edit(shape, size);
     }

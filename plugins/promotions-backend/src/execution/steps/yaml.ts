@@ -8,7 +8,7 @@ import { applyChanges, Change } from './yaml-update/applyChanges';
 import { DocumentSelector } from './yaml-update/documentSelector';
 
 /** Parsing a longer text would stall the event loop, so a worker does it. */
-const MAX_INLINE_LENGTH = 32 * 1024;
+const MAX_INLINE_LENGTH = 16 * 1024;
 
 /** A last resort: `parseFile` refuses most files that would need more. */
 const MAX_HEAP_MB = 512;
