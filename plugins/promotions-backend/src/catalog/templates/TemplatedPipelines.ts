@@ -28,7 +28,7 @@ const SAVE_BATCH_SIZE = 25;
  * Pause between transactions. SQLite is synchronous, so without it, work that
  * needs many event loop turns, such as sending an event, would starve.
  */
-const BATCH_PAUSE_MS = 25;
+const BATCH_PAUSE_MS = 10;
 /** Entities fetched by ref per catalog request. */
 const FETCH_BATCH_SIZE = 500;
 

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
-import { isPostgres, keyIn, tableOfKeys } from '../sql/dialect';
+import { isPostgres, keyIn, tableOfKeys, tableOfRows } from '../sql/dialect';
 import { fromCursor, toPage } from '../sql/paging';
 import { fromJson, inBatches, Millis, toJson, toMillis } from '../sql/rows';
 
@@ -76,14 +76,16 @@ async function addKeys(
   keys: (entry: ChangeLogEntry) => string[],
 ): Promise<void> {
   const rows = entries.flatMap(entry =>
-    keys(entry).map(key => ({
-      filter_key: key,
-      at: toMillis(entry.at),
-      entry_id: entry.id,
-    })),
+    keys(entry).map(key => [key, String(toMillis(entry.at)), entry.id]),
   );
-  for (const batch of inBatches(rows)) {
-    await tx('change_log_filters').insert(batch).onConflict().ignore();
+  if (rows.length > 0) {
+    // Without `where`, SQLite reads `on conflict` as a join condition.
+    await tx.raw(
+      `insert into change_log_filters (filter_key, at, entry_id)
+      select filter_key, cast(millis as bigint), entry_id from ? where true
+      on conflict do nothing`,
+      [tableOfRows(tx, 'added', ['filter_key', 'millis', 'entry_id'], rows)],
+    );
   }
 }
 

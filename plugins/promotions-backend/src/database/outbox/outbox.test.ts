@@ -77,6 +77,35 @@ describeEachDatabase('the outbox', databases => {
     expect(claimed[0].entityRef).toBe('component:default/other');
   });
 
+  it('delays a quiet entry for a minute, unless its pipeline has another', async () => {
+    const { store, id, change } = await drained(storeWithPipeline(databases));
+    const entries = [
+      { id: 'e', ...entry('document.changed') } as TypedTimelineEntry,
+    ];
+    const writeQuiet = () =>
+      store.database.write(tx =>
+        writeOutbox(tx, [{ pipelineId: id, entries, isQuiet: true }], when(0)),
+      );
+    const sendAt = async (seconds: number) => {
+      const claimed = await store.claimOutbox(
+        'a',
+        when(seconds),
+        LEASE_MS,
+        100,
+      );
+      await store.settleOutbox(claimed.map(each => each.id));
+      return kinds(claimed);
+    };
+
+    await writeQuiet();
+    expect(await sendAt(59)).toEqual([]);
+    expect(await sendAt(60)).toEqual(['document.changed']);
+
+    await writeQuiet();
+    await change({ timeline: [entry('hold.set')] });
+    expect(await sendAt(1)).toEqual(['document.changed', 'hold.set', 'signal']);
+  });
+
   it('writes one entry per timeline entry, plus a signal', async () => {
     const { store, id, change } = await drained(storeWithPipeline(databases));
 

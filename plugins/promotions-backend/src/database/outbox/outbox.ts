@@ -21,6 +21,9 @@ import { queueInsert } from '../sql/batchedInserts';
 import { Alert, OutboxMessage, toMessage } from '../types/outboxMessages';
 import { lockExclusively } from '../sql/advisoryLocks';
 
+/** Publishing an event costs more than saving its pipeline, so a rollout goes first. */
+const QUIET_DELAY_MS = 60_000;
+
 interface OutboxRow {
   id: string;
   pipeline_id: string;
@@ -48,8 +51,8 @@ interface Outgoing {
   /** Notifications that are not on the timeline. */
   alerts?: Alert[];
   /**
-   * Low priority: sends no signal to the frontend, and other pipelines' entries
-   * go first.
+   * Low priority: sends no signal to the frontend, and waits for a minute unless
+   * the pipeline has other entries. Other pipelines' entries go first.
    */
   isQuiet?: boolean;
 }
@@ -195,7 +198,14 @@ export async function claimOutbox(
 /** Selects the oldest due entries that are not blocked by an older one. */
 function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
   const clock = leaseClock(tx, now);
+  const urgent = tx('outbox').where('is_quiet', false).select('pipeline_id');
   return tx('outbox as waiting')
+    .where(query =>
+      query
+        .where('waiting.is_quiet', false)
+        .orWhere('waiting.created_at', '<=', now.getTime() - QUIET_DELAY_MS)
+        .orWhereIn('waiting.pipeline_id', urgent),
+    )
     .where(query =>
       query.whereNull('waiting.due_at').orWhere('waiting.due_at', '<=', clock),
     )
