@@ -2,7 +2,7 @@
  * Compares git promotions with those of an earlier commit: one alone, and 40 to
  * one branch at once. Each version runs in its own process, and they alternate.
  *
- *   yarn bench release [commit] [rounds]
+ *   yarn bench release [commit] [promotions]
  */
 import { extractRelease } from '@promotions/tests/faults';
 import { ChildProcess, fork } from 'node:child_process';
@@ -13,9 +13,9 @@ import { median } from './git/median';
 import { line, ratio } from './lib/measure';
 import { run } from './lib/run';
 
-const PIPELINES = 40;
-/** The last build of 0.1.0. */
-const [commit = '802c373', rounds = '3'] = process.argv.slice(2);
+/** The default is the last build of 0.1.0. */
+const commit = process.argv[2] ?? '802c373';
+const PIPELINES = Number(process.argv[3] ?? 40);
 
 function replyOf(child: ChildProcess): Promise<Round> {
   return Promise.race([
@@ -79,10 +79,7 @@ async function main() {
   const first = await alternate(backends, PIPELINES, 1);
   line('', 'current', commit, 'ratio');
   print(`${PIPELINES} at once, first of their stages`, first);
-  print(
-    `${PIPELINES} at once`,
-    await alternate(backends, PIPELINES, Number(rounds)),
-  );
+  print(`${PIPELINES} at once`, await alternate(backends, PIPELINES, 3));
   print('one promotion', await alternate(backends, 1, 7));
   for (const backend of backends) {
     backend.disconnect();
