@@ -170,7 +170,7 @@ export interface WorkHost {
 interface WriteGuard {
   beforePush(
     session: WorkSession,
-    step: { index: number; mask: Mask },
+    step: { index: number; mask: Mask; signal: AbortSignal },
     push: PlannedPush,
   ): Promise<void>;
   beforeMerge(
