@@ -53,16 +53,20 @@ export async function sqlite(): Promise<BenchDatabase> {
   };
 }
 
-/** Starts a server with production durability settings. */
-export async function postgres(): Promise<BenchDatabase> {
+/** Creates a server with production durability settings, without starting it. */
+export async function createPostgresServer() {
   const { PostgresServer } = await import(POSTGRES);
-  const server = new PostgresServer({
+  return new PostgresServer({
     fsync: 'on',
     synchronous_commit: 'on',
     full_page_writes: 'on',
     autovacuum: 'on',
     shared_buffers: '128MB',
   });
+}
+
+export async function postgres(): Promise<BenchDatabase> {
+  const server = await createPostgresServer();
   const address = await server.start();
   const connection = { ...address, database: 'postgres' };
   const connect = (durable = true) =>

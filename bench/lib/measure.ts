@@ -48,3 +48,9 @@ export function ms(value: number): string {
 export function ratio(value: number, baseline: number): string {
   return `${(value / baseline).toFixed(2)} ×`;
 }
+
+/** Returns the nearest-rank percentile, or NaN without samples. */
+export function percentile(samples: number[], percent: number): number {
+  const sorted = [...samples].sort((a, b) => a - b);
+  return sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? NaN;
+}

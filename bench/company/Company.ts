@@ -1,0 +1,251 @@
+import {
+  PipelineSummary,
+  PromotionsClient,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Repositories } from '@promotions/testkit/git';
+import { freePorts } from '@promotions/testkit/net';
+import { ImageRepository, startRegistry } from '@promotions/testkit/registry';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { createPostgresServer } from '../engine/databases';
+import type { commands as backendCommands } from './backendProcess';
+import { Branch } from './Branch';
+import { Child } from './Child';
+import { issueTokens } from './identity';
+import { GitCounter } from './processes';
+import {
+  catalogConfig,
+  componentNames,
+  promotionsConfig,
+  sourceFiles,
+  WEBHOOK_SECRET,
+} from './recipe';
+import type { commands as serverCommands } from './serversProcess';
+import { SimulatedArgoCd } from './SimulatedArgoCd';
+import { fetchWithRetry } from './wait';
+
+/** The settings that the data of a snapshot depends on. */
+interface Settings {
+  host: string;
+  password: string;
+}
+
+/** Preserves the owner, which PostgreSQL checks. */
+const copy = (from: string, to: string) => execFileSync('cp', ['-a', from, to]);
+
+/** The database, git server, registry and backend of a company, each in its own process. */
+export class Company {
+  readonly components: string[];
+  readonly directory = fs.mkdtempSync(
+    path.join(os.tmpdir(), 'promotions-company-'),
+  );
+  readonly repositories = new Repositories(path.join(this.directory, 'git'));
+  readonly branch = new Branch(this.repositories);
+  readonly gitProcesses = new GitCounter(this.directory);
+  readonly tokens = issueTokens();
+  readonly client = this.#clientWith(this.tokens.developer);
+  readonly approver = this.#clientWith(this.tokens.approver);
+  readonly servers = new Child<typeof serverCommands>(
+    'serversProcess',
+    this.directory,
+  );
+  /** Pipeline IDs by component. */
+  readonly pipelines = new Map<string, string>();
+  host!: string;
+  url!: string;
+  backend!: Child<typeof backendCommands>;
+  postgres!: Awaited<ReturnType<typeof createPostgresServer>>;
+  #registry!: Awaited<ReturnType<typeof startRegistry>>;
+
+  private constructor(size: number) {
+    this.components = componentNames(size);
+    process.on('exit', () =>
+      fs.rmSync(this.directory, {
+        recursive: true,
+        force: true,
+        maxRetries: 10,
+      }),
+    );
+  }
+
+  /** Starts everything but the backend, empty or from a copy of a snapshot. */
+  static async start(size: number, snapshot?: string): Promise<Company> {
+    const company = new Company(size);
+    const [serversPort, backendPort] = await freePorts(2);
+    company.host = `127.0.0.1:${serversPort}`;
+    company.url = `http://127.0.0.1:${backendPort}`;
+    company.postgres = await createPostgresServer();
+    if (snapshot) {
+      company.#restore(snapshot);
+    }
+    await company.postgres.start();
+    company.#registry = await startRegistry(company.#dataFolders.registry);
+    await company.servers.call('start', {
+      root: company.repositories.root,
+      host: company.host,
+      registryUrl: company.#registry.url,
+      keySet: company.tokens.keySet,
+    });
+    await company.serveDocuments();
+    return company;
+  }
+
+  /** @param placeholders - components whose stages only run a step that does nothing */
+  async serveDocuments(placeholders: string[] = []): Promise<void> {
+    const files = sourceFiles(this.host, this.components, placeholders);
+    await this.servers.call('setFiles', [...files]);
+  }
+
+  async startBackend(options: {
+    promotions: boolean;
+    /** Replaces keys of the configuration under `promotions`. */
+    overrides?: object;
+    nodeFlags?: string[];
+  }): Promise<void> {
+    const { host, url, directory } = this;
+    const config = path.join(directory, 'config.json');
+    fs.writeFileSync(
+      config,
+      JSON.stringify({
+        app: { title: 'Bench', baseUrl: url },
+        backend: {
+          baseUrl: url,
+          listen: { host: '127.0.0.1', port: Number(new URL(url).port) },
+          database: { client: 'pg', connection: this.postgres.address },
+          reading: { allow: [{ host }] },
+        },
+        discovery: {
+          endpoints: [{ target: `http://${host}/auth`, plugins: ['auth'] }],
+        },
+        catalog: catalogConfig(host),
+        promotions: {
+          workingDirectory: path.join(directory, 'work'),
+          ...promotionsConfig(host),
+          ...options.overrides,
+        },
+      }),
+    );
+    this.backend = new Child('backendProcess', directory, {
+      args: ['--config', config],
+      nodeFlags: options.nodeFlags,
+      env: {
+        NODE_ENV: 'production',
+        LOG_LEVEL: 'warn',
+        PATH: this.gitProcesses.path,
+      },
+    });
+    await this.backend.call('start', options.promotions);
+  }
+
+  async stopBackend(): Promise<void> {
+    await this.backend.call('stop');
+    await this.backend.stop();
+  }
+
+  /** Lists all pipelines, and fills `pipelines`. */
+  async findPipelines(): Promise<PipelineSummary[]> {
+    const found: PipelineSummary[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await this.client.listPipelines({ limit: 100, cursor });
+      found.push(...page.items);
+      cursor = page.nextCursor;
+    } while (cursor);
+    found.forEach(({ name, id }) => this.pipelines.set(name, id));
+    return found;
+  }
+
+  startArgoCd(components = this.components): SimulatedArgoCd {
+    const argoCd = new SimulatedArgoCd(
+      `${this.url}/api/promotions`,
+      this.host,
+      this.branch,
+      components,
+    );
+    argoCd.start();
+    return argoCd;
+  }
+
+  /** Bypasses the proxy, so that pushes are not counted. */
+  images(component: string): ImageRepository {
+    return new ImageRepository(`${this.#registry.url}/v2/acme/${component}`);
+  }
+
+  async sendRegistryWebhook(component: string): Promise<void> {
+    const response = await fetchWithRetry(
+      `${this.url}/api/promotions/registries/webhook`,
+      {
+        method: 'POST',
+        headers: {
+          authorization: `Bearer ${WEBHOOK_SECRET}`,
+          'content-type': 'application/json',
+        },
+        body: JSON.stringify({ repository: `acme/${component}` }),
+      },
+    );
+    const body = await response.text();
+    if (!response.ok) {
+      throw new Error(`The webhook returned ${response.status}: ${body}`);
+    }
+  }
+
+  /** Stops the servers, and saves their data if a snapshot is named. */
+  async stop(snapshot?: string): Promise<void> {
+    await this.branch.stop();
+    await this.backend?.stop();
+    await this.servers.stop();
+    await this.#registry.stop();
+    if (snapshot) {
+      await this.postgres.stop('SIGINT');
+      this.#save(snapshot);
+    }
+    await this.postgres.remove();
+  }
+
+  #clientWith(token: string): PromotionsClient {
+    const getBaseUrl = async () => `${this.url}/api/promotions`;
+    return new PromotionsClient({
+      discoveryApi: { getBaseUrl },
+      fetchApi: { fetch: fetchWithRetry },
+      token,
+    });
+  }
+
+  get #dataFolders() {
+    return {
+      database: path.join(this.postgres.directory, 'data'),
+      git: this.repositories.root,
+      registry: path.join(this.directory, 'registry'),
+    };
+  }
+
+  #save(snapshot: string): void {
+    const draft = `${snapshot}.draft`;
+    fs.rmSync(draft, { recursive: true, force: true });
+    fs.mkdirSync(draft, { recursive: true });
+    for (const [name, folder] of Object.entries(this.#dataFolders)) {
+      copy(folder, path.join(draft, name));
+    }
+    const { password } = this.postgres.address;
+    const settings: Settings = { host: this.host, password };
+    fs.writeFileSync(
+      path.join(draft, 'settings.json'),
+      JSON.stringify(settings),
+    );
+    fs.renameSync(draft, snapshot);
+  }
+
+  #restore(snapshot: string): void {
+    for (const [name, folder] of Object.entries(this.#dataFolders)) {
+      fs.rmSync(folder, { recursive: true, force: true });
+      copy(path.join(snapshot, name), folder);
+    }
+    const { host, password }: Settings = JSON.parse(
+      fs.readFileSync(path.join(snapshot, 'settings.json'), 'utf8'),
+    );
+    this.host = host;
+    this.postgres.address.password = password;
+  }
+}

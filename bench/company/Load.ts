@@ -1,0 +1,184 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Company } from './Company';
+import { STAGES, tagOf } from './recipe';
+import { VERSIONS } from './seed';
+import { SimulatedArgoCd } from './SimulatedArgoCd';
+import { forEachLimited, within } from './wait';
+
+/** The backend is quiet once its queues have been empty for this long. */
+const QUIET_MS = 3_000;
+
+export interface Release {
+  component: string;
+  version: number;
+}
+
+function imageTagOf(freight?: Freight): string | undefined {
+  const artifact = freight?.artifacts[0];
+  return artifact?.kind === 'image' ? artifact.tag : undefined;
+}
+
+/** The images that CI pushes and the reports of Argo CD, and their results. */
+export class Load {
+  readonly releases: Release[] = [];
+  readonly argoCd: SimulatedArgoCd;
+
+  private constructor(
+    private readonly company: Company,
+    private readonly components: string[],
+  ) {
+    this.argoCd = company.startArgoCd();
+  }
+
+  /**
+   * Starts the company's backend, and Argo CD.
+   *
+   * @param components - those that get new images, in rotation
+   */
+  static async start(
+    company: Company,
+    components: string[],
+    nodeFlags?: string[],
+  ): Promise<Load> {
+    await company.startBackend({ promotions: true, nodeFlags });
+    await company.findPipelines();
+    await company.branch.follow();
+    return new Load(company, components);
+  }
+
+  /** Pushes the next image, and sends the registry's webhook. */
+  async pushImage(): Promise<Release> {
+    const { company, components, releases } = this;
+    const component = components[releases.length % components.length];
+    const version = VERSIONS + Math.floor(releases.length / components.length);
+    const release = { component, version };
+    releases.push(release);
+    await company.images(component).image(tagOf(version));
+    await company.sendRegistryWebhook(component);
+    return release;
+  }
+
+  /** Pushes images on schedule, however slow the backend is. */
+  async pushImages(everySeconds: number, seconds: number): Promise<Release[]> {
+    const count = Math.ceil(seconds / everySeconds);
+    const pushes = Array.from({ length: count }, async (_, n) => {
+      await sleep(n * everySeconds * 1000);
+      return this.pushImage();
+    });
+    await sleep(seconds * 1000);
+    return Promise.all(pushes);
+  }
+
+  /** Returns the releases that the stage does not have in git yet. */
+  pending(stage: 'dev' | 'staging', releases = this.releases): Release[] {
+    return releases.filter(
+      ({ component, version }) =>
+        !this.company.branch.reachedAt(component, stage, version),
+    );
+  }
+
+  /**
+   * Returns the seconds from the creation of each version to its commit in dev,
+   * or Infinity if there is no commit yet.
+   */
+  async secondsToDev(releases: Release[]): Promise<number[]> {
+    const seconds: number[] = [];
+    for (const release of releases) {
+      const { component, version } = release;
+      const commitAt = this.company.branch.reachedAt(component, 'dev', version);
+      const freight = await this.#findVersion(release);
+      seconds.push(
+        commitAt && freight
+          ? (commitAt - Date.parse(freight.createdAt)) / 1000
+          : Infinity,
+      );
+    }
+    return seconds;
+  }
+
+  /**
+   * Waits until every release is in staging, every target has reported, and the
+   * backend is quiet. Returns the seconds until then, or Infinity at the limit.
+   */
+  async catchUp(limitSeconds: number, quietMs = QUIET_MS): Promise<number> {
+    const start = Date.now();
+    let busyAt = start;
+    let gitProcesses = this.company.gitProcesses.count;
+    const isQuiet = await within(limitSeconds, async () => {
+      // The queues do not count work that is running.
+      const { count } = this.company.gitProcesses;
+      if (count > gitProcesses || (await this.#isBusy())) {
+        busyAt = Date.now();
+      }
+      gitProcesses = count;
+      return Date.now() - busyAt > quietMs;
+    });
+    return isQuiet ? (busyAt - start) / 1000 : Infinity;
+  }
+
+  /** Like `catchUp`, and also waits until the API shows every version and report. */
+  async catchUpCompletely(limitSeconds: number): Promise<number> {
+    const start = process.uptime();
+    for (;;) {
+      const elapsed = process.uptime() - start;
+      const seconds = elapsed + (await this.catchUp(limitSeconds - elapsed));
+      if (
+        seconds === Infinity ||
+        (await this.countMissingVersions()) +
+          (await this.countStaleTargets()) ===
+          0
+      ) {
+        return seconds;
+      }
+    }
+  }
+
+  async countMissingVersions(): Promise<number> {
+    let missing = 0;
+    await forEachLimited(this.releases, 4, async release => {
+      missing += (await this.#findVersion(release)) ? 0 : 1;
+    });
+    return missing;
+  }
+
+  /** Counts the targets whose card lacks their last report or its version. */
+  async countStaleTargets(): Promise<number> {
+    const { client, components, pipelines, branch } = this.company;
+    const reported = new Map(
+      this.argoCd.applications.map(application => [
+        `${application.component}/${application.stage}`,
+        application.reported,
+      ]),
+    );
+    let stale = 0;
+    await forEachLimited(components, 4, async component => {
+      const board = await client.getBoard(pipelines.get(component)!);
+      STAGES.forEach((stage, index) => {
+        const { state } = board.stages[index].targets[0];
+        const freight = board.freight.find(({ id }) => id === state?.freight);
+        const isCurrent =
+          state?.revision === reported.get(`${component}/${stage}`) &&
+          imageTagOf(freight) === branch.history(component, stage).at(-1)!.tag;
+        stale += isCurrent ? 0 : 1;
+      });
+    });
+    return stale;
+  }
+
+  async #isBusy(): Promise<boolean> {
+    if (!this.argoCd.isIdle || this.pending('staging').length > 0) {
+      return true;
+    }
+    const { queues } = await this.company.client.getHealth();
+    return queues.some(({ waiting }) => waiting > 0);
+  }
+
+  async #findVersion({ component, version }: Release) {
+    const { client, pipelines } = this.company;
+    const { items } = await client.listFreight(pipelines.get(component)!, {
+      limit: 100,
+    });
+    return items.find(freight => imageTagOf(freight) === tagOf(version));
+  }
+}
