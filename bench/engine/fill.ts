@@ -13,7 +13,7 @@ export const SOAK_MS = 60 * 60 * 1000;
 export const FREIGHT = 'f'.repeat(40);
 
 /** Takes freight that has soaked in `dev`, with three steps that have no effect. */
-export const PROD = {
+const PROD = {
   name: 'prod',
   freight: [
     {

@@ -3,25 +3,48 @@ import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
+import { Entity } from '@backstage/catalog-model';
 import eventsPlugin from '@backstage/plugin-events-backend';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import express from 'express';
 import { runBackendProcess } from '../lib/productionBackend';
-import { entityOf, nameOf } from '../watch/pipelines';
+
+function entityOf(n: number): Entity {
+  const name = `service-${n}`;
+  const source = `url:https://git.example.com/shop/${name}`;
+  return {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Component',
+    metadata: {
+      name,
+      namespace: 'default',
+      description: `The service ${name} of the shop`,
+      labels: { tier: 'backend' },
+      tags: ['java', 'shop'],
+      annotations: {
+        'backstage.io/managed-by-location': `${source}/catalog-info.yaml`,
+        'backstage.io/source-location': `${source}/`,
+        'backstage.io/techdocs-ref': 'dir:.',
+        // The others are assigned the template.
+        ...(n === 0 && { 'promotions/pipeline': 'service' }),
+      },
+    },
+    spec: {
+      type: 'service',
+      lifecycle: 'production',
+      owner: 'group:default/shop',
+      system: 'shop',
+    },
+    relations: [
+      { type: 'ownedBy', targetRef: 'group:default/shop' },
+      { type: 'partOf', targetRef: 'system:default/shop' },
+    ],
+  };
+}
 
 const entities = Array.from(
   { length: Number(process.env.COMPONENTS) },
-  (_, n) => {
-    const entity = entityOf(nameOf(n), { url: '', every: 0 });
-    const { 'promotions/pipeline-ref': _own, ...others } =
-      entity.metadata.annotations ?? {};
-    entity.metadata.annotations = {
-      ...others,
-      // The others are assigned the template.
-      ...(n === 0 && { 'promotions/pipeline': 'service' }),
-    };
-    return entity;
-  },
+  (_, n) => entityOf(n),
 );
 const byRef = new Map(
   entities.map(each => [`component:default/${each.metadata.name}`, each]),

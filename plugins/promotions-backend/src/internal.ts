@@ -140,8 +140,6 @@ export { changesBetween } from './database/snapshots/difference';
 /** @internal */
 export { migrate, migrationsDirectory } from './database/migrations/migrate';
 /** @internal */
-export { conditions } from './database/tables/conditions';
-/** @internal */
 export {
   COUNTERS,
   GAUGES,
