@@ -89,7 +89,8 @@ export class FileIndex {
     for (const file of await readObjects([...missing], call)) {
       if (file) {
         // A slice would retain the whole output.
-        blobs.set(file.hash, structuredClone(file));
+        const copy = structuredClone(file);
+        blobs.set(copy.hash, copy);
         files.set(file.hash, file);
       }
     }

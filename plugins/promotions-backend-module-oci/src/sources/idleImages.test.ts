@@ -191,7 +191,7 @@ describe('a promotion between two polls', () => {
   let backend: RunningBackend;
   afterEach(() => backend.stop());
 
-  /** Discovers 1.0.0, and lets 90 seconds pass. */
+  /** Discovers 1.0.0 with a routine poll. */
   async function start() {
     const repository = `${registry.url}/acme/shop`;
     backend = await startBackend({
@@ -216,25 +216,17 @@ describe('a promotion between two polls', () => {
     const { id } = await backend.pipeline();
     const request = { stage: 'dev', freight: '1.0.0' };
     await until(async () => (await client.getBoard(id)).freight.length > 0);
-    // The first poll may still be storing its result, and is not awaited then.
-    await until(async () => {
-      clock.advance(90_000);
-      registry.requests = [];
-      await client.createPromotion(id, { ...request, dryRun: true });
-      return registry.requests.length > 0;
-    });
-    clock.advance(90_000);
     return { client, id, request };
   }
 
-  it('warns the user of a deleted image', async () => {
+  it('warns concurrent users of a deleted image', async () => {
     const { client, id, request } = await start();
     tags.clear();
-    const { decision } = await client.createPromotion(id, {
-      ...request,
-      dryRun: true,
-    });
-    expect(decision.warnings).toMatchObject([{ kind: 'withdrawn' }]);
+    const promote = () =>
+      client.createPromotion(id, { ...request, dryRun: true });
+    for (const { decision } of await Promise.all([promote(), promote()])) {
+      expect(decision.warnings).toMatchObject([{ kind: 'withdrawn' }]);
+    }
   });
 
   it('is not started by a policy for a deleted image', async () => {

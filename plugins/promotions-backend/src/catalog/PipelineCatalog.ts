@@ -100,14 +100,13 @@ export class PipelineCatalog {
       const read = async (entity: Entity, entityRef: string) => {
         const stored = readings.get(entityRef) ?? [];
         const isSynced = this.#synced.has(entity, stored);
-        const isDeferred =
-          deferred?.has(entityRef) ||
+        const isPaused = () =>
           stored.some(({ url }) => this.#pauses.isPaused(url));
-        if (isSynced && isDeferred) {
+        if (isSynced && (deferred?.has(entityRef) || isPaused())) {
           return;
         }
         if (isSynced && (await this.#isUnchanged(entity, stored))) {
-          unchanged.push(...stored.map(({ id }) => id));
+          unchanged.push(...(isPaused() ? [] : stored.map(({ id }) => id)));
         } else {
           await this.#syncEntity(entity);
         }
@@ -288,6 +287,13 @@ export class PipelineCatalog {
     Omit<PipelineDocumentUpdate, 'entityRef' | 'entity'>
   > {
     const { store, now } = this.options;
+    // A file that a rate limit kept from being read stays due.
+    const unread =
+      content.kind === 'unchanged' &&
+      id !== undefined &&
+      this.#pauses.isPaused(reference.url)
+        ? await store.getPipeline(id)
+        : undefined;
     return {
       ...(content.kind === 'good' && {
         pipeline,
@@ -305,7 +311,7 @@ export class PipelineCatalog {
         url: displayUrlOf(reference),
         state: content.kind === 'broken' ? 'Broken' : 'Good',
         errors: content.kind === 'broken' ? content.errors : [],
-        readAt: now().toISOString(),
+        readAt: unread?.document.readAt ?? now().toISOString(),
       },
     };
   }

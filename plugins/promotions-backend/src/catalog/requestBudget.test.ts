@@ -106,6 +106,15 @@ describeEachDatabase('the requests for documents', databases => {
     },
   );
 
+  it('do not count as a read if they are rate limited', async () => {
+    const { host, replicas, list, run } = await start(databases, 1);
+    const [{ entityRef, document }] = await list();
+    host.failure = '429 Too Many Requests';
+    await run(1);
+    await replicas[0].sync(entityRef);
+    expect(await list()).toMatchObject([{ document }]);
+  });
+
   it('report a rate limit to the user who refreshes', async () => {
     const { host, replicas, list, broken } = await start(databases, 1);
     const [{ id }] = await list();

@@ -66,7 +66,7 @@ async function start({ promotions = {} } = {}) {
     const request = { stage: 'dev', freight: version.id };
     return stepOf((await client.createPromotion(id, request)).promotion!.id);
   };
-  return { client, id, events, readUrl, clock, stepOf, promote };
+  return { client, id, events, readUrl, clock, stepOf, promote, version };
 }
 
 describe('a changed document that no sync has read', () => {
@@ -132,6 +132,16 @@ describe('a changed document that no sync has read', () => {
     readUrl.mockImplementation(respond);
     expect(await promote()).toBe('old');
     expect(readUrl).toHaveBeenCalledTimes(1);
+  });
+
+  it('does not delay a hold', async () => {
+    const { client, id, readUrl, version } = await start();
+    await client.setHold(id, {
+      stage: 'dev',
+      origin: version.origin,
+      reason: 'Incident',
+    });
+    expect(readUrl).not.toHaveBeenCalled();
   });
 
   it('is read only at the interval that an administrator has set', async () => {

@@ -11,7 +11,7 @@ const MAX_CACHED_READS = 10_000;
 interface Options {
   /** Absent if documents are read at a configured interval. */
   readDocuments?(entityRef: string): Promise<void>;
-  /** Returns whether any registry was last polled before the time. */
+  /** Returns whether any registry was last checked before the time. */
   pollRegistries(pipelineId: string, before: Date): Promise<boolean>;
   now(): Date;
   logger: LoggerService;

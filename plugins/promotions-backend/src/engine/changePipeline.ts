@@ -214,7 +214,7 @@ export type Decide<T> = (
  * @param decide - must be pure, because it may be called several times
  * @param options - the snapshot is `partial` by default. `holder` is the lease
  * of the writing worker; nothing is written once that lease is lost.
- * `deferEvents` leaves pending events to the next pass
+ * `deferEvents` leaves the whole pass to the queue if events are pending
  * @throws LeaseLostError if the lease is lost
  */
 export async function changePipeline<T>(
@@ -229,18 +229,20 @@ export async function changePipeline<T>(
 ): Promise<T> {
   let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
+    const stored = await readSnapshot(access, pipelineId, {
+      partial: true,
+      ...options,
+    });
+    // A pass that ignored a pending failure could verify the failed version.
+    const isDeferred = Boolean(deferEvents) && stored.events.length > 0;
     const { before, after, now, isEdited, pass, changes, started, result } =
-      await querySnapshot(
-        access,
-        await readSnapshot(access, pipelineId, { partial: true, ...options }),
-        async snapshot =>
-          planChange(
-            access,
-            deferEvents
-              ? { ...snapshot, events: [] }
-              : (await access.withReadings?.(snapshot)) ?? snapshot,
-            decide,
-          ),
+      await querySnapshot(access, stored, async snapshot =>
+        planChange(
+          access,
+          (!isDeferred && (await access.withReadings?.(snapshot))) || snapshot,
+          decide,
+          { withPass: !isDeferred },
+        ),
       );
     const promotions = startedPromotions(changes).map(change => change.after);
     if (promotions.length > 0 && !isRefreshed) {
@@ -254,9 +256,10 @@ export async function changePipeline<T>(
       }
     }
     access.setup?.refresh(before, pass?.awaitingSetup ?? []);
-    const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
-      ? { wakeAt: now.toISOString() }
-      : pass ?? { wakeAt: null };
+    const { wakeAt, restsUntil }: Waking =
+      isDeferred || waitsForOthers(before.waits, changes)
+        ? { wakeAt: now.toISOString() }
+        : pass ?? { wakeAt: null };
     // Write even if nothing changed, so that a worker learns that it lost its
     // lease.
     const isUnchanged =
@@ -320,6 +323,7 @@ async function planChange<T>(
   access: PipelineAccess,
   before: EngineSnapshot,
   decide: Decide<T>,
+  { withPass }: { withPass: boolean },
 ) {
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
@@ -328,9 +332,9 @@ async function planChange<T>(
   const bound = withMissingPlans(before);
   const { next = bound, result } = await decide(bound, now);
   const pass =
-    before.summary.state === 'Archived'
-      ? undefined
-      : await planWithRetries(access, before, next, now);
+    withPass && before.summary.state !== 'Archived'
+      ? await planWithRetries(access, before, next, now)
+      : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
   const changes = changesBetween(before, after);

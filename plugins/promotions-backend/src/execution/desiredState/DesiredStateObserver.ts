@@ -123,15 +123,21 @@ export class DesiredStateObserver {
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
    * heads are enough as long as they show nothing new. `abandoned` is a promotion
-   * that is about to end without having changed its stage.
+   * that is about to end without having changed its stage. For `deferEvents`, see
+   * `changePipeline`.
    * @returns false if concurrent changes prevented it
    */
   async observe(
     pipelineId: string,
-    options: { scopes?: Scope[]; fresh?: boolean; abandoned?: string } = {},
+    options: {
+      scopes?: Scope[];
+      fresh?: boolean;
+      abandoned?: string;
+      deferEvents?: boolean;
+    } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes, abandoned } = options;
+    const { scopes, abandoned, deferEvents } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -151,7 +157,9 @@ export class DesiredStateObserver {
         (fresh && (await this.#areUnchanged(records)));
       if (
         isReliable &&
-        (await storeObservations(access, records.snapshot, scopes, found))
+        (await storeObservations(access, records.snapshot, scopes, found, {
+          deferEvents,
+        }))
       ) {
         await this.#recordBaselines(records);
         return true;
@@ -223,6 +231,8 @@ export class DesiredStateObserver {
       if (![...(readings?.values() ?? [])].every(isStored)) {
         await this.observe(pipelineId, {
           scopes: [{ stage: name, target: destination.target }],
+          // A pass would wait for this read, to resolve the pending report.
+          deferEvents: true,
         });
       }
     }

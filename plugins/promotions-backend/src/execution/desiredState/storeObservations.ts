@@ -52,6 +52,7 @@ export async function storeObservations(
   basis: PipelineSnapshot,
   scopes: Scope[] | undefined,
   observations: Observation[],
+  options?: { deferEvents?: boolean },
 ): Promise<boolean> {
   const inScope = ({ desiredStates = [] }: PipelineSnapshot) =>
     desiredStates.filter(state => isInScope(scopes, state));
@@ -84,6 +85,5 @@ export async function storeObservations(
     }
     return { next, result: true };
   };
-  // The lookup of a pending report may be waiting for this observation.
-  return changePipeline(access, basis.pipelineId, store, { deferEvents: true });
+  return changePipeline(access, basis.pipelineId, store, options);
 }

@@ -4,6 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
+import { LRUCache } from 'lru-cache';
+import pLimit from 'p-limit';
 import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { runCheck, CheckContext } from '../probes/checks';
@@ -27,6 +29,16 @@ const LEASE_MARGIN_MS = 15_000;
 const MAX_LEASED_INTERVAL_MS = 60_000;
 
 const REGISTRY_SOURCES = ['image', 'chart'];
+const MAX_ORIGINS = 50_000;
+
+/** The polls of one origin in this replica. */
+interface OriginPolls {
+  queue: ReturnType<typeof pLimit>;
+  /** Start of the last finished poll that was not routine, in milliseconds. */
+  checkedAt: number;
+  /** Whether the next poll was requested, and is not merely due. */
+  isRequested?: boolean;
+}
 
 /**
  * Polls the conditions of stages and the subscriptions of origins. Every
@@ -34,9 +46,7 @@ const REGISTRY_SOURCES = ['image', 'chart'];
  */
 export class Watcher {
   readonly #origins = new Map<string, Origin[]>();
-  /** Keys of the origins whose next poll was requested, not merely due. */
-  readonly #requested = new Set<string>();
-  readonly #discovering = new Set<string>();
+  readonly #polls = new LRUCache<string, OriginPolls>({ max: MAX_ORIGINS });
   readonly #scheduler: KeyedScheduler;
   readonly #coordinator: PollCoordinator;
   readonly #limiter: RequestLimiter;
@@ -95,7 +105,7 @@ export class Watcher {
       if (origin.subscriptions.length > 0) {
         const key = originKey(pipelineId, origin);
         keys.add(key);
-        this.#scheduler.set(key, () => this.#discover(pipelineId, origin));
+        this.#scheduler.set(key, () => this.#discoverDue(pipelineId, origin));
       }
     }
     this.#scheduler.keepOnly(`${pipelineId}/`, keys);
@@ -149,41 +159,34 @@ export class Watcher {
   /** Polls all origins of a pipeline immediately. */
   async discover(pipelineId: string): Promise<void> {
     for (const origin of this.#origins.get(pipelineId) ?? []) {
-      this.#requested.add(originKey(pipelineId, origin));
+      this.#pollsOf(pipelineId, origin).isRequested = true;
     }
     await this.#coordinator.wake(pipelineId, '');
     this.#scheduler.kick(`${pipelineId}/origin/`);
   }
 
   /**
-   * Polls the origins with the slower interval that were last polled before the
-   * time, and waits for them. Skips a poll in progress, which may be the caller.
+   * Polls the origins with the slower interval, unless this replica has fully
+   * checked them since the time. Waits for a poll in progress.
    *
    * @returns whether there were any
    */
   async pollRegistries(pipelineId: string, before: Date): Promise<boolean> {
-    const { store } = this.options.discovery.access;
-    const origins = (this.#origins.get(pipelineId) ?? []).filter(
-      origin =>
-        this.#slowerInterval(origin) &&
-        !this.#discovering.has(originKey(pipelineId, origin)),
+    const isStale = (origin: Origin) =>
+      this.#pollsOf(pipelineId, origin).checkedAt < before.getTime();
+    const stale = (this.#origins.get(pipelineId) ?? []).filter(
+      origin => this.#slowerInterval(origin) && isStale(origin),
     );
-    const states =
-      origins.length > 0 ? await store.readSubscriptions(pipelineId) : [];
-    const stale = origins.filter(({ name }) =>
-      states.some(
-        it => it.origin === name && new Date(it.checkedAt ?? 0) < before,
+    await Promise.all(
+      stale.map(origin =>
+        this.#pollsOf(pipelineId, origin).queue(async () => {
+          if (isStale(origin)) {
+            await this.#coordinator.wake(pipelineId, '');
+            await this.#discover(pipelineId, origin, { routine: false });
+          }
+        }),
       ),
     );
-    if (stale.length > 0) {
-      await this.#coordinator.wake(pipelineId, '');
-      await Promise.all(
-        stale.map(origin => {
-          this.#requested.add(originKey(pipelineId, origin));
-          return this.#discover(pipelineId, origin);
-        }),
-      );
-    }
     return stale.length > 0;
   }
 
@@ -255,14 +258,31 @@ export class Watcher {
     }
   }
 
+  #pollsOf(pipelineId: string, origin: Origin): OriginPolls {
+    const key = originKey(pipelineId, origin);
+    const polls = this.#polls.get(key) ?? { queue: pLimit(1), checkedAt: 0 };
+    this.#polls.set(key, polls);
+    return polls;
+  }
+
+  #discoverDue(pipelineId: string, origin: Origin) {
+    const polls = this.#pollsOf(pipelineId, origin);
+    return polls.queue(() => {
+      const routine =
+        !polls.isRequested && this.#slowerInterval(origin) !== undefined;
+      polls.isRequested = false;
+      return this.#discover(pipelineId, origin, { routine });
+    });
+  }
+
   async #discover(
     pipelineId: string,
     origin: Origin,
+    { routine }: { routine: boolean },
   ): Promise<{ nextInMs: number } | undefined> {
     const { discoveryIntervalMs } = this.options;
     const key = originKey(pipelineId, origin);
     const slowerMs = this.#slowerInterval(origin);
-    const routine = !this.#requested.delete(key) && slowerMs !== undefined;
     const discovery = { ...this.options.discovery, routine };
     return this.#coordinator.poll(
       {
@@ -274,7 +294,7 @@ export class Watcher {
           discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS,
       },
       async () => {
-        this.#discovering.add(key);
+        const startedAt = discovery.access.now().getTime();
         try {
           const { store } = discovery.access;
           const snapshot = await store.readWatched(pipelineId);
@@ -292,7 +312,9 @@ export class Watcher {
             error as Error,
           );
         }
-        this.#discovering.delete(key);
+        if (!routine) {
+          this.#pollsOf(pipelineId, origin).checkedAt = startedAt;
+        }
         return { failures: 0, inMs: slowerMs ?? discoveryIntervalMs };
       },
     );

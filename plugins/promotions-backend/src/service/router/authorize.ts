@@ -22,6 +22,19 @@ import type { HandlerSources } from './handlers';
 import { Input, OpenedCall, openResource } from './openResource';
 import { permissionChecks } from './permissionChecks';
 
+/** Operations that stop something are not listed: they never wait for a host. */
+const NEEDS_CURRENT_DOCUMENT = new Set<string>([
+  'getBoard',
+  'getDecisions',
+  'createFreight',
+  'createPromotion',
+  'previewPromotion',
+  'retryPromotion',
+  'rerun',
+  'approve',
+  'overrideGates',
+]);
+
 /** A request that has passed the checks that its operation declares. */
 export type AuthorizedCall<O extends Operation> = OpenedCall<O> &
   CheckResult<O['check']> & {
@@ -59,7 +72,7 @@ export async function authorize<O extends Operation>(
   // Before the checks, so that they apply to the document that will be used.
   if (
     resource.pipeline &&
-    needsCurrentDocument(operation) &&
+    NEEDS_CURRENT_DOCUMENT.has(operation.id) &&
     (await sources.refresher?.refresh(resource.pipeline.summary, {
       registries: operation.id === 'createPromotion',
     }))
@@ -72,13 +85,6 @@ export async function authorize<O extends Operation>(
     ? permissionChecks[check](call as never, permission as never, sources)
     : permission && checkPermission(call as never, permission));
   return { ...call, ...checked } as AuthorizedCall<O>;
-}
-
-/** A refresh reads the document itself, and monitors report conditions constantly. */
-function needsCurrentDocument({ id, method }: Operation): boolean {
-  return method === 'get'
-    ? ['getBoard', 'getDecisions'].includes(id)
-    : !['refreshPipeline', 'reportCondition'].includes(id);
 }
 
 /** Checks a permission on the instance, the pipeline or the stage. */
