@@ -1,6 +1,7 @@
 import { Knex } from 'knex';
 import { pendingEvents } from './events/events';
 import { leaseExpired, WORK } from './leases/leases';
+import { QUIET_DELAY_MS } from './outbox/outbox';
 import { Millis, toOptionalIso } from './sql/rows';
 
 interface Waiting {
@@ -41,7 +42,11 @@ export async function readLag(
     claimable(tx, 'task', now),
     'coalesce(lease_until, wake_at, started_at, created_at)',
   );
-  const outbox = await measure(tx, tx('outbox'), 'created_at');
+  const outbox = await measure(
+    tx,
+    tx('outbox'),
+    `created_at + case when is_quiet then ${QUIET_DELAY_MS} else 0 end`,
+  );
   const events = await measure(tx, pendingEvents(tx), 'e.received_at');
   return {
     duePipelines: pipelines.waiting,

@@ -98,6 +98,8 @@ describeEachDatabase('the outbox', databases => {
     };
 
     await writeQuiet();
+    const { oldestOutboxAt } = await store.readLag(when(0));
+    expect(oldestOutboxAt).toBe(when(60).toISOString());
     expect(await sendAt(59)).toEqual([]);
     expect(await sendAt(60)).toEqual(['document.changed']);
 

@@ -22,7 +22,7 @@ import { Alert, OutboxMessage, toMessage } from '../types/outboxMessages';
 import { lockExclusively } from '../sql/advisoryLocks';
 
 /** Publishing an event costs more than saving its pipeline, so a rollout goes first. */
-const QUIET_DELAY_MS = 60_000;
+export const QUIET_DELAY_MS = 60_000;
 
 interface OutboxRow {
   id: string;
