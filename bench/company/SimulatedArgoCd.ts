@@ -12,6 +12,8 @@ const RETRY_MS = 1_000;
 interface Application {
   component: string;
   stage: Stage;
+  /** Reconciliations of one Application never overlap. */
+  reconciling: Promise<unknown>;
   sync?: { image: string; revision: string; finishedAt: string };
   /** The newest commit that the backend accepted a report of. */
   reported?: string;
@@ -37,7 +39,11 @@ export class SimulatedArgoCd {
     components: string[],
   ) {
     this.applications = components.flatMap(component =>
-      STAGES.map(stage => ({ component, stage })),
+      STAGES.map(stage => ({
+        component,
+        stage,
+        reconciling: Promise.resolve(),
+      })),
     );
   }
 
@@ -71,7 +77,10 @@ export class SimulatedArgoCd {
         return;
       }
       this.#queue.delete(application);
-      await Promise.all([this.#report(application), sleep(RECONCILE_MS)]);
+      application.reconciling = application.reconciling.then(() =>
+        Promise.all([this.#report(application), sleep(RECONCILE_MS)]),
+      );
+      await application.reconciling;
     }
   }
 
