@@ -1,12 +1,13 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { Company } from './Company';
 import { STAGES, tagOf } from './recipe';
 import { VERSIONS } from './seed';
 import { SimulatedArgoCd } from './SimulatedArgoCd';
 import { forEachLimited, within } from './wait';
 
-/** The backend is quiet once its queues have been empty for this long. */
+/** The backend is quiet once it has shown no activity for this long. */
 const QUIET_MS = 3_000;
 
 export interface Release {
@@ -104,14 +105,13 @@ export class Load {
   async catchUp(limitSeconds: number, quietMs = QUIET_MS): Promise<number> {
     const start = Date.now();
     let busyAt = start;
-    let gitProcesses = this.company.gitProcesses.count;
+    let previous = await this.#activity();
     const isQuiet = await within(limitSeconds, async () => {
-      // The queues do not count work that is running.
-      const { count } = this.company.gitProcesses;
-      if (count > gitProcesses || (await this.#isBusy())) {
+      const now = await this.#activity();
+      if (now.isBusy || !isDeepStrictEqual(now, previous)) {
         busyAt = Date.now();
       }
-      gitProcesses = count;
+      previous = now;
       return Date.now() - busyAt > quietMs;
     });
     return isQuiet ? (busyAt - start) / 1000 : Infinity;
@@ -166,12 +166,20 @@ export class Load {
     return stale;
   }
 
-  async #isBusy(): Promise<boolean> {
+  /**
+   * The queues do not count running work, and the outbox also counts messages
+   * that are due later. For those, only a change shows activity.
+   */
+  async #activity() {
     if (!this.argoCd.isIdle || this.pending('staging').length > 0) {
-      return true;
+      return { isBusy: true };
     }
     const { queues } = await this.company.client.getHealth();
-    return queues.some(({ waiting }) => waiting > 0);
+    return {
+      isBusy: queues.some(({ name, waiting }) => name !== 'outbox' && waiting),
+      outbox: queues.find(({ name }) => name === 'outbox')?.waiting,
+      gitProcesses: this.company.gitProcesses.count,
+    };
   }
 
   async #findVersion({ component, version }: Release) {
