@@ -21,6 +21,11 @@ export interface Search {
   stages: NamedStage[];
 }
 
+interface ScopedSearch extends Search {
+  /** Whether the folder or repository is the component's own. */
+  isScoped: boolean;
+}
+
 export const lastSegment = (repository: string) =>
   repository.split('/').at(-1)!;
 
@@ -50,6 +55,12 @@ const isMain = ({ field }: Place) =>
   Boolean(field.overlayImage) ||
   /^(spec\.values\.)?image/.test(field.key.join('.'));
 
+/** Keys such as `proxyImageTag` and `redis.image` name another image. */
+const isDependency = ({ field: { repository, key } }: Place) =>
+  repository
+    ? key.includes(lastSegment(repository))
+    : /.image_?(tag|version)$/i.test(`${key.at(-1)}`);
+
 /** The places that names relate to the component, from the strongest evidence down. */
 function related(places: Place[], all: Place[], { component, image }: Search) {
   const wanted = lastSegment(image ?? component);
@@ -74,12 +85,7 @@ function related(places: Place[], all: Place[], { component, image }: Search) {
     open.filter(({ field }) => mentions(field.key.join('.'), component)),
     own.filter(({ field }) => mentions(field.chart ?? '', component)),
     own.filter(isMain),
-    // Keys such as `proxyImageTag` and `redis.image` name another image.
-    own.filter(({ field: { repository, key } }) =>
-      repository
-        ? !key.includes(lastSegment(repository))
-        : !/.image_?(tag|version)$/i.test(`${key.at(-1)}`),
-    ),
+    own.filter(it => !isDependency(it)),
   ];
 }
 
@@ -87,12 +93,11 @@ function related(places: Place[], all: Place[], { component, image }: Search) {
  * Finds the component's image, or else its chart, and every place that has it.
  *
  * @param candidates - the places that belong to an environment
- * @param search - `isScoped` if the folder or repository is the component's own
  */
 export function chooseArtifact(
   all: Place[],
   candidates: Candidate[],
-  search: Search & { isScoped: boolean },
+  search: ScopedSearch,
   guess: (text: string) => void,
 ): { artifact: Artifact; places: Place[] } {
   const { component, image, stages } = search;
@@ -105,14 +110,17 @@ export function chooseArtifact(
   const ranks = unique(byRank.map(({ environment }) => environment.rank));
   const isOpen = ({ field }: Place) => !image || !field.repository;
   const nameless = byRank.filter(it => search.isScoped && !it.field.repository);
+  // A dependency can be the only image, if CI passes that of the component.
+  const isPossible = (it: Place) => !it.field.repository || !isDependency(it);
   const found = [
     ...related(byRank, stages.length > 0 ? byRank : all, search),
     given.filter(isOpen).filter(isMain),
-    given.filter(isOpen),
+    given.filter(isOpen).filter(isPossible),
     ...related(all, all, search),
     only.filter(
       it =>
         (isOpen(it) || isAlias(it.field)) &&
+        isPossible(it) &&
         (it.field.repository || ranks.length > 1),
     ),
     nameless.filter(isMain),
@@ -194,7 +202,11 @@ function describeChoice(field: VersionField, name: string, image: string) {
       )}.`;
 }
 
-function whichImage(found: Place[] | undefined, all: Place[], it: Search) {
+function whichImage(
+  found: Place[] | undefined,
+  all: Place[],
+  it: ScopedSearch,
+) {
   const images = unique(
     (found ?? all).flatMap(({ field }) =>
       field.chart ? [] : field.repository ?? [],
@@ -209,18 +221,32 @@ function whichImage(found: Place[] | undefined, all: Place[], it: Search) {
       ? 100
       : 0) + wordsOf(image).filter(word => mentions(it.component, word)).length;
   const likely = found ? images : images.filter(image => score(image) > 0);
+  // Outside the component's own folder, `database.image` is unlikely to be its image.
+  const isPlausible = (place: Place) =>
+    it.isScoped || isMain(place) || place.field.key.includes('containers');
+  const unrelated = images.filter(image =>
+    all.some(place => place.field.repository === image && isPlausible(place)),
+  );
+  const choices = (likely.length > 0 ? likely : unrelated).sort(
+    (a, b) => score(b) - score(a),
+  );
+  // The component's image can be one that the files do not name.
+  if (
+    found?.some(({ field }) => !field.repository) &&
+    !choices.some(image => mentions(image, it.component))
+  ) {
+    choices.unshift(IMAGE_PLACEHOLDER);
+  }
   const problem = found
     ? `Several images or versions could be that of ${it.component}.`
     : `No version of ${it.image ?? it.component} found.`;
-  return images.length > 0 && !it.image
+  return choices.length > 0 && !it.image
     ? new Question(
         problem,
-        (likely.length > 0 ? likely : images)
-          .sort((a, b) => score(b) - score(a))
-          .map(image => ({ image })),
+        choices.map(image => ({ image })),
       )
     : new CliError(
         'usage',
-        `${problem} The command reads image tags and chart versions in YAML files. Check the name, or write the pipeline by hand.`,
+        `${problem} The command reads image tags and chart versions in YAML files. Check the name, or set --image. If CI passes the version, set it in a file for each environment, or write the pipeline by hand.`,
       );
 }

@@ -580,6 +580,88 @@ describe('doubts', () => {
     expect(() => draft(files)).toThrow('No version of shop');
   });
 
+  it('takes a dependency that is the only image only if it is named', () => {
+    const files = forEach(BOTH, name => ({
+      [`${name}.yaml`]: { redis: { image: 'acme/redis:7' } },
+    }));
+    const stages = BOTH.map(name => ({ name, path: `${name}.yaml` }));
+    expect(() => draft(files)).toThrow('If CI passes the version');
+    expect(() => draft(files, { stages })).toThrow('If CI passes the version');
+    expect(answersTo(files, { component: 'gitops' })).toEqual(['acme/redis']);
+    expect(draft(files, { image: 'acme/redis' }).names).toEqual(BOTH);
+  });
+
+  it('proposes no image of a nested key or a Compose file that is unrelated', () => {
+    const files = {
+      'values-prod.yaml': { database: { image: 'postgres:17' } },
+      'compose/shop.yml': { services: { shop: { image: 'shop:1' } } },
+      'cart.yaml': deployment('cart', 'acme/cart:1'),
+    };
+    expect(answersTo(files)).toEqual(['acme/cart']);
+  });
+
+  it("does not take a word of another chart's name for an environment", () => {
+    const files = forEach(['shop', 'staging-manager'], name => ({
+      [`${name}/Chart.yaml`]: { name },
+      [`${name}/values.yaml`]: { image: 'acme/unset' },
+    }));
+    expect(() => draft(files)).toThrow('No environment found');
+  });
+
+  it("proposes a chart's defaults as production, if no stage is", () => {
+    const values = { image: { repository: IMAGE, tag: '1.0.0' } };
+    const files = {
+      ...CHART,
+      ...forEach(['', '-test', '-staging'], suffix => ({
+        [`chart/values${suffix}.yaml`]: values,
+      })),
+    };
+    expect(answersTo(files)).toContain(
+      'test=chart/values-test.yaml staging=chart/values-staging.yaml production=chart/values.yaml',
+    );
+  });
+
+  it("proposes the overlays with unknown names that set all components' versions", () => {
+    const files = {
+      ...overlays([], 'shop/'),
+      ...forEach(['blue', 'prod'], name => ({
+        [`${name}/shop/kustomization.yaml`]: { resources: ['../../shop/base'] },
+        [`${name}/kustomization.yaml`]: {
+          resources: ['shop'],
+          images: [{ name: IMAGE, newTag: '1.0.0' }],
+        },
+      })),
+    };
+    expect(answersTo(files)).toEqual(['blue=blue prod=prod', 'prod=prod']);
+  });
+
+  it('asks for the image if a global repository is only the prefix of images', () => {
+    const files = {
+      'shop/values-prod.yaml': {
+        global: { repository: 'acme/shop', tag: '1.0.0' },
+        database: { image: 'postgres:17' },
+      },
+    };
+    expect(answersTo(files)).toEqual(['<image>', 'postgres']);
+    expect(draft(files, { image: 'acme/shop/api' }).prod.update).toMatchObject({
+      path: 'shop/values-prod.yaml',
+    });
+  });
+
+  it('asks for an image whose name is a placeholder, and sets only its tag', () => {
+    const image = { name: 'tool_replace_me', tag: '1.0.0' };
+    const files = { 'prod.yaml': { shop: { image }, cart: { image } } };
+    expect(answersTo(files)).toEqual(['<image>']);
+    expect(JSON.stringify(draft(files, { image: IMAGE }).prod)).not.toContain(
+      'cart',
+    );
+  });
+
+  it('reads a list of images with names and tags', () => {
+    const files = { 'prod.yaml': { images: [{ name: `${IMAGE}:1.0.0` }] } };
+    expect(draft(files).names).toEqual(['prod']);
+  });
+
   it('stops at unknown names, until the stages are listed', () => {
     const files = overlays(['blue', 'green']);
     const stages = ['green', 'blue'].map(name => ({

@@ -60,8 +60,17 @@ export function findStages(
     },
     guess,
   );
-  const matching = candidates.filter(({ field }) =>
-    places.some(place => place.field === field),
+  const ownPlaces = namedAfter(places, component);
+  // The `staging` in a chart named `staging-manager` is not an environment.
+  const isOtherChart = ({ field, environment }: Candidate) =>
+    named.length === 0 &&
+    environment.words.length > 1 &&
+    environment.rest.join() === 'values.yaml' &&
+    isChartDefault(field.file, repository) &&
+    ownPlaces.length > 0 &&
+    !ownPlaces.some(it => it.field === field);
+  const matching = candidates.filter(
+    it => places.some(({ field }) => field === it.field) && !isOtherChart(it),
   );
   const own = withoutOverridden(
     named.length > 0 ? matching : withoutOtherComponents(matching, search),
@@ -78,7 +87,6 @@ export function findStages(
   const outside = everywhere.filter(
     it => !inFolder.includes(it) && it.field.repository === artifact.repository,
   );
-  const ownPlaces = namedAfter(places, component);
   // Another team's image can have the same last segment.
   const others = otherPlaces(
     [...places, ...outside],
@@ -102,9 +110,17 @@ export function findStages(
         !it.field.isInherited &&
         mentions(it.field.path, component),
     );
-    const unassigned = (ownPlaces.length > 0 ? ownPlaces : places).filter(
-      isUnassigned,
-    );
+    // An overlay that sets the version of all its components is named after none.
+    const setsOwn = ({ field }: Place) =>
+      !field.isInherited &&
+      repository.overlays
+        .find(it => it.folder === field.path)
+        ?.bases.some(base => ownPlaces.some(it => it.field.path === base));
+    const unassigned = places
+      .filter(
+        it => ownPlaces.length === 0 || ownPlaces.includes(it) || setsOwn(it),
+      )
+      .filter(isUnassigned);
     const doubtful =
       stages.length > 0 || unassigned.some(it => others.includes(it))
         ? unique([...unassigned, ...variants])
@@ -170,14 +186,18 @@ function otherPlaces(places: Place[], stages: Stage[], repository: Repository) {
       inputsOf(place).filter(file => file !== place.field.file),
     ),
   );
-  const isChartDefault = (file: string) =>
-    posix.basename(file) === 'values.yaml' &&
-    repository.manifests.inFile(posix.join(file, '../Chart.yaml')).length > 0;
   return places.filter(
     ({ field }) =>
       !written.includes(field.file) &&
       !inputs.has(field.file) &&
-      !isChartDefault(field.file),
+      !isChartDefault(field.file, repository),
+  );
+}
+
+function isChartDefault(file: string, { manifests }: Repository): boolean {
+  return (
+    posix.basename(file) === 'values.yaml' &&
+    manifests.inFile(posix.join(file, '../Chart.yaml')).length > 0
   );
 }
 
@@ -191,16 +211,12 @@ function assertCertain(
   { branch, component }: { branch: string; component: string },
 ) {
   const hasProduction = stages.some(it => namesProduction(wordsOf(it.name)));
-  // Production can also be the base of the other environments.
+  // Production can also be the base of the other environments, or a chart's defaults.
   const isDeployable = (place: Place) =>
     !place.field.tag?.includes('${') &&
     !NO_STAGE.test(place.field.path) &&
     (others.includes(place) ||
-      (!hasProduction &&
-        stages.length > 0 &&
-        place.field.tag &&
-        place.field.path !== place.field.file) ||
-      (!hasProduction && stages.length === 1 && place.field.tag));
+      (!hasProduction && stages.length > 0 && place.field.tag));
   const deployable = doubtful.filter(isDeployable).map(({ field }) => field);
   const isWrapper = ({ path, isInherited }: VersionField) =>
     isInherited &&

@@ -57,7 +57,9 @@ export function imageValues(value: unknown, key: Key = []): ImageValue[] {
   const image = parseReference(text);
   // Keys such as `diskImage` also name machine images, which have no tag.
   const name = `${key.at(-1)}`;
-  const isImageKey = name === 'image' || (/image$/i.test(name) && image?.tag);
+  const isListed = name === 'name' && key.at(-3) === 'images';
+  const isImageKey =
+    name === 'image' || ((isListed || /image$/i.test(name)) && image?.tag);
   return image && (isOverride || isImageKey)
     ? [{ key, ...image, prefix: `${alias}${image.repository}:` }]
     : [];
@@ -98,8 +100,11 @@ function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
   }
   const [tag, digest] = textAt(map, tagKey ?? '')?.split('@') ?? [];
   const registry = textAt(map, 'registry');
-  // The registry is then set outside of these values.
-  const isPartial = map.registry === '' && !name?.includes('/');
+  // The registry or name is set elsewhere, or templates append each image's name.
+  const isPartial =
+    /replace[_-]?me$/i.test(name ?? '') ||
+    (map.registry === '' && !name?.includes('/')) ||
+    (key.at(-1) === 'global' && name === map.repository);
   return {
     key: [...key, field],
     repository:

@@ -81,7 +81,9 @@ function listedCharts(manifest: Manifest): VersionField[] {
 
 function isValuesFile(file: string, { controllers }: Repository): boolean {
   return (
-    !/(^|\/)(\.|docker-compose|kustomization\.|skaffold)/.test(file) ||
+    !/(^|\/)(\.|docker-compose|compose[./]|kustomization\.|skaffold)/.test(
+      file,
+    ) ||
     // Folders such as `.helm` have values, but those of `.github` are for CI.
     /^(?!\.git).*\/values[^/]*$/.test(file) ||
     controllers.some(({ valueFiles }) => valueFiles.includes(file))

@@ -170,6 +170,11 @@ it.each<[string, Files, string]>([
     `it also changes ${IMAGE}-admin in Pod web`,
   ],
   [
+    'images in a folder with its name change too',
+    chart([IMAGE, `${IMAGE}/api`, `${IMAGE}/ui`].map(it => `${it}:${TAG}`)),
+    `it also changes ${IMAGE}/api in Pod web, ${IMAGE}/ui in Pod web`,
+  ],
+  [
     'a dependency is remote',
     chart([`${IMAGE}:${TAG}`], {
       dependencies: [

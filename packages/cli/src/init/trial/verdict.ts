@@ -78,9 +78,12 @@ export function judgeOwn(
   const isNew = ({ tag, digest }: (typeof images)[number]) =>
     digest ? digest === TRIAL.digest : tag === TRIAL.tag;
   const others = changed.filter(it => !isOwn(it));
-  // shop-migrations can belong to shop, and shop-admin to another component.
+  // shop-migrations and shop/worker can belong to shop, or to another component.
   const foreign = others.find(
-    it => !mentions(lastSegment(it.repository), component),
+    it => !mentions(it.repository.split('/').slice(-2).join('/'), component),
+  );
+  const alsoChanged = unique(
+    others.map(it => `${it.repository} in ${it.object}`),
   );
   const wrong = changed.find(it => isOwn(it) && !isNew(it));
   const stale = images.find(it => isOwn(it) && !isNew(it));
@@ -101,8 +104,9 @@ export function judgeOwn(
     const doubt =
       (stale &&
         `only some containers change: ${stale.object} keeps ${stale.text}`) ??
-      others.map(it => `it also changes ${it.repository} in ${it.object}`)[0] ??
-      gapIn(after);
+      (others.length > 0
+        ? `it also changes ${alsoChanged.join(', ')}`
+        : gapIn(after));
     return doubt
       ? notChecked(doubt)
       : {
