@@ -45,7 +45,10 @@ export function run(
     return [
       title,
       ...(automationPaused ? [`  ${AUTOMATION_PAUSED}`] : []),
-      ...document.errors.map(it => `  Line ${it.line}: ${it.message}`),
+      ...document.errors.map(
+        ({ line, message }) =>
+          `  ${line > 0 ? `Line ${line}: ` : ''}${message}`,
+      ),
       '',
       ...table([['STAGE', 'VERSION', 'STATE', 'DETAILS'], ...rows]),
       ...otherCauses(stages),

@@ -217,3 +217,21 @@ describe('the suggested version', () => {
     expect(suggested({ promotions: both })).toBe('f3');
   });
 });
+
+describe('a failed first promotion', () => {
+  it('is suggested again, instead of the version that git already has', () => {
+    const place = { stage: 'prod', repository: 'gitops', branch: 'main' };
+    const first = {
+      freight: [mid, fresh],
+      current: [],
+      promotions: [went('f3', 'Failed')],
+    };
+    expect(suggested(first)).toBe('f2');
+    expect(
+      suggested({
+        ...first,
+        desiredStates: [{ ...place, fields: [], freight: ['f2'] }],
+      }),
+    ).toBe('f3');
+  });
+});

@@ -1,4 +1,5 @@
 import { decideTogether } from '../decision/together';
+import { desiredStatesOf } from '../desired/outsideChanges';
 import {
   compareFreight,
   freightVersion,
@@ -104,7 +105,7 @@ export function suggestFreight(options: {
 
 /**
  * Returns a filter that drops suspect freight, and failed freight unless all the
- * rest has failed.
+ * rest has failed or is already in git.
  */
 function suggestible(
   { index, stage }: Selection,
@@ -116,7 +117,10 @@ function suggestible(
   const isTrusted = (freight: FreightWithStatus) => !index.isSuspect(freight);
   const isGood = (freight: FreightWithStatus) =>
     isTrusted(freight) && !failed.has(freight.id);
-  if (newer.some(isGood)) {
+  const inGit = desiredStatesOf(index.snapshot, stage.name).flatMap(
+    state => state.freight,
+  );
+  if (newer.some(freight => isGood(freight) && !inGit.includes(freight.id))) {
     return isGood;
   }
   requireNewerFreight(index.snapshot, stage.name, stage.freight);

@@ -43,6 +43,17 @@ describe('the actual version', () => {
     expect(actual({ current: [] })).toBeUndefined();
   });
 
+  it('is unknown if git cannot be read after an outside change', () => {
+    const change = {
+      commit: 'abc',
+      author: 'Ada',
+      committedAt: '2026-01-04T00:00:00.000Z',
+      replaced: ['3'],
+    };
+    const desired = inGit({ error: 'Timed out.', change });
+    expect(actual({ desired })).toBeUndefined();
+  });
+
   it('can be a value that matches no version', () => {
     expect(actual({ desired: inGit({ value: 'debug' }) })).toEqual({
       freight: [],

@@ -36,7 +36,13 @@ export function actualVersion(
   { current, overwritten = [], desired = [], targets }: StageVersions,
   freight: ReadonlyArray<Pick<Freight, 'id' | 'origin'>>,
 ): ActualVersion | undefined {
-  const promoted = { freight: current.map(entry => entry.freight) };
+  // While git cannot be read, what an outside change replaced stays replaced.
+  const replaced = desired.flatMap(({ error, change }) =>
+    error === undefined ? [] : change?.replaced ?? [],
+  );
+  const promoted = {
+    freight: current.map(it => it.freight).filter(id => !replaced.includes(id)),
+  };
   const originOf = (id: string) => freight.find(it => it.id === id)?.origin;
   const used = new Set<ActualVersion['source']>();
   const versionsOf = (name?: string, running?: HeldVersions): HeldVersions => {
