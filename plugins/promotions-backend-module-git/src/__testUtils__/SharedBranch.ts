@@ -94,7 +94,7 @@ export async function startOnBranch(
       },
     },
   });
-  const { items } = await backend.client.listPipelines({});
+  const { items } = await backend.client.listPipelines({ limit: 100 });
   return {
     backend,
     documents,

@@ -10,11 +10,12 @@ import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateO
 import { pushesToGit } from '../../execution/desiredState/destinations';
 import { groupBy } from '../../lib/groupBy';
 import { messageOf } from '../../lib/messageOf';
+import { unaffectedStates } from './unaffectedStates';
 
 /** Number of pipelines that are observed, and repositories polled, at a time. */
 const CONCURRENCY = 3;
-/** Above this number of new commits, every stage on the branch is observed. */
-const MAX_COMMITS = 1_000;
+/** Pipelines that are observed at a start, and again with each poll, although their state is stored. */
+const FIRST_OBSERVATIONS = 10;
 /** An unknown state can have a cause outside its repository, such as a grant. */
 const ROUNDS_BETWEEN_RETRIES = 10;
 
@@ -32,6 +33,11 @@ export class DesiredStatePoller {
   readonly #queued = new Map<string, Promise<boolean>>();
   readonly #observations = pLimit(CONCURRENCY);
   readonly #polls = pLimit(CONCURRENCY);
+  /** Pipelines whose first observation waits for a poll. */
+  readonly #postponed = new Set<string>();
+  /** The pipelines that had a stored state when this process started. */
+  #observedEarlier?: Promise<Set<string>>;
+  #firstObservations = 0;
   #round = 0;
   #isStopped = false;
 
@@ -45,14 +51,17 @@ export class DesiredStatePoller {
   watch(pipelineId: string, { stages }: Pipeline): void {
     const pushing = stages.filter(pushesToGit);
     const document = JSON.stringify(pushing);
-    if (document !== (this.#documents.get(pipelineId) ?? '[]')) {
-      this.#documents.set(pipelineId, document);
-      void this.#observe(pipelineId);
+    const known = this.#documents.get(pipelineId);
+    if (document === (known ?? '[]')) {
+      return;
     }
+    this.#documents.set(pipelineId, document);
+    void (known ? this.#observe(pipelineId) : this.#observeFirst(pipelineId));
   }
 
   forget(pipelineId: string): void {
     this.#documents.delete(pipelineId);
+    this.#postponed.delete(pipelineId);
   }
 
   stop(): void {
@@ -72,6 +81,8 @@ export class DesiredStatePoller {
         this.#polls(() => this.#poll(group)),
       ),
     );
+    const next = [...this.#postponed].slice(0, FIRST_OBSERVATIONS);
+    await Promise.all(next.map(id => this.#observe(id)));
   }
 
   /** Polls a repository that has received a push. Never throws. */
@@ -116,29 +127,28 @@ export class DesiredStatePoller {
       const since = (row: Row) =>
         this.#checked.get(keyOf(row)) ?? (row.error ? '' : row.searchedCommit);
       const results = [];
-      for (const group of groupBy(rows, it => `${it.branch} ${since(it)}`)) {
-        const [{ branch }] = group;
-        const after = since(group[0]);
+      for (const onBranch of groupBy(rows, it => it.branch)) {
+        const [{ branch }] = onBranch;
         const head = heads.get(branch) ?? 'missing';
-        const log =
-          after && after !== head && heads.has(branch)
-            ? await files.open({ ...query, branch, head }, async git =>
-                /^\w+$/.test(after) && (await git.contains(head, after))
-                  ? git.log({ after, to: head, limit: MAX_COMMITS })
-                  : undefined,
+        const behind = onBranch.filter(row => since(row) !== head);
+        const groups = groupBy(
+          behind.filter(({ error }) => error === undefined),
+          row => since(row) ?? '',
+        )
+          .map(states => ({ after: since(states[0]) ?? '', states }))
+          .filter(({ after }) => /^\w+$/.test(after));
+        const unaffected = new Set(
+          groups.length > 0 && heads.has(branch)
+            ? await files.open({ ...query, branch, head }, git =>
+                unaffectedStates(git, head, groups),
               )
-            : undefined;
-        const changed = new Set(log?.flatMap(({ paths }) => paths));
-        const isUnaffected = ({ error, fields }: Row) =>
-          log &&
-          log.length < MAX_COMMITS &&
-          error === undefined &&
-          !fields.some(({ path }) => changed.has(path));
+            : [],
+        );
         results.push(
-          ...group.map(row => ({
+          ...onBranch.map(row => ({
             row,
             outcome: head,
-            isDue: after !== head && !isUnaffected(row),
+            isDue: since(row) !== head && !unaffected.has(row),
           })),
         );
       }
@@ -146,7 +156,24 @@ export class DesiredStatePoller {
     });
   }
 
+  /** At a start, all pipelines are new. Polls keep a stored state current, so most can wait. */
+  async #observeFirst(pipelineId: string): Promise<void> {
+    this.#observedEarlier ??= this.store.listDesiredStates().then(
+      rows => new Set(rows.map(row => row.pipelineId)),
+      () => new Set(),
+    );
+    if (
+      (await this.#observedEarlier).has(pipelineId) &&
+      ++this.#firstObservations > FIRST_OBSERVATIONS
+    ) {
+      this.#postponed.add(pipelineId);
+    } else {
+      await this.#observe(pipelineId);
+    }
+  }
+
   #observe(pipelineId: string): Promise<boolean> {
+    this.#postponed.delete(pipelineId);
     return this.#once(`pipeline ${pipelineId}`, this.#observations, () =>
       this.observer.observe(pipelineId, { fresh: false }),
     );
