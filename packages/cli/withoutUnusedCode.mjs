@@ -1,5 +1,7 @@
 // An esbuild plugin that removes code which the program never uses, but which
-// esbuild cannot remove by itself. Every start would load it.
+// esbuild cannot remove by itself. Every start would load it. Without the
+// plugin, the bundle has 21 MB instead of 6.5 MB, and imports the native
+// `fsevents`, which cannot be bundled.
 import { readFileSync } from 'node:fs';
 
 export const withoutUnusedCode = {
