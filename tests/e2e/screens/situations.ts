@@ -105,6 +105,7 @@ function situationsOf(
     ...failed,
     phase: 'Aborted',
     message: 'Aborted by rita.',
+    cause: undefined,
   } as const;
   const partway = (last: Promotion) => ({
     lastPromotion: { ...last, desiredState: 'Changed' as const },

@@ -22,7 +22,7 @@ interface Options {
  * used. Never throws.
  */
 export class InputRefresher {
-  /** By entity. Concurrent callers share a read, and a failed one is not repeated at once. */
+  /** By entity or pipeline. Concurrent callers share a read, and a failed one is not repeated at once. */
   readonly #reads = new LRUCache<string, { at: Date; done: Promise<boolean> }>({
     max: MAX_CACHED_READS,
   });
@@ -34,20 +34,20 @@ export class InputRefresher {
     summary: PipelineSummary,
     { registries }: { registries: boolean },
   ): Promise<boolean> {
-    const { pollRegistries, now } = this.options;
+    const { now } = this.options;
     if (summary.state === 'Archived') {
       return false;
     }
     const before = new Date(now().getTime() - MAX_AGE_MS);
     const results = await Promise.all([
       this.#readDocuments(summary, before),
-      registries && this.#waitFor(pollRegistries(summary.id, before)),
+      registries && this.#pollRegistries(summary.id, before),
     ]);
     return results.includes(true);
   }
 
   #readDocuments({ entityRef, document }: PipelineSummary, before: Date) {
-    const { readDocuments, now } = this.options;
+    const { readDocuments } = this.options;
     // Local files and templates have no URL, and are read by every sync.
     if (
       !readDocuments ||
@@ -56,11 +56,27 @@ export class InputRefresher {
     ) {
       return false;
     }
-    let read = this.#reads.get(entityRef);
+    return this.#shared(entityRef, before, () =>
+      readDocuments(entityRef).then(() => true),
+    );
+  }
+
+  #pollRegistries(pipelineId: string, before: Date) {
+    return this.#shared(pipelineId, before, async () => {
+      const isPolled = await this.options.pollRegistries(pipelineId, before);
+      if (!isPolled) {
+        // Its last check can expire sooner than this entry.
+        this.#reads.delete(pipelineId);
+      }
+      return isPolled;
+    });
+  }
+
+  #shared(key: string, before: Date, work: () => Promise<boolean>) {
+    let read = this.#reads.get(key);
     if (!read || read.at < before) {
-      const done = this.#waitFor(readDocuments(entityRef).then(() => true));
-      read = { at: now(), done };
-      this.#reads.set(entityRef, read);
+      read = { at: this.options.now(), done: this.#waitFor(work()) };
+      this.#reads.set(key, read);
     }
     return read.done;
   }

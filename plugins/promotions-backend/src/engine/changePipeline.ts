@@ -205,6 +205,15 @@ export type Decide<T> = (
   now: Date,
 ) => Change<T> | Promise<Change<T>>;
 
+interface ChangeOptions extends ReadOptions {
+  /** The lease of the writing worker. Nothing is written once it is lost. */
+  holder?: LeaseRef;
+  /** Leaves the whole pass to the queue if events are pending. */
+  deferEvents?: boolean;
+  /** Starts promotions without polling their registries first. */
+  skipRegistries?: boolean;
+}
+
 /**
  * The only way to change a pipeline: reads a snapshot, computes the desired
  * one, plans the consequences, and writes the difference if the revision is
@@ -212,20 +221,14 @@ export type Decide<T> = (
  * if a promotion would start from an outdated document or tag listing.
  *
  * @param decide - must be pure, because it may be called several times
- * @param options - the snapshot is `partial` by default. `holder` is the lease
- * of the writing worker; nothing is written once that lease is lost.
- * `deferEvents` leaves the whole pass to the queue if events are pending
+ * @param options - the snapshot is `partial` by default
  * @throws LeaseLostError if the lease is lost
  */
 export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  {
-    holder,
-    deferEvents,
-    ...options
-  }: ReadOptions & { holder?: LeaseRef; deferEvents?: boolean } = {},
+  { holder, deferEvents, skipRegistries, ...options }: ChangeOptions = {},
 ): Promise<T> {
   let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
@@ -248,9 +251,11 @@ export async function changePipeline<T>(
     if (promotions.length > 0 && !isRefreshed) {
       isRefreshed = true;
       // Freight that this change creates cannot be outdated.
-      const registries = before.freight.some(({ id }) =>
-        promotions.some(({ freight }) => freight.includes(id)),
-      );
+      const registries =
+        !skipRegistries &&
+        before.freight.some(({ id }) =>
+          promotions.some(({ freight }) => freight.includes(id)),
+        );
       if (await access.refresher?.refresh(before.summary, { registries })) {
         continue;
       }

@@ -14,8 +14,8 @@ import { unaffectedStates } from './unaffectedStates';
 
 /** Number of pipelines that are observed, and repositories polled, at a time. */
 const CONCURRENCY = 3;
-/** Pipelines that are observed at a start, and again with each poll, although their state is stored. */
-const FIRST_OBSERVATIONS = 10;
+/** Limits the pipelines without a known change that a start or a poll observes. */
+const MAX_ROUTINE_OBSERVATIONS = 10;
 /** An unknown state can have a cause outside its repository, such as a grant. */
 const ROUNDS_BETWEEN_RETRIES = 10;
 
@@ -33,7 +33,7 @@ export class DesiredStatePoller {
   readonly #queued = new Map<string, Promise<boolean>>();
   readonly #observations = pLimit(CONCURRENCY);
   readonly #polls = pLimit(CONCURRENCY);
-  /** Pipelines whose first observation waits for a poll. */
+  /** Pipelines without a known change, which later polls observe a few at a time. */
   readonly #postponed = new Set<string>();
   /** The pipelines that had a stored state when this process started. */
   #observedEarlier?: Promise<Set<string>>;
@@ -81,7 +81,7 @@ export class DesiredStatePoller {
         this.#polls(() => this.#poll(group)),
       ),
     );
-    const next = [...this.#postponed].slice(0, FIRST_OBSERVATIONS);
+    const next = [...this.#postponed].slice(0, MAX_ROUTINE_OBSERVATIONS);
     await Promise.all(next.map(id => this.#observe(id)));
   }
 
@@ -137,13 +137,14 @@ export class DesiredStatePoller {
         )
           .map(states => ({ after: since(states[0]) ?? '', states }))
           .filter(({ after }) => /^\w+$/.test(after));
-        const unaffected = new Set(
+        const { untouched = [], sameValues = [] } =
           groups.length > 0 && heads.has(branch)
             ? await files.open({ ...query, branch, head }, git =>
                 unaffectedStates(git, head, groups),
               )
-            : [],
-        );
+            : {};
+        sameValues.forEach(row => this.#postponed.add(row.pipelineId));
+        const unaffected = new Set([...untouched, ...sameValues]);
         results.push(
           ...onBranch.map(row => ({
             row,
@@ -164,7 +165,7 @@ export class DesiredStatePoller {
     );
     if (
       (await this.#observedEarlier).has(pipelineId) &&
-      ++this.#firstObservations > FIRST_OBSERVATIONS
+      ++this.#firstObservations > MAX_ROUTINE_OBSERVATIONS
     ) {
       this.#postponed.add(pipelineId);
     } else {

@@ -1,10 +1,6 @@
 import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
-import {
-  hasValue,
-  pathsOf,
-  withValues,
-} from '../../execution/desiredState/fieldValues';
+import { pathsOf, withValues } from '../../execution/desiredState/fieldValues';
 
 /** Above this number of new commits, every stage on the branch is observed. */
 const MAX_COMMITS = 1_000;
@@ -14,9 +10,9 @@ const MAX_LOGS = 5;
 /**
  * Finds the desired states of one branch that its new commits leave as they are.
  *
- * After a start, each stage may have been read at another commit. The smaller
- * groups are then compared by their values, with one process. That leaves a
- * change that was reverted meanwhile to the stage's next observation.
+ * After a start or many promotions, each stage may have been read at another
+ * commit. The smaller groups are then compared by their values, with one
+ * process. Those in `sameValues` can have had a change that was reverted.
  *
  * @param groups - the states, grouped by the commit that they were last read at
  */
@@ -24,12 +20,13 @@ export async function unaffectedStates<State extends StoredDesiredState>(
   git: HistoryReader,
   head: string,
   groups: Array<{ after: string; states: State[] }>,
-): Promise<State[]> {
+): Promise<{ untouched: State[]; sameValues: State[] }> {
   const sorted = [...groups].sort((a, b) => b.states.length - a.states.length);
-  const unaffected: State[] = [];
+  const untouched: State[] = [];
+  const sameValues: State[] = [];
   for (const { after, states } of sorted.slice(0, MAX_LOGS)) {
     const changed = await changedPaths(git, after, head);
-    unaffected.push(
+    untouched.push(
       ...states.filter(
         ({ fields }) => changed && !fields.some(it => changed.has(it.path)),
       ),
@@ -41,11 +38,15 @@ export async function unaffectedStates<State extends StoredDesiredState>(
   for (const state of others) {
     // The observation reports a file that cannot be parsed.
     const read = await withValues(state.fields, files).catch(() => undefined);
-    if (read?.every(field => hasValue(state.fields, field))) {
-      unaffected.push(state);
+    const isSame = read?.every(
+      ({ value, image }, n) =>
+        value === state.fields[n].value && image === state.fields[n].image,
+    );
+    if (isSame) {
+      sameValues.push(state);
     }
   }
-  return unaffected;
+  return { untouched, sameValues };
 }
 
 /** Returns undefined if the history is too long, or does not have the commit. */

@@ -206,7 +206,7 @@ describeEachDatabase('a shared poll', databases => {
         now: () => new Date(),
       },
       logger: mockServices.logger.mock(),
-      gathering: new WriteBatcher(),
+      batcher: new WriteBatcher(),
     });
     const ref = { pipelineId: 'p', stage: 'dev', key: 'k' };
     await shared.wake('p', 'dev');

@@ -43,10 +43,10 @@ export class PollCoordinator {
         now(): Date;
       };
       logger: LoggerService;
-      gathering: WriteBatcher;
+      batcher: WriteBatcher;
     },
   ) {
-    const { access, gathering } = options;
+    const { access, batcher } = options;
     const shared = { cache: false, maxBatchSize: MAX_BATCH_SIZE };
     this.#claims = new DataLoader(
       async requests =>
@@ -63,7 +63,7 @@ export class PollCoordinator {
         });
         return outcomes.map(() => true);
       },
-      { ...shared, batchScheduleFn: gathering.schedule },
+      { ...shared, batchScheduleFn: batcher.schedule },
     );
   }
 

@@ -66,14 +66,14 @@ export class Watcher {
   ) {
     const { probes, concurrency } = options;
     const { store } = probes.access;
-    const gathering = new WriteBatcher();
+    const batcher = new WriteBatcher();
     this.#scheduler = new KeyedScheduler(concurrency);
-    this.#coordinator = new PollCoordinator({ ...probes, gathering });
-    this.#limiter = new RequestLimiter(concurrency, gathering);
+    this.#coordinator = new PollCoordinator({ ...probes, batcher });
+    this.#limiter = new RequestLimiter(concurrency, batcher);
     this.#inputs = new ProbeInputs(store);
     const extended = new DataLoader<Observation, boolean>(
       found => store.extendConditions([...found]),
-      { cache: false, batchScheduleFn: gathering.schedule },
+      { cache: false, batchScheduleFn: batcher.schedule },
     );
     this.#probes = {
       ...probes,

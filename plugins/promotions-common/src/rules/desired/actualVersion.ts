@@ -9,6 +9,7 @@ import {
   TargetFacts,
 } from '../../model';
 import { compareFreight, overwrittenFreight } from '../../versions';
+import { isReplacedIn } from './outsideChanges';
 import {
   desiredStateViews,
   desiredFact,
@@ -37,11 +38,11 @@ export function actualVersion(
   freight: ReadonlyArray<Pick<Freight, 'id' | 'origin'>>,
 ): ActualVersion | undefined {
   // While git cannot be read, what an outside change replaced stays replaced.
-  const replaced = desired.flatMap(({ error, change }) =>
-    error === undefined ? [] : change?.replaced ?? [],
-  );
+  const unreadable = desired.filter(({ error }) => error !== undefined);
   const promoted = {
-    freight: current.map(it => it.freight).filter(id => !replaced.includes(id)),
+    freight: current
+      .map(it => it.freight)
+      .filter(id => !isReplacedIn(unreadable, id)),
   };
   const originOf = (id: string) => freight.find(it => it.id === id)?.origin;
   const used = new Set<ActualVersion['source']>();

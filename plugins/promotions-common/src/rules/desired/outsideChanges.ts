@@ -136,7 +136,12 @@ export function isReplacedOutside(
   snapshot: Pick<PipelineSnapshot, 'desiredStates'>,
   { stage, freight }: Pick<CurrentFreight, 'stage' | 'freight'>,
 ): boolean {
-  return desiredStatesOf(snapshot, stage).some(({ change }) =>
-    change?.replaced.includes(freight),
-  );
+  return isReplacedIn(desiredStatesOf(snapshot, stage), freight);
+}
+
+export function isReplacedIn(
+  states: Array<Pick<DesiredState, 'change'>>,
+  freight: string,
+): boolean {
+  return states.some(({ change }) => change?.replaced.includes(freight));
 }
