@@ -86,7 +86,7 @@ function isSameTarget(a: PendingEvent | TargetState, b: PendingEvent): boolean {
   return a.stage === b.stage && a.target === b.target;
 }
 
-/** What a target reports, without the revision, the times and the texts. */
+/** Serializes the status of a target, omitting revisions, times and messages. */
 function statusOf(state: TargetState): string {
   const reports: TargetReport[] = [state, ...(state.reports ?? [])];
   return JSON.stringify(
