@@ -5,7 +5,7 @@ import { conditions } from '../tables/conditions';
 import { WaitingStore } from './WaitingStore';
 
 describeEachDatabase('WaitingStore', databases => {
-  it('finds waiting work only by its pull request, commit or repository', async () => {
+  it('finds waiting work only by its pull request, commit or due time', async () => {
     const { store, engine, id, clock, ...setup } = await createTestEngine(
       databases,
     );
@@ -52,14 +52,10 @@ describeEachDatabase('WaitingStore', databases => {
     expect(await waiting.waitingAfter('abc', ['merge'])).toEqual([id]);
     expect(await waiting.waitingAfter('def', ['merge'])).toEqual([]);
     expect(await waiting.waitingAfter('abc', ['other'])).toEqual([]);
-    expect(await waiting.findCheckResults('acme/a', clock.now)).toMatchObject([
+    expect(await waiting.waitingAfter('commit', ['merge'])).toEqual([]);
+    expect(await waiting.scheduledChecks(clock.now)).toMatchObject([
       { pipelineId: id, gate: 'ci' },
     ]);
-    expect(await waiting.findCheckResults('acme/%', clock.now)).toEqual([]);
-    expect(await waiting.awaitingFirstResult(clock.now)).toEqual([]);
-    await store.database.write(async tx => {
-      await tx(checks.name).update({ answer: null });
-    });
-    expect(await waiting.awaitingFirstResult(clock.now)).toEqual([id]);
+    expect(await waiting.scheduledChecks(new Date('2031-01-01'))).toEqual([]);
   });
 });

@@ -1,7 +1,6 @@
 import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Knex } from 'knex';
 import { Database } from '../database';
-import { isPostgres } from '../sql/dialect';
+import { fromJson } from '../sql/rows';
 import { markDue } from '../scheduling/due';
 import { wakeSteps, WORK } from '../leases/leases';
 import { runningSteps, STEPS } from '../steps/steps';
@@ -33,34 +32,38 @@ export class WaitingStore {
    */
   waitingAfter(commit: string, uses: string[]): Promise<string[]> {
     return this.database.single(async tx => {
-      const rows: Array<{ pipeline_id: string }> = await tx.union(
-        (['promotion', 'task'] as const).map(kind => {
-          const { table, isOpen } = WORK[kind];
-          const { table: steps, owner } = STEPS[kind];
-          return tx(table)
-            .whereRaw(isOpen)
-            .whereExists(runningSteps(tx, kind, uses, table))
-            .whereExists(
-              tx(steps)
-                .whereRaw('?? = ??', [owner, `${table}.id`])
-                .where(contains(tx, 'output', commit)),
-            )
-            .select('pipeline_id');
-        }),
+      const rows: Array<{ pipeline_id: string; output: string }> =
+        await tx.unionAll(
+          (['promotion', 'task'] as const).map(kind => {
+            const { table, isOpen } = WORK[kind];
+            const { table: steps, owner } = STEPS[kind];
+            const waiting = tx(table)
+              .whereRaw(isOpen)
+              .whereExists(runningSteps(tx, kind, uses, table))
+              .select('id', 'pipeline_id');
+            return tx(steps)
+              .join(waiting.as('waiting'), 'waiting.id', owner)
+              .whereNotNull('output')
+              .select('waiting.pipeline_id', 'output');
+          }),
+        );
+      const found = rows.filter(({ output }) =>
+        Object.values(fromJson<object>(output)).includes(commit),
       );
-      return rows.map(row => row.pipeline_id);
+      return [...new Set(found.map(row => row.pipeline_id))];
     });
   }
 
-  /** Returns the check results that are not due yet and contain the text. */
-  findCheckResults(
-    text: string,
+  /** Returns the checks that are in flight, or whose next request is not due. */
+  scheduledChecks(
     now: Date,
   ): Promise<Array<CheckAnswer & { pipelineId: string }>> {
     return this.database.single(async tx => {
-      const rows = await tx(checks.name)
-        .where('ask_again_at', '>', now.getTime())
-        .where(contains(tx, 'answer', text));
+      const rows = await tx(checks.name).where(
+        'ask_again_at',
+        '>',
+        now.getTime(),
+      );
       return rows.map(row => ({
         ...checks.fromRow(row),
         pipelineId: row.pipeline_id,
@@ -68,29 +71,9 @@ export class WaitingStore {
     });
   }
 
-  /**
-   * Returns the pipelines in which the first request of a check gate is in
-   * flight.
-   */
-  awaitingFirstResult(now: Date): Promise<string[]> {
-    return this.database.single(async tx =>
-      tx(checks.name)
-        .where('ask_again_at', '>', now.getTime())
-        .where({ answer: null, failures: 0 })
-        .pluck('pipeline_id'),
-    );
-  }
-
   wakeSteps(pipelineId: string, uses: string[]): Promise<void> {
     return this.database.write(async tx =>
       markDue(tx, await wakeSteps(tx, pipelineId, uses)),
     );
   }
-}
-
-function contains(tx: Knex, column: string, text: string): Knex.Raw {
-  return tx.raw(`${isPostgres(tx) ? 'strpos' : 'instr'}(??, ?) > 0`, [
-    column,
-    text,
-  ]);
 }

@@ -127,13 +127,10 @@ export class ForgeWebhooks {
       const query = !check.answer && findCheckQuery(snapshot, check);
       return query && queriesCommit(query, commit);
     };
-    // Query in this order to also find a response that arrives in between.
-    const pending = await waiting.awaitingFirstResult(access.now());
-    const results = await waiting.findCheckResults(key, access.now());
-    for (const pipelineId of new Set([
-      ...pending,
-      ...results.filter(isOutdated).map(item => item.pipelineId),
-    ])) {
+    const affected = (await waiting.scheduledChecks(access.now())).filter(
+      check => isOutdated(check) || (!check.answer && check.failures === 0),
+    );
+    for (const pipelineId of new Set(affected.map(it => it.pipelineId))) {
       await changePipeline(access, pipelineId, (snapshot, now) => ({
         next: withChecks(
           snapshot,
