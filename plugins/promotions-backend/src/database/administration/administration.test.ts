@@ -63,7 +63,9 @@ describeEachDatabase('policies', databases => {
     ).rejects.toThrow(ConflictError);
     await expect(
       store.updatePolicy({ ...second, name: 'automatic' }, NOW),
-    ).rejects.toThrow("Another policy is already named 'automatic'");
+    ).rejects.toThrow(
+      /^Another policy is already named 'automatic'. Choose a different name.$/,
+    );
     expect(await store.getPolicy('Y2')).toEqual(second);
   });
 

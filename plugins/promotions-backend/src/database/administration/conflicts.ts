@@ -43,7 +43,7 @@ export async function guardName(
       throw error;
     }
     const message = `Another ${kind} is already named '${name}'. Choose a different name.`;
-    throw withFieldErrors(new ConflictError(message, error), [
+    throw withFieldErrors(new ConflictError(message), [
       { path: 'name', message },
     ]);
   }
