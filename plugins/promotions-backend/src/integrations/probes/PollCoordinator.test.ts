@@ -148,6 +148,40 @@ describeEachDatabase('a shared poll', databases => {
     },
   );
 
+  it('runs soon after a restart with a shorter interval', async () => {
+    const subscriptions = [{ uses: 'list', config: {} }];
+    const document = pipeline({
+      origins: [{ name: 'app', creation: 'Automatic', subscriptions }],
+    });
+    const { id, store, access } = await createTestEngine(
+      await databases.create(),
+      { pipeline: document, now: () => new Date() },
+    );
+    const settleProbes = jest.spyOn(store, 'settleProbes');
+    const discover = jest.fn().mockResolvedValue({ artifacts: [] });
+    const source = {
+      uses: 'list',
+      description: '',
+      schema: z.unknown(),
+      discover,
+    };
+    const logger = mockServices.logger.mock();
+    const shared = { access, logger, outboundFor: () => nothing };
+    for (const [n, discoveryIntervalMs] of [86_400_000, 60_000].entries()) {
+      const watcher = new Watcher({
+        probes: { ...shared, secretsFor: noSecrets, source: () => undefined },
+        discovery: { ...shared, source: () => source, timeoutMs: 1_000 },
+        discoveryIntervalMs,
+        concurrency: 4,
+      });
+      watcher.watch(id, document, []);
+      await until(() => settleProbes.mock.calls.length > n).finally(() =>
+        watcher.stop(),
+      );
+    }
+    expect(discover).toHaveBeenCalledTimes(2);
+  });
+
   it('runs once across replicas', async () => {
     const setup = await setUp(await databases.create());
     const { watchers, document, id, asked: probed, looked: discovered } = setup;

@@ -282,17 +282,12 @@ export class Watcher {
   ): Promise<{ nextInMs: number } | undefined> {
     const { discoveryIntervalMs } = this.options;
     const key = originKey(pipelineId, origin);
-    const slowerMs = this.#slowerInterval(origin);
     const discovery = { ...this.options.discovery, routine };
-    return this.#coordinator.poll(
-      {
-        pipelineId,
-        stage: '',
-        key,
-        definition: origin,
-        holdMs:
-          discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS,
-      },
+    const inMs = this.#slowerInterval(origin) ?? discoveryIntervalMs;
+    const holdMs =
+      discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS;
+    const next = await this.#coordinator.poll(
+      { pipelineId, stage: '', key, definition: origin, holdMs },
       async () => {
         const startedAt = discovery.access.now().getTime();
         try {
@@ -315,9 +310,15 @@ export class Watcher {
         if (!routine) {
           this.#pollsOf(pipelineId, origin).checkedAt = startedAt;
         }
-        return { failures: 0, inMs: slowerMs ?? discoveryIntervalMs };
+        return { failures: 0, inMs };
       },
     );
+    if (next && next.nextInMs > inMs + holdMs) {
+      // The due time was stored under a longer interval.
+      await this.#coordinator.wake(pipelineId, '');
+      return { nextInMs: 1_000 };
+    }
+    return next;
   }
 
   #slowerInterval({ subscriptions }: Origin): number | undefined {
