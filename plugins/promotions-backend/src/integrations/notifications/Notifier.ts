@@ -130,6 +130,7 @@ export class Notifier {
       members: members.flatMap(member => member || []),
       version: found ? freightVersion(found) : undefined,
       promotion,
+      steps: promoted?.steps,
       run: isReported ? undefined : run,
       approval,
     };

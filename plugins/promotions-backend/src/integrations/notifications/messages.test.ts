@@ -171,6 +171,13 @@ describe('the owners', () => {
   });
 });
 
+it('reports a success without a declared wait only if it took a minute', () => {
+  const endedAt = (time: string) =>
+    ended('Succeeded', { finishedAt: `2026-11-21T${time}.000Z` });
+  expect(endedAt('00:00:59')).toBeUndefined();
+  expect(endedAt('00:01:00')?.payload.title).toContain('was promoted');
+});
+
 describe.each<Partial<Promotion>>([
   { rollback: { from: ['f0'] } },
   { rollbackOf: 'f0' },

@@ -5,6 +5,7 @@ import {
   PipelineName,
   Promotion,
   StageRun,
+  StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   localRequirementMessage,
@@ -55,6 +56,7 @@ export interface Subject {
   /** The freight, followed by the rest of its set. */
   members?: Freight[];
   promotion?: Promotion;
+  steps?: StepRecord[];
   /** The stage run that followed the promotion. */
   run?: StageRun;
   approval?: PendingApproval;
@@ -71,6 +73,9 @@ interface Draft {
   severity: NonNullable<NotificationSendOptions['payload']['severity']>;
   scope: string[];
 }
+
+/** Covers waits that no step declares, such as for checks before a merge. */
+const LONG_PROMOTION_MS = 60_000;
 
 const SEVERITY_BY_PHASE: Partial<
   Record<Promotion['phase'], Draft['severity']>
@@ -327,11 +332,8 @@ function promotionEnded(subject: Subject): Draft | undefined {
   if (succeeded && run && entry.kind === 'promotion.succeeded') {
     return undefined;
   }
-  const waited =
-    promotion.startedAt !== promotion.createdAt ||
-    (run !== undefined && run.finishedAt !== run.startedAt);
   const byPerson = promotion.trigger === 'person';
-  if (succeeded && !(byPerson && waited)) {
+  if (succeeded && !(byPerson && hasWaited(promotion, subject))) {
     return undefined;
   }
   return {
@@ -344,6 +346,19 @@ function promotionEnded(subject: Subject): Draft | undefined {
     severity: SEVERITY_BY_PHASE[promotion.phase] ?? 'high',
     scope: [promotion.id],
   };
+}
+
+/** Whether the requester had to wait before, during or after the steps. */
+function hasWaited(
+  { createdAt, startedAt, finishedAt = createdAt }: Promotion,
+  { steps = [], run }: Subject,
+): boolean {
+  return (
+    startedAt !== createdAt ||
+    Date.parse(finishedAt) - Date.parse(createdAt) >= LONG_PROMOTION_MS ||
+    steps.some(({ resumedAt }) => resumedAt) ||
+    run?.finishedAt !== run?.startedAt
+  );
 }
 
 /** Returns the user who requested the promotion, if any. */

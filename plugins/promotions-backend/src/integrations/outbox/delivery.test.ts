@@ -122,6 +122,28 @@ describeEachDatabase('outbox delivery', databases => {
     ]);
   });
 
+  it('notifies the requester of a success after a step has waited for a person', async () => {
+    const { fixture, told: sent } = await setUp({
+      targets: [],
+      promotion: { steps: [{ uses: 'wait-for-approval', id: 'review' }] },
+    });
+    const promotion = await fixture.promote('1.0.0');
+    await fixture.waitForMessage(promotion, /./);
+    const [freight] = promotion.freight;
+    await fixture.engine.approve(
+      fixture.id,
+      { stage: 'dev', freight, gate: 'step:review', decision: 'approve' },
+      RITA,
+    );
+    await until(async () => sent.of('promotion-ended').length > 0);
+    expect(sent.of('promotion-ended')).toMatchObject([
+      {
+        recipients: { entityRef: [ADA.ref] },
+        payload: { title: expect.stringContaining('was promoted to dev.') },
+      },
+    ]);
+  });
+
   it('notifies the requester if a promotion fails or another user aborts it', async () => {
     const { fixture, told: sent } = await setUp({
       promotion: {
