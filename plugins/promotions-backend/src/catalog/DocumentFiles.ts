@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   parsePipelineDocumentInSlices,
+  sentence,
   withExcerpts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createHash } from 'node:crypto';
@@ -41,7 +42,8 @@ export interface FileRequest {
 
 /** The result of reading and parsing a file. */
 export type FileContent =
-  | { kind: 'unchanged' }
+  /** With `errors`, the host is failing and the stored document stays in use. */
+  | { kind: 'unchanged'; errors?: DocumentError[] }
   | { kind: 'broken'; errors: DocumentError[] }
   | {
       kind: 'good';
@@ -97,6 +99,12 @@ export class DocumentFiles {
             `Failed to read ${name}: rate limit exceeded. Retrying later.`,
             { transient: true },
           );
+    }
+    if (result.kind === 'failed' && result.error.transient && stored) {
+      files.delete(reference.ref);
+      const cause = sentence(result.error.message);
+      const message = `${cause} The last valid document stays in use.`;
+      return { kind: 'unchanged', errors: [{ ...result.error, message }] };
     }
     if (result.kind !== 'read') {
       return result.kind === 'failed'

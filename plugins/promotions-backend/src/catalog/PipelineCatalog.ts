@@ -178,7 +178,7 @@ export class PipelineCatalog {
     stored: DocumentReading[],
   ): Promise<boolean> {
     return (
-      stored.every(({ state }) => state === 'Good') &&
+      stored.every(({ hasErrors }) => !hasErrors) &&
       this.#files.areUnchanged(
         stringifyEntityRef(entity),
         documentReferences(entity, this.options.resolveUrl),
@@ -310,7 +310,10 @@ export class PipelineCatalog {
         ref,
         url: displayUrlOf(reference),
         state: content.kind === 'broken' ? 'Broken' : 'Good',
-        errors: content.kind === 'broken' ? content.errors : [],
+        errors:
+          content.kind === 'good'
+            ? []
+            : content.errors ?? unread?.document.errors ?? [],
         readAt: unread?.document.readAt ?? now().toISOString(),
       },
     };

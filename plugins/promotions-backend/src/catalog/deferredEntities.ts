@@ -5,8 +5,8 @@ import { hostOf } from './references';
 const FILES_PER_SYNC = 6;
 /** A host with more files gets a larger budget, so that none waits longer. */
 const MAX_SYNCS_PER_ROTATION = 60;
-/** A broken document ages faster, because a fix or a recovery is expected. */
-const BROKEN_AGE_FACTOR = 10;
+/** A document with errors ages faster: a fix or a recovery is expected. */
+const ERROR_AGE_FACTOR = 10;
 
 /**
  * Returns the entities that a sync skips to stay within the request budget of
@@ -17,8 +17,8 @@ export function deferredEntities(
   readings: DocumentReading[],
   now: Date,
 ): Set<string> {
-  const ageOf = ({ readAt, state }: DocumentReading) =>
-    (now.getTime() - readAt) * (state === 'Good' ? 1 : BROKEN_AGE_FACTOR);
+  const ageOf = ({ readAt, hasErrors }: DocumentReading) =>
+    (now.getTime() - readAt) * (hasErrors ? ERROR_AGE_FACTOR : 1);
   const filesByHost = new Map<string, Map<string, string>>();
   for (const { url, entityRef } of [...readings].sort(
     (a, b) => ageOf(b) - ageOf(a),

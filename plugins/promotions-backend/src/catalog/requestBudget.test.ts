@@ -72,14 +72,31 @@ describeEachDatabase('the requests for documents', databases => {
     expect(requests).toHaveLength(3 * 7);
   });
 
-  it('retry broken documents first', async () => {
-    const { run, host, broken } = await start(databases, 24);
+  it('retry unreadable documents first, which stay valid and in use', async () => {
+    const { run, host, list, broken, replicas } = await start(databases, 24);
+    const unreadable = async () =>
+      (await list()).filter(({ document }) => document.errors.length > 0);
     host.failure = '502 Bad Gateway';
     await run(1);
-    expect(await broken()).toHaveLength(6);
-    host.failure = '';
-    await run(1);
     expect(await broken()).toEqual([]);
+    expect(await unreadable()).toHaveLength(6);
+    const [{ id }] = await unreadable();
+    await replicas[0].refresh(id);
+    expect((await unreadable())[0].document).toMatchObject({
+      state: 'Good',
+      errors: [
+        {
+          message: expect.stringMatching(
+            /502 Bad Gateway. The last valid document stays in use.$/,
+          ),
+          transient: true,
+        },
+      ],
+    });
+    host.failure = '';
+    // The other replica has not seen the outage.
+    await run(1);
+    expect(await unreadable()).toEqual([]);
   });
 
   it.each(['429 Too Many Requests', '403 Forbidden (rate limit exceeded)'])(

@@ -1,6 +1,6 @@
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
 
-/** Whether a document is broken only because its host could not be read. */
+/** Whether a document has errors only because its host could not be read. */
 export function isTransientFailure(errors: DocumentError[]): boolean {
   return errors.some(({ transient }) => transient);
 }

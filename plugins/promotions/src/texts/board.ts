@@ -21,6 +21,7 @@ export const boardTexts = {
     newFreight: 'New version',
     document: { Good: 'Valid document', Broken: 'Invalid document' },
     inForce: 'active document',
+    unreadableTitle: 'The pipeline document could not be read',
     brokenTitle: 'The pipeline document has errors',
     brokenInForce:
       'The last valid document stays active until you fix the errors.',

@@ -122,6 +122,7 @@ export async function listReadings(
       'entity_ref',
       'declared',
       'document_state',
+      'document_errors',
       'document_url',
       'read_at',
     );
@@ -130,6 +131,7 @@ export async function listReadings(
     entityRef: row.entity_ref,
     declared: row.declared,
     state: row.document_state,
+    hasErrors: fromJson<unknown[]>(row.document_errors).length > 0,
     url: row.document_url ?? undefined,
     readAt: Number(row.read_at),
   }));

@@ -73,6 +73,8 @@ export interface DocumentReading {
   /** Incremented when the document or the entity changes. */
   declared: number;
   state: DocumentStatus['state'];
+  /** Also true for a valid document whose host failed at the last read. */
+  hasErrors: boolean;
   /** Absent for local files and templates. */
   url?: string;
   /** Time of the last read attempt, in milliseconds. */

@@ -1,4 +1,5 @@
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import { isTransientFailure } from '../../lib/isTransientFailure';
 
 const REDACTED_ERROR = {
   path: '',
@@ -6,6 +7,12 @@ const REDACTED_ERROR = {
   column: 0,
   message:
     'The document has errors. Viewing them requires access to all stages of the pipeline.',
+};
+
+const REDACTED_OUTAGE = {
+  ...REDACTED_ERROR,
+  message: 'Failed to read the document. Retrying later.',
+  transient: true,
 };
 
 /**
@@ -16,6 +23,9 @@ const REDACTED_ERROR = {
 export function narrowSummary(pipeline: PipelineSummary): PipelineSummary {
   const { document, name } = pipeline;
   const { url: _url, ref, errors, ...rest } = document;
+  const redacted = isTransientFailure(errors)
+    ? REDACTED_OUTAGE
+    : REDACTED_ERROR;
   return {
     ...pipeline,
     // A pipeline that never had a valid document is named after its location.
@@ -23,7 +33,7 @@ export function narrowSummary(pipeline: PipelineSummary): PipelineSummary {
     document: {
       ...rest,
       ref: '',
-      errors: errors.length > 0 ? [REDACTED_ERROR] : [],
+      errors: errors.length > 0 ? [redacted] : [],
     },
   };
 }

@@ -11,7 +11,11 @@ export const documentStatusFields = {
   ),
   url: text.optional().describe('Link for viewing the document.'),
   state: z.enum(['Good', 'Broken']),
-  errors: z.array(documentError),
+  errors: z
+    .array(documentError)
+    .describe(
+      'During an outage of its host, a `Good` document has one `transient` error.',
+    ),
   readAt: timestamp.optional().describe('Time of the last read attempt.'),
   inForceSince: timestamp
     .optional()

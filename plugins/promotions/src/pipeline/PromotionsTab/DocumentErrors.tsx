@@ -14,6 +14,21 @@ import styles from './PromotionsTab.module.css';
 export function DocumentErrors(props: { pipeline: PipelineSummary }) {
   const t = useTexts();
   const { document } = props.pipeline;
+  if (document.errors.some(({ transient }) => transient)) {
+    return (
+      <Alert
+        role="status"
+        status="warning"
+        icon
+        title={t('tab.unreadableTitle')}
+        description={
+          <div className={styles.errors}>
+            <ProblemList problems={document.errors} file={document.ref} />
+          </div>
+        }
+      />
+    );
+  }
   if (document.state !== 'Broken') {
     return null;
   }

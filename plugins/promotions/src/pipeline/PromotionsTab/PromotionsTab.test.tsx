@@ -160,6 +160,23 @@ describe('PromotionsTab', () => {
     expect(await stage('dev')).toBeVisible();
   });
 
+  it('warns of an outage without calling the document invalid', async () => {
+    const board = brokenBoard();
+    const message = 'HTTP 502. The last valid document stays in use.';
+    board.pipeline.state = 'Active';
+    board.pipeline.document = {
+      ...board.pipeline.document,
+      state: 'Good',
+      errors: [{ path: '', line: 0, column: 0, message, transient: true }],
+    };
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    expect(
+      await screen.findByText('The pipeline document could not be read'),
+    ).toBeVisible();
+    expect(screen.getByText(message)).toBeVisible();
+    expect(screen.queryByText(/Invalid document|has errors/)).toBeNull();
+  });
+
   it('shows a notice when there has never been a valid document', async () => {
     const { document, ...rest } = brokenBoard().pipeline;
     renderOnEntity(
