@@ -51,21 +51,23 @@ export function proxyCredentialsFor(url: string | undefined) {
   return proxy && proxyCredentials(proxy);
 }
 
+/** Explains a TLS failure in git's output that a retry cannot fix. */
+export function describeTlsFailure(stderr: string): string | undefined {
+  return /certificate verification failed|certificate signer not trusted|unable to get local issuer|self.signed certificate/.test(
+    stderr,
+  )
+    ? describeUntrustedCertificate()
+    : describeMissingTls(stderr);
+}
+
 /** Explains a failure of the proxy or of TLS in git's output. */
 export function describeNetworkFailure(
   stderr: string,
   url: string,
 ): string | undefined {
-  if (
-    /certificate verification failed|certificate signer not trusted|unable to get local issuer|self.signed certificate/.test(
-      stderr,
-    )
-  ) {
-    return describeUntrustedCertificate();
-  }
-  const missingTls = describeMissingTls(stderr);
-  if (missingTls || !proxyFor(new URL(url), 'git')) {
-    return missingTls;
+  const tlsFailure = describeTlsFailure(stderr);
+  if (tlsFailure || !proxyFor(new URL(url), 'git')) {
+    return tlsFailure;
   }
   const status =
     /(?:CONNECT tunnel failed, response|Received HTTP code|returned error:(?= 407)) (\d{3})/.exec(

@@ -1,5 +1,6 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isTerminal,
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
@@ -10,13 +11,19 @@ import { checkBranch, checkUrl } from './arguments';
 import { Access } from './environment';
 import { git, GitCall, GitError, gitOutput } from './Git';
 import { describeRedirect } from './describeRedirect';
+import { describeTlsFailure } from './network';
 
 const UNAUTHENTICATED =
   /could not read (Username|Password)|Authentication failed/;
 const FORBIDDEN = /The requested URL returned error: 403/;
 const NOT_FOUND = /repository '.*' not found/;
+const HTTP_STATUS =
+  /(?:returned error:|RPC failed; HTTP|tunnel failed, response|Received HTTP code) (\d{3})/;
 const DEFAULT_BRANCH = /^ref: refs\/heads\/(\S+)\tHEAD$/m;
 const NEW_TOKEN_DELAYS_MS = [500, 1_500, 3_000];
+
+/** The host's address or a token for it could not be obtained. */
+class LookupError extends Error {}
 
 /**
  * Validates a repository URL and resolves its access from the grants.
@@ -27,7 +34,11 @@ export async function resolveAccess(
   outbound: Outbound,
   url: string,
 ): Promise<Access> {
-  return outbound.repository(checkUrl(url));
+  return outbound.repository(checkUrl(url)).catch(error => {
+    throw isTerminal(error)
+      ? error
+      : new LookupError(error.message, { cause: error });
+  });
 }
 
 // Prevents git from discovering an enclosing repository and using its
@@ -219,6 +230,17 @@ export function isNetworkError(error: unknown): boolean {
       error.stderr,
     )
   );
+}
+
+/** Whether the host is unreachable, overloaded or failing, which may be brief. */
+export function isOutage(error: unknown): boolean {
+  if (!(error instanceof GitError)) {
+    return error instanceof LookupError;
+  }
+  const status = Number(HTTP_STATUS.exec(error.stderr)?.[1]);
+  return status
+    ? status >= 500 || status === 408 || status === 429
+    : isNetworkError(error) && !describeTlsFailure(error.stderr);
 }
 
 /**

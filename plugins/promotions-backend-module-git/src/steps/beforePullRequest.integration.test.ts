@@ -95,24 +95,6 @@ describe('the git steps before a pull request', () => {
     });
   });
 
-  it('wait out a brief outage if other targets have pull requests', async () => {
-    const parts = newClone(step('git-open-pr', {}, 'us'));
-    faults = [502];
-    expect(await clone(parts)).toMatchObject({ status: 'Running' });
-    await clone(parts);
-    const push = (overrides = {}) => {
-      faults = [502];
-      return runStep(
-        'git-push',
-        { targetBranch: 'eu' },
-        { ...parts, ...overrides },
-      );
-    };
-    expect(await push()).toMatchObject({ status: 'Running' });
-    await expect(push({ now: () => new Date(8e12) })).rejects.toThrow('502');
-    await expect(push({ stage: {} })).rejects.toThrow('502');
-  });
-
   it('create no branch if there is nothing to propose', async () => {
     expect(await propose('empty', '1')).toMatchObject({
       status: 'Succeeded',

@@ -18,7 +18,7 @@ import { fetchRefs, resolveAccess } from '../git/remote';
 import { inScratchRepository } from '../git/scratchRepository';
 import { Writer, writerOf } from '../git/trailers';
 import { WorkRepository } from '../git/WorkRepository';
-import { survivingOutages } from './pullRequestFaults';
+import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
 
 const config = z.strictObject({
   path: z.string().default('.').describe('Directory of the clone'),
@@ -65,7 +65,8 @@ export const gitClearRunner = createStepRunner({
   schema: { config, output: clearOutput },
   buildsWorkDir: true,
   preview: true,
-  run: survivingOutages(async context => {
+  defaults: OUTAGE_DEFAULTS,
+  run: retryingOnlyOutages(async context => {
     const { workDir, signal } = context;
     const { path, keep } = context.config;
     const clone = await WorkRepository.open({ workDir, path }, { signal });

@@ -30,7 +30,7 @@ import { writeRootCommit } from '../git/rootCommit';
 import { SpareCheckouts } from '../git/SpareCheckouts';
 import { WorkRepository } from '../git/WorkRepository';
 import { Arrivals } from '../push/Arrivals';
-import { survivingOutages } from './pullRequestFaults';
+import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
 
 const config = z
   .strictObject({
@@ -124,7 +124,8 @@ export const createGitCloneRunner = (
     async recycle(workDir, { path }) {
       await spares?.save(await WorkRepository.open({ workDir, path }, {}));
     },
-    run: survivingOutages(async context => {
+    defaults: OUTAGE_DEFAULTS,
+    run: retryingOnlyOutages(async context => {
       const { url, path, depth, create, fromFreight } = context.config;
       const named = {
         ...context.config,

@@ -5,13 +5,10 @@ import {
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
 import { forgeStatusOf } from '@promotions/backstage-plugin-promotions-node/engine';
-import { isAccessDeniedError, isNetworkError } from '../git/remote';
+import { isAccessDeniedError } from '../git/remote';
 
 /** How long after its start a step assumes that a refusal is temporary. */
 const GRACE_MS = 10_000;
-
-/** How long after its start a git step retries server and network errors. */
-const OUTAGE_MS = 10 * 60_000;
 
 /**
  * Keeps a temporary fault of the forge from ending the step, which would close
@@ -53,33 +50,6 @@ function isAccessDenied(error: unknown): boolean {
     isAccessDeniedError((error as Error).cause) ||
     [403, 404].includes(forgeStatusOf(error) ?? 0)
   );
-}
-
-/**
- * Makes a git step wait out a brief outage if its failure would close the pull
- * requests of other targets.
- */
-export function survivingOutages<C extends StepContext<unknown>, R>(
-  run: (context: C) => Promise<R>,
-) {
-  return (context: C) =>
-    run(context).catch(error => {
-      const { stage, target, replay } = context;
-      const affectsOthers = stage.promotion.steps.some(
-        step => step.uses === 'git-open-pr' && step.target !== target?.name,
-      );
-      if (
-        !affectsOthers ||
-        replay ||
-        !isNetworkError(error) ||
-        ageOf(context) >= OUTAGE_MS
-      ) {
-        throw error;
-      }
-      const { message } = error as Error;
-      const retryAfterMs = Math.max(ageOf(context) / 2, 1_000);
-      return { status: 'Running' as const, message, retryAfterMs };
-    });
 }
 
 function ageOf({ now, startedAt }: StepContext<unknown>): number {

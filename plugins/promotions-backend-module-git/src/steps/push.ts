@@ -14,7 +14,7 @@ import { PushQueue } from '../push/PushQueue';
 import { reportingRejections } from '../push/rejections';
 import { Push } from '../push/send';
 import { stepResultOf } from '../push/stepResult';
-import { survivingOutages } from './pullRequestFaults';
+import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
 
 const config = z
   .strictObject({
@@ -91,7 +91,8 @@ export function createGitPushRunner(
     secretFields: [],
     files: () => ({}),
     schema: { config, output },
-    run: survivingOutages(
+    defaults: OUTAGE_DEFAULTS,
+    run: retryingOnlyOutages(
       reportingRejections(async context => {
         const { path } = context.config;
         const repository = await WorkRepository.open(

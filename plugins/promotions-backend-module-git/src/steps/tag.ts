@@ -15,6 +15,7 @@ import { createTagObject } from '../git/tagObject';
 import { GitError } from '../git/Git';
 import { findStepCommits } from '../git/trailers';
 import { WorkRepository } from '../git/WorkRepository';
+import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
 
 const config = z.strictObject({
   tag: z.string().describe('Name of the tag'),
@@ -58,7 +59,8 @@ export function createGitTagRunner(committerFor: CommitterFor) {
     secretFields: [],
     files: () => ({}),
     schema: { config, output },
-    async run(context) {
+    defaults: OUTAGE_DEFAULTS,
+    run: retryingOnlyOutages(async context => {
       const { path } = context.config;
       const tag = checkTag(context.config.tag);
       const repository = await WorkRepository.open(
@@ -84,7 +86,7 @@ export function createGitTagRunner(committerFor: CommitterFor) {
         // Some controllers report the tag as their revision, others the commit.
         left: [commit, tag].map(revision => ({ revision, ...common })),
       };
-    },
+    }),
   });
 }
 
