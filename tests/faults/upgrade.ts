@@ -1,7 +1,8 @@
 /*
- * npm test -- upgrade: a rolling update from an earlier release on PostgreSQL,
- * the way back, and the update again. Promotions are in the middle of a step
- * whenever a replica is replaced.
+ * npm test -- upgrade: a rolling update from each earlier release on PostgreSQL,
+ * the way back, and the update again. Whenever a replica is replaced, promotions
+ * are in the middle of a step, and others wait. Name a version to run only its
+ * cases: npm test -- upgrade -- 1.0.0
  */
 import fs from 'node:fs/promises';
 import path from 'node:path';
@@ -9,14 +10,31 @@ import { parse } from 'yaml';
 import { readPage } from '../docs/lib/pages';
 import { extractRelease } from './lib/extractRelease';
 import { checkAll } from './lib/invariants';
-import { finishJourney, startJourney } from './lib/journey';
+import { finishJourney, Journey, startJourney } from './lib/journey';
 import { Replica } from './lib/Replica';
 import { Report } from './lib/Report';
 import { TestCluster } from './lib/TestCluster';
 import { until } from './lib/until';
+import { WaitingWork } from './lib/WaitingWork';
 
-/** The last build of 0.1.0. */
-const COMMIT = '802c373';
+interface Release {
+  version: string;
+  commit: string;
+  /** The setting without which it does not start on a migrated database. */
+  settingToGoBack?: object;
+}
+
+const RELEASES: Release[] = [
+  { version: '1.0.0', commit: 'f4697f5' },
+  { version: '0.1.0', commit: '802c373', settingToGoBack: documentedSetting() },
+];
+
+/** The pipelines of each replacement. One more waits for a whole rollout. */
+const PIPELINES = [
+  { running: ['app-0', 'app-1', 'app-2'], waiting: 'app-3' },
+  { running: ['app-4', 'app-5', 'app-6'], waiting: 'app-7' },
+];
+const WAITING_THROUGHOUT = 'app-8';
 
 const results = path.resolve(__dirname, '../../.test-results/upgrade');
 
@@ -29,46 +47,95 @@ interface Deployment {
 async function main(): Promise<boolean> {
   await fs.rm(results, { recursive: true, force: true });
   await fs.mkdir(results, { recursive: true });
-  const release = extractRelease(COMMIT);
   const report = new Report();
-  const cluster = await TestCluster.start({
-    name: 'upgrade',
-    pipelines: 4,
-    leaseMs: 20_000,
-    results,
-    release,
-  });
-  const rollOut = async (name: string, deployment: Deployment) => {
-    for (const replica of cluster.replicas) {
-      await report.case(`${name}: replica ${replica.name}`, () =>
-        replaceUnderLoad(cluster, report, replica, deployment),
-      );
+  const named = process.argv.slice(2);
+  for (const release of RELEASES) {
+    if (named.length === 0 || named.includes(release.version)) {
+      await updateAndGoBack(release, report);
     }
-  };
-  try {
-    await rollOut(`update from ${COMMIT}`, {});
-    await report.case(`${COMMIT} needs the documented setting`, () =>
-      checkRefusal(cluster, release),
-    );
-    await rollOut(`back to ${COMMIT}`, { release, config: settingToGoBack() });
-    await rollOut('update again', {});
-  } finally {
-    await cluster.stop();
   }
   return report.print();
 }
 
-async function replaceUnderLoad(
+async function updateAndGoBack(
+  { version, commit, settingToGoBack: config }: Release,
+  report: Report,
+) {
+  const release = extractRelease(commit);
+  const cluster = await TestCluster.start({
+    name: version,
+    pipelines: 9,
+    leaseMs: 20_000,
+    results,
+    release,
+  });
+  const rollOutCase = (name: string, deployment: Deployment) =>
+    report.case(name, () => rollOut(cluster, report, deployment));
+  try {
+    await WaitingWork.prepare(cluster, [
+      WAITING_THROUGHOUT,
+      ...PIPELINES.map(({ waiting }) => waiting),
+    ]);
+    await rollOutCase(`update from ${version}`, {});
+    if (config) {
+      await report.case(`${version} needs the documented setting`, () =>
+        checkRefusal(cluster, release),
+      );
+    }
+    await rollOutCase(`back to ${version}`, { release, config });
+    await rollOutCase(`update from ${version} again`, {});
+  } finally {
+    await cluster.stop();
+  }
+}
+
+/** Replaces one replica after the other. In between, both versions do work. */
+async function rollOut(
   cluster: TestCluster,
   report: Report,
-  replica: Replica,
   deployment: Deployment,
 ): Promise<string[]> {
   await cluster.ensureRunning();
   const run = await cluster.arm();
+  const { replicas } = cluster;
+  const problems: string[] = [];
+  const journeys: Journey[] = [];
+  const throughout = await WaitingWork.start(
+    cluster,
+    replicas[0],
+    WAITING_THROUGHOUT,
+  );
+  for (const [n, replica] of replicas.entries()) {
+    const { running, waiting } = PIPELINES[n];
+    const work = await WaitingWork.start(cluster, replica, waiting);
+    journeys.push(
+      ...(await replaceUnderLoad(cluster, running, replica, deployment)),
+    );
+    report.injected('replaced replica');
+    problems.push(
+      ...(await throughout.checkAfterReading(replica)),
+      ...(await work.checkAfterReading(replica)),
+      ...(await work.finish(replica)),
+    );
+  }
+  return [
+    ...problems,
+    ...(await throughout.finish(replicas[0])),
+    ...(await checkAll(cluster, report, journeys, {
+      trace: await run.trace(),
+    })),
+  ];
+}
+
+async function replaceUnderLoad(
+  cluster: TestCluster,
+  pipelines: string[],
+  replica: Replica,
+  deployment: Deployment,
+): Promise<Journey[]> {
   const respond = cluster.effects.withhold('slow');
   const journeys = await Promise.all(
-    cluster.pipelines.map(pipeline => startJourney(cluster, pipeline)),
+    pipelines.map(pipeline => startJourney(cluster, pipeline)),
   );
   try {
     await until('all promotions to be in their slow step', () =>
@@ -79,21 +146,11 @@ async function replaceUnderLoad(
       ),
     );
     await deploy(replica, deployment);
-    report.injected('replaced replica');
   } finally {
     respond();
   }
   await Promise.all(journeys.map(journey => finishJourney(cluster, journey)));
-  const { version } = await cluster.clientOf(replica).request('/health');
-  return [
-    // 0.1.0 reports no version.
-    ...(Boolean(version) === Boolean(deployment.release)
-      ? [`the replica runs the wrong code: ${version}`]
-      : []),
-    ...(await checkAll(cluster, report, journeys, {
-      trace: await run.trace(),
-    })),
-  ];
+  return journeys;
 }
 
 async function checkRefusal(
@@ -116,9 +173,13 @@ async function deploy(replica: Replica, { release, config }: Deployment) {
   replica.extraConfig = config;
   replica.start();
   await replica.ready();
+  const folder = path.join(release ?? path.join(__dirname, '../..'), 'plugins');
+  if (!replica.plugin.startsWith(await fs.realpath(folder))) {
+    throw new Error(`Replica ${replica.name} has loaded ${replica.plugin}`);
+  }
 }
 
-function settingToGoBack(): object {
+function documentedSetting(): object {
   const { blocks } = readPage('docs/operations/upgrading-from-0.1.md');
   return parse(blocks[0].text);
 }

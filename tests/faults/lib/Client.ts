@@ -52,7 +52,10 @@ export class Client {
     let lastError: unknown;
     for (let attempt = 1; performance.now() < end; attempt++) {
       const used = this.#next;
-      const timeoutMs = Math.min(attempt * FIRST_TIMEOUT_MS, TIMEOUT_MS);
+      const timeoutMs =
+        this.urls.length > 1
+          ? Math.min(attempt * FIRST_TIMEOUT_MS, TIMEOUT_MS)
+          : TIMEOUT_MS;
       try {
         const result = await this.once(route, call, timeoutMs);
         if (!isReplicaFailure(result)) {

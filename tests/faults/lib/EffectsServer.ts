@@ -9,6 +9,7 @@ import { AddressInfo } from 'node:net';
 import { REPLICA_HEADER } from '../replica/effectHooks';
 import { monotonic } from '../replica/FaultPoints';
 import { sleep } from './until';
+import { KEY_SET } from './users';
 
 /** One request that reached the server. */
 export interface Effect {
@@ -31,7 +32,8 @@ const DEFAULT_DELAY_MS = 10;
 /**
  * Stands in for external systems. Records each
  * `POST /effects/<pipeline>/<version>/<name>` before responding, and serves the
- * pipeline documents at `GET /documents/<name>.json`.
+ * pipeline documents at `GET /documents/<name>.json`, and the keys of user
+ * tokens under `/auth`.
  */
 export class EffectsServer {
   readonly effects: Effect[] = [];
@@ -76,6 +78,10 @@ export class EffectsServer {
       await sleep(this.delays.get('documents') ?? 0);
       const text = this.documents.get(rest[0]);
       response.writeHead(text ? 200 : 404).end(text);
+      return;
+    }
+    if (kind === 'auth') {
+      response.end(JSON.stringify(KEY_SET));
       return;
     }
     // An effect counts only once the whole request has arrived.

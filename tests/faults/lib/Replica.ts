@@ -30,6 +30,8 @@ export class Replica {
   release?: string;
   /** Overrides the generated configuration. Takes effect at the next start. */
   extraConfig?: object;
+  /** Path of the backend plugin that the process has loaded. */
+  plugin = '';
   /** Size of the heap after the latest full garbage collection. */
   liveHeapBytes = 0;
 
@@ -94,6 +96,7 @@ export class Replica {
     child.on('message', (message: FromReplica) => {
       if (message.kind === 'ready') {
         this.#isReady = true;
+        this.plugin = message.plugin;
       } else if (message.kind === 'heap') {
         this.liveHeapBytes = message.bytes;
       } else {

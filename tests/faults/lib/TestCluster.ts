@@ -235,6 +235,10 @@ export class TestCluster {
     return this.git.repositories.directory(REPOSITORY);
   }
 
+  get repositoryUrl(): string {
+    return this.git.cloneUrl(REPOSITORY);
+  }
+
   /** The git log of the repository's branch. */
   gitLog(format: string): Promise<string[]> {
     return readLog(this.repository, format);
@@ -245,7 +249,7 @@ export class TestCluster {
     for (let n = 0; n < options.pipelines; n++) {
       this.pipelines.push(`app-${n}`);
     }
-    const repository = this.git.cloneUrl(REPOSITORY);
+    const repository = this.repositoryUrl;
     for (const name of this.pipelines) {
       effects.documents.set(
         `${name}.json`,

@@ -47,6 +47,9 @@ export function replicaConfig(options: ConfigOptions): object {
       },
       reading: { allow: [{ host: effectsHost, paths: ['/documents/'] }] },
     },
+    discovery: {
+      endpoints: [{ target: `http://${effectsHost}/auth`, plugins: ['auth'] }],
+    },
     permission: { enabled: false },
     catalog: {
       rules: [{ allow: ['Component'] }],

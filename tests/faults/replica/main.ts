@@ -35,7 +35,7 @@ export type ToReplica =
 
 /** IPC messages to the suite. */
 export type FromReplica =
-  | { kind: 'ready' }
+  | { kind: 'ready'; plugin: string }
   | { kind: 'armed' }
   | { kind: 'heap'; bytes: number };
 
@@ -64,7 +64,10 @@ async function start() {
     import('@promotions/backstage-plugin-promotions-backend-module-git'),
   );
   await backend.start();
-  send({ kind: 'ready' });
+  const plugin = require.resolve(
+    '@promotions/backstage-plugin-promotions-backend',
+  );
+  send({ kind: 'ready', plugin });
 }
 
 start().catch(error => {
