@@ -1,5 +1,8 @@
 // @ts-check
 const { Worker } = require('jest-worker');
+const fs = require('node:fs');
+const { tmpdir } = require('node:os');
+const { join } = require('node:path');
 const { isIntegrationFile, isOmitted, selectedSuite } = require('./suites');
 
 /** @typedef {import('@jest/test-result').Test} Test */
@@ -34,6 +37,8 @@ module.exports = class SharedModulesRunner {
       );
     // Without cached durations Jest sorts by file size, which starts these last.
     queue.sort((a, b) => Number(tendsToBeSlow(b)) - Number(tendsToBeSlow(a)));
+
+    const restoreTmpdir = suite === 'unit' ? useLinkedTmpdir() : undefined;
 
     // A worker has either browser globals or none, so it serves one platform.
     const runPlatform = async (/** @type {unknown} */ platform) => {
@@ -81,7 +86,7 @@ module.exports = class SharedModulesRunner {
           await runPlatform(platforms[(slot + step + 1) % platforms.length]);
         }
       }),
-    );
+    ).finally(restoreTmpdir);
   }
 };
 
@@ -93,6 +98,20 @@ function platformOf(test) {
 /** @param {Test} test */
 function tendsToBeSlow({ path }) {
   return isIntegrationFile(path) || path.endsWith('properties.test.ts');
+}
+
+/** On macOS, the temporary folder is behind a symbolic link. Test that everywhere. */
+function useLinkedTmpdir() {
+  const original = tmpdir();
+  const parent = fs.mkdtempSync(join(original, 'jest-'));
+  const [real, link] = [join(parent, 'real'), join(parent, 'link')];
+  fs.mkdirSync(real);
+  fs.symlinkSync(real, link, 'junction');
+  process.env.TMPDIR = link;
+  return () => {
+    process.env.TMPDIR = original;
+    fs.rmSync(parent, { recursive: true, maxRetries: 3 });
+  };
 }
 
 function startWorker() {
