@@ -199,6 +199,22 @@ export const suites = {
       ...jest('slow', { PROMOTIONS_TEST_SUITE: 'integration' }, ...SLOW_TESTS),
       programs: INTEGRATION_PROGRAMS,
     },
+    // Backstage's standard command, which runs each test file in a sandbox.
+    'yarn-test': {
+      command: [
+        'yarn',
+        'workspaces',
+        'foreach',
+        '--all',
+        '--exclude',
+        'promotions-workspace',
+        'run',
+        'test',
+        '--coverage',
+        '--coverageReporters=text-summary',
+      ],
+      programs: ['git'],
+    },
     'bad-days': {
       ...jest(
         'bad-days',

@@ -81,6 +81,18 @@ test('the release suite runs every test that CI omits', () => {
   }
 });
 
+test('every plugin and package has the standard test command, with the preset', () => {
+  for (const parent of ['plugins', 'packages']) {
+    for (const name of fs.readdirSync(fromRoot(parent))) {
+      const { scripts, jest } = JSON.parse(
+        fs.readFileSync(fromRoot(parent, name, 'package.json'), 'utf8'),
+      );
+      assert.match(scripts.test, /\bbackstage-cli package test$/, name);
+      assert.equal(jest?.preset, '@promotions/testkit', name);
+    }
+  }
+});
+
 test('npm test requires no program but git', () => {
   const programs = stagesOf('test').flatMap(stage => stage.programs ?? []);
   assert.deepEqual([...new Set(programs)], ['git']);

@@ -1,5 +1,6 @@
 // @ts-check
 const fs = require('node:fs');
+const path = require('node:path');
 
 /**
  * The defaults that jsdom implements, apart from colors.
@@ -40,7 +41,11 @@ function speedUpComputedStyle(window) {
   const defaults = new window.CSSStyleSheet();
   defaults.replaceSync(
     fs.readFileSync(
-      require.resolve('jsdom/lib/jsdom/browser/default-stylesheet.css'),
+      // Backstage's Jest configuration resolves every style sheet to a mock.
+      path.join(
+        require.resolve('jsdom'),
+        '../jsdom/browser/default-stylesheet.css',
+      ),
       'utf8',
     ),
   );

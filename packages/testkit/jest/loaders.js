@@ -3,7 +3,7 @@ const { createScriptTransformer } = require('@jest/transform');
 const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
-const threads = require('node:worker_threads');
+require('./workerThreads');
 
 /** Modules that may hold the state of a test. Each test file gets its own copy. */
 const PER_FILE = /\.test\.tsx?$|[\\/](__testUtils__[\\/]|setupTests\.ts$)/;
@@ -21,18 +21,6 @@ const loading = [];
 
 /** @param {string} file */
 const isPerFile = file => PER_FILE.test(file) && !file.includes('node_modules');
-
-/** Worker threads do not inherit the loaders of the main thread. */
-class TypeScriptWorker extends threads.Worker {
-  /**
-   * @param {string | URL} file
-   * @param {import('node:worker_threads').WorkerOptions} [options]
-   */
-  constructor(file, options) {
-    const execArgv = ['--require', require.resolve('../register.js')];
-    super(file, /\.ts$/.test(`${file}`) ? { execArgv, ...options } : options);
-  }
-}
 
 /**
  * Lets `require` load TypeScript, through Jest's transform cache. For the
@@ -89,7 +77,6 @@ async function installLoaders(config, browser) {
   process.setSourceMapsEnabled(true);
   // Reading the source maps of dependencies takes seconds and much memory.
   Module.setSourceMapsSupport?.(true, { nodeModules: false });
-  Object.assign(threads, { Worker: TypeScriptWorker });
 }
 
 /** Whether the caller runs at the top level of a module that later files reuse. */

@@ -33,8 +33,14 @@ export function describeSqlite(name: string, tests: Tests): void {
   });
 }
 
-/** Runs the tests on PostgreSQL only, in the integration suite. */
+/**
+ * Runs the tests on PostgreSQL only, in the integration suite. A file without
+ * other tests must be an `*.integration.test.ts`.
+ */
 export function describePostgres(name: string, tests: Tests): void {
+  if (process.env.PROMOTIONS_TEST_SUITE !== 'integration') {
+    return;
+  }
   describe(`${name} (PostgreSQL)`, () => {
     beforeAll(startPostgres, POSTGRES_START_TIMEOUT_MS);
     tests(databasesOfBlock('pg', createPostgres));

@@ -1,0 +1,11 @@
+// @ts-check
+// What `yarn test` in a package adds to Backstage's Jest configuration. It cannot
+// be in the root package.json, because Jest rejects that beside jest.config.js.
+
+/** @type {import('@jest/types').Config.InitialOptions} */
+module.exports = {
+  setupFiles: [require.resolve('./jest/sandbox')],
+  testPathIgnorePatterns: ['/node_modules/', '\\.integration\\.test\\.'],
+  // Code is several times slower in a sandbox and with coverage.
+  testTimeout: 120_000,
+};
