@@ -128,7 +128,11 @@ export const suites = {
     },
     vectors: { command: typescript('tests/vectors/run.ts'), background: true },
     unit: {
-      ...jest('unit', { PROMOTIONS_TEST_SUITE: 'unit' }),
+      ...jest('unit', {
+        PROMOTIONS_TEST_SUITE: 'unit',
+        // The slowest file. The stage `properties` runs it with more cases.
+        PROMOTIONS_OMITTED_TESTS: 'partialSnapshots.properties.test.ts',
+      }),
       programs: ['git'],
     },
   },
