@@ -9,6 +9,7 @@ import { heading, limit, row } from './report';
 import { VERSIONS } from './seed';
 import { within } from './wait';
 
+const COMMITS = 3;
 const BURST_FACTOR = 10;
 /** The share of the burst after which a user rolls back. */
 const ROLLBACK_AT = 0.8;
@@ -56,21 +57,40 @@ export class Phases {
     row('CPU of PostgreSQL', (used.databaseCpu / used.seconds) * 100, '%');
   }
 
+  /** A periodic poll can coincide with a commit, so this prints medians. */
   async commit(): Promise<void> {
     const targets = this.load.argoCd.applications.length;
-    heading(`One unrelated commit, reported by ${targets} targets`);
+    heading(`Unrelated commits, each reported by ${targets} targets`);
+    const first = await this.#measureCommit();
+    const later: Usage[] = [];
+    while (later.length < COMMITS) {
+      later.push(await this.#measureCommit());
+    }
+    const median = (key: keyof Usage) =>
+      percentile(
+        later.map(used => used[key]),
+        50,
+      );
+    row('Git processes', median('gitProcesses'), '', limit(10));
+    row('CPU of the backend and git', median('backendCpu'), 's', {
+      name: 'idling as long',
+      value: this.#idleCpuPerSecond * median('seconds'),
+    });
+    row('CPU of PostgreSQL', median('databaseCpu'), 's');
+    row('Time until all reports are processed', median('seconds'), 's');
+    row('First commit after the start: git processes', first.gitProcesses);
+    row('Its CPU of the backend and git', first.backendCpu, 's');
+    row('Its CPU of PostgreSQL', first.databaseCpu, 's');
+    row('Targets with a stale state', await this.load.countStaleTargets());
+    // Like an open tab, that check makes the backend reread each pipeline's inputs.
+    await this.load.catchUp(this.timeoutSeconds);
+  }
+
+  async #measureCommit(): Promise<Usage> {
     const measure = await this.#startMeasuring();
     await this.company.branch.commitUnrelatedChange();
     const seconds = await this.load.catchUp(this.timeoutSeconds);
-    const used = await measure();
-    row('Git processes', used.gitProcesses, '', limit(10));
-    row('CPU of the backend and git', used.backendCpu, 's', {
-      name: 'idling as long',
-      value: this.#idleCpuPerSecond * used.seconds,
-    });
-    row('CPU of PostgreSQL', used.databaseCpu, 's');
-    row('Time until all reports are processed', seconds, 's');
-    row('Targets with a stale state', await this.load.countStaleTargets());
+    return { ...(await measure()), seconds };
   }
 
   async steady(everySeconds: number, seconds: number): Promise<void> {

@@ -57,6 +57,20 @@ describe('runProgram', () => {
     expect(stdout).toBe('GIVEN\n');
   });
 
+  it('starts programs from one other process, and replaces it if it dies', async () => {
+    const parent = async () =>
+      Number((await run('console.log(process.ppid)')).stdout);
+    const first = await parent();
+    expect(first).not.toBe(process.pid);
+    expect(await parent()).toBe(first);
+
+    await expect(run('process.kill(process.ppid, "SIGKILL")')).rejects.toThrow(
+      'The process that starts programs failed.',
+    );
+
+    expect([first, process.pid]).not.toContain(await parent());
+  });
+
   it('reports a missing program', async () => {
     await expect(run('', { command: 'no-such-program' })).rejects.toMatchObject(
       { name: 'TerminalError', message: 'It is missing.' },

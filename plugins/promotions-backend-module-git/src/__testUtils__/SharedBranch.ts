@@ -8,6 +8,8 @@ import gitModule from '..';
 
 const SECRET = 'the-secret-of-the-cluster';
 
+export const ARGO_CD = { name: 'argocd', secret: 'the-secret-of-argo-cd' };
+
 export const values = (tag: string) => `replicas: 1\nimage:\n  tag: ${tag}\n`;
 
 /** A stage that sets `image.tag` in `<pipeline>/<stage>.yaml`. */
@@ -84,7 +86,10 @@ export async function startOnBranch(
       promotions: {
         policies,
         environments,
-        senders: [{ name: 'cluster', secrets: [SECRET] }],
+        senders: [
+          { name: 'cluster', secrets: [SECRET] },
+          { name: ARGO_CD.name, secrets: [ARGO_CD.secret], format: 'argocd' },
+        ],
         grants: [
           {
             name: 'git',

@@ -1,16 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import {
-  chmod,
-  mkdir,
-  readdir,
-  rename,
-  rm,
-  stat,
-  writeFile,
-} from 'node:fs/promises';
-import { join, posix, relative } from 'node:path';
+import { chmod, mkdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
 import { CacheFolder, USED_FILES } from './CacheFolder';
+import { walk } from './walk';
 import { WorkRepository } from './WorkRepository';
 
 /** Per repository. Matches the default number of concurrent promotions. */
@@ -112,20 +105,12 @@ async function hasOnlyTrackedFiles(
       tracked.add(path);
     }
   }
-  const folders = [directory];
-  for (const folder of folders) {
-    const parent = relative(directory, folder);
-    for (const entry of await readdir(folder, { withFileTypes: true })) {
-      const path = parent ? `${parent}/${entry.name}` : entry.name;
-      if (path !== '.git' && !tracked.has(path)) {
-        return false;
-      }
-      if (path !== '.git' && entry.isDirectory()) {
-        folders.push(join(folder, entry.name));
-      }
-    }
-  }
-  return true;
+  let hasOthers = false;
+  const isComplete = await walk(directory, path => {
+    hasOthers ||= path !== '.git' && !tracked.has(path);
+    return path !== '.git' && !hasOthers;
+  });
+  return isComplete && !hasOthers;
 }
 
 function tryRename(from: string, to: string): Promise<boolean> {

@@ -1,30 +1,19 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { lstatSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { walk } from './walk';
 
 const CHECK_INTERVAL_MS = 500;
-
-/** A synchronous `lstat` is several times cheaper, but blocks the event loop. */
-const FILES_PER_TICK = 200;
 
 /**
  * Returns the total size of a directory in bytes. Skips files deleted meanwhile
  * and does not follow symlinks.
  */
 export async function sizeOf(directory: string): Promise<number> {
-  const entries = await readdir(directory, { withFileTypes: true }).catch(
-    () => [],
-  );
   let size = 0;
-  for (const [index, entry] of entries.entries()) {
-    const path = join(directory, entry.name);
-    size += entry.isDirectory() ? await sizeOf(path) : fileSize(path);
-    if (index % FILES_PER_TICK === FILES_PER_TICK - 1) {
-      await setImmediate();
-    }
-  }
+  await walk(directory, (path, entry) => {
+    size += entry.isDirectory() ? 0 : fileSize(`${directory}/${path}`);
+    return true;
+  });
   return size;
 }
 

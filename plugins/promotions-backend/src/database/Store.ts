@@ -6,6 +6,7 @@ import {
   noEnvironments,
 } from '../outbound/environments/Environments';
 import * as archive from './history/archive';
+import { saveRepeats } from './events/repeats';
 import * as senderPolls from './events/senderPolls';
 import { recordConfiguration } from './administration/recordConfiguration';
 import { listChangeLog } from './changeLog/releases';
@@ -234,6 +235,7 @@ export class Store {
   entitiesOfDocuments = this.single(declared.entitiesOfDocuments);
   findDuplicateEvents = this.single(events.findDuplicateEvents);
   insertEvents = this.writeWithRetry(events.insertEvents);
+  saveRepeats = this.writeWithRetry(saveRepeats);
   readTargetReports = this.single(senderPolls.readTargetReports);
   saveSenderPoll = this.single(senderPolls.saveSenderPoll);
   readSenderPolls = this.single(senderPolls.readSenderPolls);

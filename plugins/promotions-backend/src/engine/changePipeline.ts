@@ -7,16 +7,11 @@ import {
   isUnfinished,
   Pass,
   PipelineSnapshot,
-  planPass,
   Wait,
   Waking,
-  withMissingPlans,
-  withRequestsBound,
   MissingFreightError,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ulid } from 'ulid';
-import { changesBetween } from '../database/snapshots/difference';
 import {
   PipelineChanges,
   RevisionConflictError,
@@ -32,10 +27,9 @@ import {
   ReadOptions,
 } from './administration/rules';
 import { InputRefresher } from './InputRefresher';
-import { readReleasesFor } from './earlierReleases';
-import { startedPromotions, startedWork } from './startedWork';
+import { Decide, planChange } from './planChange';
+import { startedPromotions } from './startedWork';
 import type { Registry } from './registry';
-import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { withTraces } from './traces';
 import { LeaseRef } from './work/leaseRef';
 import { wokenSteps } from './wokenSteps';
@@ -192,19 +186,6 @@ export async function queryPipeline<T>(
   return snapshot && querySnapshot(access, snapshot, query);
 }
 
-/** The outcome of a `decide` function. */
-export interface Change<T> {
-  /** The desired snapshot. Defaults to no change. */
-  next?: EngineSnapshot;
-  /** Returned to the caller. */
-  result: T;
-}
-
-export type Decide<T> = (
-  snapshot: EngineSnapshot,
-  now: Date,
-) => Change<T> | Promise<Change<T>>;
-
 interface ChangeOptions extends ReadOptions {
   /** The lease of the writing worker. Nothing is written once it is lost. */
   holder?: LeaseRef;
@@ -323,101 +304,9 @@ export async function changePipeline<T>(
   }
 }
 
-/** Computes a change and its consequences, without writing them. */
-async function planChange<T>(
-  access: PipelineAccess,
-  before: EngineSnapshot,
-  decide: Decide<T>,
-  { withPass }: { withPass: boolean },
-) {
-  // Take the time after the read, which may have waited for the catalog, so
-  // that nothing that expired meanwhile counts.
-  const now = access.now();
-  // During a rolling upgrade, old replicas store approvals without a plan.
-  const bound = withMissingPlans(before);
-  const { next = bound, result } = await decide(bound, now);
-  const pass =
-    withPass && before.summary.state !== 'Archived'
-      ? await planWithRetries(access, before, next, now)
-      : undefined;
-  const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
-  const after = withRequestsBound(planned);
-  const changes = changesBetween(before, after);
-  const started = startedWork(after, changes);
-  const isEdited = next !== before;
-  return { before, after, now, isEdited, pass, changes, started, result };
-}
-
 /** Adds jitter, so that the writers that lost do not collide again. */
 export function pauseAfterConflict(attempt: number): Promise<void> {
   return sleep(Math.random() * RETRY_JITTER_MS * attempt);
-}
-
-/** Plans a pass. If it starts a refused retry, plans it again without that. */
-async function planWithRetries(
-  access: PipelineAccess,
-  before: EngineSnapshot,
-  snapshot: EngineSnapshot,
-  now: Date,
-): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithReleases(access, snapshot, now);
-  const { next, refused } = await withRetriesRechecked(
-    access,
-    before,
-    pass.snapshot,
-    now,
-  );
-  return refused
-    ? planWithRetries(
-        access,
-        before,
-        withRetryRefused(snapshot, refused, now),
-        now,
-      )
-    : { ...pass, snapshot: next };
-}
-
-/**
- * Plans a pass. If it rolls an environment back, plans it again with the
- * earlier releases, whose plans are too large to read for every pass.
- */
-async function planWithReleases(
-  access: PipelineAccess,
-  snapshot: EngineSnapshot,
-  now: Date,
-): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithFreeAliases(access, snapshot, now);
-  const releases = await readReleasesFor(access.store, pass.changes);
-  return releases
-    ? planWithFreeAliases(access, { ...snapshot, releases }, now)
-    : pass;
-}
-
-/**
- * Plans a pass, retrying until the aliases of freight created from events are
- * unused. Only the store knows the aliases of freight that is too old for the
- * snapshot.
- */
-async function planWithFreeAliases(
-  { store }: PipelineAccess,
-  snapshot: EngineSnapshot,
-  now: Date,
-): Promise<Pass<EngineSnapshot>> {
-  const takenAliases = new Set<string>();
-  for (;;) {
-    const pass = planPass({ snapshot, now, newId: ulid, takenAliases });
-    const aliases = pass.changes.freightCreated.map(({ alias }) => alias);
-    if (aliases.length === 0) {
-      return pass;
-    }
-    const before = takenAliases.size;
-    const { pipelineId } = snapshot;
-    const taken = await store.takenFreightNames(pipelineId, aliases);
-    taken.forEach(name => takenAliases.add(name));
-    if (takenAliases.size === before) {
-      return pass;
-    }
-  }
 }
 
 /**

@@ -4,6 +4,7 @@ import {
   IncomingDeployment,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
+import { Repeat } from '../database/events/repeats';
 import * as administration from './administration/administration';
 import { readBoard } from './queries/board';
 import { EventOutcome, EventSender } from './callers';
@@ -13,7 +14,12 @@ import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
 import { isRetryable } from '@promotions/backstage-plugin-promotions-common/engine';
 import { resultWithin } from '../lib/timeout';
-import { EventIntake, IntakeLimits, isDuplicate } from './events/EventIntake';
+import {
+  EventIntake,
+  IntakeLimits,
+  isDuplicate,
+  NO_REPEAT,
+} from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
@@ -90,6 +96,15 @@ export function createEngine(
       await hooks.observe?.(promotion.pipelineId, promotion.stage);
     }
   };
+  const accept = async (...args: Parameters<EventIntake['accept']>) => {
+    const outcome = await intake.accept(...args);
+    if (outcome.status === 202) {
+      access.telemetry?.count('events', {
+        outcome: isDuplicate(outcome) ? 'repeated' : 'accepted',
+      });
+    }
+    return outcome;
+  };
   return {
     ...calls,
 
@@ -161,17 +176,23 @@ export function createEngine(
      *
      * @throws ServiceUnavailableError if the sender should retry
      */
-    async acceptEvent(
+    acceptEvent: (event: IncomingDeployment, sender: EventSender) =>
+      accept(event, sender),
+
+    /**
+     * Like `acceptEvent`, but stores the given result instead of running a pass.
+     * Returns undefined if the pipeline has changed since that was planned.
+     */
+    async acceptRepeat(
       event: IncomingDeployment,
       sender: EventSender,
-    ): Promise<EventOutcome> {
-      const outcome = await intake.accept(event, sender);
-      if (outcome.status === 202) {
-        access.telemetry?.count('events', {
-          outcome: isDuplicate(outcome) ? 'repeated' : 'accepted',
-        });
+      repeat: Repeat,
+    ): Promise<EventOutcome | undefined> {
+      const outcome = await accept(event, sender, repeat);
+      if (outcome.status === 202 && !isDuplicate(outcome)) {
+        access.telemetry?.count('events', { outcome: 'settled' });
       }
-      return outcome;
+      return outcome === NO_REPEAT ? undefined : outcome;
     },
 
     /** Resolves when no events are waiting to be stored. */

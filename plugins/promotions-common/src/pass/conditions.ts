@@ -71,6 +71,7 @@ export function stageConditions(options: {
     const { target } = state;
     const drift = driftOf(state);
     const { freight, url, revision } = drift ?? state;
+    const reported = freight ? versionIn(snapshot, freight) : revision;
     desired.push({
       ...base,
       type: 'Drifted',
@@ -82,10 +83,8 @@ export function stageConditions(options: {
       message: drift
         ? (freight === undefined &&
             whyUnresolved(snapshot, { stage, target }, state)) ||
-          `${target} reports ${
-            freight ? versionIn(snapshot, freight) : revision
-          }, which is not the version promoted to ${stage.name}.`
-        : `${target} reports ${revision}.`,
+          `${target} reports ${reported}, which is not the version promoted to ${stage.name}.`
+        : `${target} reports ${reported}.`,
     });
   }
   return desired.flatMap(condition => {

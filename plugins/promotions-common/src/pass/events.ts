@@ -1,11 +1,7 @@
 import { acceptDeployment, deploymentChanges } from './deployments';
+import { isSameDeployment } from './deployments/repeats';
 import { freeAlias } from '../versions';
-import {
-  PendingEvent,
-  PipelineSnapshot,
-  TargetReport,
-  TargetState,
-} from '../model';
+import { PendingEvent, PipelineSnapshot, TargetState } from '../model';
 import {
   applyToSnapshot,
   isEmpty,
@@ -56,19 +52,18 @@ export function wavesInPass({ pipeline, freight }: PipelineSnapshot): number {
 
 /**
  * Settles the leading events that repeat a successful deployment, except the
- * last of each target. Each commit to a shared branch causes such an event for
- * every target, so a backlog consists mostly of them.
+ * last of each target. A backlog consists mostly of them.
  */
 function dropReplaced({ snapshot }: PassContext): PassChanges {
   const { events, targets } = snapshot;
   const isRepeat = (event: PendingEvent) => {
     const stored = targets.find(it => isSameTarget(it, event));
     const options = { snapshot, event, sender: event.sender };
-    const next =
-      stored?.phase === 'Succeeded' &&
-      stored.freight !== undefined &&
-      acceptDeployment({ ...options, now: new Date(event.receivedAt) }).target;
-    return !!next && statusOf(next) === statusOf(stored);
+    const now = new Date(event.receivedAt);
+    return isSameDeployment(
+      stored,
+      acceptDeployment({ ...options, now }).target,
+    );
   };
   const changes = noChanges();
   for (const [index, event] of events.entries()) {
@@ -84,20 +79,6 @@ function dropReplaced({ snapshot }: PassContext): PassChanges {
 
 function isSameTarget(a: PendingEvent | TargetState, b: PendingEvent): boolean {
   return a.stage === b.stage && a.target === b.target;
-}
-
-/** Serializes the status of a target, omitting revisions, times and messages. */
-function statusOf(state: TargetState): string {
-  const reports: TargetReport[] = [state, ...(state.reports ?? [])];
-  return JSON.stringify(
-    reports.map(it => [
-      it.phase,
-      it.freight,
-      it.drift,
-      it.expected,
-      it.imageMatch,
-    ]),
-  );
 }
 
 function nextWave(events: PendingEvent[]): PendingEvent[] {

@@ -39,16 +39,36 @@ export async function insertEvents(
   events: Array<PendingEvent & { pipelineId: string }>,
   now: Date,
 ): Promise<boolean[]> {
-  if (events.length === 0) {
-    return [];
-  }
+  const fresh = await insertRows(tx, events, now);
+  markDue(
+    tx,
+    events
+      .filter((_, index) => fresh[index])
+      .map(({ pipelineId: id }) => ({ kind: 'pipeline', id })),
+  );
+  return fresh;
+}
+
+/**
+ * Returns whether each event is new.
+ *
+ * @param outcome - Optional. Stores the events as already processed.
+ */
+export async function insertRows(
+  tx: Knex,
+  events: Array<PendingEvent & { pipelineId: string }>,
+  now: Date,
+  outcome?: string,
+): Promise<boolean[]> {
   const rows = events.map(({ pipelineId, ...event }) => ({
     sender: event.sender,
     event_id: event.id,
     pipeline_id: pipelineId,
     received_at: Date.parse(event.receivedAt),
-    event: toJson(event),
     position: newId(now),
+    ...(outcome
+      ? { outcome, settled_at: now.getTime() }
+      : { event: toJson(event) }),
   }));
   const insertedPositions = new Set<string>();
   // Insert in a fixed order, so that concurrent batches cannot deadlock.
@@ -61,14 +81,7 @@ export async function insertEvents(
       .returning('position');
     inserted.forEach(({ position }) => insertedPositions.add(position ?? ''));
   }
-  const fresh = rows.map(({ position }) => insertedPositions.has(position));
-  markDue(
-    tx,
-    events
-      .filter((_, index) => fresh[index])
-      .map(({ pipelineId: id }) => ({ kind: 'pipeline', id })),
-  );
-  return fresh;
+  return rows.map(({ position }) => insertedPositions.has(position));
 }
 
 /** Among events with the same ID, the first received sorts first. */

@@ -126,7 +126,8 @@ export class SnapshotCache {
 }
 
 /**
- * Includes the update time, because a restored database may repeat a revision.
+ * Includes the update time, because a restored database may repeat a revision,
+ * and a repeated report changes only that.
  */
 function versionOf(
   { revision, updated_at: updatedAt }: DeclaredRow,

@@ -6,6 +6,7 @@ import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
 import { recordWork } from '../changeLog/work';
+import { preparedRows } from '../sql/preparedStatements';
 import { compact, fromJson, optional, toJson } from '../sql/rows';
 import { selectCurrent } from '../stageRuns/stays';
 import { selectInFlight } from './snapshotPromotions';
@@ -38,7 +39,7 @@ export async function readPromotedRevisions(
     .limit(RECENT_PROMOTIONS)
     .select('id')
     .as('newest');
-  const rows = await tx('promotions as p')
+  const query = tx('promotions as p')
     .join('promotion_steps as s', 's.promotion_id', 'p.id')
     .whereRaw('s.left_outside is not null')
     .whereIn(
@@ -57,13 +58,8 @@ export async function readPromotedRevisions(
       { column: 'p.id', order: 'desc' },
       { column: 's.position', order: 'desc' },
     ])
-    .select<PromotedRow[]>(
-      'p.id',
-      'p.stage',
-      'p.freight',
-      's.target',
-      's.left_outside',
-    );
+    .select('p.id', 'p.stage', 'p.freight', 's.target', 's.left_outside');
+  const rows = await preparedRows<PromotedRow>(tx, query.toSQL());
   return rows.flatMap(row => {
     const members = fromJson<string[]>(row.freight);
     return fromJson<OutsideRevision[]>(row.left_outside).flatMap(published =>

@@ -40,6 +40,7 @@ import { WATCH_REVISION } from '../conditions/watchRevision';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins, selectUnindexed } from './recentFreight';
 import { keyIn } from '../sql/dialect';
+import { reusePlans } from '../sql/preparedStatements';
 import { countFreight, toFreight } from '../freight/freight';
 import { PipelineRow } from '../tables/pipelines';
 import { selectEnvironments, toEnvironments } from '../tables/environments';
@@ -104,6 +105,7 @@ export async function readSnapshot(
   row: DeclaredRow,
   options: SnapshotOptions,
 ): Promise<StoredSnapshot> {
+  await reusePlans(tx);
   const { id } = row;
   const pipeline = fromJson<Pipeline>(row.document);
   const stages = pipeline.stages.map(stage => stage.name);

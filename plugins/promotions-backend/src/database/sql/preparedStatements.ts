@@ -15,6 +15,20 @@ export function enablePreparedStatements(tx: Knex): void {
 }
 
 /**
+ * Makes PostgreSQL reuse plans for the rest of the transaction. By default, it
+ * plans a statement with list parameters again on every run. Only for queries
+ * whose best plan does not depend on their parameters.
+ */
+export async function reusePlans(tx: Knex): Promise<void> {
+  if (preparing.has(tx)) {
+    // The estimated cost of a generic plan could trigger compilation on each run.
+    await tx.raw(
+      'set local plan_cache_mode = force_generic_plan; set local jit = off',
+    );
+  }
+}
+
+/**
  * Runs a PostgreSQL query as a prepared statement, if enabled. The SQL text
  * must have few variants.
  */

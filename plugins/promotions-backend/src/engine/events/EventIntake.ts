@@ -3,6 +3,7 @@ import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
 import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
+import { Repeat } from '../../database/events/repeats';
 import { Store } from '../../database/Store';
 import { EventOutcome, EventSender } from '../callers';
 import { DeclaredPipelines } from './DeclaredPipelines';
@@ -37,6 +38,12 @@ const DUPLICATE: EventOutcome = {
   message: 'The event was already accepted. Sending it again has no effect.',
 };
 
+/** Never sent: the caller processes the event like any other. */
+export const NO_REPEAT: EventOutcome = {
+  status: 422,
+  message: 'The pipeline has changed.',
+};
+
 export function isDuplicate(outcome: EventOutcome): boolean {
   return outcome === DUPLICATE;
 }
@@ -44,7 +51,11 @@ export function isDuplicate(outcome: EventOutcome): boolean {
 export interface IntakeOptions {
   store: Pick<
     Store,
-    'findDeclared' | 'readDeclared' | 'findDuplicateEvents' | 'insertEvents'
+    | 'findDeclared'
+    | 'readDeclared'
+    | 'findDuplicateEvents'
+    | 'insertEvents'
+    | 'saveRepeats'
   >;
   environments?: () => Promise<Environments>;
   now: () => Date;
@@ -57,6 +68,7 @@ export interface IntakeOptions {
 interface Arrival {
   event: IncomingDeployment;
   sender: EventSender;
+  repeat?: Repeat;
   receivedAt: Date;
   timeout: NodeJS.Timeout;
   respond(outcome: EventOutcome): void;
@@ -93,12 +105,15 @@ export class EventIntake {
   /**
    * Resolves when the event is committed or rejected.
    *
+   * @param repeat - Optional. Stores this result instead of making a pass due, or
+   * returns `NO_REPEAT` if it is outdated.
    * @throws ServiceUnavailableError if the queue is full or the write times
    * out; the sender should retry
    */
   async accept(
     event: IncomingDeployment,
     sender: EventSender,
+    repeat?: Repeat,
   ): Promise<EventOutcome> {
     const { waiting, timeoutMs } = this.#limits;
     if (this.#waiting.size >= waiting) {
@@ -110,6 +125,7 @@ export class EventIntake {
       const arrival: Arrival = {
         event,
         sender,
+        repeat,
         receivedAt: this.options.now(),
         timeout: setTimeout(() => this.#timeOut(arrival), timeoutMs),
         respond: outcome => {
@@ -197,8 +213,32 @@ export class EventIntake {
   }
 
   async #write(batch: Arrival[]): Promise<void> {
-    const { store, now } = this.options;
     const accepted = await this.#accept(batch);
+    // In this order, so that no repeat overtakes an event of its pipeline.
+    await this.#insert(accepted.filter(({ arrival }) => !arrival.repeat));
+    await this.#saveRepeats(accepted);
+  }
+
+  async #saveRepeats(accepted: Accepted[]): Promise<void> {
+    const { store, now } = this.options;
+    const repeats = accepted.flatMap(({ arrival, pending: event }) =>
+      arrival.repeat ? { ...arrival.repeat, event, arrival } : [],
+    );
+    if (repeats.length === 0) {
+      return;
+    }
+    const fresh = await store.saveRepeats(repeats, now());
+    repeats.forEach(({ arrival }, index) => {
+      const outcome = fresh[index] ? ACCEPTED : DUPLICATE;
+      arrival.respond(fresh[index] === undefined ? NO_REPEAT : outcome);
+    });
+  }
+
+  async #insert(accepted: Accepted[]): Promise<void> {
+    const { store, now } = this.options;
+    if (accepted.length === 0) {
+      return;
+    }
     const fresh = await store.insertEvents(
       accepted.map(({ pending }) => pending),
       now(),
@@ -252,7 +292,11 @@ export class EventIntake {
   }
 }
 
-function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
+export function pendingEvent({
+  event,
+  sender,
+  receivedAt,
+}: Pick<Arrival, 'event' | 'sender' | 'receivedAt'>): PendingEvent {
   const { id, at, stage, target, revision = '', phase, url, message } = event;
   return {
     id,

@@ -41,7 +41,7 @@ import { recordBaselines } from './baseline/recordBaselines';
 import { Destination, destinationsOf, pushesToGit } from './destinations';
 import { hasValue, pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
-import { PlaceReader } from './PlaceReader';
+import { FileHashes, PlaceReader } from './PlaceReader';
 import {
   isInScope,
   isNews,
@@ -77,7 +77,15 @@ interface Source extends Records {
   isShared?: boolean;
 }
 
-type CommitFields = FieldReading & { freight: string[] };
+/** The files that alone decide which versions a commit has. */
+export type VersionFiles = Pick<WritePlace, 'repository' | 'branch'> & {
+  hashes: FileHashes;
+};
+
+export type CommitFields = FieldReading & {
+  freight: string[];
+  files?: VersionFiles;
+};
 
 /** Reads from git what the version fields of stages hold. */
 export class DesiredStateObserver {
@@ -459,8 +467,10 @@ async function readEach(reader: PlaceReader, commits: string[]) {
       (await reader.git.has(commit)) &&
       (await reader.readAt(commit).catch(undefinedIfTerminal));
     if (reading && (reading.freight.length > 0 || reading.value)) {
-      const { fields, written, freight } = reading;
-      readings.set(commit, { fields, written, freight });
+      const { fields, written, freight, hashes } = reading;
+      const { repository, branch } = reader.known.place;
+      const files = hashes && { repository, branch, hashes };
+      readings.set(commit, { fields, written, freight, files });
     }
   }
   return readings;

@@ -34,7 +34,12 @@ export type RecordedWrite = Write & { values: WrittenValues };
 /** The fields at a commit, and the write that has the same values. */
 export interface Reading extends FieldReading, HeldVersions {
   write?: RecordedWrite;
+  /** The hash of each file that was read. Absent if the history mattered too. */
+  hashes?: FileHashes;
 }
+
+/** By path. Undefined for a file that does not exist. */
+export type FileHashes = Map<string, string | undefined>;
 
 /** Reads which versions the version fields of one place hold at a commit. */
 export class PlaceReader {
@@ -94,14 +99,17 @@ export class PlaceReader {
         fieldChanges(shared, own, snapshot.freight).length === 0
       );
     };
-    const write = await this.#latestIn(
-      commit,
-      this.writes.filter(each =>
-        this.pending.includes(each)
-          ? each.values.fields.every(field => hasValue(read, field))
-          : holdsSame(each.values.fields),
-      ),
+    const matching = this.writes.filter(each =>
+      this.pending.includes(each)
+        ? each.values.fields.every(field => hasValue(read, field))
+        : holdsSame(each.values.fields),
     );
+    // Two versions can write the same values, and differ in something else.
+    const isAmbiguous =
+      new Set(matching.map(it => JSON.stringify(it.values.versions))).size > 1;
+    const write =
+      (isAmbiguous && (await this.#latestIn(commit, matching))) ||
+      matching.at(0);
     if (!write && !own.some(({ path }) => files.has(path))) {
       return undefined;
     }
@@ -123,20 +131,23 @@ export class PlaceReader {
       written: Object.values(write?.values.versions ?? {}),
     };
     const { freight, value } = await this.known.versionsHeld(reading);
-    return { ...reading, freight, value: write ? undefined : value, write };
+    const hashes = new Map(pathsOf(all).map(it => [it, files.get(it)?.hash]));
+    return {
+      ...reading,
+      freight,
+      value: write ? undefined : value,
+      write,
+      ...(!isAmbiguous && { hashes }),
+    };
   }
 
-  /** Two versions can write the same values, and differ in something else. */
   async #latestIn(commit: string, writes: RecordedWrite[]) {
-    const versions = writes.map(({ values }) =>
-      JSON.stringify(values.versions),
-    );
-    for (const write of new Set(versions).size > 1 ? writes : []) {
+    for (const write of writes) {
       if (write.commit && (await this.git.contains(commit, write.commit))) {
         return write;
       }
     }
-    return writes.at(0);
+    return undefined;
   }
 }
 

@@ -6,11 +6,8 @@ import {
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  changePipeline,
-  Decide,
-  PipelineAccess,
-} from '../../engine/changePipeline';
+import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
+import { Decide } from '../../engine/planChange';
 import { Observation } from './observePlace';
 
 /** A stage, or one of its targets. */

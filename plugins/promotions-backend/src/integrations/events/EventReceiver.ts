@@ -18,6 +18,7 @@ import type { RevisionMatcher } from '../probes/RevisionMatcher';
 import { EventRefusedError } from './errors';
 import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../webhooks/RateLimit';
+import type { RepeatedReports } from './RepeatedReports';
 import { EventFormat, ConfiguredSender } from './Sender';
 
 /** Limits on the rate, age and size of events. */
@@ -46,6 +47,8 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
 export interface EventReceiverOptions {
   engine: Pick<Engine, 'acceptEvent'>;
   matcher: Pick<RevisionMatcher, 'selectFor'>;
+  /** Optional. Without it, every event takes an engine pass. */
+  repeats?: Pick<RepeatedReports, 'acceptKnown' | 'acceptIfRepeat'>;
   auditor: AuditorService;
   now: () => Date;
   limits?: Partial<EventLimits>;
@@ -124,10 +127,7 @@ export class EventReceiver {
     }
     return this.#audited(sender, read, async sent => {
       this.#assertRecent(sent);
-      const event = 'event' in read && (await this.resolve(sender, read));
-      return event
-        ? this.#accept(sender, event)
-        : { status: 202, message: 'No reported revision matches a promotion.' };
+      return this.#accept(sender, { ...read, event: sent });
     });
   }
 
@@ -136,18 +136,10 @@ export class EventReceiver {
     sender: EventSender,
     { event, candidates }: ReadEvent<SentEvent>,
   ): Promise<SentEvent | undefined> {
-    if (!candidates) {
-      return event;
-    }
-    const { entityRef } = event;
-    return this.options.matcher.selectFor(
-      sender,
-      {
-        ...event,
-        entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
-      },
-      candidates,
-    );
+    const { matcher } = this.options;
+    return candidates
+      ? matcher.selectFor(sender, withCanonicalRef(event), candidates)
+      : event;
   }
 
   /**
@@ -155,7 +147,9 @@ export class EventReceiver {
    * rules apply, except that the timestamp is our own and is not checked.
    */
   async observe(sender: EventSender, event: SentEvent): Promise<EventOutcome> {
-    return this.#audited(sender, { event }, () => this.#accept(sender, event));
+    return this.#audited(sender, { event }, () =>
+      this.#accept(sender, { event }),
+    );
   }
 
   async #audited(
@@ -210,16 +204,14 @@ export class EventReceiver {
     }
   }
 
-  async #accept(sender: EventSender, sent: SentEvent): Promise<EventOutcome> {
-    const { engine } = this.options;
-    const { entityRef } = sent;
-    const outcome = await engine.acceptEvent(
-      {
-        ...sent,
-        entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
-      },
-      sender,
-    );
+  async #accept(
+    sender: EventSender,
+    { event, candidates }: ReadEvent<SentEvent>,
+  ): Promise<EventOutcome> {
+    const report = { event: withCanonicalRef(event), candidates };
+    const outcome =
+      (await this.options.repeats?.acceptKnown(sender, report)) ??
+      (await this.#resolveAndAccept(sender, report));
     const { status, message } = outcome;
     switch (status) {
       case 202:
@@ -232,6 +224,32 @@ export class EventReceiver {
         throw new EventRefusedError(message, status);
     }
   }
+
+  async #resolveAndAccept(
+    sender: EventSender,
+    report: ReadEvent<SentEvent>,
+  ): Promise<EventOutcome> {
+    const { engine, repeats } = this.options;
+    const event = await this.resolve(sender, report);
+    if (!event) {
+      return {
+        status: 202,
+        message: 'No reported revision matches a promotion.',
+      };
+    }
+    return (
+      (await repeats?.acceptIfRepeat(sender, report, event)) ??
+      engine.acceptEvent(event, sender)
+    );
+  }
+}
+
+function withCanonicalRef(event: SentEvent): SentEvent {
+  const { entityRef } = event;
+  return {
+    ...event,
+    entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
+  };
 }
 
 /** @throws InputError if the body is not valid JSON in UTF-8 */

@@ -6,6 +6,8 @@ import { DiscoveryContext } from '../../integrations/discovery/subscriptions';
 import { DesiredStatePoller } from '../../integrations/desiredState/DesiredStatePoller';
 import { createForges } from '../../integrations/forges/createForges';
 import { EventReceiver } from '../../integrations/events/EventReceiver';
+import { RepeatedReports } from '../../integrations/events/RepeatedReports';
+import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { createRevisionMatcher } from '../../integrations/probes/RevisionMatcher';
 import { ObservedDeployments } from '../../integrations/probes/ObservedDeployments';
 import { Watcher } from '../../integrations/watcher/Watcher';
@@ -23,6 +25,13 @@ export function createWatching(parts: Core) {
   const receiver = new EventReceiver({
     engine,
     matcher,
+    repeats: new RepeatedReports({
+      access,
+      engine,
+      pipelines: new DeclaredPipelines(store),
+      histories: parts.histories,
+      observer: parts.observer,
+    }),
     auditor: services.auditor,
     now,
     limits: config.events.limits,

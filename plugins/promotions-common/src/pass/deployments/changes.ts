@@ -7,6 +7,7 @@ import {
 import { Freight, IncomingDeployment, PipelineSnapshot } from '../../model';
 import { noChanges, UntypedPassChanges } from '../changes';
 import { DeploymentOutcome, onlyImagesDiffer } from './accept';
+import { isSameDeployment, stateToRepeat } from './repeats';
 
 /**
  * Returns the changes that an accepted event writes. Freight that the event
@@ -73,7 +74,10 @@ export function deploymentChanges(options: {
     });
   }
   changes.targets.push(target);
-  if (snapshot.targets.some(state => onlyImagesDiffer(state, event))) {
+  if (
+    snapshot.targets.some(state => onlyImagesDiffer(state, event)) ||
+    isSameDeployment(stateToRepeat(snapshot, event), target)
+  ) {
     return changes;
   }
   changes.timeline.push({

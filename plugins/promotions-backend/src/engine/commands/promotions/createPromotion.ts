@@ -24,11 +24,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import {
-  Change,
   changePipeline,
   EngineSnapshot,
   PipelineAccess,
 } from '../../changePipeline';
+import { Change } from '../../planChange';
 import { Actor } from '../../callers';
 import {
   assertActive,

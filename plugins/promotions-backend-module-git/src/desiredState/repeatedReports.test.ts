@@ -1,0 +1,170 @@
+import { createSqlite } from '@promotions/testkit/databases';
+import { BareRemote } from '@promotions/testkit/git';
+import { sendEvent } from '@promotions/testkit/http';
+import {
+  ARGO_CD,
+  PipelineDriver,
+  startOnBranch,
+  values,
+  valuesStage,
+} from '../__testUtils__/SharedBranch';
+
+const PIPELINES = ['idle', 'edited', 'failing', 'promoted', 'undone'];
+
+describe('reports of commits that do not change a target', () => {
+  let remote: BareRemote;
+  let knex: ReturnType<Awaited<ReturnType<typeof createSqlite>>['connect']>;
+  let running: Awaited<ReturnType<typeof startOnBranch>>;
+  let commits = 0;
+
+  beforeAll(async () => {
+    remote = await BareRemote.start(
+      {},
+      Object.fromEntries(
+        PIPELINES.map(name => [`${name}/dev.yaml`, values('1.0.0')]),
+      ),
+    );
+    knex = (await createSqlite(true)).connect();
+    const dev = valuesStage(remote.url, 'dev', { targets: [{ name: 'eu' }] });
+    running = await startOnBranch(remote, {
+      database: { getClient: async () => knex },
+      pipelines: Object.fromEntries(PIPELINES.map(name => [name, [dev]])),
+    });
+  });
+
+  afterAll(async () => {
+    await running?.backend.stop();
+    await knex?.destroy();
+    await remote?.stop();
+  });
+
+  const unrelatedCommit = () =>
+    remote.commit('Unrelated', { 'README.md': `${++commits}` });
+
+  async function deploy(pipeline: PipelineDriver, tag: string) {
+    const freight = await pipeline.release(tag);
+    await pipeline.promote('dev', freight);
+    await pipeline.report('dev', await unrelatedCommit());
+    await pipeline.stageWhen('dev', ({ conditions }) =>
+      conditions.some(it => it.type === 'Verified' && it.status === 'True'),
+    );
+    return freight;
+  }
+
+  /** Returns a pipeline whose target runs 2.0.0, and has repeated that. */
+  async function repeating(name: string) {
+    const pipeline = running.pipeline(name);
+    const freight = await deploy(pipeline, '2.0.0');
+    await pipeline.report('dev', await unrelatedCommit());
+    return { pipeline, freight };
+  }
+
+  async function reportsOnTimeline({ client, id }: PipelineDriver) {
+    const { items } = await client.listTimeline(id, { limit: 100 });
+    return items
+      .filter(({ kind }) => kind.startsWith('target.'))
+      .map(({ message }) => message);
+  }
+
+  it('show the new commit, without a pass, a snapshot or a timeline entry', async () => {
+    const { pipeline, freight } = await repeating('idle');
+    const REPORTS = 5;
+    let snapshots = 0;
+    let commit;
+    const count = ({ sql }: { sql: string }) => {
+      snapshots += Number(sql.includes("'inFlight' as name"));
+    };
+
+    knex.on('query', count);
+    for (let n = 0; n < REPORTS; n++) {
+      commit = await unrelatedCommit();
+      await pipeline.send('dev', commit, 'Succeeded');
+    }
+    // Background work can read one too.
+    expect(snapshots).toBeLessThan(REPORTS);
+
+    snapshots = 0;
+    const { state } = (await pipeline.stage('dev')).targets[0];
+    knex.off('query', count);
+    expect(snapshots).toBeGreaterThan(0);
+    expect(state).toMatchObject({ revision: commit, freight, drift: false });
+    expect(await reportsOnTimeline(pipeline)).toEqual([
+      '2.0.0 in dev/eu: Succeeded.',
+    ]);
+  });
+
+  it('do not hide a commit that changes the version', async () => {
+    const { pipeline } = await repeating('edited');
+    const edit = { 'edited/dev.yaml': values('6.6.6') };
+    await remote.commit('Hotfix', edit);
+
+    const { targets } = await pipeline.report('dev', await unrelatedCommit());
+
+    expect(targets[0].state).toMatchObject({ drift: true, value: '6.6.6' });
+  });
+
+  it('do not hide a failure, or the recovery from it', async () => {
+    const { pipeline } = await repeating('failing');
+
+    await pipeline.report('dev', await unrelatedCommit(), 'Failed');
+    await pipeline.report('dev', await unrelatedCommit());
+
+    expect(await reportsOnTimeline(pipeline)).toEqual([
+      '2.0.0 in dev/eu: Succeeded.',
+      '2.0.0 in dev/eu: Failed.',
+      '2.0.0 in dev/eu: Succeeded.',
+    ]);
+  });
+
+  it('are evaluated again after a promotion', async () => {
+    const { pipeline, freight } = await repeating('promoted');
+    const beforePromotion = await unrelatedCommit();
+    await deploy(pipeline, '3.0.0');
+
+    const { targets } = await pipeline.report('dev', beforePromotion);
+
+    expect(targets[0].state).toMatchObject({ freight, drift: true });
+  });
+
+  it('do not hide that Argo CD lists another image', async () => {
+    const { pipeline, freight } = await repeating('undone');
+    const syncedAt = new Date().toISOString();
+    const report = async (tag: string) => {
+      const commit = await unrelatedCommit();
+      const at = new Date().toISOString();
+      const status = await sendEvent(running.backend.url, ARGO_CD, {
+        application: 'undone-dev',
+        metadata: {
+          'promotions.pipeline': pipeline.id,
+          'promotions.stage': 'dev',
+          'promotions.target': 'eu',
+        },
+        at,
+        phase: 'Succeeded',
+        finishedAt: syncedAt,
+        revision: commit,
+        dryRun: false,
+        sync: 'Synced',
+        comparedRevisions: [commit],
+        reconciledAt: at,
+        health: 'Healthy',
+        healthSince: syncedAt,
+        images: [`acme/shop:${tag}`],
+      });
+      expect(status).toBe(202);
+      const { targets } = await pipeline.stageWhen(
+        'dev',
+        it => it.targets[0].state?.at === at,
+      );
+      return targets[0].state;
+    };
+    await report('2.0.0');
+    await report('2.0.0');
+    expect(await report('2.0.0')).toMatchObject({ imageMatch: 'confirmed' });
+
+    expect(await report('1.0.0')).toMatchObject({
+      drift: true,
+      expected: freight,
+    });
+  });
+});
