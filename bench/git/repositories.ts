@@ -1,10 +1,8 @@
-import { execFile, spawn } from 'node:child_process';
+import { runProgram } from '@promotions/backstage-plugin-promotions-node';
+import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { promisify } from 'node:util';
 import { developerEnvironment, Remote } from '@promotions/testkit/git';
-
-const run = promisify(execFile);
 
 /** Number of files in the large repository, besides the one that promotions edit. */
 export const FILES = 2_000;
@@ -52,9 +50,17 @@ data ${size}
   }
 }
 
+/** Starts git as promotions do, because forking this large process is slow. */
 export async function plainGit(cwd: string, ...args: string[]): Promise<void> {
-  await run('git', args, {
+  const { code, stderr } = await runProgram({
+    command: 'git',
+    args,
     cwd,
-    env: developerEnvironment,
+    env: developerEnvironment as Record<string, string>,
+    maxOutput: 1e6,
+    messages: { missing: 'git is not installed.', tooMuch: 'Too much output.' },
   });
+  if (code !== 0) {
+    throw new Error(`git ${args[0]} failed: ${stderr}`);
+  }
 }

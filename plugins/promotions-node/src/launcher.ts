@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 
 /** A program to run. See `ProgramCall`. */
 export interface Launch {
@@ -13,41 +13,50 @@ export interface Launch {
 export type LaunchResult =
   | { kind: 'exited'; code: number; stdout: string; stderr: string }
   | { kind: 'tooMuchOutput' }
-  | { kind: 'notStarted'; message: string; code?: string };
+  | { kind: 'failed'; message: string; code?: string };
 
 /** Without `launch`, it kills the program. */
 type Request = { id: number; launch?: Launch };
-type Response = { id: number; result: LaunchResult } | 'idle';
+type Response = { id: number; pid?: number; result?: LaunchResult } | 'idle';
 
-/**
- * The code of the launcher process. It is passed as text, so that it needs no
- * file in any build, and must not refer to anything outside itself.
+/*
+ * These two functions are the code of the launcher process. They are passed as
+ * text, so that they need no file in any build, and must not refer to anything
+ * outside themselves.
  */
-function serve(start: typeof spawn) {
-  const isWindows = process.platform === 'win32';
-  const children = new Map<number, ChildProcess>();
+
+/* istanbul ignore next */
+function killGroup(pid: number | undefined) {
+  try {
+    process.kill(process.platform === 'win32' ? pid! : -pid!, 'SIGKILL');
+  } catch {
+    // The program has not started, or has already exited.
+  }
+}
+
+/* istanbul ignore next */
+function serve(start: typeof spawn, kill: typeof killGroup) {
+  const pids = new Map<number, number | undefined>();
   const send = (response: Response) => process.send?.(response, () => {});
   const idle = setInterval(() => send('idle'), 30_000);
-  const kill = (id: number) => {
-    const pid = children.get(id)?.pid;
-    try {
-      process.kill(isWindows ? pid! : -pid!, 'SIGKILL');
-    } catch {
-      // The process has already exited.
-    }
-  };
   const run = (id: number, launch: Launch) =>
     new Promise<LaunchResult>((resolve, reject) => {
       const { command, args, cwd, env, input, maxOutput } = launch;
-      // A separate process group, so that its children can be killed too.
-      const child = start(command, args, { cwd, env, detached: !isWindows });
-      children.set(id, child.once('error', reject));
+      const child = start(command, args, {
+        cwd,
+        env,
+        // A separate process group, so that its children can be killed too.
+        detached: process.platform !== 'win32',
+        windowsHide: true,
+      }).once('error', reject);
+      pids.set(id, child.pid);
+      send({ id, pid: child.pid });
       const outputs = [child.stdout, child.stderr].map(stream => {
         const output = { chunks: [] as Buffer[], size: 0 };
         stream?.on('data', (chunk: Buffer) => {
           output.size += chunk.length;
           if (output.size > maxOutput) {
-            kill(id);
+            kill(child.pid);
           } else {
             output.chunks.push(chunk);
           }
@@ -67,21 +76,24 @@ function serve(start: typeof spawn) {
         );
       });
     });
-  process.on('disconnect', () => process.exit());
+  process.on('disconnect', () => {
+    pids.forEach(kill);
+    process.exit();
+  });
   process.on('message', async ({ id, launch }: Request) => {
     idle.refresh();
     if (!launch) {
-      kill(id);
+      kill(pids.get(id));
       return;
     }
     const result = await run(id, launch).catch(
       ({ message, code }): LaunchResult => ({
-        kind: 'notStarted',
+        kind: 'failed',
         message,
         code,
       }),
     );
-    children.delete(id);
+    pids.delete(id);
     send({ id, result });
   });
 }
@@ -89,13 +101,16 @@ function serve(start: typeof spawn) {
 /**
  * Starts programs from a small process of its own. Starting one copies the page
  * tables of its parent, which would block a backend for 10 to 30 ms each time.
- * The launcher exits when it is idle, and with the backend.
+ * The launcher exits when it is idle. It and its programs end with the backend.
  */
 class Launcher {
-  readonly #pending = new Map<number, (result: LaunchResult) => void>();
+  readonly #pending = new Map<
+    number,
+    { pid?: number; resolve(result: LaunchResult): void }
+  >();
   readonly #child = spawn(
     process.execPath,
-    ['-e', `(${serve})(require('node:child_process').spawn)`],
+    ['-e', `(${serve})(require('node:child_process').spawn, ${killGroup})`],
     {
       env: {},
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
@@ -111,13 +126,7 @@ class Launcher {
   constructor() {
     this.#child.on('error', error => this.#close(error.message));
     this.#child.on('disconnect', () => this.#close('It has exited.'));
-    this.#child.on('message', (response: Response) => {
-      if (response !== 'idle') {
-        this.#pending.get(response.id)?.(response.result);
-      } else if (this.#pending.size === 0) {
-        this.#close('It was idle.');
-      }
-    });
+    this.#child.on('message', (it: Response) => this.#onResponse(it));
     this.#child.unref();
   }
 
@@ -130,7 +139,7 @@ class Launcher {
     this.#child.channel?.ref();
     try {
       return await new Promise(resolve => {
-        this.#pending.set(id, resolve);
+        this.#pending.set(id, { resolve });
         send({ id, launch });
       });
     } finally {
@@ -142,11 +151,30 @@ class Launcher {
     }
   }
 
+  #onResponse(response: Response): void {
+    if (response === 'idle') {
+      if (this.#pending.size === 0) {
+        this.#close('It was idle.');
+      }
+      return;
+    }
+    const call = this.#pending.get(response.id);
+    if (response.result) {
+      call?.resolve(response.result);
+    } else if (call) {
+      call.pid = response.pid;
+    }
+  }
+
+  /** Kills the programs too, so that a retry cannot overlap with them. */
   #close(cause: string): void {
     this.isAvailable = false;
     this.#child.kill();
     const message = `The process that starts programs failed. ${cause}`;
-    this.#pending.forEach(resolve => resolve({ kind: 'notStarted', message }));
+    for (const { pid, resolve } of this.#pending.values()) {
+      killGroup(pid);
+      resolve({ kind: 'failed', message });
+    }
   }
 }
 

@@ -64,10 +64,18 @@ describe('runProgram', () => {
     expect(first).not.toBe(process.pid);
     expect(await parent()).toBe(first);
 
-    await expect(run('process.kill(process.ppid, "SIGKILL")')).rejects.toThrow(
-      'The process that starts programs failed.',
-    );
+    const pid = directory.resolve('pid');
+    const running = run(
+      `require('fs').writeFileSync(${JSON.stringify(pid)}, String(process.pid));
+       setInterval(() => {}, 1000);`,
+    ).catch(error => error);
+    const program = Number(await content(pid));
+    // Its response follows the one that reports the start.
+    await parent();
+    process.kill(first, 'SIGKILL');
 
+    expect((await running).message).toMatch('starts programs failed.');
+    await gone(program);
     expect([first, process.pid]).not.toContain(await parent());
   });
 

@@ -6,8 +6,7 @@ import { BareRemote } from '@promotions/testkit/git';
 import { reportDeployment } from '@promotions/testkit/http';
 import gitModule from '..';
 
-const SECRET = 'the-secret-of-the-cluster';
-
+export const CLUSTER = { name: 'cluster', secret: 'the-secret-of-the-cluster' };
 export const ARGO_CD = { name: 'argocd', secret: 'the-secret-of-argo-cd' };
 
 export const values = (tag: string) => `replicas: 1\nimage:\n  tag: ${tag}\n`;
@@ -87,7 +86,7 @@ export async function startOnBranch(
         policies,
         environments,
         senders: [
-          { name: 'cluster', secrets: [SECRET] },
+          { name: CLUSTER.name, secrets: [CLUSTER.secret] },
           { name: ARGO_CD.name, secrets: [ARGO_CD.secret], format: 'argocd' },
         ],
         grants: [
@@ -157,11 +156,13 @@ function pipelineDriver(
       return items.filter(it => it.kind === 'stage.changedOutside').reverse();
     },
     send: (name: string, revision: string, phase: string) =>
-      reportDeployment(
-        backend.url,
-        { name: 'cluster', secret: SECRET },
-        { pipeline: id, stage: name, target: 'eu', revision, phase },
-      ),
+      reportDeployment(backend.url, CLUSTER, {
+        pipeline: id,
+        stage: name,
+        target: 'eu',
+        revision,
+        phase,
+      }),
     /** Reports a deployment to target `eu`, and waits until it is resolved. */
     async report(name: string, revision: string, phase = 'Succeeded') {
       await this.send(name, revision, phase);

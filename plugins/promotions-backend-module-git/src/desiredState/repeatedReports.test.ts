@@ -3,23 +3,26 @@ import { BareRemote } from '@promotions/testkit/git';
 import { sendEvent } from '@promotions/testkit/http';
 import {
   ARGO_CD,
+  CLUSTER,
   PipelineDriver,
   startOnBranch,
   values,
   valuesStage,
 } from '../__testUtils__/SharedBranch';
 
-const PIPELINES = ['idle', 'edited', 'failing', 'promoted', 'undone'];
+const PIPELINES = ['idle', 'edited', 'failing', 'promoted', 'undone', 'slow'];
 
 describe('reports of commits that do not change a target', () => {
   let remote: BareRemote;
   let knex: ReturnType<Awaited<ReturnType<typeof createSqlite>>['connect']>;
   let running: Awaited<ReturnType<typeof startOnBranch>>;
   let commits = 0;
+  /** Delays the responses of the git server. */
+  let onRequest: (() => Promise<void>) | undefined;
 
   beforeAll(async () => {
     remote = await BareRemote.start(
-      {},
+      { forge: async () => (await onRequest?.()) ?? false },
       Object.fromEntries(
         PIPELINES.map(name => [`${name}/dev.yaml`, values('1.0.0')]),
       ),
@@ -79,6 +82,8 @@ describe('reports of commits that do not change a target', () => {
     for (let n = 0; n < REPORTS; n++) {
       commit = await unrelatedCommit();
       await pipeline.send('dev', commit, 'Succeeded');
+      // Flux reports a commit again after each interval.
+      await pipeline.send('dev', commit, 'Succeeded');
     }
     // Background work can read one too.
     expect(snapshots).toBeLessThan(REPORTS);
@@ -114,6 +119,37 @@ describe('reports of commits that do not change a target', () => {
       '2.0.0 in dev/eu: Failed.',
       '2.0.0 in dev/eu: Succeeded.',
     ]);
+  });
+
+  it('are not overtaken by a failure while they wait for git', async () => {
+    const { pipeline } = await repeating('slow');
+    const revision = await unrelatedCommit();
+    // The timestamps of Flux are whole seconds, so the order decides.
+    const at = new Date().toISOString();
+    const send = (phase: string) =>
+      sendEvent(running.backend.url, CLUSTER, {
+        id: phase,
+        at,
+        pipeline: pipeline.id,
+        stage: 'dev',
+        target: 'eu',
+        revision,
+        phase,
+      });
+    let failure: Promise<number> | undefined;
+    onRequest = async () => {
+      await (failure ??= send('Failed'));
+    };
+
+    expect([await send('Succeeded'), await failure]).toEqual([202, 202]);
+
+    onRequest = undefined;
+    const { targets } = await pipeline.stageWhen(
+      'dev',
+      ({ targets: [{ state }] }) =>
+        state?.revision === revision && state.freight,
+    );
+    expect(targets[0].state?.phase).toBe('Failed');
   });
 
   it('are evaluated again after a promotion', async () => {

@@ -18,7 +18,7 @@ import {
   EventIntake,
   IntakeLimits,
   isDuplicate,
-  NO_REPEAT,
+  PIPELINE_CHANGED,
 } from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
@@ -192,7 +192,7 @@ export function createEngine(
       if (outcome.status === 202 && !isDuplicate(outcome)) {
         access.telemetry?.count('events', { outcome: 'settled' });
       }
-      return outcome === NO_REPEAT ? undefined : outcome;
+      return outcome === PIPELINE_CHANGED ? undefined : outcome;
     },
 
     /** Resolves when no events are waiting to be stored. */

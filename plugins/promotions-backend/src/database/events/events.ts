@@ -4,7 +4,7 @@ import {
   SettledEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn, tableOfRows } from '../sql/dialect';
+import { INLINE_LIMIT, keyIn, tableOfRows } from '../sql/dialect';
 import { markDue } from '../scheduling/due';
 import { newId } from '../sql/ids';
 import { fromJson, Millis, toJson } from '../sql/rows';
@@ -142,7 +142,7 @@ export function selectPendingEvents(
     .where({ pipeline_id: pipelineId })
     .whereRaw(PENDING)
     .orderBy('position')
-    .limit(EVENTS_IN_SNAPSHOT)
+    .limit(EVENTS_IN_SNAPSHOT, INLINE_LIMIT)
     .select('position', 'event')
     .as('first_events');
   return { columns: ['position', 'event'], rows: tx.from(first) };

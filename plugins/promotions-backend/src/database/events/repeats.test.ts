@@ -19,6 +19,7 @@ const stateAt = (number: number): TargetState => ({
   at: when(number).toISOString(),
   receivedAt: when(number).toISOString(),
   message: `Report ${number}`,
+  sender: `sender-${number}`,
 });
 
 async function setUp(databases: TestDatabases) {

@@ -2,29 +2,47 @@ import { TargetState } from '@promotions/backstage-plugin-promotions-common';
 import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
+import { Row } from '../tables/Table';
 import { targets } from '../tables/targets';
 import { insertRows, pendingEvents } from './events';
 
-/** The result of an event that only moves a target to a later commit. */
+/** The planned result of an event that only repeats a deployment. */
 export interface Repeat {
   pipelineId: string;
-  /** The revision of the pipeline at which that is known. */
+  /** The revision of the pipeline that it was planned for. */
   revision: number;
   state: TargetState;
 }
 
 const OUTCOME = 'The event repeats the version that the target runs.';
 
-const COLUMNS = [
-  'stage',
-  'target',
-  'revision',
-  'at',
-  'received_at',
-  'url',
-  'message',
-  'reports',
-];
+const KEY_COLUMNS = ['pipeline_id', ...targets.keyColumns];
+const TEXT_COLUMNS = ['revision', 'url', 'message', 'sender', 'reports'];
+const TIME_COLUMNS = ['at', 'received_at'];
+const COLUMNS = [...KEY_COLUMNS, ...TEXT_COLUMNS, ...TIME_COLUMNS];
+
+const UPDATE = `update target_states
+  set ${[
+    ...TEXT_COLUMNS.map(name => `${name} = later.${name}`),
+    ...TIME_COLUMNS.map(name => `${name} = cast(later.${name} as bigint)`),
+  ].join(', ')}
+  from ?
+  where ${KEY_COLUMNS.map(it => `target_states.${it} = later.${it}`).join(
+    ' and ',
+  )}
+    and target_states.at <= cast(later.at as bigint)`;
+
+/** Returns the state of a target after an event that repeats it. */
+export function repeatedState(
+  state: TargetState,
+  { revision, at, receivedAt, url, message, sender }: PendingEvent,
+): TargetState {
+  const fields = { revision, at, receivedAt, url, message, sender };
+  const reports = state.reports?.map(report =>
+    report.revision === state.revision ? { ...report, ...fields } : report,
+  );
+  return { ...state, ...fields, reports };
+}
 
 /**
  * Stores events as processed and updates their targets, without a pass. That
@@ -83,26 +101,13 @@ async function updateTargets(tx: Knex, repeats: Repeat[]): Promise<void> {
     [...repeats]
       .sort((a, b) => a.state.at.localeCompare(b.state.at))
       .map(({ pipelineId, state }) => {
-        const row = targets.toRow(state);
-        const values = COLUMNS.map(name => row[name]?.toString() ?? null);
-        const key = JSON.stringify([pipelineId, state.stage, state.target]);
-        return [key, [pipelineId, ...values]];
+        const row: Row = { pipeline_id: pipelineId, ...targets.toRow(state) };
+        const key = JSON.stringify(KEY_COLUMNS.map(name => row[name]));
+        return [key, COLUMNS.map(name => row[name]?.toString() ?? null)];
       }),
   );
-  if (newest.size === 0) {
-    return;
+  if (newest.size > 0) {
+    const rows = tableOfRows(tx, 'later', COLUMNS, [...newest.values()]);
+    await tx.raw(UPDATE, [rows]);
   }
-  const columns = ['pipeline_id', ...COLUMNS];
-  await tx.raw(
-    `update target_states
-      set revision = later.revision, url = later.url, message = later.message,
-        reports = later.reports, at = cast(later.at as bigint),
-        received_at = cast(later.received_at as bigint)
-      from ?
-      where target_states.pipeline_id = later.pipeline_id
-        and target_states.stage = later.stage
-        and target_states.target = later.target
-        and target_states.at <= cast(later.at as bigint)`,
-    [tableOfRows(tx, 'later', columns, [...newest.values()])],
-  );
 }

@@ -10,7 +10,7 @@ import {
   freightOrder,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn } from '../sql/dialect';
+import { INLINE_LIMIT, keyIn } from '../sql/dialect';
 import { isUniqueViolation } from '../sql/errors';
 import { matchesSearch } from './freightSearch';
 import { withStatus } from './freightStatus';
@@ -270,7 +270,7 @@ export function newestFreight(tx: Knex, pipelineId: string, limit: number) {
   return tx<FreightRow>('freight')
     .where({ pipeline_id: pipelineId })
     .orderBy(NEWEST_FIRST)
-    .limit(limit);
+    .limit(limit, INLINE_LIMIT);
 }
 
 export async function countFreight(

@@ -14,6 +14,7 @@ import { Selection } from '../sql/batchedReads';
 import {
   INLINE_LIMIT,
   keyIn,
+  tableOfKeys,
   tableOfRows,
   forEachRow,
   isPostgres,
@@ -175,7 +176,10 @@ export function rejectedAlike(
     tx.raw('term = own_term and pipeline_id = ?', [pipelineId]),
     'freight_terms_term_idx',
   )
-    .whereNot(keyIn(tx, 'freight_id', ids))
+    .whereNotIn(
+      'freight_id',
+      tx.from(tableOfKeys(tx, 'read', ids)).select('value'),
+    )
     .whereExists(
       TABLES.rejections
         .of(tx, pipelineId)

@@ -6,6 +6,7 @@ import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
 import { recordWork } from '../changeLog/work';
+import { INLINE_LIMIT } from '../sql/dialect';
 import { preparedRows } from '../sql/preparedStatements';
 import { compact, fromJson, optional, toJson } from '../sql/rows';
 import { selectCurrent } from '../stageRuns/stays';
@@ -36,7 +37,7 @@ export async function readPromotedRevisions(
   const newest = tx('promotions')
     .where({ pipeline_id: pipelineId })
     .orderBy('id', 'desc')
-    .limit(RECENT_PROMOTIONS)
+    .limit(RECENT_PROMOTIONS, INLINE_LIMIT)
     .select('id')
     .as('newest');
   const query = tx('promotions as p')

@@ -2,7 +2,8 @@ import { Knex } from 'knex';
 
 /**
  * Knex option that writes a constant `LIMIT` into the SQL. With a bound limit,
- * SQLite plans the whole statement again when it executes it.
+ * SQLite plans the whole statement again when it executes it, and a generic plan
+ * of PostgreSQL assumes a tenth of all rows.
  */
 export const INLINE_LIMIT = { skipBinding: true };
 

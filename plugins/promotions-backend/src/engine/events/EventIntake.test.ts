@@ -58,6 +58,7 @@ async function setUp(
       calls.push(`knownEvents ${events.length}`);
       return store.findDuplicateEvents(events);
     },
+    saveRepeats: store.saveRepeats,
     insertEvents: (events, now) => {
       calls.push(`takeEvents ${events.length}`);
       return store.insertEvents(events, now);

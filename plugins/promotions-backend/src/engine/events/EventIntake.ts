@@ -28,6 +28,9 @@ export const DEFAULT_INTAKE: IntakeLimits = {
   timeoutMs: 10_000,
 };
 
+/** The delay while repeats arrive concurrently. They are never urgent. */
+const REPEAT_DELAY_MS = 30;
+
 const ACCEPTED: EventOutcome = {
   status: 202,
   message: 'The event was accepted and is being processed.',
@@ -39,7 +42,7 @@ const DUPLICATE: EventOutcome = {
 };
 
 /** Never sent: the caller processes the event like any other. */
-export const NO_REPEAT: EventOutcome = {
+export const PIPELINE_CHANGED: EventOutcome = {
   status: 422,
   message: 'The pipeline has changed.',
 };
@@ -93,6 +96,7 @@ export class EventIntake {
   readonly #waiting = new Set<Arrival>();
   #timer?: NodeJS.Timeout;
   #writing?: Promise<void>;
+  #hasManyRepeats = false;
 
   constructor(private readonly options: IntakeOptions) {
     this.#limits = { ...DEFAULT_INTAKE, ...options.limits };
@@ -106,7 +110,7 @@ export class EventIntake {
    * Resolves when the event is committed or rejected.
    *
    * @param repeat - Optional. Stores this result instead of making a pass due, or
-   * returns `NO_REPEAT` if it is outdated.
+   * returns `PIPELINE_CHANGED` if it is outdated.
    * @throws ServiceUnavailableError if the queue is full or the write times
    * out; the sender should retry
    */
@@ -168,6 +172,10 @@ export class EventIntake {
       return;
     }
     const isFull = this.#waiting.size >= this.#limits.batch;
+    const delayMs = Math.max(
+      this.#limits.delayMs,
+      this.#hasManyRepeats ? REPEAT_DELAY_MS : 0,
+    );
     this.#timer = setTimeout(
       () => {
         this.#timer = undefined;
@@ -176,13 +184,14 @@ export class EventIntake {
           this.#scheduleWrite();
         });
       },
-      isFull ? 0 : this.#limits.delayMs,
+      isFull ? 0 : delayMs,
     );
   }
 
   async #writeNext(): Promise<void> {
     const batch = [...this.#waiting].slice(0, this.#limits.batch);
     batch.forEach(arrival => this.#waiting.delete(arrival));
+    this.#hasManyRepeats = batch.filter(it => it.repeat).length > 1;
     try {
       await this.#write(batch);
     } catch (error) {
@@ -230,7 +239,7 @@ export class EventIntake {
     const fresh = await store.saveRepeats(repeats, now());
     repeats.forEach(({ arrival }, index) => {
       const outcome = fresh[index] ? ACCEPTED : DUPLICATE;
-      arrival.respond(fresh[index] === undefined ? NO_REPEAT : outcome);
+      arrival.respond(fresh[index] === undefined ? PIPELINE_CHANGED : outcome);
     });
   }
 

@@ -44,11 +44,16 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
   bodyBytes: apiLimits.eventBytes,
 };
 
+const NO_MATCH: EventOutcome = {
+  status: 202,
+  message: 'No reported revision matches a promotion.',
+};
+
 export interface EventReceiverOptions {
   engine: Pick<Engine, 'acceptEvent'>;
   matcher: Pick<RevisionMatcher, 'selectFor'>;
   /** Optional. Without it, every event takes an engine pass. */
-  repeats?: Pick<RepeatedReports, 'acceptKnown' | 'acceptIfRepeat'>;
+  repeats?: Pick<RepeatedReports, 'accept'>;
   auditor: AuditorService;
   now: () => Date;
   limits?: Partial<EventLimits>;
@@ -209,9 +214,13 @@ export class EventReceiver {
     { event, candidates }: ReadEvent<SentEvent>,
   ): Promise<EventOutcome> {
     const report = { event: withCanonicalRef(event), candidates };
+    const { engine, repeats } = this.options;
+    const resolve = () => this.resolve(sender, report);
     const outcome =
-      (await this.options.repeats?.acceptKnown(sender, report)) ??
-      (await this.#resolveAndAccept(sender, report));
+      (await (repeats
+        ? repeats.accept(sender, report, resolve)
+        : resolve().then(it => it && engine.acceptEvent(it, sender)))) ??
+      NO_MATCH;
     const { status, message } = outcome;
     switch (status) {
       case 202:
@@ -223,24 +232,6 @@ export class EventReceiver {
       default:
         throw new EventRefusedError(message, status);
     }
-  }
-
-  async #resolveAndAccept(
-    sender: EventSender,
-    report: ReadEvent<SentEvent>,
-  ): Promise<EventOutcome> {
-    const { engine, repeats } = this.options;
-    const event = await this.resolve(sender, report);
-    if (!event) {
-      return {
-        status: 202,
-        message: 'No reported revision matches a promotion.',
-      };
-    }
-    return (
-      (await repeats?.acceptIfRepeat(sender, report, event)) ??
-      engine.acceptEvent(event, sender)
-    );
   }
 }
 

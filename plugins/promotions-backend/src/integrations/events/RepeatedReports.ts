@@ -1,198 +1,174 @@
-import { TargetState } from '@promotions/backstage-plugin-promotions-common';
-import {
-  commitOf,
-  lookupKey,
-  PendingEvent,
-  resolveRevision,
-  stateToRepeat,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
-import { Repeat } from '../../database/events/repeats';
+import { repeatedState } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/changePipeline';
 import { Engine } from '../../engine/createEngine';
 import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { pendingEvent } from '../../engine/events/EventIntake';
 import { validateEvent } from '../../engine/events/validateEvent';
-import { planChange } from '../../engine/planChange';
-import {
-  CommitFields,
-  DesiredStateObserver,
-} from '../../execution/desiredState/DesiredStateObserver';
+import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { HistorySearch } from '../probes/HistorySearch';
-import { CommitFiles, TargetFiles } from './CommitFiles';
+import { CommitFiles } from './CommitFiles';
 import { ReadEvent, SentEvent } from './formats';
+import { PlannedRepeat, planRepeat } from './planRepeat';
 
 /** Each entry takes about two kilobytes. */
 const MAX_TARGETS = 30_000;
+/** Further reports are queued for a pass, so that their senders do not wait. */
+const MAX_CONCURRENT_PLANS = 50;
 
-/** A report that a pass would store without any other effect. */
-interface KnownRepeat extends Repeat, TargetFiles {
+type Report = ReadEvent<SentEvent>;
+
+/** Returns the event with the revision to report, if there is one. */
+type Resolve = () => Promise<SentEvent | undefined>;
+
+interface CachedRepeat extends PlannedRepeat {
   /** See `contentOf`. */
   content: string;
 }
 
 /**
- * Stores reports of commits that did not change a target, without an engine
- * pass. On a shared branch, that is nearly every report.
+ * Stores reports that repeat a deployment without an engine pass. On a shared
+ * branch, that is nearly every report.
  *
  * The engine still decides: a pass is planned for the first such report. Its
  * result holds for the next ones while the pipeline's revision, the target's
  * version files and the rest of the report stay the same.
  */
 export class RepeatedReports {
-  /** Keyed by target, as its sender names it. */
-  readonly #known = new LRUCache<string, KnownRepeat>({ max: MAX_TARGETS });
+  /** Both are keyed by target, as its sender names it. */
+  readonly #cache = new LRUCache<string, CachedRepeat>({ max: MAX_TARGETS });
+  readonly #lastInProgress = new Map<string, Promise<unknown>>();
   readonly #files: CommitFiles;
+  #plans = 0;
 
   constructor(
     private readonly options: {
       access: PipelineAccess;
-      engine: Pick<Engine, 'acceptRepeat'>;
+      engine: Pick<Engine, 'acceptEvent' | 'acceptRepeat'>;
       pipelines: Pick<DeclaredPipelines, 'find'>;
       histories: Pick<HistorySearch, 'read'>;
       observer: Pick<DesiredStateObserver, 'files' | 'query'>;
+      logger: LoggerService;
     },
   ) {
-    this.#files = new CommitFiles(
-      options.access.store,
-      options.observer,
-      () => [...this.#known.values()],
+    this.#files = new CommitFiles(options.access.store, options.observer, () =>
+      [...this.#cache.values()].flatMap(({ files }) => files ?? []),
     );
-  }
-
-  /** Returns undefined unless the report is like the target's last repeat. */
-  async acceptKnown(
-    sender: EventSender,
-    report: ReadEvent<SentEvent>,
-  ): Promise<EventOutcome | undefined> {
-    const { event } = report;
-    const known = this.#known.get(keyOf(sender, event));
-    const commit = commitOf(event.revision ?? '');
-    return commit &&
-      known?.content === contentOf(report, commit) &&
-      commit !== commitOf(known.state.revision) &&
-      (await this.#files.areUnchanged(known, commit))
-      ? this.#accept(sender, event, known)
-      : undefined;
   }
 
   /**
-   * Returns undefined unless a pass would only store the report.
+   * Stores a report, as a repeat or for a pass. A possible repeat can wait for
+   * git, so later reports of its target wait for it.
    *
-   * @param event - the report, resolved
+   * @returns undefined if the report resolves to no event
    */
-  async acceptIfRepeat(
+  async accept(sender: EventSender, report: Report, resolve: Resolve) {
+    const { phase, revision = '' } = report.event;
+    const key = keyOf(sender, report);
+    const commit = phase === 'Succeeded' ? commitOf(revision) : undefined;
+    const outcome = Promise.allSettled([this.#lastInProgress.get(key)]).then(
+      () => this.#accept(sender, report, resolve, commit),
+    );
+    if (commit) {
+      this.#lastInProgress.set(key, outcome);
+    }
+    try {
+      return await outcome;
+    } finally {
+      if (this.#lastInProgress.get(key) === outcome) {
+        this.#lastInProgress.delete(key);
+      }
+    }
+  }
+
+  /** @param commit - undefined if the report cannot be a repeat */
+  async #accept(
     sender: EventSender,
-    report: ReadEvent<SentEvent>,
-    event: SentEvent,
+    report: Report,
+    resolve: Resolve,
+    commit: string | undefined,
   ): Promise<EventOutcome | undefined> {
-    const { access, pipelines } = this.options;
-    const commit = commitOf(event.revision ?? '');
-    const isAsSent = event.revision === report.event.revision;
-    if (!commit || !isAsSent || event.phase !== 'Succeeded') {
+    const cached = commit && (await this.#find(sender, report, commit));
+    const repeated = cached && (await this.#save(sender, report, cached));
+    if (repeated) {
+      return repeated;
+    }
+    this.#cache.delete(keyOf(sender, report));
+    const event = await resolve();
+    if (!event) {
       return undefined;
     }
-    const [found] = await pipelines.find([event]);
-    const validation = validateEvent(event, sender, found);
-    const pending = pendingEvent({ event, sender, receivedAt: access.now() });
-    const repeat =
-      !validation.refused &&
-      (await queryPipeline(
-        access,
-        validation.pipelineId,
-        snapshot => this.#plan(snapshot, pending),
-        { withPublished: true },
-      ));
-    const content = contentOf(report, commit);
-    return repeat
-      ? this.#accept(sender, event, { ...repeat, content })
-      : undefined;
+    const planned =
+      commit &&
+      event.revision === report.event.revision &&
+      (await this.#plan(sender, event));
+    return (
+      (planned &&
+        (await this.#save(sender, report, {
+          ...planned,
+          content: contentOf(report, commit),
+        }))) ||
+      this.options.engine.acceptEvent(event, sender)
+    );
   }
 
-  async #plan(
-    snapshot: EngineSnapshot,
-    event: PendingEvent,
-  ): Promise<Omit<KnownRepeat, 'content'> | undefined> {
-    const { access, histories } = this.options;
-    const { pipelineId, pipeline, events, revision } = snapshot;
-    const stage = pipeline.stages.find(({ name }) => name === event.stage);
-    if (!stage || events.length > 0 || !stateToRepeat(snapshot, event)) {
-      return undefined;
-    }
-    const resolved = resolveRevision(
-      { ...snapshot, readings: undefined },
-      { stage, target: event.target },
-      event.revision,
-    );
-    if (resolved.kind !== 'open') {
-      return undefined;
-    }
-    const read = await histories.read(snapshot, [resolved.lookup]);
-    const { files } = (read.readings?.[lookupKey(resolved.lookup)] ??
-      {}) as Partial<CommitFields>;
-    const { changes } = await planChange(
-      access,
-      { ...read, events: [event] },
-      () => ({ result: undefined }),
-      { withPass: true },
-    );
-    const { targets = [], appended, ...others } = changes;
-    const state = targets[0]?.after;
-    const isOnlyEffect =
-      targets.length === 1 &&
-      Object.keys(others).length === 0 &&
-      Object.entries(appended ?? {}).every(
-        ([name, items]) => name === 'events' || items.length === 0,
-      );
-    return files && state && isOnlyEffect
-      ? { ...files, pipelineId, stage: stage.name, revision, state }
-      : undefined;
+  async #find(sender: EventSender, report: Report, commit: string) {
+    const cached = this.#cache.get(keyOf(sender, report));
+    const applies =
+      cached?.content === contentOf(report, commit) &&
+      (commit === commitOf(cached.state.revision) ||
+        (cached.files &&
+          (await this.#files.areUnchanged(cached.files, commit))));
+    return applies ? cached : undefined;
   }
 
-  async #accept(sender: EventSender, event: SentEvent, known: KnownRepeat) {
+  /** Never throws, because a pass can process the event instead. */
+  async #plan(sender: EventSender, event: SentEvent) {
+    const { access, pipelines, histories, logger } = this.options;
+    if (this.#plans >= MAX_CONCURRENT_PLANS) {
+      return undefined;
+    }
+    this.#plans += 1;
+    try {
+      const [found] = await pipelines.find([event]);
+      const validation = validateEvent(event, sender, found);
+      const pending = pendingEvent({ event, sender, receivedAt: access.now() });
+      return validation.refused
+        ? undefined
+        : await planRepeat(access, histories, validation.pipelineId, pending);
+    } catch (error) {
+      logger.debug('Failed to plan a repeated report', error as Error);
+      return undefined;
+    } finally {
+      this.#plans -= 1;
+    }
+  }
+
+  /** Returns undefined if the pipeline has changed. */
+  async #save(sender: EventSender, report: Report, repeat: CachedRepeat) {
     const { access, engine } = this.options;
+    const { event } = report;
     const pending = pendingEvent({ event, sender, receivedAt: access.now() });
-    const next = { ...known, state: movedTo(known.state, pending) };
+    const next = { ...repeat, state: repeatedState(repeat.state, pending) };
     const outcome = await engine.acceptRepeat(event, sender, next);
     if (outcome) {
-      this.#known.set(keyOf(sender, event), next);
-    } else {
-      this.#known.delete(keyOf(sender, event));
+      this.#cache.set(keyOf(sender, report), next);
     }
     return outcome;
   }
 }
 
-function keyOf(sender: EventSender, event: SentEvent): string {
+function keyOf(sender: EventSender, { event }: Report): string {
   const { entityRef, pipeline, stage, target } = event;
   return JSON.stringify([sender.name, entityRef, pipeline, stage, target]);
 }
 
 /** Serializes all of a report that can affect a decision, except its commit. */
-function contentOf(report: ReadEvent<SentEvent>, commit: string): string {
-  const { revision, phase, expected, imageMatch, url } = report.event;
-  const content = [
-    revision,
-    phase,
-    expected,
-    imageMatch,
-    url,
-    report.candidates,
-  ];
+function contentOf({ event, candidates }: Report, commit: string): string {
+  const { revision, expected, imageMatch, url } = event;
+  const content = [revision, expected, imageMatch, url, candidates];
   return JSON.stringify(content).split(commit).join();
-}
-
-/** Replaces the last report, also for each origin that it was about. */
-function movedTo(state: TargetState, event: PendingEvent): TargetState {
-  const { revision, at, receivedAt, url, message } = event;
-  const fields = { revision, at, receivedAt, url, message };
-  const reports = state.reports?.map(report =>
-    report.revision === state.revision ? { ...report, ...fields } : report,
-  );
-  return { ...state, ...fields, reports };
 }

@@ -31,6 +31,7 @@ export function createWatching(parts: Core) {
       pipelines: new DeclaredPipelines(store),
       histories: parts.histories,
       observer: parts.observer,
+      logger,
     }),
     auditor: services.auditor,
     now,

@@ -33,7 +33,6 @@ export function stateToRepeat(
   return phase === 'Succeeded' &&
     isDeployed(stored) &&
     commitOf(revision) !== undefined &&
-    revision !== stored.revision &&
     !isReleasing
     ? stored
     : undefined;

@@ -183,16 +183,12 @@ function failingSince(
   condition: Condition,
   notBefore: string[],
 ): string {
-  // `Drifted` is written whenever a target reports another revision.
-  const revisionChanges = snapshot.conditions
+  // `Drifted` is written whenever a target reports another version.
+  const versionChanges = snapshot.conditions
     .filter(each => each.stage === stage.name && each.type === 'Drifted')
     .filter(({ target }) => (condition.target ?? target) === target)
     .map(({ observedAt }) => observedAt);
-  return [
-    ...revisionChanges,
-    ...notBefore,
-    lastSuccessAt(snapshot, stage) ?? '',
-  ]
+  return [...versionChanges, ...notBefore, lastSuccessAt(snapshot, stage) ?? '']
     .filter(Boolean)
     .reduce(
       (latest, at) => (compareInstants(at, latest) > 0 ? at : latest),

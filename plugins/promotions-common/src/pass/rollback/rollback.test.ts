@@ -140,6 +140,30 @@ describe('automatic rollback', () => {
     expect(created(pass(prod({ pausedSince: minutesAgo(1) })))).toEqual([]);
   });
 
+  it('is not postponed by a commit that keeps the version', () => {
+    const asPromoted = aCondition('prod', 'Drifted', 'False', {
+      target: 'prod',
+      reason: 'AsPromoted',
+      freight: 'f3',
+      message: 'prod reports alias-f3.',
+      observedAt: minutesAgo(30),
+    });
+    const snapshot = broken({
+      runs: [aRun()],
+      conditions: [unhealthy, asPromoted],
+    });
+    const targets = snapshot.targets.map(state => ({
+      ...state,
+      phase: 'Succeeded' as const,
+      revision: 'a'.repeat(40),
+      receivedAt: minutesAgo(0),
+    }));
+
+    expect(created(pass({ ...snapshot, targets }))).toMatchObject([
+      { freight: ['f2'], rollback: { evidence: { since: minutesAgo(30) } } },
+    ]);
+  });
+
   it('does not wait for the comparison of an edited pipeline', () => {
     expect(created(pass(prod({ unchecked: true })))).toHaveLength(1);
   });
