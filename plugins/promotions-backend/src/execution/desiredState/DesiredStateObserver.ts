@@ -1,47 +1,34 @@
 import {
   Freight,
   repositoryName,
-  Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   desiredStatesOf,
   FieldReading,
   findDesiredState,
-  PipelineSnapshot,
   repositoryKey,
   WritePlace,
   requireFreight,
-  versionsHeld,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import {
-  CommitHistory,
-  isTerminal,
-} from '@promotions/backstage-plugin-promotions-node';
-import {
-  HistoryReader,
-  RepositoryFiles,
-  RepositoryQuery,
-  WithFiles,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import {
   RECENT_PROMOTIONS,
   WritingStep,
 } from '../../database/promotions/versionFields';
-import {
-  PipelineAccess,
-  EngineSnapshot,
-  queryPipeline,
-  querySnapshot,
-} from '../../engine/changePipeline';
+import { EngineSnapshot, queryPipeline } from '../../engine/changePipeline';
 import { messageOf } from '../../lib/messageOf';
-import { withTimeout } from '../../lib/timeout';
-import { Outbounds, stagesOf } from '../../outbound';
 import { recordBaselines } from './baseline/recordBaselines';
-import { Destination, destinationsOf, pushesToGit } from './destinations';
+import { destinationsOf } from './destinations';
 import { hasValue, pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
 import { FileHashes, PlaceReader } from './PlaceReader';
+import {
+  Records,
+  Source,
+  StageReader,
+  StageReaderOptions,
+} from './StageReader';
 import {
   isInScope,
   isNews,
@@ -53,29 +40,6 @@ import { withReplaced } from './recordWrite';
 
 /** Number of times that an observation is repeated after a concurrent write. */
 const MAX_ATTEMPTS = 4;
-
-export interface ObserverOptions {
-  access: PipelineAccess;
-  /** The commit histories that modules provide. */
-  histories(): readonly CommitHistory[];
-  outboundFor: Outbounds['outboundFor'];
-  timeoutMs: number;
-}
-
-/** A pipeline, with the writing steps of each stage that pushes. */
-interface Records {
-  snapshot: EngineSnapshot;
-  steps: Map<Stage, WritingStep[]>;
-}
-
-interface Source extends Records {
-  stage: Stage;
-  destination: Destination;
-  /** Whether the branch heads must be requested again. */
-  fresh: boolean;
-  /** Whether other pipelines read the same commits. */
-  isShared?: boolean;
-}
 
 /** The files that alone decide which versions a commit has. */
 export type VersionFiles = Pick<WritePlace, 'repository' | 'branch'> & {
@@ -89,40 +53,16 @@ export type CommitFields = FieldReading & {
 
 /** Reads from git what the version fields of stages hold. */
 export class DesiredStateObserver {
-  readonly #stopped = new AbortController();
+  readonly reader: StageReader;
   readonly #runnerOf = (uses: string) =>
     this.options.access.registry.steps.get(uses);
 
-  constructor(private readonly options: ObserverOptions) {}
-
-  /** Undefined without the git module. */
-  get files(): RepositoryFiles | undefined {
-    return this.options
-      .histories()
-      .find(
-        (history): history is CommitHistory & WithFiles => 'files' in history,
-      )?.files;
+  constructor(private readonly options: StageReaderOptions) {
+    this.reader = new StageReader(options);
   }
 
   stop(): void {
-    this.#stopped.abort();
-  }
-
-  /** Runs a query of a repository, with the grants of a stage. */
-  query<T>(
-    pipeline: Parameters<typeof stagesOf>[0] & Pick<PipelineSnapshot, 'entity'>,
-    { stage, repository }: Pick<WritePlace, 'stage' | 'repository'>,
-    run: (query: RepositoryQuery) => Promise<T>,
-  ): Promise<T> {
-    const { outboundFor, timeoutMs } = this.options;
-    const all = stagesOf(pipeline);
-    const stages = all.stages.filter(({ name }) => name === stage);
-    const outbound = outboundFor(pipeline.entity, { for: { ...all, stages } });
-    return withTimeout(
-      timeoutMs,
-      signal => run({ repository, outbound, signal }),
-      this.#stopped.signal,
-    );
+    this.reader.stop();
   }
 
   /**
@@ -149,7 +89,7 @@ export class DesiredStateObserver {
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
-      const records = await this.#records(pipelineId);
+      const records = await this.reader.records(pipelineId);
       if (!records) {
         return true;
       }
@@ -158,11 +98,11 @@ export class DesiredStateObserver {
         scopes,
         fresh,
       );
-      this.#stopped.signal.throwIfAborted();
+      this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
       const isReliable =
         !found.some(it => isNews(records.snapshot, it)) ||
-        (fresh && (await this.#areUnchanged(records)));
+        (fresh && (await this.reader.areUnchanged(records)));
       if (
         isReliable &&
         (await storeObservations(access, records.snapshot, scopes, found, {
@@ -202,7 +142,10 @@ export class DesiredStateObserver {
     snapshot?: EngineSnapshot,
   ): Promise<Map<string, CommitFields>> {
     const found = new Map<string, CommitFields>();
-    const records = await this.#records(pipelineId, { stage: name, snapshot });
+    const records = await this.reader.records(pipelineId, {
+      stage: name,
+      snapshot,
+    });
     const [[stage, steps] = []] = records?.steps ?? [];
     if (!records || !stage || !steps) {
       return found;
@@ -223,9 +166,9 @@ export class DesiredStateObserver {
         break;
       }
       const source = { ...records, stage, destination, fresh: false };
-      const readings = await this.#read({ ...source, isShared: true }, reader =>
-        readEach(reader, unread),
-      ).catch(undefinedIfTerminal);
+      const readings = await this.reader
+        .read({ ...source, isShared: true }, reader => readEach(reader, unread))
+        .catch(undefinedIfTerminal);
       readings?.forEach((reading, commit) => found.set(commit, reading));
       const isStored = ({ freight, fields }: CommitFields) =>
         stored.some(
@@ -260,7 +203,7 @@ export class DesiredStateObserver {
 
   /** Records the baselines of stages whose first promotion has landed. */
   async recordBaselines(pipelineId: string): Promise<void> {
-    const records = await this.#records(pipelineId);
+    const records = await this.reader.records(pipelineId);
     await (records && this.#recordBaselines(records));
   }
 
@@ -278,101 +221,17 @@ export class DesiredStateObserver {
           const destination = { repository, branch, declared: [] };
           const source = { ...records, stage, destination, fresh: false };
           // After a failure, the next observation tries again.
-          const files = await this.#read(source, async ({ git }) =>
-            git
-              .read([`${write.commit}^`], pathsOf(fields))
-              .catch(() => undefined),
-          ).catch(() => undefined);
+          const files = await this.reader
+            .read(source, async ({ git }) =>
+              git
+                .read([`${write.commit}^`], pathsOf(fields))
+                .catch(() => undefined),
+            )
+            .catch(() => undefined);
           return files ? withReplaced(files[0], fields) : [];
         },
       );
     }
-  }
-
-  /** @param options - `stage` defaults to all stages */
-  async #records(
-    pipelineId: string,
-    options: { stage?: string; snapshot?: EngineSnapshot } = {},
-  ): Promise<Records | undefined> {
-    const read = async (snapshot: EngineSnapshot) => {
-      if (snapshot.summary.state === 'Archived') {
-        return undefined;
-      }
-      const steps = await this.#steps(snapshot, options.stage);
-      const freight = [...steps.values()]
-        .flat()
-        .flatMap(it => [
-          ...it.freight,
-          ...Object.values(it.record?.versions ?? {}),
-        ]);
-      requireFreight(snapshot, { freight });
-      return { snapshot, steps };
-    };
-    const { access } = this.options;
-    if (!this.files) {
-      return undefined;
-    }
-    return options.snapshot
-      ? querySnapshot(access, options.snapshot, read)
-      : queryPipeline(access, pipelineId, read, { withPublished: true });
-  }
-
-  async #steps({ pipelineId, pipeline }: PipelineSnapshot, only?: string) {
-    const { store } = this.options.access;
-    const steps = new Map<Stage, WritingStep[]>();
-    for (const stage of pipeline.stages.filter(pushesToGit)) {
-      if ((only ?? stage.name) === stage.name) {
-        steps.set(stage, await store.readWritingSteps(pipelineId, stage.name));
-      }
-    }
-    return steps;
-  }
-
-  async #areUnchanged({ snapshot, steps }: Records): Promise<boolean> {
-    return isDeepStrictEqual(await this.#steps(snapshot), steps);
-  }
-
-  /** Returns undefined if the branch does not exist. */
-  #read<T>(
-    { snapshot, steps, stage, destination, fresh, isShared }: Source,
-    read: (reader: PlaceReader, head: string) => Promise<T>,
-  ): Promise<T | undefined> {
-    const { repository, target, declared } = destination;
-    const files = this.files!;
-    return this.query(
-      snapshot,
-      { stage: stage.name, repository },
-      async query => {
-        const { heads, defaultBranch = '' } = await files.branches({
-          ...query,
-          fresh,
-        });
-        const { branch = defaultBranch } = destination;
-        const place = { stage: stage.name, target, repository, branch };
-        const known = {
-          snapshot,
-          stage,
-          place,
-          declared,
-          writes: writesTo(place, steps.get(stage) ?? [], declared),
-          seenPromotion: findDesiredState(snapshot, place)?.searchedPromotion,
-          versionsHeld: (reading: FieldReading) =>
-            querySnapshot(this.options.access, snapshot, it =>
-              versionsHeld(it, stage, reading),
-            ),
-        };
-        const head = heads.get(branch);
-        if (head === undefined) {
-          return undefined;
-        }
-        const branchQuery = { ...query, branch, head };
-        const use = async (git: HistoryReader) =>
-          read(await PlaceReader.open(known, git), head);
-        return isShared
-          ? use(files.sharedReader(branchQuery))
-          : files.open(branchQuery, use);
-      },
-    );
   }
 
   async #observeAll(
@@ -435,7 +294,7 @@ export class DesiredStateObserver {
       };
     };
     try {
-      const result = await this.#read(source, (reader, head) =>
+      const result = await this.reader.read(source, (reader, head) =>
         // The cache takes an error for a sign of corruption.
         observe(reader, head).catch(error => {
           if (!isTerminal(error)) {

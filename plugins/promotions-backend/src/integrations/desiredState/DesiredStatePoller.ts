@@ -115,14 +115,14 @@ export class DesiredStatePoller {
 
   /** Finds the desired states of one repository that must be read again. */
   async #compare(rows: Row[]) {
-    const { files } = this.observer;
+    const { files } = this.observer.reader;
     // The request needs the grant of one of the stages.
     const first = rows.find(({ error }) => error === undefined) ?? rows.at(0);
     const pipeline = first && (await this.store.readWatched(first.pipelineId));
     if (!files || !first || !pipeline || this.#isStopped) {
       return [];
     }
-    return this.observer.query(pipeline, first, async query => {
+    return this.observer.reader.query(pipeline, first, async query => {
       const { heads } = await files.branches({ ...query, fresh: true });
       const since = (row: Row) =>
         this.#checked.get(keyOf(row)) ?? (row.error ? '' : row.searchedCommit);

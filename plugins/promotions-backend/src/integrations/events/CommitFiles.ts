@@ -1,9 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { Store } from '../../database/Store';
-import {
-  DesiredStateObserver,
-  VersionFiles,
-} from '../../execution/desiredState/DesiredStateObserver';
+import { VersionFiles } from '../../execution/desiredState/DesiredStateObserver';
+import { StageReader } from '../../execution/desiredState/StageReader';
 import { resultWithin } from '../../lib/timeout';
 
 /** How long the reports of one commit wait for git, in total. */
@@ -34,7 +32,7 @@ export class CommitFiles {
   /** @param targets - lists the targets that may report a commit */
   constructor(
     private readonly store: Pick<Store, 'readWatched'>,
-    private readonly observer: Pick<DesiredStateObserver, 'files' | 'query'>,
+    private readonly reader: Pick<StageReader, 'files' | 'query'>,
     private readonly targets: () => TargetFiles[],
   ) {}
 
@@ -69,12 +67,12 @@ export class CommitFiles {
 
   /** Uses the grant of one target. The others only compare hashes that they have read. */
   async #read(target: TargetFiles, commit: string, paths: string[]) {
-    const { files } = this.observer;
+    const { files } = this.reader;
     const pipeline = await this.store.readWatched(target.pipelineId);
     if (!files || !pipeline) {
       return undefined;
     }
-    return this.observer.query(pipeline, target, async query => {
+    return this.reader.query(pipeline, target, async query => {
       const { branch } = target;
       const [read] = await files
         .sharedReader({ ...query, branch, head: commit })

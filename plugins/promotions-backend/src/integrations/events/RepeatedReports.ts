@@ -8,7 +8,7 @@ import { Engine } from '../../engine/createEngine';
 import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { pendingEvent } from '../../engine/events/EventIntake';
 import { validateEvent } from '../../engine/events/validateEvent';
-import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
+import { StageReader } from '../../execution/desiredState/StageReader';
 import { HistorySearch } from '../probes/HistorySearch';
 import { CommitFiles } from './CommitFiles';
 import { ReadEvent, SentEvent } from './formats';
@@ -50,11 +50,11 @@ export class RepeatedReports {
       engine: Pick<Engine, 'acceptEvent' | 'acceptRepeat'>;
       pipelines: Pick<DeclaredPipelines, 'find'>;
       histories: Pick<HistorySearch, 'read'>;
-      observer: Pick<DesiredStateObserver, 'files' | 'query'>;
+      reader: Pick<StageReader, 'files' | 'query'>;
       logger: LoggerService;
     },
   ) {
-    this.#files = new CommitFiles(options.access.store, options.observer, () =>
+    this.#files = new CommitFiles(options.access.store, options.reader, () =>
       [...this.#cache.values()].flatMap(({ files }) => files ?? []),
     );
   }

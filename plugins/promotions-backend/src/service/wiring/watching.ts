@@ -30,7 +30,7 @@ export function createWatching(parts: Core) {
       engine,
       pipelines: new DeclaredPipelines(store),
       histories: parts.histories,
-      observer: parts.observer,
+      reader: parts.observer.reader,
       logger,
     }),
     auditor: services.auditor,
