@@ -339,9 +339,9 @@ describeSqlite('the documented cluster setup', databases => {
     });
 
     it('reports a sync that immediately follows another', async () => {
-      const { process, done, pass, reports } = await synced();
+      const { process, done, pass, target } = await synced();
       await process(done('Healthy'));
-      expect(await reports()).toHaveLength(1);
+      const first = await target();
       pass(5000);
       const { operationState, ...status } = done('Healthy');
       const finishedAt = '2026-12-01T12:00:05Z';
@@ -349,7 +349,7 @@ describeSqlite('the documented cluster setup', databases => {
         ...status,
         operationState: { ...operationState, finishedAt },
       });
-      expect(await reports()).toHaveLength(2);
+      expect((await target())?.at).not.toBe(first?.at);
     });
 
     it('reports the loss and recovery of health', async () => {
