@@ -1,7 +1,8 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { readReports, reportProblems } from './apiReports.mjs';
 import { dependencyHash } from './install.mjs';
-import { cacheDir, fromRoot } from './root.mjs';
+import { cacheDir, fromRoot, root } from './root.mjs';
 import { SLOW_TESTS } from './slowTests.mjs';
 import { slowestFiles } from './slowestFiles.mjs';
 
@@ -33,6 +34,20 @@ function jest(name, env, ...args) {
       };
     },
     summary: () => slowestFiles(readReport()),
+  };
+}
+
+function apiReports() {
+  let committed;
+  const problems = () => reportProblems(committed, readReports(root));
+  return {
+    command: ['yarn', 'api-reports'],
+    before: () => (committed = readReports(root)),
+    count: () => {
+      const failed = problems().length;
+      return { passed: failed === 0 ? 1 : 0, failed };
+    },
+    summary: problems,
   };
 }
 
@@ -138,10 +153,7 @@ export const suites = {
   },
   integration: {
     workflows: { command: ['actionlint'], programs: ['actionlint'] },
-    'api-reports': {
-      command: ['yarn', 'api-reports', '--ci'],
-      background: true,
-    },
+    'api-reports': { ...apiReports(), background: true },
     // Mostly uses one core, which leaves the other to the API reports.
     properties: jest(
       'properties',

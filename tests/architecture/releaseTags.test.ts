@@ -58,14 +58,6 @@ function needlessTags(src: string, entryPoints: string[]): string[] {
 describe.each(packages)(
   'the private entry points of $name',
   ({ name, entryPoints }) => {
-    it('have no API report', () => {
-      expect(
-        readdirSync(join(PLUGINS, name)).filter(file =>
-          /^report-(engine|internal)\./.test(file),
-        ),
-      ).toEqual([]);
-    });
-
     it('have no @public tags', () => {
       expect(needlessTags(join(PLUGINS, name, 'src'), entryPoints)).toEqual([]);
     });

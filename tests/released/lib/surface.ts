@@ -134,6 +134,7 @@ async function configurations(): Promise<Record<string, Schema>> {
 function exportsOfPackages(): Record<string, Exports> {
   const reports = fs
     .globSync('plugins/*/report*.api.md', { cwd: ROOT })
+    .filter(file => !/report-(engine|internal)\./.test(file))
     .map(file => {
       const text = fs.readFileSync(path.join(ROOT, file), 'utf8');
       const [, name] = /API Report File for "(.*)"/.exec(text)!;
