@@ -41,48 +41,72 @@ export function hookRequests(
   } as typeof http.request;
 }
 
+/** A message to or from the process that starts the backend's programs. */
+interface LauncherMessage {
+  id: number;
+  launch?: { command: string; args: string[] };
+  result?: unknown;
+}
+
 /** Adds fault points to git commands. */
 export class GitHook {
-  readonly #pushing = new Map<ChildProcess, number>();
+  /** The occurrences of the running pushes. */
+  readonly #pushing = new Set<number>();
 
   constructor(private readonly points: FaultPoints) {}
 
   install() {
     const original = childProcess.spawn as (...args: unknown[]) => ChildProcess;
     childProcess.spawn = ((...args: unknown[]) => {
-      const [command, parameters] = args;
-      return command === 'git' &&
-        Array.isArray(parameters) &&
-        parameters[0] !== '--version' &&
-        this.points.isRecording
-        ? this.#spawn(commandOf(parameters), () =>
-            original.apply(childProcess, args),
-          )
-        : original.apply(childProcess, args);
+      const child = original.apply(childProcess, args);
+      if (child.connected) {
+        this.#hookLauncher(child);
+      }
+      return child;
     }) as typeof childProcess.spawn;
   }
 
   /** Called when the server has applied a push but not yet responded. */
   pushArrived() {
-    for (const occurrence of this.#pushing.values()) {
+    for (const occurrence of this.#pushing) {
       this.points.reach({ label: 'git: push', occurrence, moment: 'during' });
     }
   }
 
-  #spawn(command: string, start: () => ChildProcess): ChildProcess {
+  #hookLauncher(launcher: ChildProcess) {
+    const onExit = new Map<number, () => void>();
+    const send = launcher.send.bind(launcher);
+    launcher.send = (message: LauncherMessage) => {
+      const { command, args = [] } = message.launch ?? {};
+      const isGit = command === 'git' && args[0] !== '--version';
+      if (isGit && this.points.isRecording) {
+        onExit.set(message.id, this.#begin(commandOf(args)));
+      }
+      return send(message);
+    };
+    launcher.prependListener('message', ({ id, result }: LauncherMessage) => {
+      if (result) {
+        onExit.get(id)?.();
+        onExit.delete(id);
+      }
+    });
+  }
+
+  /** @returns a function to call when the command has exited */
+  #begin(command: string): () => void {
     const { points } = this;
     const label = `git: ${command}`;
     const occurrence = points.count(label);
     points.reach({ label, occurrence, moment: 'before' });
-    const child = start();
     if (command === 'push') {
-      this.#pushing.set(child, occurrence);
+      this.#pushing.add(occurrence);
     }
-    child.prependOnceListener('close', () => {
-      this.#pushing.delete(child);
+    return () => {
+      if (command === 'push') {
+        this.#pushing.delete(occurrence);
+      }
       points.reach({ label, occurrence, moment: 'after' });
-    });
-    return child;
+    };
   }
 }
 
