@@ -4,4 +4,6 @@ module.exports = {
   rootDir: __dirname,
   testMatch: ['**/*.test.ts'],
   transform: { '\\.[cm]?[jt]s$': '@backstage/cli/config/jestSwcTransform' },
+  // Some dependencies are only published as ES modules.
+  transformIgnorePatterns: ['/node_modules/(ajv|knex|typescript)/'],
 };
