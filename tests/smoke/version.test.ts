@@ -50,7 +50,13 @@ describe('a package of another version', () => {
     loaded.push(file);
   }
 
-  afterEach(() => loaded.splice(0).forEach(file => delete load.cache[file]));
+  afterEach(() => {
+    for (const file of loaded.splice(0)) {
+      delete load.cache[file];
+      // Jest's sandbox cannot unload a file, so make its package anonymous.
+      fs.writeFileSync(path.resolve(file, '../../package.json'), '{}');
+    }
+  });
 
   it('keeps the backend from starting', async () => {
     loadPackage(`${BACKEND}-module-git`, '0.1.0');
