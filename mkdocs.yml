@@ -192,3 +192,4 @@ nav:
           - contributing/decisions/0016-precedence.md
           - contributing/decisions/0017-desired-state.md
           - contributing/decisions/0018-partial-snapshots.md
+          - contributing/decisions/0019-repeated-reports.md
