@@ -13,6 +13,12 @@ export type ReadResult =
 
 /** Backstage's URL readers report the status only in the message. */
 const RATE_LIMITED = /, 429\b|\(rate limit exceeded\)/;
+const REFUSED = /, 40[13]\b/;
+
+/** Whether a read failed for a cause that passes without anyone's action. */
+export function isOutage({ transient, message }: DocumentError): boolean {
+  return Boolean(transient) && !REFUSED.test(message);
+}
 
 /**
  * Reads a file unless its ETag is unchanged. Failures are returned as document

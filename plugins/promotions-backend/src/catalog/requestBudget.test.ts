@@ -99,6 +99,13 @@ describeEachDatabase('the requests for documents', databases => {
     expect(await unreadable()).toEqual([]);
   });
 
+  it('mark documents as broken if the host refuses the credentials', async () => {
+    const { run, host, broken } = await start(databases, 6);
+    host.failure = '401 Unauthorized';
+    await run(1);
+    expect(await broken()).toHaveLength(6);
+  });
+
   it.each(['429 Too Many Requests', '403 Forbidden (rate limit exceeded)'])(
     'slow down after %s, which breaks no pipeline',
     async failure => {
