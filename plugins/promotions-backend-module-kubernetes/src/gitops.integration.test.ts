@@ -375,7 +375,8 @@ describe('flux-reconcile', () => {
 describe('a watch', () => {
   /** Rereads an Application only when notified of a change. */
   function watching(cluster = 'test') {
-    const watches = new Watches(plane.clusters, mockServices.logger.mock());
+    const logger = mockServices.logger.mock();
+    const watches = new Watches(plane.clusters, logger);
     running.push(watches);
     const seen: Record<string, string | undefined> = {};
     const read = async (name: string, clusters = [{ cluster, namespace }]) => {
@@ -394,7 +395,7 @@ describe('a watch', () => {
         )
         .catch(error => error.message);
     };
-    return { seen, read };
+    return { seen, read, logger };
   }
 
   it('serves many objects, but only to callers with a grant', async () => {
@@ -457,11 +458,12 @@ describe('a watch', () => {
         .catch(() => false),
     );
     const opened = jest.spyOn(Cluster.prototype, 'watch');
-    const { seen, read } = watching('limited');
+    const { seen, read, logger } = watching('limited');
     await read('shop');
     await until(() => opened.mock.calls.length > 0);
     await create('Application', 'shop', { status: synced('a') });
     expect(await until(() => seen.shop)).toBe('a');
+    expect(logger.warn).not.toHaveBeenCalled();
   });
 });
 

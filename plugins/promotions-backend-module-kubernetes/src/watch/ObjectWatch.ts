@@ -59,6 +59,8 @@ export class ObjectWatch<T> {
       cluster: Pick<Cluster, 'list' | 'watch'>;
       /** Description of the watched scope, for logging. */
       scope: string;
+      /** Whether the caller watches namespaces instead if this is forbidden. */
+      hasFallback?: boolean;
       signal: AbortSignal;
       logger: LoggerService;
     },
@@ -168,10 +170,11 @@ export class ObjectWatch<T> {
   }
 
   #onError(error: unknown) {
-    const { kind, scope, logger, signal } = this.options;
+    const { kind, scope, logger, signal, hasFallback } = this.options;
     const status = error instanceof ClusterError ? error.status : undefined;
     if (this.#failures === 0 && status !== 410 && !signal.aborted) {
-      logger.warn(`Cannot watch ${kind.plural} in ${scope}. ${error}`);
+      const level = status === 403 && hasFallback ? 'debug' : 'warn';
+      logger[level](`Cannot watch ${kind.plural} in ${scope}. ${error}`);
     }
     if (status === 403 && !this.isForbidden) {
       this.isForbidden = true;

@@ -110,6 +110,7 @@ export class Watches {
           scope: `${
             namespace ? `namespace ${namespace} in ` : ''
           }cluster ${cluster}`,
+          hasFallback: !namespace,
           signal,
           logger: this.logger,
         }),
