@@ -151,7 +151,12 @@ export interface ConditionReport {
    * the version was deployed before it and no promotion made it, the reason
    * becomes `OtherChange`, which prevents an automatic rollback.
    */
-  lastChange?: { from: DeployedSource[]; to: DeployedSource[] };
+  lastChange?: {
+    from: DeployedSource[];
+    to: DeployedSource[];
+    /** The promotion whose step deployed the change, if any. */
+    promotionId?: string;
+  };
   /**
    * The status is still being determined. The last result for the same version
    * applies until it expires.

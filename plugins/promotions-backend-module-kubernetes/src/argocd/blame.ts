@@ -1,6 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
+import { promotionOfInitiator } from './operation';
 import { deployedSources, ReportConfig } from './report';
 import { ApplicationState } from './state';
 import { hasUpdates, imageName } from './update';
@@ -30,6 +31,7 @@ export function withBlame(
         lastChange: {
           from: deployedSources(previous),
           to: deployedSources(applied),
+          promotionId: promotionOfInitiator(state.changedBy),
         },
       }
     : report;

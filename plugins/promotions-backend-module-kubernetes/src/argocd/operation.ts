@@ -291,6 +291,11 @@ function initiator({ idempotencyKey }: SyncContext): string {
   return `promotions/${idempotencyKey}`;
 }
 
+/** Returns the ID of the promotion whose step has this user name, if any. */
+export function promotionOfInitiator(username = ''): string | undefined {
+  return /^promotions\/([^/]+)\//.exec(username)?.[1];
+}
+
 function isOwn(operation: Initiated | undefined, context: SyncContext) {
   return operation?.initiatedBy?.username === initiator(context);
 }

@@ -32,6 +32,8 @@ export interface ApplicationState extends ArgoCdState {
   applied?: AppliedSync;
   /** The last successful sync that differs from it. Set only while `False`. */
   previous?: AppliedSync;
+  /** The user who started the sync that followed `previous`. */
+  changedBy?: string;
   /** The unhealthy resources that Argo CD names. */
   unhealthy?: Array<{ kind: string; images: string[] }>;
 }
@@ -63,12 +65,7 @@ export function applicationState(application: Application): ApplicationState {
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
     unsynced: unsyncedSubject(application, applied),
     applied,
-    previous:
-      state.status === 'False'
-        ? status?.history
-            ?.map(entry => summaryOf(entry, status))
-            .findLast(entry => !isDeepStrictEqual(entry, applied))
-        : undefined,
+    ...(state.status === 'False' && lastChangeOf(application, applied)),
     unhealthy: unhealthyResources(facts).map(({ kind, name }) => ({
       kind,
       images:
@@ -76,6 +73,14 @@ export function applicationState(application: Application): ApplicationState {
           ?.images ?? [],
     })),
   };
+}
+
+function lastChangeOf({ status = {} }: Application, applied?: AppliedSync) {
+  const { history = [], operationState } = status;
+  const syncs = history.map(entry => summaryOf(entry, status));
+  const index = syncs.findLastIndex(it => !isDeepStrictEqual(it, applied));
+  const change = history[index + 1] ?? operationState?.operation;
+  return { previous: syncs[index], changedBy: change?.initiatedBy?.username };
 }
 
 function unsyncedSubject(application: Application, applied?: AppliedSync) {

@@ -182,10 +182,16 @@ describe('a Degraded Application', () => {
   });
 
   it('reports its last change, but not a repeated sync', async () => {
-    const history = [...'abb'].map(revision => ({ revision }));
+    const history = ['ada', 'promotions/01ABC/sync', 'rita'].map(
+      (username, n) => ({
+        revision: 'abb'[n],
+        initiatedBy: { username },
+      }),
+    );
     expect((await degraded({ history })).lastChange).toMatchObject({
       from: [{ revision: 'a' }],
       to: [{ revision: 'b' }],
+      promotionId: '01ABC',
     });
   });
 

@@ -65,10 +65,11 @@ describeSqlite('RevisionMatcher', databases => {
     const place = { pipelineId: id, stage: 'dev', target: 'dev' };
     return {
       searched,
-      reasonAfter: async (from: string, to: string) => {
+      reasonAfter: async (from: string, to: string, promotionId?: string) => {
         const lastChange = {
           from: [{ revision: from }],
           to: [{ revision: to }],
+          promotionId,
         };
         const report = { status: 'False', reason: 'Degraded', lastChange };
         return (await attributeFailure(matcher, place, report, first.id))
@@ -226,5 +227,11 @@ describeSqlite('RevisionMatcher', databases => {
   ])('attributes a failure after %s', async (_, from, to, reason) => {
     const { reasonAfter } = await setUp();
     expect(await reasonAfter(from, to)).toBe(reason);
+  });
+
+  it('blames the version for a later commit that its own promotion synced', async () => {
+    const { reasonAfter } = await setUp();
+    expect(await reasonAfter(OURS, LATER, first.id)).toBe('Degraded');
+    expect(await reasonAfter(OURS, LATER, 'other')).toBe('OtherChange');
   });
 });

@@ -253,14 +253,24 @@ export class RevisionMatcher {
     );
   }
 
-  /** Whether a promotion to the stage wrote one of the revisions. */
-  async isPromoted(place: Place, revisions: string[]): Promise<boolean> {
-    const found = await this.#cached([place, revisions], CURRENT_TTL_MS, () =>
+  /**
+   * Whether a promotion to the stage wrote or deployed one of the revisions.
+   *
+   * @param deployedBy - Optional. ID of the promotion that deployed them.
+   */
+  async isPromoted(
+    place: Place,
+    revisions: string[],
+    deployedBy?: string,
+  ): Promise<boolean> {
+    const key = [place, revisions, { deployedBy }];
+    const found = await this.#cached(key, CURRENT_TTL_MS, () =>
       this.options.query(place.pipelineId, ({ left = [] }) =>
         left.some(
-          ({ stage, revision }) =>
+          ({ stage, revision, promotionId }) =>
             stage === place.stage &&
-            revisions.some(item => outsideLikeness(revision, item) > 0),
+            (promotionId === deployedBy ||
+              revisions.some(item => outsideLikeness(revision, item) > 0)),
         ),
       ),
     );

@@ -18,14 +18,14 @@ export async function attributeFailure(
   if (status !== 'False' || !lastChange) {
     return report;
   }
-  const { from, to } = lastChange;
+  const { from, to, promotionId } = lastChange;
   const added = to
     .map(({ revision }) => revision)
     .filter(revision => !from.some(item => item.revision === revision));
   const isOther =
     added.length > 0 &&
     (await matcher.isCurrent(place, from, version)) &&
-    !(await matcher.isPromoted(place, added));
+    !(await matcher.isPromoted(place, added, promotionId));
   return isOther
     ? {
         ...report,
