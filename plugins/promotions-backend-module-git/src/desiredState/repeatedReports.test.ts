@@ -10,7 +10,15 @@ import {
   valuesStage,
 } from '../__testUtils__/SharedBranch';
 
-const PIPELINES = ['idle', 'edited', 'failing', 'promoted', 'undone', 'slow'];
+const PIPELINES = [
+  'idle',
+  'edited',
+  'failing',
+  'promoted',
+  'undone',
+  'late',
+  'slow',
+];
 
 describe('reports of commits that do not change a target', () => {
   let remote: BareRemote;
@@ -112,6 +120,7 @@ describe('reports of commits that do not change a target', () => {
     const { pipeline } = await repeating('failing');
 
     await pipeline.report('dev', await unrelatedCommit(), 'Failed');
+    await pipeline.report('dev', await unrelatedCommit(), 'Failed');
     await pipeline.report('dev', await unrelatedCommit());
 
     expect(await reportsOnTimeline(pipeline)).toEqual([
@@ -150,6 +159,22 @@ describe('reports of commits that do not change a target', () => {
         state?.revision === revision && state.freight,
     );
     expect(targets[0].state?.phase).toBe('Failed');
+  });
+
+  it('are no drift if they precede the commit that is being released', async () => {
+    const { pipeline, freight } = await repeating('late');
+    const beforePromotion = await unrelatedCommit();
+    await pipeline.promote('dev', await pipeline.release('3.0.0'));
+
+    const late = await pipeline.report('dev', beforePromotion);
+    expect(late.targets[0].state).toMatchObject({ freight, drift: false });
+
+    const revert = { 'late/dev.yaml': values('2.0.0') };
+    const reverted = await pipeline.report(
+      'dev',
+      await remote.commit('Revert', revert),
+    );
+    expect(reverted.targets[0].state).toMatchObject({ freight, drift: true });
   });
 
   it('are evaluated again after a promotion', async () => {

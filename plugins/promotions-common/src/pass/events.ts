@@ -51,7 +51,7 @@ export function wavesInPass({ pipeline, freight }: PipelineSnapshot): number {
 }
 
 /**
- * Settles the leading events that repeat a successful deployment, except the
+ * Settles the leading events that repeat a finished deployment, except the
  * last of each target. A backlog consists mostly of them.
  */
 function dropReplaced({ snapshot }: PassContext): PassChanges {

@@ -7,14 +7,21 @@ import {
 import { commitOf } from '../../versions';
 
 /**
- * Whether two states of a target show the same successful deployment. Each
- * commit to a shared branch causes such a report for every target.
+ * Whether two states of a target show the same finished deployment. Each commit
+ * to a shared branch causes such a report for every target.
  */
 export function isSameDeployment(
   stored: TargetState | undefined,
   next: TargetState | undefined,
 ): boolean {
-  return isDeployed(stored) && !!next && statusOf(next) === statusOf(stored);
+  return (
+    isResolved(stored) &&
+    !!next &&
+    statusOf(next) === statusOf(stored) &&
+    // For the same commit, it is another attempt that has failed.
+    (next.phase === 'Succeeded' ||
+      (next.message === stored.message && next.revision !== stored.revision))
+  );
 }
 
 /**
@@ -30,17 +37,17 @@ export function stateToRepeat(
   const isReleasing =
     promotions.some(it => it.stage === stage && it.phase === 'Running') ||
     runs.some(it => it.stage === stage && it.state === 'Progressing');
-  return phase === 'Succeeded' &&
-    isDeployed(stored) &&
+  return isResolved(stored) &&
+    phase === stored.phase &&
     commitOf(revision) !== undefined &&
     !isReleasing
     ? stored
     : undefined;
 }
 
-function isDeployed(state: TargetState | undefined): state is TargetState {
+function isResolved(state: TargetState | undefined): state is TargetState {
   return (
-    state?.phase === 'Succeeded' && (state.freight ?? state.value) !== undefined
+    state?.phase !== 'Started' && (state?.freight ?? state?.value) !== undefined
   );
 }
 

@@ -24,7 +24,9 @@ import {
   reportAbout,
   withReport,
 } from '../../execution/lifecycle/targetReports';
+import { hasPassed } from '../../execution/lifecycle/phase';
 import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 
 /** A target's report before its revision is resolved. */
@@ -79,7 +81,8 @@ export function resolveReport(
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>
       !isPromotedTo(snapshot, stage, id) &&
-      !awaitsMerge(snapshot, previous, id);
+      !awaitsMerge(snapshot, previous, id) &&
+      !precedesRelease(snapshot, raw, previous, id);
     const others = also.reduce(
       (before, item) => add(before, item, hasDrifted(item)) ?? before,
       previous,
@@ -192,6 +195,32 @@ function awaitsMerge(
         status !== 'False' &&
         stage === previous.stage &&
         target === previous.target,
+    )
+  );
+}
+
+/**
+ * On a shared branch, a target can report a commit from just before the one that
+ * is being released. It then still runs its version, which git no longer has.
+ */
+function precedesRelease(
+  snapshot: PipelineSnapshot,
+  { stage, expected }: RawReport,
+  previous: TargetState | undefined,
+  freight: string,
+): boolean {
+  const desired = desiredStatesOf(snapshot, stage);
+  return (
+    expected === undefined &&
+    previous !== undefined &&
+    reportAbout(previous, freight)?.drift === false &&
+    desired.length > 0 &&
+    desired.every(it => !it.error && !it.freight.includes(freight)) &&
+    snapshot.runs.some(
+      it =>
+        it.stage === stage &&
+        it.state === 'Progressing' &&
+        !hasPassed(it.deploy),
     )
   );
 }
