@@ -19,13 +19,13 @@ export function retryingOnlyOutages<C extends StepContext<unknown>, R>(
 ) {
   return (context: C) =>
     run(context).catch(error => {
-      const isUnchanged =
+      const shouldRethrow =
         isTerminal(error) ||
         isOutage(error) ||
         context.signal.aborted ||
         context.replay ||
         hasOwnThreshold(context);
-      throw isUnchanged
+      throw shouldRethrow
         ? error
         : new TerminalError(error.message, { cause: error });
     });

@@ -132,12 +132,20 @@ describe('stageConditions', () => {
       ).toHaveLength(1);
     });
 
+    it('updates the link only of a target that has drifted', () => {
+      const url = 'https://new';
+      expect(conditionsOf([], [{ ...report, url }], [stored])).toEqual([]);
+      const drifted = { ...report, drift: true };
+      expect(
+        conditionsOf([], [{ ...drifted, url }], conditionsOf([], [drifted])),
+      ).toMatchObject([{ url }]);
+    });
+
     it.each<[Partial<Condition>, string]>([
       [{ status: 'True' }, at],
       [{ reason: 'Else' }, minutesAgo(60)],
       [{ message: 'It was.' }, minutesAgo(60)],
       [{ freight: 'f0' }, minutesAgo(60)],
-      [{ url: 'https://old' }, minutesAgo(60)],
     ])('replaces %j with transition time %s', (other, since) => {
       expect(conditionsOf([], [report], [{ ...stored, ...other }])).toEqual([
         { ...before, lastTransitionAt: since },

@@ -112,7 +112,8 @@ function sameContent(a: Condition, b: Condition): boolean {
     a.reason === b.reason &&
     a.message === b.message &&
     a.freight === b.freight &&
-    a.url === b.url
+    // Each report can have another link, which must not restart a grace period.
+    (a.url === b.url || a.reason === 'AsPromoted')
   );
 }
 

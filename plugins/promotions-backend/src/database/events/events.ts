@@ -39,7 +39,7 @@ export async function insertEvents(
   events: Array<PendingEvent & { pipelineId: string }>,
   now: Date,
 ): Promise<boolean[]> {
-  const fresh = await insertRows(tx, events, now);
+  const fresh = await insertEventRows(tx, events, now);
   markDue(
     tx,
     events
@@ -54,7 +54,7 @@ export async function insertEvents(
  *
  * @param outcome - Optional. Stores the events as already processed.
  */
-export async function insertRows(
+export async function insertEventRows(
   tx: Knex,
   events: Array<PendingEvent & { pipelineId: string }>,
   now: Date,

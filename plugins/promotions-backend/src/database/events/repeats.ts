@@ -4,7 +4,7 @@ import { Knex } from 'knex';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { Row } from '../tables/Table';
 import { targets } from '../tables/targets';
-import { insertRows, pendingEvents } from './events';
+import { insertEventRows, pendingEvents } from './events';
 
 /** The planned result of an event that only repeats a deployment. */
 export interface Repeat {
@@ -62,7 +62,7 @@ export async function saveRepeats(
     ({ pipelineId, revision, event }) =>
       event.pipelineId === pipelineId && revisions.get(pipelineId) === revision,
   );
-  const isNew = await insertRows(
+  const isNew = await insertEventRows(
     tx,
     valid.map(({ event }) => event),
     now,

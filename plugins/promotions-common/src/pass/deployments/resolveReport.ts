@@ -1,4 +1,5 @@
 import {
+  commitOf,
   freightVersion,
   freightVersions,
   parseReference,
@@ -82,7 +83,7 @@ export function resolveReport(
     const hasDrifted = ({ id }: FreightWithStatus) =>
       !isPromotedTo(snapshot, stage, id) &&
       !awaitsMerge(snapshot, previous, id) &&
-      !precedesRelease(snapshot, raw, previous, id);
+      !isReplacedInGit(snapshot, raw, previous, id);
     const others = also.reduce(
       (before, item) => add(before, item, hasDrifted(item)) ?? before,
       previous,
@@ -203,15 +204,17 @@ function awaitsMerge(
  * On a shared branch, a target can report a commit from just before the one that
  * is being released. It then still runs its version, which git no longer has.
  */
-function precedesRelease(
+function isReplacedInGit(
   snapshot: PipelineSnapshot,
-  { stage, expected }: RawReport,
+  { stage, target, revision }: RawReport,
   previous: TargetState | undefined,
   freight: string,
 ): boolean {
-  const desired = desiredStatesOf(snapshot, stage);
+  const desired = desiredStatesOf(snapshot, stage).filter(
+    it => (it.target ?? target) === target,
+  );
   return (
-    expected === undefined &&
+    commitOf(revision) !== undefined &&
     previous !== undefined &&
     reportAbout(previous, freight)?.drift === false &&
     desired.length > 0 &&

@@ -156,6 +156,7 @@ describe('automatic rollback', () => {
       ...state,
       phase: 'Succeeded' as const,
       revision: 'a'.repeat(40),
+      url: 'https://ci.example.com/runs/2',
       receivedAt: minutesAgo(0),
     }));
 
