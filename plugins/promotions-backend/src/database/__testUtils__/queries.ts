@@ -8,7 +8,7 @@ export async function queriesOf(
 ): Promise<Array<{ sql: string; bindings: Knex.RawBinding[] }>> {
   const queries: Array<{ sql: string; bindings: Knex.RawBinding[] }> = [];
   const listener = (query: { sql: string; bindings: Knex.RawBinding[] }) => {
-    if (!/^(begin|commit|set transaction)/i.test(query.sql)) {
+    if (!/^(begin|commit|set transaction|set local)/i.test(query.sql)) {
       queries.push(query);
     }
   };
