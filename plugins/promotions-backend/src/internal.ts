@@ -97,7 +97,12 @@ export { createRouter } from './service/router/router';
 export {
   type EventLimits,
   EventReceiver,
+  type EventReceiverOptions,
 } from './integrations/events/EventReceiver';
+/** @internal */
+export { DesiredStateObserver } from './execution/desiredState/DesiredStateObserver';
+/** @internal */
+export { HistorySearch } from './integrations/probes/HistorySearch';
 /** @internal */
 export { createRevisionMatcher } from './integrations/probes/RevisionMatcher';
 /** @internal */

@@ -11,13 +11,15 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { createSqlite } from '@promotions/testkit/databases';
-import { aPolicy, createTestEngine } from '@promotions/testkit/engine';
+import {
+  aPolicy,
+  createTestEngine,
+  createTestReceiver,
+} from '@promotions/testkit/engine';
 import {
   createEventRouter,
-  createRevisionMatcher,
   Store,
   Engine,
-  EventReceiver,
   ConfiguredSender,
   PipelineAccess,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -205,16 +207,15 @@ function withSoak(store: Store, freight: FreightWithStatus[]): Store {
 /** Serves the real deployment events route. */
 async function serve(engine: Engine, access: PipelineAccess) {
   const { now } = access;
-  const matcher = createRevisionMatcher(access);
   const app = express();
   app.use(
     createEventRouter({
       senders: new Map([[SENDER, CLUSTER]]),
-      receiver: new EventReceiver({
+      receiver: createTestReceiver({
         engine,
-        matcher,
+        access,
         auditor: noopAuditor,
-        now,
+        logger: silentLogger,
       }),
       auditor: noopAuditor,
       now,

@@ -8,10 +8,8 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
   runCheck,
   CatalogPeople,
-  createRevisionMatcher,
   createRouter,
   EventLimits,
-  EventReceiver,
   IntakeLimits,
   OperationRunner,
   toStoredEntity,
@@ -25,7 +23,12 @@ import {
 import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import express from 'express';
 import { TestDatabase } from '../databases';
-import { createTestEngine, noSecrets, outboundTo } from '../engine';
+import {
+  createTestEngine,
+  createTestReceiver,
+  noSecrets,
+  outboundTo,
+} from '../engine';
 import { goodDocument } from '../fixtures/records';
 import { AuditEvent, createRecordingAuditor } from './auditor';
 import { ALLOW, createTestAuthorizer, Policy } from './authorization';
@@ -97,11 +100,11 @@ export async function createTestApi(
   const senders = createSenders(options.senders ?? {}, name =>
     state.granted.has(name),
   );
-  const receiver = new EventReceiver({
+  const receiver = createTestReceiver({
     engine,
-    matcher: createRevisionMatcher(access),
+    access,
     auditor,
-    now,
+    logger,
     limits: options.eventLimits,
   });
   const services = createRouterServices(testEngine, {

@@ -14,7 +14,7 @@ import { createHash } from 'node:crypto';
 import { Environments } from '../outbound/environments/Environments';
 import { runInSlices } from '../lib/timeSlices';
 import { HostPauses } from './HostPauses';
-import { isOutage, readDocument, ReadResult } from './readDocument';
+import { readDocument, ReadResult } from './readDocument';
 import { displayUrlOf, DocumentReference } from './references';
 
 export interface DocumentFilesOptions {
@@ -100,7 +100,7 @@ export class DocumentFiles {
             { transient: true },
           );
     }
-    if (result.kind === 'failed' && isOutage(result.error) && stored) {
+    if (result.kind === 'failed' && result.isOutage && stored) {
       files.delete(reference.ref);
       const cause = sentence(result.error.message);
       const message = `${cause} The last valid document stays in use.`;

@@ -9,16 +9,16 @@ export type ReadResult =
   | { kind: 'unchanged' }
   | { kind: 'rateLimited' }
   | { kind: 'read'; text: string; etag?: string }
-  | { kind: 'failed'; error: DocumentError };
+  | {
+      kind: 'failed';
+      error: DocumentError;
+      /** Whether the cause passes without anyone's action. */
+      isOutage?: boolean;
+    };
 
 /** Backstage's URL readers report the status only in the message. */
 const RATE_LIMITED = /, 429\b|\(rate limit exceeded\)/;
 const REFUSED = /, 40[13]\b/;
-
-/** Whether a read failed for a cause that passes without anyone's action. */
-export function isOutage({ transient, message }: DocumentError): boolean {
-  return Boolean(transient) && !REFUSED.test(message);
-}
 
 /**
  * Reads a file unless its ETag is unchanged. Failures are returned as document
@@ -52,7 +52,7 @@ export async function readDocument(
       `${name} timed out after ${
         timeoutMs / 1000
       } s. Check that the backend can reach it.`,
-      { transient: true },
+      { transient: true, isOutage: true },
     );
   } catch (error) {
     if (
@@ -61,7 +61,8 @@ export async function readDocument(
     ) {
       return { kind: 'unchanged' };
     }
-    if (RATE_LIMITED.test(messageOf(error))) {
+    const cause = messageOf(error);
+    if (RATE_LIMITED.test(cause)) {
       return { kind: 'rateLimited' };
     }
     if (isNamed(error, 'NotFoundError')) {
@@ -70,9 +71,11 @@ export async function readDocument(
       );
     }
     return failed(
-      `Failed to read ${name}: ${messageOf(error)}`,
+      `Failed to read ${name}: ${cause}`,
       // Backstage's configuration does not allow reading from the host.
-      isNamed(error, 'NotAllowedError') ? {} : { transient: true },
+      isNamed(error, 'NotAllowedError')
+        ? {}
+        : { transient: true, isOutage: !REFUSED.test(cause) },
     );
   }
 }
@@ -112,11 +115,12 @@ function decoded(bytes: Buffer, isWhole: boolean, etag?: string): ReadResult {
 
 function failed(
   message: string,
-  more?: Pick<DocumentError, 'transient'>,
+  { isOutage, ...more }: { transient?: true; isOutage?: boolean } = {},
 ): ReadResult {
   return {
     kind: 'failed',
     error: { path: '', line: 0, column: 0, message, ...more },
+    isOutage,
   };
 }
 

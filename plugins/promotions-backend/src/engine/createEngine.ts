@@ -14,12 +14,7 @@ import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
 import { isRetryable } from '@promotions/backstage-plugin-promotions-common/engine';
 import { resultWithin } from '../lib/timeout';
-import {
-  EventIntake,
-  IntakeLimits,
-  isDuplicate,
-  PIPELINE_CHANGED,
-} from './events/EventIntake';
+import { EventIntake, IntakeLimits, isDuplicate } from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
@@ -96,8 +91,7 @@ export function createEngine(
       await hooks.observe?.(promotion.pipelineId, promotion.stage);
     }
   };
-  const accept = async (...args: Parameters<EventIntake['accept']>) => {
-    const outcome = await intake.accept(...args);
+  const countEvent = (outcome: EventOutcome) => {
     if (outcome.status === 202) {
       access.telemetry?.count('events', {
         outcome: isDuplicate(outcome) ? 'repeated' : 'accepted',
@@ -177,7 +171,9 @@ export function createEngine(
      * @throws ServiceUnavailableError if the sender should retry
      */
     acceptEvent: (event: IncomingDeployment, sender: EventSender) =>
-      accept(event, sender),
+      intake.accept(event, sender).then(countEvent),
+
+    validateEvents: intake.validate.bind(intake),
 
     /**
      * Like `acceptEvent`, but stores the given result instead of running a pass.
@@ -188,11 +184,11 @@ export function createEngine(
       sender: EventSender,
       repeat: Repeat,
     ): Promise<EventOutcome | undefined> {
-      const outcome = await accept(event, sender, repeat);
-      if (outcome.status === 202 && !isDuplicate(outcome)) {
+      const outcome = await intake.accept(event, sender, repeat);
+      if (outcome?.status === 202 && !isDuplicate(outcome)) {
         access.telemetry?.count('events', { outcome: 'settled' });
       }
-      return outcome === PIPELINE_CHANGED ? undefined : outcome;
+      return outcome && countEvent(outcome);
     },
 
     /** Resolves when no events are waiting to be stored. */

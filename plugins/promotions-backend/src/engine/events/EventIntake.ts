@@ -7,7 +7,7 @@ import { Repeat } from '../../database/events/repeats';
 import { Store } from '../../database/Store';
 import { EventOutcome, EventSender } from '../callers';
 import { DeclaredPipelines } from './DeclaredPipelines';
-import { validateEvent } from './validateEvent';
+import { EventValidation, validateEvent } from './validateEvent';
 
 /** Batching and backpressure limits for incoming events. */
 export interface IntakeLimits {
@@ -41,12 +41,6 @@ const DUPLICATE: EventOutcome = {
   message: 'The event was already accepted. Sending it again has no effect.',
 };
 
-/** Never sent: the caller processes the event like any other. */
-export const PIPELINE_CHANGED: EventOutcome = {
-  status: 422,
-  message: 'The pipeline has changed.',
-};
-
 export function isDuplicate(outcome: EventOutcome): boolean {
   return outcome === DUPLICATE;
 }
@@ -74,7 +68,8 @@ interface Arrival {
   repeat?: Repeat;
   receivedAt: Date;
   timeout: NodeJS.Timeout;
-  respond(outcome: EventOutcome): void;
+  /** Without an outcome if the repeat is outdated. */
+  respond(outcome: EventOutcome | undefined): void;
   fail(error: unknown): void;
 }
 
@@ -106,19 +101,36 @@ export class EventIntake {
     );
   }
 
+  /** Returns the pipeline of each event, or its rejection. Stores nothing. */
+  async validate(
+    events: IncomingDeployment[],
+    sender: EventSender,
+  ): Promise<EventValidation[]> {
+    const found = await this.#pipelines.find(events);
+    return events.map((event, n) => validateEvent(event, sender, found[n]));
+  }
+
   /**
    * Resolves when the event is committed or rejected.
    *
-   * @param repeat - Optional. Stores this result instead of making a pass due, or
-   * returns `PIPELINE_CHANGED` if it is outdated.
    * @throws ServiceUnavailableError if the queue is full or the write times
    * out; the sender should retry
    */
+  accept(event: IncomingDeployment, sender: EventSender): Promise<EventOutcome>;
+  /**
+   * Stores the repeat instead of making a pass due. Returns undefined if the
+   * pipeline has changed since the repeat was planned.
+   */
+  accept(
+    event: IncomingDeployment,
+    sender: EventSender,
+    repeat: Repeat,
+  ): Promise<EventOutcome | undefined>;
   async accept(
     event: IncomingDeployment,
     sender: EventSender,
     repeat?: Repeat,
-  ): Promise<EventOutcome> {
+  ): Promise<EventOutcome | undefined> {
     const { waiting, timeoutMs } = this.#limits;
     if (this.#waiting.size >= waiting) {
       throw new ServiceUnavailableError(
@@ -239,7 +251,7 @@ export class EventIntake {
     const fresh = await store.saveRepeats(repeats, now());
     repeats.forEach(({ arrival }, index) => {
       const outcome = fresh[index] ? ACCEPTED : DUPLICATE;
-      arrival.respond(fresh[index] === undefined ? PIPELINE_CHANGED : outcome);
+      arrival.respond(fresh[index] === undefined ? undefined : outcome);
     });
   }
 

@@ -10,15 +10,13 @@ import {
   formatDuration,
 } from '@promotions/backstage-plugin-promotions-common';
 import { EventOutcome, EventSender } from '../../engine/callers';
-import { Engine } from '../../engine/createEngine';
 import { audited } from '../../lib/audit';
-import { canonicalRef } from '../../lib/entityRef';
 import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
 import type { RevisionMatcher } from '../probes/RevisionMatcher';
 import { EventRefusedError } from './errors';
 import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../webhooks/RateLimit';
-import type { RepeatedReports } from './RepeatedReports';
+import { RepeatedReports, RepeatedReportsOptions } from './RepeatedReports';
 import { EventFormat, ConfiguredSender } from './Sender';
 
 /** Limits on the rate, age and size of events. */
@@ -49,13 +47,9 @@ const NO_MATCH: EventOutcome = {
   message: 'No reported revision matches a promotion.',
 };
 
-export interface EventReceiverOptions {
-  engine: Pick<Engine, 'acceptEvent'>;
-  matcher: Pick<RevisionMatcher, 'selectFor'>;
-  /** Optional. Without it, every event takes an engine pass. */
-  repeats?: Pick<RepeatedReports, 'accept'>;
+export interface EventReceiverOptions extends RepeatedReportsOptions {
+  matcher: Pick<RevisionMatcher, 'select'>;
   auditor: AuditorService;
-  now: () => Date;
   limits?: Partial<EventLimits>;
   /** Called for each rejected event. */
   refused?: () => void;
@@ -69,10 +63,12 @@ export class EventReceiver {
   readonly #limits: EventLimits;
   readonly #senderLimit: RateLimit;
   readonly #totalLimit: RateLimit;
+  readonly #repeats: RepeatedReports;
 
   constructor(private readonly options: EventReceiverOptions) {
     this.#limits = { ...DEFAULT_EVENT_LIMITS, ...options.limits };
-    const { now } = options;
+    this.#repeats = new RepeatedReports(options);
+    const { now } = options.access;
     this.#senderLimit = new RateLimit({ ...this.#limits.perSender, now });
     this.#totalLimit = new RateLimit({ ...this.#limits.total, now });
   }
@@ -141,10 +137,19 @@ export class EventReceiver {
     sender: EventSender,
     { event, candidates }: ReadEvent<SentEvent>,
   ): Promise<SentEvent | undefined> {
-    const { matcher } = this.options;
-    return candidates
-      ? matcher.selectFor(sender, withCanonicalRef(event), candidates)
-      : event;
+    if (!candidates) {
+      return event;
+    }
+    const { engine, matcher } = this.options;
+    const [validation] = await engine.validateEvents([event], sender);
+    if (validation.refused) {
+      // The engine rejects it and gives the reason.
+      return event;
+    }
+    const { stage, target } = event;
+    const place = { pipelineId: validation.pipelineId, stage, target };
+    const [selected] = await matcher.select(place, candidates);
+    return selected && { ...event, ...selected };
   }
 
   /**
@@ -200,7 +205,9 @@ export class EventReceiver {
   /** @throws AuthenticationError if `at` is outside the allowed clock skew */
   #assertRecent({ at }: SentEvent): void {
     const { skewMs } = this.#limits;
-    if (Math.abs(this.options.now().getTime() - Date.parse(at)) > skewMs) {
+    if (
+      Math.abs(this.options.access.now().getTime() - Date.parse(at)) > skewMs
+    ) {
       throw new AuthenticationError(
         `\`at\` is more than ${formatDuration(
           skewMs,
@@ -211,16 +218,11 @@ export class EventReceiver {
 
   async #accept(
     sender: EventSender,
-    { event, candidates }: ReadEvent<SentEvent>,
+    report: ReadEvent<SentEvent>,
   ): Promise<EventOutcome> {
-    const report = { event: withCanonicalRef(event), candidates };
-    const { engine, repeats } = this.options;
     const resolve = () => this.resolve(sender, report);
     const outcome =
-      (await (repeats
-        ? repeats.accept(sender, report, resolve)
-        : resolve().then(it => it && engine.acceptEvent(it, sender)))) ??
-      NO_MATCH;
+      (await this.#repeats.accept(sender, report, resolve)) ?? NO_MATCH;
     const { status, message } = outcome;
     switch (status) {
       case 202:
@@ -233,14 +235,6 @@ export class EventReceiver {
         throw new EventRefusedError(message, status);
     }
   }
-}
-
-function withCanonicalRef(event: SentEvent): SentEvent {
-  const { entityRef } = event;
-  return {
-    ...event,
-    entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
-  };
 }
 
 /** @throws InputError if the body is not valid JSON in UTF-8 */

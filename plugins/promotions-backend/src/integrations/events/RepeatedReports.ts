@@ -5,9 +5,7 @@ import { repeatedState } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { Engine } from '../../engine/createEngine';
-import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { pendingEvent } from '../../engine/events/EventIntake';
-import { validateEvent } from '../../engine/events/validateEvent';
 import { StageReader } from '../../execution/desiredState/StageReader';
 import { HistorySearch } from '../probes/HistorySearch';
 import { CommitFiles } from './CommitFiles';
@@ -29,6 +27,14 @@ interface CachedRepeat extends PlannedRepeat {
   content: string;
 }
 
+export interface RepeatedReportsOptions {
+  access: PipelineAccess;
+  engine: Pick<Engine, 'acceptEvent' | 'acceptRepeat' | 'validateEvents'>;
+  histories: Pick<HistorySearch, 'read'>;
+  reader: Pick<StageReader, 'files' | 'query'>;
+  logger: LoggerService;
+}
+
 /**
  * Stores reports that repeat a deployment without an engine pass. On a shared
  * branch, that is nearly every report.
@@ -44,16 +50,7 @@ export class RepeatedReports {
   readonly #files: CommitFiles;
   #plans = 0;
 
-  constructor(
-    private readonly options: {
-      access: PipelineAccess;
-      engine: Pick<Engine, 'acceptEvent' | 'acceptRepeat'>;
-      pipelines: Pick<DeclaredPipelines, 'find'>;
-      histories: Pick<HistorySearch, 'read'>;
-      reader: Pick<StageReader, 'files' | 'query'>;
-      logger: LoggerService;
-    },
-  ) {
+  constructor(private readonly options: RepeatedReportsOptions) {
     this.#files = new CommitFiles(options.access.store, options.reader, () =>
       [...this.#cache.values()].flatMap(({ files }) => files ?? []),
     );
@@ -127,14 +124,13 @@ export class RepeatedReports {
 
   /** Never throws, because a pass can process the event instead. */
   async #plan(sender: EventSender, event: SentEvent) {
-    const { access, pipelines, histories, logger } = this.options;
+    const { access, engine, histories, logger } = this.options;
     if (this.#plans >= MAX_CONCURRENT_PLANS) {
       return undefined;
     }
     this.#plans += 1;
     try {
-      const [found] = await pipelines.find([event]);
-      const validation = validateEvent(event, sender, found);
+      const [validation] = await engine.validateEvents([event], sender);
       const pending = pendingEvent({ event, sender, receivedAt: access.now() });
       return validation.refused
         ? undefined

@@ -175,7 +175,6 @@ describe('a condition without a target', () => {
     const query = jest.fn();
     const matcher = new RevisionMatcher({
       query,
-      pipelines: { find: jest.fn() },
       searchHistory: jest.fn(),
       now: () => new Date(0),
     });

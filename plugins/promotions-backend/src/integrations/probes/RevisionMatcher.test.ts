@@ -12,7 +12,6 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
-import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { attributeFailure } from './attributeFailure';
 import { RevisionMatcher } from './RevisionMatcher';
 
@@ -51,7 +50,6 @@ describeSqlite('RevisionMatcher', databases => {
     const searched: string[] = [];
     const matcher = new RevisionMatcher({
       query: async (_id, query) => query(snapshot),
-      pipelines: new DeclaredPipelines(store),
       searchHistory: (_, { commit }) => void searched.push(commit),
       read: async (unread, lookup) =>
         lookup.commit === QUICK

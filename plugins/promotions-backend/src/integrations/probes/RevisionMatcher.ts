@@ -13,14 +13,11 @@ import {
   SeenDeployment,
 } from '@promotions/backstage-plugin-promotions-node';
 import { LRUCache } from 'lru-cache';
-import { EventSender } from '../../engine/callers';
 import {
   EngineSnapshot,
   PipelineAccess,
   queryPipeline,
 } from '../../engine/changePipeline';
-import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
-import { validateEvent } from '../../engine/events/validateEvent';
 import type { SentEvent } from '../events/formats';
 import type { LatestReport } from '../../database/Store';
 import { findFailedRevision } from './findFailedRevision';
@@ -67,7 +64,6 @@ export class RevisionMatcher {
         pipelineId: string,
         query: (snapshot: PipelineSnapshot) => T | Promise<T>,
       ): Promise<T | undefined>;
-      pipelines: Pick<DeclaredPipelines, 'find'>;
       /** Runs a search, whose result appears in later snapshots. */
       searchHistory(
         pipelineId: string,
@@ -187,26 +183,6 @@ export class RevisionMatcher {
       },
     );
     return selected ?? [];
-  }
-
-  /** The event with the revision to report, or undefined if there is none. */
-  async selectFor(
-    sender: EventSender,
-    event: SentEvent,
-    seen: SeenRevisions,
-  ): Promise<SentEvent | undefined> {
-    const [found] = await this.options.pipelines.find([event]);
-    const judged = validateEvent(event, sender, found);
-    if (judged.refused) {
-      // The event receiver rejects it and gives the reason.
-      return event;
-    }
-    const { stage, target } = event;
-    const [selected] = await this.select(
-      { pipelineId: judged.pipelineId, stage, target },
-      seen,
-    );
-    return selected && { ...event, ...selected };
   }
 
   /**
@@ -372,7 +348,6 @@ export function createRevisionMatcher(
   return new RevisionMatcher({
     query: (id, query) =>
       queryPipeline(access, id, query, { withPublished: true }),
-    pipelines: new DeclaredPipelines(access.store),
     searchHistory: (id, lookup) => histories?.request(id, [lookup]),
     read:
       histories &&

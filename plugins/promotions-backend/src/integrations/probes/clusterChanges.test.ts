@@ -98,13 +98,12 @@ describeSqlite('changes in the cluster', databases => {
           phase: deployment!.phase,
           revision: deployment!.revisions[0],
         };
-        const selected = await createRevisionMatcher(test.access).selectFor(
-          CLUSTER,
-          event,
+        const [selected] = await createRevisionMatcher(test.access).select(
+          { ...place, pipelineId: id },
           deployment!,
         );
         if (selected) {
-          await engine.acceptEvent(selected, CLUSTER);
+          await engine.acceptEvent({ ...event, ...selected }, CLUSTER);
           await engine.reconcile(id);
         }
         return (await status()).sentence;

@@ -16,14 +16,14 @@ export function runInBackground(
   parts: Core & Workers & Watching & Documents & Api,
 ) {
   const { services, config, logger, now, telemetry, queue } = parts;
-  const { environments, store, fleet, histories, comparer, engine } = parts;
+  const { store, fleet, histories, comparer, engine } = parts;
   const { worker, previewer, outbox, archiver, receiver, watcher } = parts;
   const { forges, watched, templates, pipelines, pushes, authorizer } = parts;
   const { senders, desiredStates, stepObserver } = parts;
   const { auth, lifecycle, scheduler } = services;
   const senderPoller = new SenderPoller({
     store,
-    environments,
+    engine,
     receiver,
     now,
     logger,

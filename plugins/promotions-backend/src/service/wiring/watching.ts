@@ -6,8 +6,6 @@ import { DiscoveryContext } from '../../integrations/discovery/subscriptions';
 import { DesiredStatePoller } from '../../integrations/desiredState/DesiredStatePoller';
 import { createForges } from '../../integrations/forges/createForges';
 import { EventReceiver } from '../../integrations/events/EventReceiver';
-import { RepeatedReports } from '../../integrations/events/RepeatedReports';
-import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
 import { createRevisionMatcher } from '../../integrations/probes/RevisionMatcher';
 import { ObservedDeployments } from '../../integrations/probes/ObservedDeployments';
 import { Watcher } from '../../integrations/watcher/Watcher';
@@ -19,22 +17,17 @@ import { Core } from './core';
  * subscriptions and forges.
  */
 export function createWatching(parts: Core) {
-  const { services, registry, config, logger, now, telemetry, queue } = parts;
+  const { services, registry, config, logger, telemetry, queue } = parts;
   const { store, outbounds, access, engine } = parts;
   const matcher = createRevisionMatcher(access, parts.histories);
   const receiver = new EventReceiver({
     engine,
     matcher,
-    repeats: new RepeatedReports({
-      access,
-      engine,
-      pipelines: new DeclaredPipelines(store),
-      histories: parts.histories,
-      reader: parts.observer.reader,
-      logger,
-    }),
+    access,
+    histories: parts.histories,
+    reader: parts.observer.reader,
+    logger,
     auditor: services.auditor,
-    now,
     limits: config.events.limits,
     refused: () => telemetry.count('events', { outcome: 'refused' }),
   });

@@ -82,8 +82,7 @@ export function resolveReport(
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>
       !isPromotedTo(snapshot, stage, id) &&
-      !awaitsMerge(snapshot, previous, id) &&
-      !isReplacedInGit(snapshot, raw, previous, id);
+      !awaitsRelease(snapshot, raw, previous, id);
     const others = also.reduce(
       (before, item) => add(before, item, hasDrifted(item)) ?? before,
       previous,
@@ -181,22 +180,31 @@ function withExpectedVersion(
   };
 }
 
-/** A target whose pull request is open is expected to keep the version it has. */
-function awaitsMerge(
-  { conditions }: PipelineSnapshot,
+/** Whether the target keeps its version because a release has yet to reach it. */
+function awaitsRelease(
+  snapshot: PipelineSnapshot,
+  raw: RawReport,
   previous: TargetState | undefined,
   freight: string,
 ): boolean {
   return (
     previous !== undefined &&
     reportAbout(previous, freight)?.drift === false &&
-    conditions.some(
-      ({ type, status, stage, target }) =>
-        type === 'PullRequestOpen' &&
-        status !== 'False' &&
-        stage === previous.stage &&
-        target === previous.target,
-    )
+    (hasOpenPullRequest(snapshot, raw) ||
+      isReplacedInGit(snapshot, raw, freight))
+  );
+}
+
+function hasOpenPullRequest(
+  { conditions }: PipelineSnapshot,
+  raw: RawReport,
+): boolean {
+  return conditions.some(
+    ({ type, status, stage, target }) =>
+      type === 'PullRequestOpen' &&
+      status !== 'False' &&
+      stage === raw.stage &&
+      target === raw.target,
   );
 }
 
@@ -207,7 +215,6 @@ function awaitsMerge(
 function isReplacedInGit(
   snapshot: PipelineSnapshot,
   { stage, target, revision }: RawReport,
-  previous: TargetState | undefined,
   freight: string,
 ): boolean {
   const desired = desiredStatesOf(snapshot, stage).filter(
@@ -215,8 +222,6 @@ function isReplacedInGit(
   );
   return (
     commitOf(revision) !== undefined &&
-    previous !== undefined &&
-    reportAbout(previous, freight)?.drift === false &&
     desired.length > 0 &&
     desired.every(it => !it.error && !it.freight.includes(freight)) &&
     snapshot.runs.some(

@@ -184,7 +184,11 @@ describe('a Flux event', () => {
           target: '$1',
         },
       ]),
-    ).toMatchObject({ entityRef: 'component:shop', stage: 'qa', target: 'us' });
+    ).toMatchObject({
+      entityRef: 'component:default/shop',
+      stage: 'qa',
+      target: 'us',
+    });
   });
 
   it('prefers the mapping and falls back to the metadata', () => {
@@ -395,7 +399,7 @@ describe('an Argo CD notification', () => {
           target: 'eu',
         },
       ]),
-    ).toMatchObject({ entityRef: 'component:podinfo', stage: 'prod' });
+    ).toMatchObject({ entityRef: 'component:default/podinfo', stage: 'prod' });
   });
 
   it.each([

@@ -4,6 +4,7 @@ import {
   OperationTypes,
   PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { canonicalRef } from '../../../lib/entityRef';
 import { parseAs } from '../../../lib/http/parse';
 import type { SeenRevisions } from '../../probes/RevisionMatcher';
 import { EventFormat, ConfiguredSender } from '../Sender';
@@ -81,9 +82,12 @@ export function readFormat(
 ): ValidatedBody {
   assertFormatMatches(format, body, sender);
   const read = READERS[format](body, sender);
-  return 'ignored' in read
-    ? read
-    : { ...read, event: validateEvent(read.event) };
+  if ('ignored' in read) {
+    return read;
+  }
+  const event = validateEvent(read.event);
+  event.entityRef &&= canonicalRef(event.entityRef, 'entityRef');
+  return { ...read, event };
 }
 
 /** @throws InputError naming the invalid field */

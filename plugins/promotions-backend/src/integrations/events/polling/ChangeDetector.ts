@@ -1,6 +1,4 @@
-import { DeclaredPipelines } from '../../../engine/events/DeclaredPipelines';
-import { validateEvent } from '../../../engine/events/validateEvent';
-import { Environments } from '../../../outbound/environments/Environments';
+import { Engine } from '../../../engine/createEngine';
 import { LatestReport, Store } from '../../../database/Store';
 import { SentEvent } from '../formats';
 import { stableId } from '../formats/text';
@@ -17,17 +15,10 @@ const BATCH_SIZE = 500;
 
 /** Finds the polled events that differ from the stored reports. */
 export class ChangeDetector {
-  readonly #pipelines: DeclaredPipelines;
-
   constructor(
-    private readonly store: Pick<
-      Store,
-      'findDeclared' | 'readDeclared' | 'readTargetReports'
-    >,
-    environments?: () => Promise<Environments>,
-  ) {
-    this.#pipelines = new DeclaredPipelines(store, environments);
-  }
+    private readonly store: Pick<Store, 'readTargetReports'>,
+    private readonly engine: Pick<Engine, 'validateEvents'>,
+  ) {}
 
   /**
    * Yields the events that differ from the last report, each timestamped after
@@ -68,11 +59,10 @@ export class ChangeDetector {
     sender: ConfiguredSender,
     events: SentEvent[],
   ): Promise<Compared[]> {
-    const found = await this.#pipelines.find(events);
-    const possible = events.flatMap((event, index) => {
-      const judged = validateEvent(event, sender, found[index]);
-      return judged.refused ? [] : [{ event, pipelineId: judged.pipelineId }];
-    });
+    const validations = await this.engine.validateEvents(events, sender);
+    const possible = validations.flatMap((it, index) =>
+      it.refused ? [] : [{ event: events[index], pipelineId: it.pipelineId }],
+    );
     const stored = await this.store.readTargetReports(
       possible.map(({ event: { stage, target }, pipelineId }) => ({
         pipelineId,

@@ -2,11 +2,10 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { SharedJobs } from '../../../queue/SharedJobs';
-import { canonicalRef } from '../../../lib/entityRef';
 import { Store } from '../../../database/Store';
 import { messageOf } from '../../../lib/messageOf';
 import { EventReceiver } from '../EventReceiver';
-import { Environments } from '../../../outbound/environments/Environments';
+import { Engine } from '../../../engine/createEngine';
 import { ReadEvent, readFormat, SentEvent } from '../formats';
 import { PollConfig, ConfiguredSender } from '../Sender';
 import { pollArgoCd } from './argocd';
@@ -25,11 +24,8 @@ type PolledSender = ConfiguredSender & { ask: PollConfig };
 const CONTROLLERS = { argocd: pollArgoCd, flux: pollFlux };
 
 export interface SenderPollerOptions {
-  store: Pick<
-    Store,
-    'findDeclared' | 'readDeclared' | 'readTargetReports' | 'saveSenderPoll'
-  >;
-  environments?: () => Promise<Environments>;
+  store: Pick<Store, 'readTargetReports' | 'saveSenderPoll'>;
+  engine: Pick<Engine, 'validateEvents'>;
   receiver: Pick<EventReceiver, 'observe' | 'resolve'>;
   now: () => Date;
   logger: LoggerService;
@@ -44,10 +40,7 @@ export class SenderPoller {
   readonly #changeDetector: ChangeDetector;
 
   constructor(private readonly options: SenderPollerOptions) {
-    this.#changeDetector = new ChangeDetector(
-      options.store,
-      options.environments,
-    );
+    this.#changeDetector = new ChangeDetector(options.store, options.engine);
   }
 
   /** Polls immediately and then on a schedule, on one replica at a time. */
@@ -187,17 +180,7 @@ function isPolled(sender: ConfiguredSender): sender is PolledSender {
 function parseEvent(body: unknown, sender: ConfiguredSender) {
   try {
     const read = readFormat(sender.format, body, sender);
-    if ('ignored' in read) {
-      return undefined;
-    }
-    const { entityRef } = read.event;
-    return {
-      ...read,
-      event: {
-        ...read.event,
-        entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
-      },
-    };
+    return 'ignored' in read ? undefined : read;
   } catch {
     return undefined;
   }
