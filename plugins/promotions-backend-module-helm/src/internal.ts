@@ -13,6 +13,8 @@ import { createKustomizeBuildRunner } from './steps/kustomizeBuild';
 /** @internal */
 export { KustomizationCopy } from './kustomize/KustomizationCopy';
 /** @internal */
+export { KustomizationError } from './kustomize/KustomizationError';
+/** @internal */
 export { isolatedEnvironment } from './programs/environment';
 
 /** @internal */

@@ -3,7 +3,6 @@ import {
   kindOf,
   makeFolder,
   safePath,
-  TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
 import { writeFile } from 'node:fs/promises';
@@ -18,6 +17,7 @@ import { validated } from '../programs/parseYaml';
 import { Sandbox } from '../programs/Program';
 import { namespace, releaseName } from '../steps/config';
 import { ADDED, resolveReference } from './paths';
+import { KustomizationError } from './KustomizationError';
 
 // Kustomize passes these to Helm as separate arguments.
 const argument = z.string().regex(/^\w[\w./+-]*$/, { error: 'Invalid value.' });
@@ -80,8 +80,9 @@ export class HelmCharts {
     const { helmCharts, helmGlobals } = validated(helmFields, fields, file);
     // Helm splits the paths of values files at commas.
     if (/[,"\n]/.test(file)) {
-      throw new TerminalError(
-        `${file} has \`helmCharts\`, so its path must not contain commas or quotes. Rename the directory.`,
+      throw new KustomizationError(
+        `${file} has \`helmCharts\`, so its path must not contain commas or quotes`,
+        'Rename the directory.',
       );
     }
     const home = helmGlobals?.chartHome || 'charts';
@@ -89,8 +90,9 @@ export class HelmCharts {
     const rewritten = [];
     for (const { repo, version, devel, ...chart } of helmCharts) {
       if (++this.#count > 100) {
-        throw new TerminalError(
-          'The kustomization exceeds the limit of 100 charts. Split it into several.',
+        throw new KustomizationError(
+          'The kustomization exceeds the limit of 100 charts',
+          'Split it into several.',
         );
       }
       // Kustomize uses the name only to find the directory.

@@ -10,6 +10,7 @@ import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine
 import { copyFile, mkdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { asYaml } from '../programs/asYaml';
+import { KustomizationError } from './KustomizationError';
 import { parseYaml } from '../programs/parseYaml';
 import { Sandbox } from '../programs/Program';
 import { HelmCharts } from './HelmCharts';
@@ -88,13 +89,17 @@ export class KustomizationCopy {
       }
     }
     if (found.length !== 1) {
-      throw new TerminalError(
-        found.length === 0
-          ? `No kustomization.yaml found in '${path}'. Correct the path, or add the file.`
-          : `'${path}' contains ${found.join(
+      throw found.length === 0
+        ? new KustomizationError(
+            `No kustomization.yaml found in '${path}'`,
+            'Correct the path, or add the file.',
+          )
+        : new KustomizationError(
+            `'${path}' contains ${found.join(
               ' and ',
-            )}, but Kustomize allows only one. Remove the others.`,
-      );
+            )}, but Kustomize allows only one`,
+            'Remove the others.',
+          );
     }
     // Kustomize resolves references from the target of a linked directory.
     const real = relative(this.sandbox.workDir, folder).split(sep).join('/');
@@ -113,10 +118,9 @@ export class KustomizationCopy {
         !Object.hasOwn(KUSTOMIZATION_FIELDS, fold(key)) &&
         !PLAIN_FIELDS.includes(fold(key))
       ) {
-        throw new TerminalError(
-          `${file} has the unsupported field \`${key}\`. ${
-            /^helm/i.test(key) ? 'Use `helmCharts`.' : 'Correct or remove it.'
-          }`,
+        throw new KustomizationError(
+          `${file} has the unsupported field \`${key}\``,
+          /^helm/i.test(key) ? 'Use `helmCharts`.' : 'Correct or remove it.',
         );
       }
     }
@@ -125,8 +129,9 @@ export class KustomizationCopy {
       return rewritten;
     }
     if (!this.tools.charts) {
-      throw new TerminalError(
-        `${file} has \`helmCharts\`. Set \`enableHelm: true\` to render them.`,
+      throw new KustomizationError(
+        `${file} has \`helmCharts\``,
+        'Set `enableHelm: true` to render them.',
       );
     }
     const helmFields = await this.tools.charts.add(
@@ -181,8 +186,9 @@ export class KustomizationCopy {
       let remote = remotes.get(name);
       if (!remote) {
         if (remotes.size >= MAX_REMOTES) {
-          throw new TerminalError(
-            `The kustomization exceeds the limit of ${MAX_REMOTES} remote revisions. Use fewer.`,
+          throw new KustomizationError(
+            `The kustomization exceeds the limit of ${MAX_REMOTES} remote revisions`,
+            'Use fewer.',
           );
         }
         const folder = join(this.sandbox.folder, `remote-${remotes.size}`);
@@ -226,8 +232,9 @@ export class KustomizationCopy {
   async #addFile(reference: string, file: string, { rename = false } = {}) {
     const path = resolveReference(file, reference);
     if ((await this.#kindOf(path)) !== 'file') {
-      throw new TerminalError(
-        `${file} refers to '${reference}', which is missing or not a file. Correct the path.`,
+      throw new KustomizationError(
+        `${file} refers to '${reference}', which is missing or not a file`,
+        'Correct the path.',
       );
     }
     const name = posix.basename(path);
@@ -254,8 +261,9 @@ export class KustomizationCopy {
   async #addPlugins(reference: string, isInline: boolean, file: string) {
     const path = isInline ? file : resolveReference(file, reference);
     if ((await this.#kindOf(path)) === 'folder') {
-      throw new TerminalError(
-        `${file} loads generators or transformers from the directory '${reference}', which is not supported. List their files instead.`,
+      throw new KustomizationError(
+        `${file} loads generators or transformers from the directory '${reference}', which is not supported`,
+        'List their files instead.',
       );
     }
     const text = isInline
@@ -266,10 +274,11 @@ export class KustomizationCopy {
       const plugin = isRecord(value) ? value : {};
       const fields = BUILTIN_PLUGINS.get(plugin.kind);
       if (plugin.apiVersion !== 'builtin' || !fields) {
-        throw new TerminalError(
+        throw new KustomizationError(
           `${path} uses the plugin ${String(
             plugin.kind,
-          )}, which is not allowed. Use Kustomize's built-in generators and transformers, and \`helmCharts\` for charts.`,
+          )}, which is not allowed`,
+          "Use Kustomize's built-in generators and transformers, and `helmCharts` for charts.",
         );
       }
       documents.push(asYaml(await this.#map(plugin, fields, file)));
@@ -306,8 +315,9 @@ export class KustomizationCopy {
     const { files, bytes } = FOLDER_LIMITS;
     this.shared.bytes += size;
     if (++this.shared.files > files || this.shared.bytes > bytes) {
-      throw new TerminalError(
-        `The kustomization exceeds the limit of ${files} files or ${bytes} bytes. Split it into several.`,
+      throw new KustomizationError(
+        `The kustomization exceeds the limit of ${files} files or ${bytes} bytes`,
+        'Split it into several.',
       );
     }
     const target = join(this.#root, path);

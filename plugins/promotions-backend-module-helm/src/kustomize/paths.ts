@@ -1,5 +1,5 @@
-import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { posix } from 'node:path';
+import { KustomizationError } from './KustomizationError';
 
 /** The directory in a copied kustomization for the files that are added to it. */
 export const ADDED = '.promotions';
@@ -19,13 +19,15 @@ export function resolveReference(file: string, reference: string): string {
   const path = posix.join(posix.dirname(file), reference).replace(/\/$/, '');
   const names = path.toLowerCase().split('/');
   if (posix.isAbsolute(reference) || names[0] === '..' || path.includes('\\')) {
-    throw new TerminalError(
-      `${file} refers to '${reference}', which is outside the working directory. Use a relative path inside it.`,
+    throw new KustomizationError(
+      `${file} refers to '${reference}', which is outside the working directory`,
+      'Use a relative path inside it.',
     );
   }
   if (names.includes(ADDED)) {
-    throw new TerminalError(
-      `${file} refers to '${reference}', but the name ${ADDED} is reserved. Rename it.`,
+    throw new KustomizationError(
+      `${file} refers to '${reference}', but the name ${ADDED} is reserved`,
+      'Rename it.',
     );
   }
   return path;
@@ -35,8 +37,9 @@ export function assertLocal(file: string, reference: string): void {
   if (REMOTE.test(reference)) {
     // A URL may contain a password or a token.
     const shown = reference.replace(/\/\/[^/]*@/, '//').split(/[?#\s]/)[0];
-    throw new TerminalError(
-      `${file} refers to ${shown}, but Kustomize has no network access. Commit the files, or refer to a base in a granted repository as https://host/repository.git//path?ref=<tag or commit>.`,
+    throw new KustomizationError(
+      `${file} refers to ${shown}, but Kustomize has no network access`,
+      'Commit the files, or refer to a base in a granted repository as https://host/repository.git//path?ref=<tag or commit>.',
     );
   }
 }

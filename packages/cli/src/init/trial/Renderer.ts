@@ -1,6 +1,7 @@
 import {
   isolatedEnvironment,
   KustomizationCopy,
+  KustomizationError,
 } from '@promotions/backstage-plugin-promotions-backend-module-helm/internal';
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -63,7 +64,12 @@ export class Renderer {
       }
       return { documents, omitted };
     } catch (error) {
-      return { documents, omitted, problem: (error as Error).message };
+      // The advice is for the `kustomize-build` step.
+      const problem =
+        error instanceof KustomizationError
+          ? error.problem
+          : (error as Error).message;
+      return { documents, omitted, problem };
     }
   }
 
@@ -78,10 +84,7 @@ export class Renderer {
         },
       },
     );
-    // The advice in the later sentences is for the `kustomize-build` step.
-    const root = await copy.add(path).catch((error: Error) => {
-      throw new Error(error.message.replace(/\. [A-Z].*/s, ''));
-    });
+    const root = await copy.add(path);
     return this.#run('kustomize', ['build', root], folder);
   }
 
