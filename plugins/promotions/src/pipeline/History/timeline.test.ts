@@ -46,12 +46,15 @@ describe('timeline entry', () => {
     expect(decisionLabelKey({ kind: 'promotion.created' })).toBe('stood');
   });
 
-  it('returns the reason unless the message contains it', () => {
+  it('returns the reason unless the message ends with it', () => {
     const reason = 'Release of the week';
     expect(reasonOf(entry({ data: { reason } }))).toBe(reason);
     expect(
       reasonOf(entry({ data: { reason }, message: `It goes. ${reason}` })),
     ).toBe(undefined);
+    expect(
+      reasonOf(entry({ data: { reason: 'prod' }, message: 'Sent to prod.' })),
+    ).toBe('prod');
     expect(reasonOf(entry({ data: { reason: undefined } }))).toBe(undefined);
   });
 });

@@ -55,14 +55,12 @@ export function decisionLabelKey({
   }
 }
 
-/**
- * Returns the user's reason or comment, unless the message already contains it.
- */
+/** Returns the user's reason or comment, unless the stored message ends with it. */
 export function reasonOf({
   data,
   message,
 }: TypedTimelineEntry): string | undefined {
   const reason = data && 'reason' in data ? data.reason : undefined;
   const text = data && 'comment' in data ? data.comment : reason;
-  return text && !message.includes(text) ? text : undefined;
+  return text && !message.endsWith(text) ? text : undefined;
 }
