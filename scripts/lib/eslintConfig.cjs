@@ -5,6 +5,7 @@ const LITERAL_SPREAD = {
     'ObjectExpression > SpreadElement > ObjectExpression',
     'JSXSpreadAttribute > ObjectExpression',
     'SpreadElement > ArrayExpression',
+    'SpreadElement > TSAsExpression > ArrayExpression',
   ].join(', '),
   message: 'Do not spread a literal. List its members directly.',
 };

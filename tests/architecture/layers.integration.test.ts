@@ -7,6 +7,25 @@ const eslint = join(
   'bin/eslint.js',
 );
 
+const TEST_FOLDERS = ['__testUtils__', 'scenarios'];
+
+/** Returns the rules that a file with this source breaks. */
+function lint(file: string, source: string): string[] {
+  const { stdout } = spawnSync(
+    process.execPath,
+    [eslint, '--format=json', '--stdin', '--stdin-filename', file],
+    { input: `${source}\n`, encoding: 'utf8' },
+  );
+  const [{ messages }] = JSON.parse(stdout);
+  return messages.map(({ ruleId }: { ruleId: string }) => ruleId);
+}
+
+function foldersIn(path: string): string[] {
+  return readdirSync(path, { withFileTypes: true })
+    .filter(entry => entry.isDirectory() && !TEST_FOLDERS.includes(entry.name))
+    .map(entry => entry.name);
+}
+
 /** `lower` and `higher` each name a type and its file, in two layers. */
 const PACKAGES = [
   {
@@ -40,28 +59,14 @@ describe.each(PACKAGES)(
     /** Returns the rules that a new file next to `from` breaks by importing `to`. */
     function lintImport(from: typeof lower, to: typeof lower): string[] {
       const [layer] = from.file.split('/');
-      const { stdout } = spawnSync(
-        process.execPath,
-        [
-          eslint,
-          '--format=json',
-          '--stdin',
-          '--stdin-filename',
-          join(src, layer, 'example.ts'),
-        ],
-        {
-          input: `export type { ${to.type} } from '../${to.file}';\n`,
-          encoding: 'utf8',
-        },
+      return lint(
+        join(src, layer, 'example.ts'),
+        `export type { ${to.type} } from '../${to.file}';`,
       );
-      const [{ messages }] = JSON.parse(stdout);
-      return messages.map(({ ruleId }: { ruleId: string }) => ruleId);
     }
 
     it('are the only top-level folders', () => {
-      const folders = readdirSync(src, { withFileTypes: true })
-        .filter(entry => entry.isDirectory() && entry.name !== '__testUtils__')
-        .map(entry => entry.name);
+      const folders = foldersIn(src);
       expect(folders.sort()).toEqual(layers.split(' ').sort());
     });
 
@@ -74,3 +79,29 @@ describe.each(PACKAGES)(
     }, 120_000);
   },
 );
+
+describe.each(['execution', 'database'])('the backend layer %s', layer => {
+  const backend = join(__dirname, '../../plugins/promotions-backend');
+
+  it('has a direction among all of its folders', () => {
+    const { overrides } = require(join(backend, '.eslintrc.js'));
+    const [, { zones }] = overrides.at(-1).rules['import/no-restricted-paths'];
+    const ordered = zones.flatMap(
+      (zone: { target: string; from: string[] }) => [zone.target, ...zone.from],
+    );
+    const folders = foldersIn(join(backend, 'src', layer)).map(name =>
+      join(backend, 'src', layer, name),
+    );
+    expect(ordered).toEqual(expect.arrayContaining(folders));
+  });
+});
+
+it('forbids the spread of a literal', () => {
+  const file = join(
+    __dirname,
+    '../../plugins/promotions-common/src/lib/example.ts',
+  );
+  const source =
+    'export const a = [{ ...{ b: 1 } }, ...[1], ...([2] as const)];';
+  expect(lint(file, source)).toEqual(Array(3).fill('no-restricted-syntax'));
+}, 120_000);

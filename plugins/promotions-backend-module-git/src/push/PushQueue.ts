@@ -17,7 +17,7 @@ interface Waiter {
   push: Push;
   stopWaiting: AbortController;
   /** Set while another step's batch may include this one. */
-  batch?: { left: Promise<void>; leave(): void };
+  batch?: { exited: Promise<void>; leave(): void };
   pushed?: Batched;
 }
 
@@ -56,7 +56,7 @@ export class PushQueue {
       { url: access.url, branch },
       waiter.stopWaiting.signal,
     ).finally(() => this.#waiters.delete(waiter));
-    await waiter.batch?.left;
+    await waiter.batch?.exited;
     if (waiter.pushed) {
       return waiter.pushed;
     }
@@ -163,12 +163,12 @@ export class PushQueue {
 }
 
 function enterBatch(waiter: Waiter): void {
-  let resolveLeft = () => {};
+  let resolveExited = () => {};
   waiter.batch = {
-    left: new Promise(resolve => (resolveLeft = resolve)),
+    exited: new Promise(resolve => (resolveExited = resolve)),
     leave() {
       waiter.batch = undefined;
-      resolveLeft();
+      resolveExited();
     },
   };
 }

@@ -12,7 +12,7 @@ export type ReadResult =
   | {
       kind: 'failed';
       error: DocumentError;
-      /** Whether the cause passes without anyone's action. */
+      /** Whether the host is unavailable, as opposed to refusing the request. */
       isOutage?: boolean;
     };
 

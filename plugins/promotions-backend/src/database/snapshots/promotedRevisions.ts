@@ -87,12 +87,12 @@ export async function saveOutsideRevisions(
     pipelineId,
     stage,
     watch,
-    left,
+    published,
   }: {
     pipelineId: string;
     stage: string;
     watch: ConditionWatch;
-    left: OutsideRevision[];
+    published: OutsideRevision[];
   },
   now: Date,
 ): Promise<void> {
@@ -116,7 +116,7 @@ export async function saveOutsideRevisions(
     const { promotion_id, position } = watchingStep;
     await tx('promotion_steps')
       .where({ promotion_id, position })
-      .update({ left_outside: toJson(left) });
+      .update({ left_outside: toJson(published) });
     await recordWork(
       tx,
       pipelineId,

@@ -165,7 +165,7 @@ export class VersionStore {
       const columns = [...Object.values(PLACE), 'left_at'];
       // A verification has the end of the last stay, which may be archived.
       const verified = of('verifications').whereNotNull('left_at');
-      const left: PlaceRow[] = await tx
+      const former: PlaceRow[] = await tx
         .from(
           of('stays')
             .select(columns)
@@ -192,7 +192,7 @@ export class VersionStore {
             ...toPlace(row, 'ran'),
             rolledBackByHand: true,
           })),
-          ...left.map(row => toPlace(row, 'ran')),
+          ...former.map(row => toPlace(row, 'ran')),
         ],
         rejections: rejected.map(row => ({
           ...rejections.fromRow(row),

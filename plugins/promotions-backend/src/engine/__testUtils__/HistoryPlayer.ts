@@ -212,8 +212,11 @@ export class HistoryPlayer {
         stage,
         random.pick([
           ...Array<'good'>(9).fill('good'),
-          ...(['failed', 'interrupted', 'undeployable', 'unreported'] as const),
-        ]),
+          'failed',
+          'interrupted',
+          'undeployable',
+          'unreported',
+        ] as const),
       );
       // A rollback or a queued promotion may have started.
       await this.complete(stage);

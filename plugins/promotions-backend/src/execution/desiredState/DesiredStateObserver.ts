@@ -120,7 +120,7 @@ export class DesiredStateObserver {
    * Reads the version fields of a target at a commit.
    *
    * @returns undefined if it has none that can be read there
-   * @throws any error that may pass
+   * @throws a transient error
    */
   async readCommit(
     pipelineId: string,

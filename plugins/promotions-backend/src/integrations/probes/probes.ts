@@ -72,15 +72,15 @@ export async function probeOnce(
     await write(stored => toCondition(unknown(outcome.error, stored)));
     return false;
   }
-  const { left } = outcome.report;
-  if (left?.length) {
+  const published = outcome.report.left;
+  if (published?.length) {
     // Save this first, so that the engine pass below can match earlier reports.
     await context.access.store.saveOutsideRevisions(
       {
         pipelineId,
         stage,
         watch,
-        left,
+        published,
       },
       context.access.now(),
     );
