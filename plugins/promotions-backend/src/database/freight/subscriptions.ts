@@ -16,6 +16,7 @@ interface SubscriptionRow {
   pipeline_id: string;
   origin: string;
   position: number;
+  definition: string | null;
   cursor: string | null;
   artifacts: string;
   checked_at: Millis | null;
@@ -44,6 +45,7 @@ export async function readSubscriptions(
     compact({
       pipelineId: row.pipeline_id,
       ...toNotes(row),
+      definition: fromOptionalJson(row.definition),
       cursor: fromOptionalJson(row.cursor),
       artifacts: fromJson(row.artifacts),
       checkedAt: toOptionalIso(row.checked_at),
@@ -89,6 +91,7 @@ export async function saveSubscription(
       pipeline_id: state.pipelineId,
       origin: state.origin,
       position: state.index,
+      definition: toOptionalJson(state.definition),
       cursor: toOptionalJson(state.cursor),
       artifacts: toJson(state.artifacts ?? null),
       checked_at: toOptionalMillis(state.checkedAt),

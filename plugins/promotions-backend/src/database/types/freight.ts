@@ -13,6 +13,8 @@ export interface SubscriptionState {
   pipelineId: string;
   origin: string;
   index: number;
+  /** Absent in states written by earlier releases. */
+  definition?: { uses: string; configHash: string };
   cursor?: unknown;
   /** The artifacts from the last poll that found any, newest first. */
   artifacts: unknown;

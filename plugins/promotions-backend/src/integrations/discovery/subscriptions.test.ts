@@ -58,6 +58,44 @@ describeEachDatabase('freight discovery', databases => {
     expect((await versions())[0]).toBe('3 3');
   });
 
+  it.each([
+    ['reordered', ['charts', 'images'], ['1 3', '1 2']],
+    ['removed', ['images'], ['3', '2']],
+  ])('continues after subscriptions are %s', async (_, listed, created) => {
+    const { poll, versions } = await setUp(databases, ['images', 'charts']);
+    await poll({
+      images: { artifacts: [image('1')] },
+      charts: { artifacts: [chart('1')] },
+    });
+    await poll({ images: { artifacts: [] }, charts: { artifacts: [] } });
+    await poll({ images: { artifacts: [image('2'), image('3')] } }, listed);
+    expect(await versions()).toEqual([...created, '1 1']);
+  });
+
+  it('starts a subscription that is inserted before another one', async () => {
+    const { poll, versions } = await setUp(databases);
+    await poll({ images: { artifacts: [image('7')] } });
+    await poll(
+      {
+        images: { artifacts: [] },
+        charts: { artifacts: [chart('1'), chart('2')] },
+      },
+      ['charts', 'images'],
+    );
+    expect((await versions()).sort()).toEqual(['2 7', '7']);
+  });
+
+  it('shows why artifacts cannot become a version, until they can', async () => {
+    const { poll, versions, notes } = await setUp(databases, ['a', 'b']);
+    const images = { artifacts: [image('1')] };
+    await expect(poll({ a: images, b: images })).rejects.toThrow('named app');
+    expect(await notes()).toMatchObject([
+      { failed: true, message: expect.stringContaining('two image artifacts') },
+    ]);
+    await poll({ b: { artifacts: [chart('2')] } });
+    expect([await versions(), await notes()]).toEqual([['1 2'], []]);
+  });
+
   it('records notes and limits a poll to 200 artifacts', async () => {
     const { poll, versions, timelineNotes } = await setUp(databases);
     await poll({

@@ -1,13 +1,12 @@
+import { InputError } from '@backstage/errors';
 import {
   Artifact,
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
-  MAX_TRACKED_ARTIFACTS,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Store } from '../../database/Store';
 import { createAllFreight } from '../../engine/commands/freight/createFreight';
 import { runInSlices } from '../../lib/timeSlices';
 import { stagesOf } from '../../outbound';
@@ -16,12 +15,10 @@ import { matchCriteria, Matches } from './criteria';
 import {
   DiscoveringPipeline,
   DiscoveryContext,
-  lastListing,
   PollResult,
   pollSubscription,
-  TrackingState,
 } from './pollSubscription';
-import { track } from './tracking';
+import { readStates } from './readStates';
 import { changedArtifacts, markWithdrawals } from './withdrawals';
 
 export type { DiscoveryContext };
@@ -83,7 +80,10 @@ export async function discoverOnce(
           ),
           { origin: origin.name, changed, tracked, at },
         ),
-    );
+    ).catch(async error => {
+      await showRejection(context, snapshot, origin, error);
+      throw error;
+    });
   }
   // Saved after the freight, so that the artifacts are rediscovered after a
   // crash.
@@ -102,46 +102,24 @@ export async function discoverOnce(
   return results.every(({ state }) => state.error === undefined);
 }
 
-/** Returns one state for each subscription of the origin. */
-async function readStates(
-  store: Store,
-  pipelineId: string,
-  { name: origin, subscriptions }: Origin,
-): Promise<TrackingState[]> {
-  const stored = await store.readSubscriptions(pipelineId);
-  const states = subscriptions.map(
-    (_, index) =>
-      stored.find(s => s.origin === origin && s.index === index) ?? {
-        pipelineId,
-        origin,
-        index,
-        artifacts: [],
-        tracked: [],
-      },
-  );
-  // Earlier releases tracked nothing, but their freight lists its artifacts in
-  // the order of the subscriptions.
-  const freight = states.every(({ tracked }) => tracked)
-    ? []
-    : (
-        await store.listFreight(pipelineId, {
-          origin,
-          limit: MAX_TRACKED_ARTIFACTS,
-        })
-      ).items
-        .filter(({ createdBy }) => createdBy === `origin:${origin}`)
-        .reverse();
-  return states.map(state => ({
-    ...state,
-    tracked:
-      state.tracked ??
-      track([], {
-        artifacts: [
-          ...freight.flatMap(({ artifacts }) => artifacts[state.index] ?? []),
-          ...lastListing(state),
-        ],
-      }),
-  }));
+/** Shows on the board why the artifacts cannot become freight. */
+async function showRejection(
+  { access }: DiscoveryContext,
+  { pipelineId }: DiscoveringPipeline,
+  { name: origin }: Origin,
+  error: unknown,
+): Promise<void> {
+  if (error instanceof InputError) {
+    const stored = await access.store.readSubscriptions(pipelineId);
+    await access.store.saveSubscription({
+      pipelineId,
+      origin,
+      index: 0,
+      artifacts: [],
+      ...stored.find(it => it.origin === origin && it.index === 0),
+      error: `Failed to create a version: ${error.message}`,
+    });
+  }
 }
 
 async function selectSets(

@@ -35,6 +35,8 @@ export const chart = (version: string, createdAt?: string): Artifact => ({
   ...(createdAt && { createdAt }),
 });
 
+const subscribe = (of: string) => ({ uses: 'list', config: { of } });
+
 export async function setUp(
   databases: TestDatabases,
   subscriptions = ['images'],
@@ -49,10 +51,7 @@ export async function setUp(
           name: 'app',
           creation: 'Automatic',
           criteria,
-          subscriptions: subscriptions.map(of => ({
-            uses: 'list',
-            config: { of },
-          })),
+          subscriptions: subscriptions.map(subscribe),
         },
       ],
       stages: [stage('dev')],
@@ -90,12 +89,23 @@ export async function setUp(
     list,
     id,
     store,
-    /** Advances the clock one minute and polls with the given results. */
-    poll: async (next: Record<string, Discovery | Error>) => {
+    /**
+     * Advances the clock one minute and polls with the given results.
+     *
+     * @param listed - the subscriptions, if the document has changed them
+     */
+    poll: async (
+      next: Record<string, Discovery | Error>,
+      listed?: string[],
+    ) => {
       advanceSeconds(60);
       Object.assign(found, next);
       const snapshot = await readSnapshot(access, id);
-      await discoverOnce(context, snapshot, snapshot.pipeline.origins[0]);
+      const [origin] = snapshot.pipeline.origins;
+      await discoverOnce(context, snapshot, {
+        ...origin,
+        subscriptions: listed?.map(subscribe) ?? origin.subscriptions,
+      });
     },
     /** Newest first. */
     versions: async () =>
