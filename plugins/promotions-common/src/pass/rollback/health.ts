@@ -15,7 +15,7 @@ import {
   Stage,
   TargetState,
 } from '../../model';
-import { sentence } from '../../lib/sentences';
+import { parenthetical, sentence } from '../../lib/sentences';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { isRunOf } from '../context';
 import { interruptedPromotions, lastSuccessAt, touches } from './history';
@@ -135,10 +135,10 @@ function incidentOf(
   const from = entries.map(({ freight }) => freight);
   const { type, target, freight = entry.freight } = condition;
   const name = setNameIn(snapshot, from.includes(freight) ? from : [freight]);
-  const detail = condition.message ?? condition.reason;
-  const message = `${name} is unhealthy in ${stage.name}: ${type}${
-    target ? ` in ${target}` : ''
-  } is False.${detail ? ` ${sentence(detail)}` : ''}`;
+  const place = target ? `${stage.name}/${target}` : stage.name;
+  const detail =
+    condition.message ?? `${type} is False${parenthetical(condition.reason)}`;
+  const message = `${name} is unhealthy in ${place}: ${sentence(detail)}`;
   const since = failingSince(snapshot, stage, condition, [
     entry.since,
     arrival,

@@ -77,8 +77,7 @@ const unhealthy = aCondition('prod', 'Healthy', 'False', {
 const evidence = {
   cause: 'health',
   since: minutesAgo(30),
-  message:
-    'alias-f3 is unhealthy in prod: Healthy is False. GET /healthz answered 503.',
+  message: 'alias-f3 is unhealthy in prod: GET /healthz answered 503.',
   runId: 'r3',
   condition: unhealthy,
 };

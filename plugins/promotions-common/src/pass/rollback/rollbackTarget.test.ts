@@ -319,7 +319,7 @@ describe('an incident is detected', () => {
     [
       'of a target',
       { target: 'us', message: 'HTTP 500' },
-      'alias-bad is unhealthy in prod: Healthy in us is False. HTTP 500.',
+      'alias-bad is unhealthy in prod/us: HTTP 500.',
     ],
     ['of a removed target', { target: 'ap' }, undefined],
   ])('depending on a condition %s', (_which, condition, why) => {
@@ -332,12 +332,12 @@ describe('an incident is detected', () => {
     expect(loss([us], {}, { watches })).toBeUndefined();
     expect(loss([lost], {}, { watches })).toBeUndefined();
     expect(loss([{ ...lost, target: 'eu' }], {}, { watches })).toContain(
-      'Healthy in eu is False.',
+      'prod/eu: Healthy is False.',
     );
     expect(loss([lost], {}, { watches: [watch('ap', 'Smoke')] })).toBe(LOST);
     const healthChecks = [watch('us')];
     expect(loss([us], {}, { watches, entry: { healthChecks } })).toContain(
-      'Healthy in us is False.',
+      'prod/us: Healthy is False.',
     );
   });
 });
