@@ -57,6 +57,7 @@ export * from './views/status/awaitedStages';
 export * from './views/status/blockers';
 export * from './views/status/conditions';
 export * from './views/status/describeStage';
+export { mentionedFreight } from './views/status/namesInStage';
 export * from './views/status/explainStage';
 export * from './views/status/incidents';
 export * from './views/status/matrixStates';

@@ -4,10 +4,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   AUTOMATION_PAUSED,
+  actualVersion,
   describeStage,
   explainStage,
   namedFacts,
   stageState,
+  versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import {
@@ -36,11 +38,15 @@ export function run(
     if (options.json) {
       return title;
     }
-    const rows = stages.map(stage => [
+    const versions = versionColumn(board, stages);
+    const texts = stages.map((stage, n) =>
+      details(stage, describeStage(board.stages[n], boardFreight(board)).cause),
+    );
+    const rows = stages.map((stage, n) => [
       stage.name,
-      stage.actual?.version ?? 'unknown',
+      versions[n],
       stage.label,
-      details(stage),
+      texts[n],
     ]);
     return [
       title,
@@ -51,7 +57,7 @@ export function run(
       ),
       '',
       ...table([['STAGE', 'VERSION', 'STATE', 'DETAILS'], ...rows]),
-      ...otherCauses(stages),
+      ...otherCauses(stages, texts),
     ].join('\n');
   });
 }
@@ -82,24 +88,37 @@ function stageSummary(board: Board, stage: BoardStage) {
   };
 }
 
+type StageSummary = ReturnType<typeof stageSummary>;
+
+/** Adds the alias where stages have different versions of the same name. */
+function versionColumn(board: Board, stages: StageSummary[]): string[] {
+  const freight = boardFreight(board);
+  const ids = board.stages.map(stage => {
+    const actual = actualVersion(stage, freight);
+    const isSingle =
+      actual?.freight.length === 1 && !actual.value && !actual.targets;
+    return isSingle ? actual.freight[0] : '';
+  });
+  return versionsIn({ freight }, ids).map((name, n) =>
+    ids[n] ? name : stages[n].actual?.version ?? 'unknown',
+  );
+}
+
 /** Describes the stage, or the next version if the stage is at rest. */
-function details({
-  tone,
-  summary,
-  action,
-  actual,
-  explanation,
-}: ReturnType<typeof stageSummary>): string {
+function details(
+  { tone, summary, action, explanation }: StageSummary,
+  cause: string | undefined,
+): string {
   if (tone !== 'success' && tone !== 'neutral') {
     return action ? `${summary} ${action}` : summary;
   }
   const next = explanation.status === 'Released' ? '' : explanation.summary;
-  return actual?.unconfirmed ? `${summary} ${next}` : next;
+  return cause ? `${summary} ${next}` : next;
 }
 
 /** Lists each reason why nothing moves that the table does not give. */
-function otherCauses(stages: Array<ReturnType<typeof stageSummary>>): string[] {
-  const shown = stages.map(details);
+function otherCauses(stages: StageSummary[], texts: string[]): string[] {
+  const shown = [...texts];
   const lines = stages.flatMap(({ explanation }) =>
     explanation.causes.flatMap(({ stage, summary, action }) => {
       if (shown.some(text => text.includes(summary))) {

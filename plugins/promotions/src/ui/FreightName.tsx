@@ -2,10 +2,12 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  freightVersions,
+  mentionedFreight,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../texts/useTexts';
 import { freightSubject } from '../model/freightSubject';
-import { rolledBackBy } from '../model/rollback';
 import styles from './common.module.css';
 import { VersionSwatch } from './VersionSwatch';
 
@@ -49,15 +51,6 @@ export function useVersionIn(
   freightById: ReadonlyMap<string, Freight>,
 ) {
   const version = useVersion();
-  const promotions = [stage.promotion, ...stage.queue, stage.lastPromotion];
-  const beside = [
-    ...stage.current.map(({ freight }) => freight),
-    ...promotions.flatMap(promotion => promotion?.freight ?? []),
-    ...promotions.flatMap(
-      promotion => (promotion && rolledBackBy(promotion)) ?? [],
-    ),
-    ...(stage.actual?.freight ?? []),
-    ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
-  ].map(id => freightById.get(id));
+  const beside = mentionedFreight(stage).map(id => freightById.get(id));
   return (id: string) => version(freightById.get(id), id, beside);
 }

@@ -1,8 +1,8 @@
 import type { BoardStage } from '../../api';
-import { setNameIn, versionIn } from '../../versions';
 import { Freight } from '../../model';
 import { overrideAction } from './causeTexts';
-import { Situation, stageSituation } from './situationOf';
+import { nameInStage } from './namesInStage';
+import { Situation, stageSituation, taskWarning } from './situationOf';
 import { fillIn, SITUATIONS, STAGE_ACTIONS, withCause } from './situations';
 import { stageActions, unfinishedRollback } from './stageActions';
 
@@ -15,11 +15,11 @@ export function describeStage(
   freight: readonly Freight[],
   situationOf: typeof stageSituation = stageSituation,
 ) {
-  const nameOf = (id: string) => versionIn({ freight }, id);
+  const nameOf = (id: string) => nameInStage(stage, freight, [id]);
   const fill = (text: string, about: Pick<Situation, 'freight' | 'url'>) =>
     fillIn(text, {
       stage: stage.name,
-      freight: setNameIn({ freight }, about.freight),
+      freight: nameInStage(stage, freight, about.freight),
       url: about.url,
     });
   const situation = situationOf(stage, nameOf);
@@ -38,9 +38,14 @@ export function describeStage(
     ]
       .filter(Boolean)
       .join(' ');
+  // A card lists the tasks instead.
+  const cause =
+    situation.cause ??
+    (situation.tone === 'success' ? taskWarning(stage) : undefined);
   return {
     ...situation,
-    sentence: withCause(fill(sentence, situation), situation.cause),
+    cause,
+    sentence: withCause(fill(sentence, situation), cause),
     advice: requestAdvice ?? situation.advice ?? actions.at(0)?.advice,
     actions,
   };

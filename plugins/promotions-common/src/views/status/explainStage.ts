@@ -23,9 +23,14 @@ import {
   requirementAction,
 } from './causeTexts';
 import { describeStage } from './describeStage';
+import { nameInStage } from './namesInStage';
 import { attemptIn, RootCause, rootCauses } from './rootCauses';
-import { promotionSituation, runningSituation } from './situationOf';
-import { SituationName } from './situations';
+import {
+  promotionSituation,
+  runningSituation,
+  taskWarning,
+} from './situationOf';
+import { SituationName, withCause } from './situations';
 import { latestPromotion, stageState } from './stageState';
 import { outsideChangeIn, unpromotedInGit } from './unpromoted';
 import { unfinishedRollback } from './stageActions';
@@ -198,9 +203,13 @@ function explainVersion(options: ExplainStageOptions): StageExplanation {
     };
   }
   const ids = memberDecisions(decision).map(member => member.freight);
-  const version = setNameIn({ freight }, ids);
+  const version = nameInStage(stage, freight, ids);
   const subject = { ...board, stage, decision, freight, ids, version };
-  const result = { stage: name, version, ...explain(subject) };
+  const result = {
+    stage: name,
+    version: setNameIn({ freight }, ids),
+    ...explain(subject),
+  };
   const hasNotEntered = ['Ready', 'Waiting', 'Blocked'].includes(result.status);
   const summary = joined(
     result.summary,
@@ -307,7 +316,7 @@ function explainRollback({ stage, freight, ids, version }: Subject) {
   const merge = describeStage(stage, freight).actions.find(
     ({ kind }) => isRunning && kind === 'merge',
   );
-  const to = setNameIn({ freight }, rollback.freight);
+  const to = nameInStage(stage, freight, rollback.freight);
   const subject = `The rollback of ${stage.name} from ${version} to ${to}`;
   if (rollback === stage.lastPromotion) {
     return {
@@ -363,7 +372,12 @@ function explainVerified(subject: Subject): Explanation {
     return explainDrift(subject);
   }
   const verb = stage.controlFlow ? 'has passed' : 'is released in';
-  return { status: 'Released', summary: `${version} ${verb} ${stage.name}.` };
+  const hasRun = ids.some(id => id === stage.run?.freight);
+  const summary = withCause(
+    `${version} ${verb} ${stage.name}`,
+    hasRun ? taskWarning(stage) : undefined,
+  );
+  return { status: 'Released', summary };
 }
 
 function explainEligible(subject: Subject): Explanation {

@@ -246,10 +246,21 @@ function targetFailure({ targets }: StageFacts): string | undefined {
     : message;
 }
 
-function taskFailure({ run, tasks = [] }: SituationFacts): string | undefined {
+/** Names the failed tasks that did not block the release. */
+export function taskWarning(stage: SituationFacts): string | undefined {
+  const failure = taskFailure(stage, { blocking: false });
+  return failure && `${failure}, which is only a warning`;
+}
+
+function taskFailure(
+  { run, tasks = [] }: SituationFacts,
+  { blocking } = { blocking: true },
+): string | undefined {
   const failed = tasks.filter(
-    ({ state, blocking, round }) =>
-      state === 'Failed' && blocking && round === run?.round,
+    it =>
+      it.state === 'Failed' &&
+      it.blocking === blocking &&
+      it.round === run?.round,
   );
   const cause = parenthetical(failureCause(failed.at(0) ?? {}));
   return failed.length > 0
