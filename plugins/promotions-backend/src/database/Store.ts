@@ -181,6 +181,7 @@ export class Store {
   readSubscriptions = this.single(subscriptions.readSubscriptions);
   readSubscriptionNotes = this.single(subscriptions.readSubscriptionNotes);
   saveSubscription = this.single(subscriptions.saveSubscription);
+  replaceSubscriptions = this.write(subscriptions.replaceSubscriptions);
 
   // Promotions, runs and tasks
   getPromotion = this.single(promotions.getPromotion);

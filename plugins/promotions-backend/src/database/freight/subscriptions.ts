@@ -104,3 +104,18 @@ export async function saveSubscription(
     .onConflict(['pipeline_id', 'origin', 'position'])
     .merge();
 }
+
+/** Replaces the states of all subscriptions of an origin, which may have moved. */
+export async function replaceSubscriptions(
+  tx: Knex,
+  { pipelineId, origin }: Pick<SubscriptionState, 'pipelineId' | 'origin'>,
+  states: SubscriptionState[],
+): Promise<void> {
+  for (const state of states) {
+    await saveSubscription(tx, state);
+  }
+  await tx<SubscriptionRow>('subscriptions')
+    .where({ pipeline_id: pipelineId, origin })
+    .where('position', '>=', states.length)
+    .delete();
+}

@@ -22,7 +22,7 @@ import { createAttribution } from '../attribution/createAttribution';
 import { masking } from '../watcher/masking';
 import { QueryContext } from '../watcher/querySource';
 import { listingNotes } from './listingNotes';
-import { identity, newestOffered, track } from './tracking';
+import { identity, isSameLine, newestOffered, track } from './tracking';
 
 export type DiscoveringPipeline = Pick<
   PipelineSnapshot,
@@ -221,7 +221,11 @@ function applyDiscovery(
       tracked,
       excluded: excluded.length > 0 ? excluded : undefined,
     },
-    before: newestOffered(tracked, newestBefore),
+    // After an edit, the state may describe another image, chart or repository.
+    before:
+      newest && newestBefore && isSameLine(newest, newestBefore)
+        ? newestOffered(tracked, newestBefore)
+        : undefined,
     newest,
     fresh: fresh.slice(skipped),
     isFirst,

@@ -85,6 +85,51 @@ describeEachDatabase('freight discovery', databases => {
     expect((await versions()).sort()).toEqual(['2 7', '7']);
   });
 
+  describe('with several images', () => {
+    const build = (name: string, tag: string, minute: number) => ({
+      ...image(`${name}${tag}`, `2026-11-21T11:0${minute}:00Z`),
+      name,
+    });
+    const none = { artifacts: [] };
+    const first = {
+      a: { artifacts: [build('a', '1', 5)] },
+      b: { artifacts: [build('b', '1', 0)] },
+    };
+
+    it('starts over when a removed subscription returns', async () => {
+      const { poll, versions } = await setUp(databases, ['a', 'b']);
+      await poll(first);
+      const later = [build('b', '2', 1), build('b', '3', 2)];
+      await poll({ b: { artifacts: later } }, ['b']);
+      await poll({});
+      expect((await versions()).sort()).toEqual(['a1 b1', 'a1 b3', 'b2', 'b3']);
+    });
+
+    it('does not combine with the image that an edit has replaced', async () => {
+      const { poll, versions } = await setUp(databases, ['a', 'b']);
+      await poll(first);
+      const c = { artifacts: [build('c', '1', 9)] };
+      await poll({ c, edited: { artifacts: [build('a', '2', 6)] } }, [
+        'c',
+        'edited',
+      ]);
+      expect((await versions()).sort()).toEqual(['a1 b1', 'c1 a2']);
+    });
+
+    it.each([
+      ['was edited in place', 'edited', {}],
+      ['an earlier release stored', 'b', { definition: undefined }],
+    ])('keeps the state of a subscription that %s', async (_, name, change) => {
+      const { poll, versions, store, id } = await setUp(databases, ['a', 'b']);
+      await poll(first);
+      const [, state] = await store.readSubscriptions(id);
+      await store.saveSubscription({ ...state, ...change });
+      const a = { artifacts: [build('a', '2', 6)] };
+      await poll({ a, [name]: none }, ['a', name]);
+      expect(await versions()).toEqual(['a2 b1', 'a1 b1']);
+    });
+  });
+
   it('shows why artifacts cannot become a version, until they can', async () => {
     const { poll, versions, notes } = await setUp(databases, ['a', 'b']);
     const images = { artifacts: [image('1')] };

@@ -88,17 +88,21 @@ export async function discoverOnce(
   // Saved after the freight, so that the artifacts are rediscovered after a
   // crash.
   const explaining = results.find(({ state }) => state.criteria);
-  for (const result of results) {
+  const next = results.map(result => {
     const { criteria } = result.state;
     const waiting = result === explaining ? matches.waiting : undefined;
-    await access.store.saveSubscription({
+    return {
       ...result.state,
       criteria: criteria && {
         ...criteria,
         waiting: waiting && withoutBackticks(waiting),
       },
-    });
-  }
+    };
+  });
+  await access.store.replaceSubscriptions(
+    { pipelineId: snapshot.pipelineId, origin: origin.name },
+    next,
+  );
   return results.every(({ state }) => state.error === undefined);
 }
 

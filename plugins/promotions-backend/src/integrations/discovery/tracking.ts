@@ -90,7 +90,7 @@ export function offeredLike(
 }
 
 /** Excludes artifacts from an earlier configuration of the subscription. */
-function isSameLine(a: Artifact, b: Artifact): boolean {
+export function isSameLine(a: Artifact, b: Artifact): boolean {
   const repository = (item: Artifact) =>
     item.kind === 'generic' ? undefined : item.repository;
   return (
