@@ -137,7 +137,7 @@ function incidentOf(
   const name = setNameIn(snapshot, from.includes(freight) ? from : [freight]);
   const place = target ? `${stage.name}/${target}` : stage.name;
   const detail =
-    condition.message ?? `${type} is False${parenthetical(condition.reason)}`;
+    condition.message || `${type} is False${parenthetical(condition.reason)}`;
   const message = `${name} is unhealthy in ${place}: ${sentence(detail)}`;
   const since = failingSince(snapshot, stage, condition, [
     entry.since,

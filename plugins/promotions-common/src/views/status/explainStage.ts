@@ -10,7 +10,7 @@ import {
   outsideChangeMessage,
   replacedVersion,
 } from '../../rules/desired';
-import { compareFreight, freightVersion, setNameIn } from '../../versions';
+import { compareFreight, setNameIn } from '../../versions';
 import { Decision, FreightWithStatus } from '../../model';
 import { isOpen } from '../../pass/gates';
 import { awaitedStages } from './awaitedStages';
@@ -400,7 +400,12 @@ function explainEligible(subject: Subject): Explanation {
     status: 'Ready',
     summary: [`${version} is ready for ${stage.name}.`, ...warnings].join(' '),
     action: newer
-      ? `Promote it only to replace the newer version ${freightVersion(newer)}.`
+      ? `Promote it only to replace the newer version ${nameInStage(
+          stage,
+          subject.freight,
+          [newer.id],
+          [decision.freight],
+        )}.`
       : promoteAction(stage, version),
   };
 }

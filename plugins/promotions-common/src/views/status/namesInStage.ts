@@ -17,13 +17,18 @@ export function mentionedFreight(stage: BoardStage): string[] {
   ];
 }
 
-/** Like `setNameIn`, but adds the alias if the stage mentions a namesake. */
+/** Like `setNameIn`, but adds the alias if the stage or `beside` has a namesake. */
 export function nameInStage(
   stage: BoardStage,
   freight: readonly Freight[],
   ids: readonly string[],
+  beside: readonly string[] = [],
 ): string {
   return ids.length === 1
-    ? versionsIn({ freight }, [...ids, ...mentionedFreight(stage)])[0]
+    ? versionsIn({ freight }, [
+        ...ids,
+        ...beside,
+        ...mentionedFreight(stage),
+      ])[0]
     : setNameIn({ freight }, ids);
 }
