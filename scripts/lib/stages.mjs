@@ -145,8 +145,8 @@ export const suites = {
     unit: {
       ...jest('unit', {
         PROMOTIONS_TEST_SUITE: 'unit',
-        // The slowest file. The stage `properties` runs it with more cases.
-        PROMOTIONS_OMITTED_TESTS: 'partialSnapshots.properties.test.ts',
+        // The slowest ones. The stage `properties` runs them with more cases.
+        PROMOTIONS_OMITTED_TESTS: '.properties.test.ts',
       }),
       programs: ['git'],
     },

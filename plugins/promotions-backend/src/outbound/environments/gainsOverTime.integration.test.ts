@@ -5,7 +5,7 @@ import {
   startEditedPipelines,
 } from './__testUtils__/editedPipelines';
 
-/* Extends `gains.test.ts` with the timing of the edit. */
+/* Extends `gains.integration.test.ts` with the timing of the edit. */
 
 type Change = (editable: Editable) => void;
 
