@@ -28,6 +28,8 @@ const MAX_ATTEMPTS = 3;
 
 /** Runs journeys without faults, and returns all points that they reach. */
 export async function listPoints(cluster: TestCluster): Promise<Point[]> {
+  // What the replicas do only after their start would never be reached again.
+  await runJourney(cluster, cluster.pipelines.at(-1)!);
   const found = new Map<string, Point>();
   for (const pipeline of cluster.pipelines.slice(0, 2)) {
     const run = await cluster.arm();
