@@ -34,7 +34,11 @@ export { buildBoard } from './engine/queries/board';
 /** @internal */
 export { type Actor, type EventSender } from './engine/callers';
 /** @internal */
-export { type PipelineAccess, readSnapshot } from './engine/changePipeline';
+export {
+  changePipeline,
+  type PipelineAccess,
+  readSnapshot,
+} from './engine/changePipeline';
 /** @internal */
 export {
   type Engine,

@@ -6,6 +6,7 @@ import { ROOT } from '../../docs/lib/pages';
 import { openStored, restore, Stored } from '../lib/stored';
 import { readAnswers } from './answers';
 import {
+  addBaseline,
   addRejections,
   addRules,
   addUnfinishedWork,
@@ -42,6 +43,7 @@ export async function recordStored(
   // Publishing a template checks its steps.
   (api.access.registry as Registry).addStepRunner(...registry.steps.values());
   await addRules(api);
+  await addBaseline(api, promotion);
   await addRejections(api, promotion);
   await addUnfinishedWork(api, promotion);
   // Brings the rows of the fleet up to date.

@@ -1,9 +1,14 @@
 import { Entity } from '@backstage/catalog-model';
 import {
+  changePipeline,
   Registry,
   toStoredEntity,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  baselineDestination,
+  withBaseline,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { component, TestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { createTestEngine } from '@promotions/testkit/engine';
@@ -107,6 +112,24 @@ export async function addRejections(api: TestApi, { pipelineId }: Promotion) {
   }
   const lifted = new URLSearchParams({ freight, stage: 'staging' });
   await send(api, 'delete', `${pipeline}/rejections?${lifted}`);
+}
+
+/** Adds the version that `dev` ran before its first promotion. */
+export async function addBaseline(api: TestApi, { pipelineId }: Promotion) {
+  const { id } = await send(api, 'post', `/pipelines/${pipelineId}/freight`, {
+    artifacts: [{ kind: 'image', repository: 'acme/reports', tag: '1.4.0' }],
+  });
+  await changePipeline(api.access, pipelineId, (snapshot, now) => {
+    const [dev] = snapshot.pipeline.stages;
+    const baseline = {
+      replacedAt: now.toISOString(),
+      destination: baselineDestination(dev, uses =>
+        api.access.registry.steps.get(uses),
+      ),
+    };
+    const place = { stage: dev.name, freight: id };
+    return { next: withBaseline(snapshot, place, baseline), result: undefined };
+  });
 }
 
 /** Leaves unfinished work in the other stages of the promotion's pipeline. */
