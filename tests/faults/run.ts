@@ -131,6 +131,9 @@ async function work(n: number, cases: Case[], report: Report): Promise<void> {
     const result = await report.case(name, () => run(cluster, report));
     await fs.appendFile(historyFile, `${name}\t${result}\n`);
     if (result === 'failed') {
+      console.log(
+        `    Rerun: npm test -- all-faults -- --only ${JSON.stringify(name)}`,
+      );
       console.log(`    Trace: ${await cluster.saveTrace(name)}`);
       // Replace the cluster, because a failed case's leftovers would fail later
       // cases.

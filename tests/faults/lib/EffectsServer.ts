@@ -33,7 +33,7 @@ const DEFAULT_DELAY_MS = 10;
  * Stands in for external systems. Records each
  * `POST /effects/<pipeline>/<version>/<name>` before responding, and serves the
  * pipeline documents at `GET /documents/<name>.json`, and the keys of user
- * tokens under `/auth`.
+ * tokens under `/auth`. Accepts and discards notifications.
  */
 export class EffectsServer {
   readonly effects: Effect[] = [];
@@ -82,6 +82,10 @@ export class EffectsServer {
     }
     if (kind === 'auth') {
       response.end(JSON.stringify(KEY_SET));
+      return;
+    }
+    if (kind === 'notifications') {
+      response.end('[]');
       return;
     }
     // An effect counts only once the whole request has arrived.

@@ -65,9 +65,6 @@ export class Report {
     this.#failures.push(name);
     console.log(`✗ ${name} (${seconds} s)`);
     problems.forEach(problem => console.log(`    ${problem}`));
-    console.log(
-      `    Rerun: npm test -- all-faults -- --only ${JSON.stringify(name)}`,
-    );
     return 'failed';
   }
 

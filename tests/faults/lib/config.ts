@@ -48,7 +48,12 @@ export function replicaConfig(options: ConfigOptions): object {
       reading: { allow: [{ host: effectsHost, paths: ['/documents/'] }] },
     },
     discovery: {
-      endpoints: [{ target: `http://${effectsHost}/auth`, plugins: ['auth'] }],
+      endpoints: [
+        {
+          target: `http://${effectsHost}/{{pluginId}}`,
+          plugins: ['auth', 'notifications'],
+        },
+      ],
     },
     permission: { enabled: false },
     catalog: {
