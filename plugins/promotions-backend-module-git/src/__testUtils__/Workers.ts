@@ -6,8 +6,8 @@ import type { FlowRequest } from './flowProcess';
 
 const root = resolve(__dirname, '../../../..');
 
-// A git shim that counts invocations and kills the caller at the configured
-// one.
+// A git shim that counts invocations and kills the worker at the configured
+// one. Its own parent is the worker's launcher.
 const SHIM = (git: string) => `#!/bin/sh
 here="$(dirname "$0")"
 left=$(cat "$here/left")
@@ -15,7 +15,7 @@ if [ "$left" -gt 0 ]; then
   left=$((left - 1))
   echo "$left" > "$here/left"
   if [ "$left" -eq 0 ]; then
-    kill -9 $PPID
+    kill -9 "$(cat "$here/worker")"
     exit 1
   fi
 fi
@@ -61,6 +61,7 @@ export class Workers {
     if (this.started.length === 1) {
       this.start();
     }
+    writeFileSync(join(this.bin, 'worker'), String(worker.pid));
     onStart(worker);
     const lines = createInterface({ input: worker.stdout! });
     const errors: string[] = [];
