@@ -26,7 +26,12 @@ export function run(
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
     const board = await session.client.getBoard(pipeline);
-    const stages = board.stages.map(stage => stageSummary(board, stage));
+    const shown = board.stages.map(it =>
+      describeStage(it, boardFreight(board)),
+    );
+    const stages = board.stages.map((stage, n) =>
+      stageSummary(board, stage, shown[n]),
+    );
     const { automationPaused } = board;
     Object.assign(session.result, {
       pipeline: board.pipeline,
@@ -39,9 +44,7 @@ export function run(
       return title;
     }
     const versions = versionColumn(board, stages);
-    const texts = stages.map((stage, n) =>
-      details(stage, describeStage(board.stages[n], boardFreight(board)).cause),
-    );
+    const texts = stages.map((stage, n) => details(stage, shown[n].cause));
     const rows = stages.map((stage, n) => [
       stage.name,
       versions[n],
@@ -62,7 +65,11 @@ export function run(
   });
 }
 
-function stageSummary(board: Board, stage: BoardStage) {
+function stageSummary(
+  board: Board,
+  stage: BoardStage,
+  { label, tone, sentence, advice }: ReturnType<typeof describeStage>,
+) {
   const [state, message] = stageState(stage);
   const versions = stage.current.flatMap(({ freight, since }) => {
     const found = boardFreight(board).find(({ id }) => id === freight);
@@ -70,10 +77,6 @@ function stageSummary(board: Board, stage: BoardStage) {
   });
   const explanation = explainStage({ board, stage });
   const facts = namedFacts({ freight: boardFreight(board) }, stage);
-  const { label, tone, sentence, advice } = describeStage(
-    stage,
-    boardFreight(board),
-  );
   return {
     name: stage.name,
     state,

@@ -7,7 +7,7 @@ import {
   repeats,
 } from '../events/polling/ChangeDetector';
 import { EventReceiver } from '../events/EventReceiver';
-import { validateEvent, SentEvent } from '../events/formats';
+import { parseEvent, SentEvent } from '../events/formats';
 import { sanitizeMessage as eventMessage } from '../events/formats/text';
 import { LatestReport, Store } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
@@ -210,7 +210,7 @@ export class ObservedDeployments {
         };
         for (const { expected, imageMatch, ...event } of findChanges.events) {
           await this.receiver.observe(sender, {
-            ...validateEvent(event),
+            ...parseEvent(event),
             expected,
             imageMatch,
           });

@@ -12,38 +12,31 @@ import {
 } from '../../rules/desired';
 import { compareFreight, setNameIn } from '../../versions';
 import { Decision, FreightWithStatus } from '../../model';
-import { isOpen } from '../../pass/gates';
 import { awaitedStages } from './awaitedStages';
-import { Blocker, BlockerBoard, stageBlockers } from './blockers';
-import {
-  describeCause,
-  overrideAction,
-  promoteAction,
-  requestAction,
-  requirementAction,
-} from './causeTexts';
+import { BlockerBoard, stageBlockers } from './blockers';
+import { promoteAction } from './causeTexts';
 import { describeStage } from './describeStage';
+import {
+  ExplainedCause,
+  explainCause,
+  explainRollback,
+  findFreight,
+  joined,
+  openCauses,
+  Subject,
+} from './explainCauses';
 import { nameInStage } from './namesInStage';
-import { attemptIn, RootCause, rootCauses } from './rootCauses';
+import { attemptIn, RootCause } from './rootCauses';
 import {
   promotionSituation,
   runningSituation,
   taskWarning,
 } from './situationOf';
-import { SituationName, withCause } from './situations';
-import { latestPromotion, stageState } from './stageState';
+import { withCause } from './situations';
+import { stageState } from './stageState';
 import { outsideChangeIn, unpromotedInGit } from './unpromoted';
-import { unfinishedRollback } from './stageActions';
-import { rolledBackBy } from '../../rules/rollbackMarks';
 
-/** A root cause, with a description and its fix. */
-export interface ExplainedCause extends Omit<RootCause, 'kind'> {
-  kind: RootCause['kind'] | Blocker['kind'];
-  /** The id of the requirement, if the cause is one of the explained stage. */
-  requirement?: string;
-  summary: string;
-  action: string;
-}
+export type { ExplainedCause };
 
 /** Why a version is or is not in a stage, and what to do next. */
 export interface StageExplanation {
@@ -91,31 +84,6 @@ const ATTEMPT_STATUSES: Partial<
   unhealthy: 'Unhealthy',
   inProgress: 'InProgress',
   blocked: 'Waiting',
-};
-
-const SHOWN_AS: Partial<Record<RootCause['kind'], SituationName[]>> = {
-  unhealthy: ['unhealthy', 'unhealthyRollout', 'deployFailed'],
-  failed: [
-    'promotionFailed',
-    'failedPartway',
-    'rollbackFailed',
-    'deployFailed',
-    'verificationFailed',
-    'tasksFailed',
-  ],
-  inProgress: [
-    'unhealthy',
-    'unhealthyRollout',
-    'stalled',
-    'rollbackStalled',
-    'promoting',
-    'rollingBack',
-    'aborting',
-    'waitingForMerge',
-    'deploying',
-    'verifying',
-    'finishing',
-  ],
 };
 
 /**
@@ -226,10 +194,6 @@ function explainVersion(options: ExplainStageOptions): StageExplanation {
   return { ...result, summary, ...(action && { action }) };
 }
 
-function joined(...sentences: Array<string | false | undefined>): string {
-  return sentences.filter(Boolean).join(' ');
-}
-
 /** Says what git has, unless that is the promoted version. */
 function describeGit(
   stage: BoardStage,
@@ -244,17 +208,6 @@ function describeGit(
       ? outsideChangeMessage(outside, outside.change, name)
       : `Git has ${name}.`)
   );
-}
-
-interface Subject {
-  stages: BoardStage[];
-  stage: BoardStage;
-  decision: Decision;
-  /** All known freight. */
-  freight: FreightWithStatus[];
-  /** The ids of the explained freight. */
-  ids: string[];
-  version: string;
 }
 
 function explain(subject: Subject): Omit<StageExplanation, 'stage'> {
@@ -273,7 +226,7 @@ function explain(subject: Subject): Omit<StageExplanation, 'stage'> {
   const attempt =
     attempts.find(({ kind }) => kind !== 'inProgress') ?? attempts[0];
   if (attempt) {
-    const cause = explained(subject, { ...attempt, stage: name, via: [] });
+    const cause = explainCause(subject, { ...attempt, stage: name, via: [] });
     return {
       status: ATTEMPT_STATUSES[attempt.kind] ?? 'Failed',
       summary: cause.summary,
@@ -301,40 +254,6 @@ function explain(subject: Subject): Omit<StageExplanation, 'stage'> {
 }
 
 type Explanation = Pick<StageExplanation, 'status' | 'summary' | 'action'>;
-
-/** A version is marked from the request on, while it still runs. */
-function explainRollback({ stage, freight, ids, version }: Subject) {
-  const rollback = unfinishedRollback(stage) ?? latestPromotion(stage);
-  if (
-    !rollback ||
-    rollback.phase === 'Succeeded' ||
-    !rolledBackBy(rollback).some(id => ids.includes(id))
-  ) {
-    return undefined;
-  }
-  const isRunning = rollback === stage.promotion;
-  const merge = describeStage(stage, freight).actions.find(
-    ({ kind }) => isRunning && kind === 'merge',
-  );
-  const to = nameInStage(stage, freight, rollback.freight);
-  const subject = `The rollback of ${stage.name} from ${version} to ${to}`;
-  if (rollback === stage.lastPromotion) {
-    return {
-      summary: joined(`${subject} did not finish.`, rollback.message),
-      action: `Roll back again, or promote ${version} to ${stage.name} to keep it.`,
-    };
-  }
-  return {
-    summary: joined(
-      `${subject} is ${isRunning ? 'in progress' : 'waiting'}.`,
-      rollback.message,
-    ),
-    action:
-      (isRunning ? promotionSituation(stage)?.advice : overrideAction(stage)) ??
-      merge?.advice ??
-      'Wait for the rollback, or abort it.',
-  };
-}
 
 function explainDrift(subject: Subject): Explanation {
   const { stage, freight, version } = subject;
@@ -410,71 +329,6 @@ function explainEligible(subject: Subject): Explanation {
   };
 }
 
-/** Replaces each open requirement with its causes upstream, if it has any. */
-function openCauses(subject: Subject): ExplainedCause[] {
-  const { stages, stage, decision } = subject;
-  return memberDecisions(decision).flatMap(member => {
-    const freight = find(subject, member.freight);
-    const upstream = (requirements: Decision['requirements']) =>
-      freight
-        ? rootCauses({ stages, stage: stage.name, freight, requirements })
-        : [];
-    const own = member.requirements
-      .filter(it => isOpen(it) && upstream([it]).length === 0)
-      .sort(
-        (a, b) => Number(b.status === 'Unmet') - Number(a.status === 'Unmet'),
-      );
-    return [
-      ...upstream(member.requirements).map(cause => explained(subject, cause)),
-      ...own.map(requirement => ({
-        kind: 'blocked' as const,
-        stage: stage.name,
-        via: [],
-        message: requirement.message,
-        requirement: requirement.id,
-        summary: requirement.message,
-        action: stage.queue.some(it => it.freight.includes(member.freight))
-          ? requestAction(requirement, stage.name)
-          : requirementAction(requirement, stage.name),
-      })),
-    ];
-  });
-}
-
-/** Prefers the words of the stage's card, if it shows the same thing. */
-function explained(subject: Subject, cause: RootCause): ExplainedCause {
-  const { stages, freight, ids, version } = subject;
-  const stage =
-    stages.find(({ name }) => name === cause.stage) ?? subject.stage;
-  const rollback =
-    (cause.kind === 'rolledBack' || unfinishedRollback(stage)) &&
-    explainRollback({ ...subject, stage });
-  const pause =
-    cause.kind === 'paused' &&
-    stageBlockers({}, stage).find(({ kind }) => kind === 'paused');
-  const fallback = rollback || pause || describeCause(cause, stage, version);
-  const shown = [promotionSituation(stage), runningSituation(stage)].find(
-    situation =>
-      situation?.freight.some(id => ids.includes(id)) &&
-      SHOWN_AS[cause.kind]?.includes(situation.name),
-  );
-  if (!shown) {
-    return { ...cause, ...fallback };
-  }
-  const { sentence, actions } = describeStage(stage, freight, () => shown);
-  // Rolling back an upstream stage does not bring the version any closer.
-  const action = actions.find(
-    ({ kind }) => kind !== 'rollBack' || stage === subject.stage,
-  );
-  return {
-    ...cause,
-    summary: joined(sentence, rollback && rollback.summary),
-    action: rollback
-      ? rollback.action
-      : shown.advice ?? action?.advice ?? fallback.action,
-  };
-}
-
 function isIn(subject: Subject, id: string): boolean {
   const { controlFlow, current } = subject.stage;
   return controlFlow
@@ -493,17 +347,13 @@ function isReplaced({ stage, ids }: Subject): boolean {
 }
 
 function isVerified(subject: Subject, id: string): boolean {
-  const verifiedIn = find(subject, id)?.status.verifiedIn ?? {};
+  const verifiedIn = findFreight(subject, id)?.status.verifiedIn ?? {};
   return Object.hasOwn(verifiedIn, subject.stage.name);
 }
 
 function newerVersionIn(subject: Subject): FreightWithStatus | undefined {
-  const freight = find(subject, subject.decision.freight);
+  const freight = findFreight(subject, subject.decision.freight);
   const held = actualVersion(subject.stage, subject.freight);
   const actual = freight && replacedVersion(held, freight, subject.freight);
   return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
-}
-
-function find({ freight }: Subject, id: string) {
-  return freight.find(known => known.id === id);
 }

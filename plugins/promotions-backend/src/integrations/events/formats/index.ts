@@ -85,12 +85,12 @@ export function readFormat(
   if ('ignored' in read) {
     return read;
   }
-  const event = validateEvent(read.event);
+  const event = parseEvent(read.event);
   event.entityRef &&= canonicalRef(event.entityRef, 'entityRef');
   return { ...read, event };
 }
 
 /** @throws InputError naming the invalid field */
-export function validateEvent(event: unknown): SentEvent {
+export function parseEvent(event: unknown): SentEvent {
   return parseAs(operations.receiveDeploymentEvent.body!, event);
 }
