@@ -180,6 +180,12 @@ export const memberDecisionFields = {
           .optional()
           .describe('The stage that was rolled back, if you can read it.'),
         ineffective: z.boolean().optional().describe('Set if only attempted.'),
+        artifacts: z
+          .array(text)
+          .optional()
+          .describe(
+            'Set if another version was rolled back: the names of its artifacts that this one would bring back.',
+          ),
         message: text,
       }),
     )

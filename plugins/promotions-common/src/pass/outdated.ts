@@ -1,4 +1,5 @@
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { reintroductions } from '../rules/decision/reintroductions';
+import { SnapshotIndex, snapshotIndex } from '../rules/decision/SnapshotIndex';
 import { compareFreight, versionsIn } from '../versions';
 import {
   ENGINE_ACTOR,
@@ -45,7 +46,7 @@ export function planOutdated(context: PassContext): PassChanges {
     const ending = [
       paused,
       ...members.map(member => superseded(context, promotion, member)),
-      ...members.map(member => rolledBackSince(promotion, member)),
+      ...members.map(member => rolledBackSince(index, promotion, member)),
       ...members.map(member => withdrawnSince(promotion, member)),
       ...members.map(member =>
         rollbackTargetRejected(context, promotion, member),
@@ -91,21 +92,25 @@ function superseded(
     : undefined;
 }
 
-/** The version was rolled back after the request. */
+/** The version, or an artifact of it, was rolled back after the request. */
 function rolledBackSince(
+  index: SnapshotIndex,
   promotion: Promotion,
-  { status }: FreightWithStatus,
+  member: FreightWithStatus,
 ): Ending | undefined {
   const isManualRollback =
     isRollbackPromotion(promotion) && promotion.trigger !== 'policy';
-  const wasRolledBack = Object.values(status.rolledBackFrom ?? {}).some(
-    ({ at }) => compareInstants(at, promotion.createdAt) > 0,
-  );
+  const stage = index.stage(promotion.stage);
+  const ofArtifacts = stage ? reintroductions(index, stage, member) : [];
+  const wasRolledBack = [
+    ...Object.values(member.status.rolledBackFrom ?? {}),
+    ...ofArtifacts,
+  ].some(({ at }) => compareInstants(at, promotion.createdAt) > 0);
+  const subject = ofArtifacts.length > 0 ? 'An artifact of the' : 'The';
   return wasRolledBack && !isManualRollback
     ? {
         abortRequestedBy: ENGINE_ACTOR,
-        message:
-          'The version was rolled back after this request. Request it again if you still want it.',
+        message: `${subject} version was rolled back after this request. Request it again if you still want it.`,
       }
     : undefined;
 }

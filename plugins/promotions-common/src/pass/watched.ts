@@ -1,7 +1,7 @@
 import { assessAvailability } from '../rules/availability/assess';
 import { suggestFreight } from '../rules/candidate';
 import { findHold, whyNotAutomatic } from '../rules/candidate/automation';
-import { whyOverChangeLimit } from '../rules/candidate/changeLimit';
+import { whyManualOnly } from '../rules/candidate/manualOnly';
 import { nextTogether } from '../rules/candidate/together';
 import { decideTogether, memberDecisions } from '../rules/decision';
 import { snapshotIndex } from '../rules/decision/SnapshotIndex';
@@ -126,7 +126,7 @@ function watchNextSet(
   }
   const by = policyActor(own(snapshot.autoPromotion, stage.name)?.policy);
   const members = nextTogether(snapshot, stage);
-  if (members.some(member => whyOverChangeLimit(snapshot, stage, member))) {
+  if (members.some(member => whyManualOnly(snapshot, stage, member))) {
     return [];
   }
   return watchSet(context, stage, members, by)
@@ -225,8 +225,7 @@ function movingFreight(
   const current = index.freight(index.current(stage.name, origin) ?? '');
   const trusted = requested.filter(
     freight =>
-      !whyOverChangeLimit(snapshot, stage, freight) &&
-      !index.isSuspect(freight),
+      !whyManualOnly(snapshot, stage, freight) && !index.isSuspect(freight),
   );
   if (request.sources.selection === 'MatchUpstream') {
     // Freight never leaves a control-flow stage.

@@ -144,6 +144,7 @@ export const boardTexts = {
   },
   doNotShip: {
     rejected: 'Do not ship: {{freight}} was rejected',
+    reintroduces: '{{freight}} contains a rolled-back artifact',
     failed: 'Do not ship: {{freight}} failed here',
     attempted: 'Do not ship: a rollback of {{freight}} was attempted',
     attemptedIn:
@@ -153,6 +154,7 @@ export const boardTexts = {
       rejected: 'It cannot be promoted until the rejection is withdrawn.',
       withdrawn: 'It is not suggested or promoted automatically.',
       rolledBack: 'It is not suggested or promoted automatically.',
+      reintroduces: 'Promote it manually only if it fixes the problem.',
       failed: 'It is not promoted here again automatically.',
     },
   },

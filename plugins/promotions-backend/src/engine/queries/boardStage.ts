@@ -41,7 +41,7 @@ import {
   suggestFreight,
   suggestRollback,
   targetFacts,
-  whyOverChangeLimit,
+  whyManualOnly,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -269,7 +269,7 @@ function autoPromotionView(
     };
   }
   const limit = enabled ? changeLimit(snapshot, stage) : undefined;
-  const suggested = limit && suggestion ? memberDecisions(suggestion) : [];
+  const suggested = enabled && suggestion ? memberDecisions(suggestion) : [];
   return {
     enabled,
     maxAutoChange: limit?.max,
@@ -278,7 +278,7 @@ function autoPromotionView(
         ({ freight }) =>
           snapshot.freight.find(({ id }) => id === freight) ?? [],
       )
-      .map(freight => whyOverChangeLimit(snapshot, stage, freight))
+      .map(freight => whyManualOnly(snapshot, stage, freight))
       .find(Boolean),
     policy: policy?.policy,
     candidate: selected?.promote ?? undefined,

@@ -47,19 +47,23 @@ export function proposePromotion(context: StageContext): Proposal {
     return nothing(context, 'No newer version is recommended.');
   }
   const proposal = promotion(context, next.decision);
-  const failures = stageFailures(context.snapshot, context.stage);
-  // Same rule as for policies: one new member may fix the others.
-  const hasFailed = memberDecisions(next.decision).every(own =>
-    failures.some(({ freight }) => freight === own.freight),
-  );
-  return hasFailed && proposal.offer !== 'nothing'
-    ? {
-        ...proposal,
-        offer: 'refused',
-        message:
-          "This version failed in this stage. To retry, promote it from the component's tab.",
-      }
+  const message = whyNotInBulk(context, next.decision);
+  return message && proposal.offer !== 'nothing'
+    ? { ...proposal, offer: 'refused', message }
     : proposal;
+}
+
+/** Explains why a suggestion needs a decision about that one component. */
+function whyNotInBulk({ snapshot, stage }: StageContext, decision: Decision) {
+  const members = memberDecisions(decision);
+  const failures = stageFailures(snapshot, stage);
+  // Same rule as for policies: one new member may fix the others.
+  if (members.every(own => failures.some(it => it.freight === own.freight))) {
+    return "This version failed in this stage. To retry, promote it from the component's tab.";
+  }
+  return members.some(({ warnings }) => warnings?.some(it => it.artifacts))
+    ? "This version contains a rolled-back artifact. If it fixes the problem, promote it from the component's tab."
+    : undefined;
 }
 
 /** Proposes the same rollback as the component's tab. */

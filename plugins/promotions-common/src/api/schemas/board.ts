@@ -79,7 +79,7 @@ export const autoPromotionViewFields = {
   manualReason: text
     .optional()
     .describe(
-      'Present if the suggested freight exceeds `maxAutoChange`, and explains it.',
+      'Present if the suggested freight exceeds `maxAutoChange` or contains a rolled-back artifact, and explains it.',
     ),
   message: text,
 };

@@ -15,7 +15,7 @@ import { mayOvertake } from '../../execution/steps/superseding';
 import { formatList } from '../../lib/sentences';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { replacedByHotfix } from './alternatives';
-import { whyOverChangeLimit } from './changeLimit';
+import { whyManualOnly } from './manualOnly';
 import { whyWithdrawn } from './whyNot';
 import { baselineIn, isOnlyBaseline } from '../baseline';
 
@@ -95,9 +95,9 @@ export class Selection {
     return end < 0 ? sorted : sorted.slice(0, end);
   }
 
-  /** Explains that the change is too large for a policy; undefined if not. */
-  whyOverLimit(freight: Freight): string | undefined {
-    return whyOverChangeLimit(
+  /** Explains why a policy leaves the freight to a user; undefined if not. */
+  whyManualOnly(freight: FreightWithStatus): string | undefined {
+    return whyManualOnly(
       this.index.snapshot,
       this.stage,
       freight,

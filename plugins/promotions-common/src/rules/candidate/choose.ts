@@ -47,9 +47,9 @@ function newestOfAll(selection: Selection, request: FreightRequest): Choice {
 
 /**
  * The newest eligible freight, never older than what the stage runs. Freight
- * that is withdrawn, exceeds the change limit or was rolled back in other stages
- * is skipped. Freight that this stage has rolled back remains the choice, so
- * that no older version takes its place.
+ * that is withdrawn, needs a manual promotion or was rolled back in other
+ * stages is skipped. Freight that this stage has rolled back remains the choice,
+ * so that no older version takes its place.
  */
 function newestFreight(selection: Selection, request: FreightRequest): Choice {
   const { origin } = request;
@@ -66,7 +66,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
   if (latest && newer.length === 0) {
     return { freight: current, message: selection.whySuspect(latest) ?? '' };
   }
-  const allowed = newer.filter(freight => !selection.whyOverLimit(freight));
+  const allowed = newer.filter(freight => !selection.whyManualOnly(freight));
   for (const freight of allowed) {
     if (selection.eligible(freight)) {
       return {
@@ -76,15 +76,17 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
         )} is the newest version of ${originName(
           declaredOrigin(request),
         )} that is ready for ${stage.name}${
-          allowed.length < newer.length ? ' and within its change limit' : ''
+          allowed.length < newer.length && changeLimit(index.snapshot, stage)
+            ? ' and within its change limit'
+            : ''
         }.`,
       };
     }
   }
   const [newest] = allowed;
-  const overLimit = !newest && newer[0] && selection.whyOverLimit(newer[0]);
-  if (overLimit) {
-    return { freight: current, message: overLimit };
+  const manualOnly = !newest && newer[0] && selection.whyManualOnly(newer[0]);
+  if (manualOnly) {
+    return { freight: current, message: manualOnly };
   }
   if (!current) {
     return {
@@ -136,9 +138,9 @@ function matchUpstream(
       message: `${version} is current in both ${stage.name} and ${name}.`,
     };
   }
-  const overLimit = selection.whyOverLimit(freight);
-  if (overLimit) {
-    return { message: overLimit };
+  const manualOnly = selection.whyManualOnly(freight);
+  if (manualOnly) {
+    return { message: manualOnly };
   }
   return selection.eligible(freight)
     ? { freight, message: `${message}.` }

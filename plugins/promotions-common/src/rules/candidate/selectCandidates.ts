@@ -123,7 +123,7 @@ function outcomeOfSet(
         inFlight(selection, origin, members),
       ),
     ].find(Boolean) ??
-    overLimit(selection, members) ??
+    manualOnly(selection, members) ??
     notReady(selection, options, members) ??
     // One new member may be the fix for the others.
     (tried.every(Boolean) ? tried[0] : undefined);
@@ -136,14 +136,14 @@ function outcomeOfSet(
   };
 }
 
-function overLimit(
+function manualOnly(
   selection: Selection,
   members: FreightWithStatus[],
 ): Skipped | undefined {
   const message = members
     .map(
       each =>
-        selection.whyOverLimit(each) ??
+        selection.whyManualOnly(each) ??
         whyBehindGit(selection.index.snapshot, selection.stage, each),
     )
     .find(Boolean);

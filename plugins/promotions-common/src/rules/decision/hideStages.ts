@@ -1,6 +1,7 @@
 import { templateExpressions } from '../../expression';
 import { memberNames } from '../../expression/uses';
 import { Decision, Gate, Requirement } from '../../model';
+import { warningText } from './warnings';
 
 /** A stage that a requirement or warning of another stage refers to. */
 export interface NamedStage {
@@ -45,7 +46,11 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
       ? {
           kind: warning.kind,
           ineffective: warning.ineffective,
-          message: warning.ineffective ? HIDDEN_ATTEMPT : HIDDEN_ROLLBACK,
+          artifacts: warning.artifacts,
+          message: warningText(
+            warning.artifacts,
+            warning.ineffective ? HIDDEN_ATTEMPT : HIDDEN_ROLLBACK,
+          ),
         }
       : warning,
   );

@@ -1,10 +1,11 @@
 import { Decision, FreightWithStatus, Stage } from '../../model';
-import { personName, sentence } from '../../lib/sentences';
+import { formatList, personName, sentence } from '../../lib/sentences';
+import { reintroductions } from './reintroductions';
 import { SnapshotIndex, StageRollback } from './SnapshotIndex';
 import { TARGET_ACTOR } from '../rollbackMarks';
 import { withdrawalIn } from '../withdrawal';
 
-/** Warns of a withdrawal, and of each stage that was rolled back from it. */
+/** Warns of a withdrawal, and of each rollback from it or its artifacts. */
 export function warningsOf(
   index: SnapshotIndex,
   target: Stage,
@@ -18,11 +19,23 @@ export function warningsOf(
       ...(rollback.ineffective && { ineffective: true }),
       message: describe(rollback),
     }));
+  for (const rollback of reintroductions(index, target, freight)) {
+    const { stage, artifacts } = rollback;
+    const message = warningText(artifacts, describe(rollback));
+    warnings.push({ kind: 'rolledBack', stage, artifacts, message });
+  }
   const withdrawal = withdrawalIn(index.snapshot, target, freight);
   if (withdrawal) {
     warnings.unshift({ kind: 'withdrawn', message: withdrawal.reason });
   }
   return warnings.length > 0 ? { warnings } : undefined;
+}
+
+/** Introduces a rollback with its artifacts, if it was from other freight. */
+export function warningText(artifacts: string[] | undefined, rollback: string) {
+  return artifacts
+    ? `It contains ${formatList(artifacts)}. ${rollback}`
+    : rollback;
 }
 
 function describe({ stage, by, reason, ineffective }: StageRollback): string {

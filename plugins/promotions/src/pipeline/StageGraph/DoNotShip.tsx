@@ -10,8 +10,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import {
-  DO_NOT_SHIP,
   reasonNotToShip,
+  reasonTitle,
 } from '../../promotion/Decision/doNotShip';
 import { StatusBadge } from '../../ui';
 import { Message } from './Message';
@@ -52,9 +52,7 @@ export function DoNotShip(props: {
               freight: name,
               stages: stages.join(', '),
             })
-          : t(isAttempt ? 'doNotShip.attempted' : DO_NOT_SHIP[kind], {
-              freight: name,
-            })}
+          : t(reasonTitle(reason), { freight: name })}
       </StatusBadge>
       {!props.isCompact && (
         <Message text={cause ? `${sentence(cause)} ${prevents}` : prevents} />

@@ -1,7 +1,7 @@
 import { Alert } from '@backstage/ui';
 import { MemberDecision } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
-import { DO_NOT_SHIP } from './doNotShip';
+import { reasonTitle, strongestWarning } from './doNotShip';
 import { Sentence } from '../../ui';
 
 /**
@@ -37,14 +37,9 @@ export function DecisionWarnings(props: {
               role="status"
               status="warning"
               icon
-              title={t(
-                warnings.every(it => it.ineffective)
-                  ? 'doNotShip.attempted'
-                  : DO_NOT_SHIP[warnings[0].kind],
-                {
-                  freight: props.nameOf(freight),
-                },
-              )}
+              title={t(reasonTitle(strongestWarning(warnings)), {
+                freight: props.nameOf(freight),
+              })}
               description={
                 <Sentence
                   text={warnings.map(({ message }) => message).join(' ')}

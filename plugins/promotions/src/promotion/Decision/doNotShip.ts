@@ -6,10 +6,11 @@ import {
 import { rollbackAttemptedIn, rolledBackIn } from '../../model/rollback';
 
 /** The text that names a version that should not ship, by reason. */
-export const DO_NOT_SHIP = {
+const DO_NOT_SHIP = {
   rejected: 'doNotShip.rejected',
   withdrawn: 'freight.withdrawnWarning',
   rolledBack: 'rolledBack.warning',
+  reintroduces: 'doNotShip.reintroduces',
   failed: 'doNotShip.failed',
 } as const;
 
@@ -20,6 +21,24 @@ export interface ReasonNotToShip {
   stages?: string[];
   /** Whether those rollbacks had no effect. */
   isAttempt?: boolean;
+}
+
+/** Returns the main reason among the warnings of a decision, which has some. */
+export function strongestWarning(
+  warnings: NonNullable<MemberDecision['warnings']>,
+): ReasonNotToShip {
+  const { kind, message, ineffective, artifacts } =
+    warnings.find(it => !it.ineffective) ?? warnings[0];
+  return {
+    kind: artifacts ? 'reintroduces' : kind,
+    cause: message,
+    isAttempt: ineffective,
+  };
+}
+
+/** Returns the key of the title for a reason. */
+export function reasonTitle({ kind, isAttempt }: ReasonNotToShip) {
+  return isAttempt ? 'doNotShip.attempted' : DO_NOT_SHIP[kind];
 }
 
 /**
@@ -46,9 +65,7 @@ export function reasonNotToShip(
     return { kind: 'withdrawn', cause: freight.withdrawn.reason };
   }
   if (warnings.length > 0) {
-    const { kind, message, ineffective } =
-      warnings.find(it => !it.ineffective) ?? warnings[0];
-    return { kind, cause: message, isAttempt: ineffective };
+    return strongestWarning(warnings);
   }
   // The situation of the stage already reports what its own version did there.
   const isOwn =

@@ -75,6 +75,31 @@ describe('rolled-back version', () => {
     expect(card.queryByText(/no version|^Promote/)).toBeNull();
   });
 
+  it('warns of a later version that contains its image', async () => {
+    const message = `It contains web 6.6.0. ${WARNING}`;
+    const suggestion = makeDecision('prod', 'calm-fox', undefined, {
+      warnings: [
+        {
+          kind: 'rolledBack',
+          stage: 'staging',
+          artifacts: ['web 6.6.0'],
+          message,
+        },
+      ],
+    });
+    const api = new FakePromotionsApi(guardedBoard({ suggestion }));
+    renderOnEntity(<PromotionsTab />, api);
+    const card = within(await screen.findByRole('article', { name: 'prod' }));
+    expect(
+      card.getByText('6.6.0 contains a rolled-back artifact'),
+    ).toBeVisible();
+    expect(
+      card.getByText(
+        `${message} Promote it manually only if it fixes the problem.`,
+      ),
+    ).toBeVisible();
+  });
+
   it('is named in the panel of an empty stage', async () => {
     const panel = await openPanel(apiWith(EMPTY), 'prod');
     expect(panel.getByText(SKIPPED)).toBeVisible();

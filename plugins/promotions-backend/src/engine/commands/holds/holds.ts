@@ -37,7 +37,7 @@ export function holdAfter(
   }
   const key = { stage: stage.name, origin: freight.origin };
   const lifted = withoutHold(snapshot, key);
-  // A change that only exceeds `maxAutoChange` does not overrule the policy.
+  // Freight that only needs a manual promotion does not overrule the policy.
   const candidate = selectCandidates({
     // The hold takes effect when a pause of all automation ends.
     snapshot: { ...lifted, pausedSince: undefined },

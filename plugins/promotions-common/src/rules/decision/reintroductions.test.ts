@@ -1,0 +1,121 @@
+import {
+  aPromotion,
+  aSnapshot,
+  aStage,
+  minutesAgo,
+  NOW,
+  someFreight,
+} from '../../__testUtils__/builders';
+import { PipelineSnapshot } from '../../model';
+import { selectCandidates } from '../candidate';
+import { decide } from './decide';
+import { hideStages } from './hideStages';
+import { reintroductions } from './reintroductions';
+import { snapshotIndex } from './SnapshotIndex';
+
+const mark = { at: minutesAgo(5), by: 'user:default/ada', promotionId: 'p' };
+
+function release(id: string, age: number, tags: Record<string, string>) {
+  return someFreight(id, {
+    createdAt: minutesAgo(age),
+    artifacts: Object.entries(tags).map(([name, tag]) => ({
+      kind: 'image',
+      name,
+      repository: `ghcr.io/acme/${name}`,
+      tag,
+    })),
+  });
+}
+
+const good = release('good', 50, { api: '1.0.0', web: '1.0.0', job: '1.0.0' });
+const bad = release('bad', 40, { api: '2.0.0', web: '2.0.0', job: '1.0.0' });
+bad.status.rolledBackFrom = { prod: mark };
+const same = release('same', 30, { api: '2.0.0', web: '2.0.0', job: '3.0.0' });
+const fixed = release('fixed', 20, {
+  api: '2.0.0',
+  web: '3.0.0',
+  job: '1.0.0',
+});
+
+const prod = aStage('prod');
+
+function snapshotWith(current: string, more: Partial<PipelineSnapshot> = {}) {
+  return aSnapshot([prod], {
+    freight: [good, bad, same],
+    current: [
+      { stage: 'prod', origin: 'app', freight: current, since: mark.at },
+    ],
+    ...more,
+  });
+}
+
+const namesIn = (snapshot: PipelineSnapshot, freight = same) =>
+  reintroductions(snapshotIndex(snapshot), prod, freight).flatMap(
+    it => it.artifacts,
+  );
+
+describe('reintroductions', () => {
+  it('finds only freight that has all removed images', () => {
+    expect(namesIn(snapshotWith('good'))).toEqual(['api 2.0.0', 'web 2.0.0']);
+    expect(namesIn(snapshotWith('good'), fixed)).toEqual([]);
+  });
+
+  it('applies from the request of a rollback', () => {
+    const snapshot = snapshotWith('bad', {
+      freight: [good, { ...bad, status: good.status }, same],
+      promotions: [
+        aPromotion('prod', 'good', 'Pending', { rollbackOf: 'bad' }),
+      ],
+    });
+    expect(namesIn(snapshot)).toEqual(['api 2.0.0', 'web 2.0.0']);
+  });
+
+  it('follows git after a rollback by hand', () => {
+    const desiredStates = [
+      { stage: 'prod', freight: ['good'] },
+    ] as PipelineSnapshot['desiredStates'];
+    expect(namesIn(snapshotWith('bad', { desiredStates }))).toEqual([
+      'api 2.0.0',
+      'web 2.0.0',
+    ]);
+  });
+
+  it('names the artifacts, but not a hidden stage', () => {
+    const decision = decide({
+      snapshot: snapshotWith('good'),
+      stage: prod,
+      freight: same,
+      now: NOW,
+    });
+    expect(hideStages(decision, () => true).warnings).toMatchObject([
+      {
+        message:
+          'It contains api 2.0.0 and web 2.0.0. Rolled back in a stage that you cannot view.',
+      },
+    ]);
+  });
+
+  it('stops a policy that promotes origins together', () => {
+    const stage = {
+      ...prod,
+      freight: [...prod.freight, { ...prod.freight[0], origin: 'config' }],
+      promotion: { ...prod.promotion, together: true },
+    };
+    const config = someFreight('config', { origin: 'config' });
+    const snapshot = aSnapshot([stage], {
+      freight: [good, bad, same, config],
+      current: snapshotWith('good').current,
+      autoPromotion: { prod: { enabled: true } },
+    });
+    const stopped = {
+      promote: null,
+      message: expect.stringMatching(
+        /a rollback removed api 2.0.0 and web 2.0.0/,
+      ),
+    };
+    expect(selectCandidates({ snapshot, stage, now: NOW })).toMatchObject([
+      stopped,
+      stopped,
+    ]);
+  });
+});

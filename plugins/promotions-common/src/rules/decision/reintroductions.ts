@@ -1,0 +1,125 @@
+import { Artifact, Freight, FreightWithStatus, Stage } from '../../model';
+import { artifactVersion, compareFreight } from '../../versions';
+import { artifactKeys } from '../../versions/sameRelease';
+import { actualVersionIn } from '../desired/actualVersion';
+import { desiredStatesOf } from '../desired/outsideChanges';
+import { rolledBackBy } from '../rollbackMarks';
+import { freightById, rolledBackIds } from './lists';
+import { SnapshotIndex, StageRollback } from './SnapshotIndex';
+
+/*
+ * An origin combines its newest image with each new commit or chart, so the
+ * artifacts that a rollback removed can return in other freight.
+ */
+
+/** A rollback whose artifacts other freight would bring back. */
+export interface Reintroduction extends StageRollback {
+  /** Display names, such as `orders 1.2.0`. */
+  artifacts: string[];
+}
+
+interface KeyedArtifact {
+  artifact: Artifact;
+  keys: string[];
+}
+
+interface Removal {
+  origin: string;
+  rollback: StageRollback;
+  removed: KeyedArtifact[];
+}
+
+const cache = new WeakMap<SnapshotIndex, Removal[]>();
+
+/**
+ * Returns the rollbacks from other freight, at most one per stage, whose
+ * artifacts the freight would all bring to the target.
+ */
+export function reintroductions(
+  index: SnapshotIndex,
+  target: Stage,
+  freight: FreightWithStatus,
+): Reintroduction[] {
+  if (!cache.has(index)) {
+    cache.set(index, findRemovals(index));
+  }
+  const byStage = new Map<string, Reintroduction>();
+  for (const { origin, rollback, removed } of cache.get(index)!) {
+    if (
+      origin === freight.origin &&
+      index.rollbacks(freight).length === 0 &&
+      missingFrom([freight], removed).length === 0 &&
+      missingFrom(intendedFreight(index, target, origin), removed).length > 0
+    ) {
+      const artifacts = removed.map(
+        ({ artifact }) => `${artifact.name} ${artifactVersion(artifact)}`,
+      );
+      byStage.set(rollback.stage, { ...rollback, artifacts });
+    }
+  }
+  return [...byStage.values()];
+}
+
+/** A rollback counts while its stage has not moved beyond the freight. */
+function findRemovals(index: SnapshotIndex): Removal[] {
+  const { freight, current } = index.snapshot;
+  // The current freight can have a pending rollback, and no mark yet.
+  const ids = [...rolledBackIds(freight), ...current.map(it => it.freight)];
+  return loaded(index, ids).flatMap(from =>
+    index.rollbacks(from).flatMap(rollback => {
+      const { origin, artifacts } = from;
+      const stage = index.stage(rollback.stage);
+      const promoted = stage && currentIn(index, stage, origin);
+      if (!promoted || compareFreight(promoted, from) < 0) {
+        return [];
+      }
+      const missing = missingFrom(
+        intendedFreight(index, stage, origin),
+        artifactKeys(from).map((keys, n) => ({ artifact: artifacts[n], keys })),
+      );
+      // A new commit does not fix an image that is already built.
+      const images = missing.filter(it => it.artifact.kind === 'image');
+      const removed = images.length > 0 ? images : missing;
+      return removed.length > 0 ? { origin, rollback, removed } : [];
+    }),
+  );
+}
+
+/**
+ * Returns the stage's current freight or, if that is being rolled back or was
+ * rolled back by hand, the freight that replaces it, as far as it is known.
+ */
+function intendedFreight(index: SnapshotIndex, stage: Stage, origin: string) {
+  const { snapshot } = index;
+  const current = currentIn(index, stage, origin);
+  if (
+    !current ||
+    !index.rollbacks(current).some(it => it.stage === stage.name)
+  ) {
+    return current ? [current] : [];
+  }
+  const ids = [
+    ...index
+      .promotions(stage.name)
+      .filter(promotion => rolledBackBy(promotion).includes(current.id)),
+    ...desiredStatesOf(snapshot, stage.name),
+    actualVersionIn(snapshot, stage),
+  ].flatMap(it => it?.freight ?? []);
+  return loaded(index, ids).filter(
+    it => it.origin === origin && it !== current,
+  );
+}
+
+function currentIn(index: SnapshotIndex, { name }: Stage, origin: string) {
+  return index.freight(index.current(name, origin) ?? '');
+}
+
+function loaded({ snapshot }: SnapshotIndex, ids: string[]) {
+  const byId = freightById(snapshot.freight);
+  return [...new Set(ids)].flatMap(id => byId.get(id) ?? []);
+}
+
+function missingFrom(freight: Freight[], artifacts: KeyedArtifact[]) {
+  const present = new Set(freight.flatMap(artifactKeys).flat());
+  return artifacts.filter(({ keys }) => !keys.some(key => present.has(key)));
+}
