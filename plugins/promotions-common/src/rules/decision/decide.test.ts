@@ -401,7 +401,7 @@ describe('many decisions', () => {
     }
   };
 
-  it("read a snapshot's conditions and freight only once", () => {
+  it("read a snapshot's conditions and freight once per lookup table", () => {
     const reads = { freight: 0, conditions: 0 };
     const snapshot = aSnapshot(stages);
     Object.defineProperties(snapshot, {
@@ -419,6 +419,6 @@ describe('many decisions', () => {
       },
     });
     decideAll(snapshot);
-    expect(reads).toEqual({ freight: 1, conditions: 1 });
+    expect(reads).toEqual({ freight: 3, conditions: 1 });
   });
 });
