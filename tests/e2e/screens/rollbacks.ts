@@ -24,6 +24,26 @@ const rolledBack = scene(async demo => {
   return { good, bad, rollback: await pipeline.ship(good, 'staging') };
 });
 
+/** Staging was rolled back from the image that the newest version has too. */
+const reintroduced = scene(async demo => {
+  const pipeline = await TestPipeline.create(demo, 'ribbons', [
+    stageAfter([], 'staging'),
+    stageAfter(['staging'], 'prod'),
+  ]);
+  const add = (version: string, tag: string) =>
+    pipeline.addVersionOf('app', version, {
+      kind: 'image',
+      repository: 'registry.example.com/ribbons',
+      tag,
+    });
+  const good = await add('1.0.0', '4.1.0');
+  await pipeline.ship(good, 'staging');
+  await pipeline.ship(good, 'prod');
+  await pipeline.ship(await add('1.0.1', '4.2.0'), 'staging');
+  await pipeline.ship(good, 'staging');
+  return add('1.0.2', '4.2.0');
+});
+
 function condition(
   stage: string,
   at: string,
@@ -90,6 +110,17 @@ export const rollbackScreens: Screen[] = [
     path: rolledBack(({ good }) => `${TAB}?freight=${good}`),
     act: press('Roll back to 1.0.0 in eu'),
     ready: `${DIALOG} >> text=1.1.0 will be marked as rolled back`,
+  },
+  {
+    name: 'rolled-back artifact tab',
+    path: reintroduced(tabOf('ribbons')),
+    ready: 'text=contains a rolled-back artifact >> nth=0',
+  },
+  {
+    name: 'rolled-back artifact warning',
+    path: reintroduced(id => `${tabOf('ribbons')}?freight=${id}`),
+    act: press(/^Promote .* to staging/),
+    ready: `${DIALOG} >> text=Promote anyway`,
   },
   {
     name: 'rollback evidence',
