@@ -46,7 +46,10 @@ export function planOutdated(context: PassContext): PassChanges {
     const ending = [
       paused,
       ...members.map(member => superseded(context, promotion, member)),
-      ...members.map(member => rolledBackSince(index, promotion, member)),
+      ...members.map(member => rolledBackSince(promotion, member)),
+      ...members.map(member =>
+        artifactRolledBackSince(index, promotion, member),
+      ),
       ...members.map(member => withdrawnSince(promotion, member)),
       ...members.map(member =>
         rollbackTargetRejected(context, promotion, member),
@@ -92,25 +95,53 @@ function superseded(
     : undefined;
 }
 
-/** The version, or an artifact of it, was rolled back after the request. */
+/** The version was rolled back after the request. */
 function rolledBackSince(
+  promotion: Promotion,
+  { status }: FreightWithStatus,
+): Ending | undefined {
+  const isManualRollback =
+    isRollbackPromotion(promotion) && promotion.trigger !== 'policy';
+  const wasRolledBack = Object.values(status.rolledBackFrom ?? {}).some(
+    ({ at }) => compareInstants(at, promotion.createdAt) > 0,
+  );
+  return wasRolledBack && !isManualRollback
+    ? {
+        abortRequestedBy: ENGINE_ACTOR,
+        message:
+          'The version was rolled back after this request. Request it again if you still want it.',
+      }
+    : undefined;
+}
+
+/**
+ * A rollback of the version's artifacts has started. A user who requested the
+ * promotion after that rollback has seen the warning.
+ */
+function artifactRolledBackSince(
   index: SnapshotIndex,
   promotion: Promotion,
   member: FreightWithStatus,
 ): Ending | undefined {
-  const isManualRollback =
-    isRollbackPromotion(promotion) && promotion.trigger !== 'policy';
   const stage = index.stage(promotion.stage);
-  const ofArtifacts = stage ? reintroductions(index, stage, member) : [];
-  const wasRolledBack = [
-    ...Object.values(member.status.rolledBackFrom ?? {}),
-    ...ofArtifacts,
-  ].some(({ at }) => compareInstants(at, promotion.createdAt) > 0);
-  const subject = ofArtifacts.length > 0 ? 'An artifact of the' : 'The';
-  return wasRolledBack && !isManualRollback
+  if (!stage || isRollbackPromotion(promotion)) {
+    return undefined;
+  }
+  const isOutdated = reintroductions(index, stage, member).some(mark => {
+    const rollback = index
+      .promotions(mark.stage)
+      .find(({ id }) => id === mark.promotionId);
+    const requestedAt = rollback?.createdAt ?? mark.at;
+    return (
+      rollback?.phase !== 'Pending' &&
+      compareInstants(requestedAt, promotion.createdAt) > 0
+    );
+  });
+  return isOutdated
     ? {
         abortRequestedBy: ENGINE_ACTOR,
-        message: `${subject} version was rolled back after this request. Request it again if you still want it.`,
+        message:
+          'An artifact of the version was rolled back after this request. Request it again if you still want it.',
       }
     : undefined;
 }

@@ -102,7 +102,7 @@ describeEachDatabase('an artifact that a rollback removed', databases => {
       expect(await team.deploy('dev')).toBeUndefined();
       const { autoPromotion, suggestion } = await team.board('dev');
       expect(autoPromotion.manualReason).toMatch(
-        /needs a manual promotion: a rollback removed orders 1.2.0, which it contains.$/,
+        /needs a manual promotion: it contains orders 1.2.0 from a rolled-back version.$/,
       );
       expect(suggestion).toMatchObject({
         freight: next,
@@ -130,6 +130,14 @@ describeEachDatabase('an artifact that a rollback removed', databases => {
     expect(await team.deploy('prod')).toBe('1.2.0 c');
     await team.create('1.2.0', 'd');
     expect(await team.deploy('dev')).toBe('1.2.0 d');
+  });
+
+  it('does not replace the older fix that a user chose', async () => {
+    const team = await afterRollbackInDev('1.2.0', 'b');
+    const chosen = await team.create('1.2.0', 'c');
+    await team.create('1.2.0', 'd');
+    await team.promote(chosen, 'dev');
+    expect(await team.deploy('dev')).toBeUndefined();
   });
 
   it('is the commit if the image did not change', async () => {

@@ -24,7 +24,7 @@ export class Selection {
   readonly index: SnapshotIndex;
   readonly stage: Stage;
   readonly #hidden: ReadonlySet<string> | undefined;
-  readonly #compareWith: Freight | undefined;
+  readonly #promoted: Freight | undefined;
   readonly #decide: Decider;
   readonly #mayEnter: ReturnType<typeof createEligibility>;
 
@@ -43,7 +43,7 @@ export class Selection {
     this.stage = options.stage;
     const { snapshot, now, actor, hidden } = options;
     this.#hidden = hidden;
-    this.#compareWith = options.baseline;
+    this.#promoted = options.baseline;
     this.#decide = createDecider(snapshot, now, { actor, hidden });
     this.#mayEnter = createEligibility(snapshot, now, { actor });
   }
@@ -97,14 +97,10 @@ export class Selection {
 
   /** Explains why a policy leaves the freight to a user; undefined if not. */
   whyManualOnly(freight: FreightWithStatus): string | undefined {
-    return whyManualOnly(
-      this.index.snapshot,
-      this.stage,
-      freight,
-      this.#compareWith?.origin === freight.origin
-        ? this.#compareWith
-        : undefined,
-    );
+    const { index, stage } = this;
+    const promoted =
+      this.#promoted?.origin === freight.origin ? this.#promoted : undefined;
+    return whyManualOnly(index.snapshot, stage, freight, promoted);
   }
 
   /** Explains why only a user can promote the freight, if that is so. */

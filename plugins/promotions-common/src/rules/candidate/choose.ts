@@ -67,6 +67,9 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     return { freight: current, message: selection.whySuspect(latest) ?? '' };
   }
   const allowed = newer.filter(freight => !selection.whyManualOnly(freight));
+  const qualifier = changeLimit(index.snapshot, stage)
+    ? ' and within its change limit'
+    : ' and needs no manual promotion';
   for (const freight of allowed) {
     if (selection.eligible(freight)) {
       return {
@@ -76,9 +79,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
         )} is the newest version of ${originName(
           declaredOrigin(request),
         )} that is ready for ${stage.name}${
-          allowed.length < newer.length && changeLimit(index.snapshot, stage)
-            ? ' and within its change limit'
-            : ''
+          allowed.length < newer.length ? qualifier : ''
         }.`,
       };
     }

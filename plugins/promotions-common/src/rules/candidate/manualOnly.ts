@@ -1,10 +1,5 @@
 import { formatList } from '../../lib/sentences';
-import {
-  Freight,
-  FreightWithStatus,
-  PipelineSnapshot,
-  Stage,
-} from '../../model';
+import { Freight, PipelineSnapshot, Stage } from '../../model';
 import { freightVersion } from '../../versions';
 import { reintroductions } from '../decision/reintroductions';
 import { snapshotIndex } from '../decision/SnapshotIndex';
@@ -19,16 +14,19 @@ import { whyOverChangeLimit } from './changeLimit';
 export function whyManualOnly(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  freight: FreightWithStatus,
+  freight: Freight,
   promoted?: Freight,
 ): string | undefined {
-  const [rollback] = reintroductions(snapshotIndex(snapshot), stage, freight);
+  const index = snapshotIndex(snapshot);
+  const [rollback] = reintroductions(index, stage, freight);
+  const isAccepted =
+    promoted && reintroductions(index, stage, promoted).length > 0;
   // The warnings of the decision name the stage, to callers who can view it.
-  return rollback && freight.id !== promoted?.id
+  return rollback && !isAccepted
     ? `${freightVersion(
         freight,
-      )} needs a manual promotion: a rollback removed ${formatList(
+      )} needs a manual promotion: it contains ${formatList(
         rollback.artifacts,
-      )}, which it contains.`
+      )} from a rolled-back version.`
     : whyOverChangeLimit(snapshot, stage, freight, promoted);
 }

@@ -62,7 +62,7 @@ export function selectCandidates(options: {
   hidden?: ReadonlySet<string>;
   /**
    * Freight that `maxAutoChange` is measured from, instead of the current
-   * freight of its origin.
+   * freight of its origin. Its rolled-back artifacts count as accepted.
    */
   baseline?: Freight;
 }): Candidate[] {

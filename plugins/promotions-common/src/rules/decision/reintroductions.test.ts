@@ -7,8 +7,9 @@ import {
   someFreight,
 } from '../../__testUtils__/builders';
 import { PipelineSnapshot } from '../../model';
+import { planOutdated } from '../../pass/outdated';
 import { selectCandidates } from '../candidate';
-import { decide } from './decide';
+import { createDecider, decide } from './decide';
 import { hideStages } from './hideStages';
 import { reintroductions } from './reintroductions';
 import { snapshotIndex } from './SnapshotIndex';
@@ -60,6 +61,20 @@ describe('reintroductions', () => {
     expect(namesIn(snapshotWith('good'), fixed)).toEqual([]);
   });
 
+  it('distinguishes a rebuilt tag from a new tag of the same build', () => {
+    const build = (id: string, age: number, tag: string, digit: string) => {
+      const freight = release(id, age, { api: tag });
+      const digest = `sha256:${digit.repeat(64)}`;
+      return { ...freight, artifacts: [{ ...freight.artifacts[0], digest }] };
+    };
+    const marked = { ...build('bad', 40, '2.0.0', '1'), status: bad.status };
+    const snapshot = snapshotWith('good', { freight: [good, marked] });
+    expect(namesIn(snapshot, build('new', 30, '2.0.0', '2'))).toEqual([]);
+    expect(namesIn(snapshot, build('new', 30, '2.0.1', '1'))).toEqual([
+      'api 2.0.0',
+    ]);
+  });
+
   it('applies from the request of a rollback', () => {
     const snapshot = snapshotWith('bad', {
       freight: [good, { ...bad, status: good.status }, same],
@@ -69,6 +84,48 @@ describe('reintroductions', () => {
     });
     expect(namesIn(snapshot)).toEqual(['api 2.0.0', 'web 2.0.0']);
   });
+
+  it.each([
+    ['Running', 20, ['next']],
+    ['Running', 5, []],
+    ['Pending', 20, []],
+  ] as const)(
+    'aborts, for a %s rollback of 10 minutes ago, a request of %i minutes ago: %j',
+    (phase, age, aborted) => {
+      const rolledBackFrom = { prod: { ...mark, at: minutesAgo(1) } };
+      const status =
+        phase === 'Running' ? { ...good.status, rolledBackFrom } : good.status;
+      const snapshot = snapshotWith('bad', {
+        freight: [good, { ...bad, status }, same],
+        current: [
+          {
+            stage: 'prod',
+            origin: 'app',
+            freight: 'bad',
+            since: minutesAgo(30),
+          },
+        ],
+        promotions: [
+          aPromotion('prod', 'good', phase, {
+            id: 'p',
+            rollback: { from: ['bad'] },
+          }),
+          aPromotion('prod', 'same', 'Pending', {
+            id: 'next',
+            createdAt: minutesAgo(age),
+          }),
+        ],
+      });
+      const decider = createDecider(snapshot, NOW);
+      const { promotionsUpdated } = planOutdated({
+        snapshot,
+        now: NOW,
+        newId: () => 'id',
+        decide: decider,
+      });
+      expect(promotionsUpdated.map(({ id }) => id)).toEqual(aborted);
+    },
+  );
 
   it('follows git after a rollback by hand', () => {
     const desiredStates = [
@@ -109,9 +166,7 @@ describe('reintroductions', () => {
     });
     const stopped = {
       promote: null,
-      message: expect.stringMatching(
-        /a rollback removed api 2.0.0 and web 2.0.0/,
-      ),
+      message: expect.stringMatching(/it contains api 2.0.0 and web 2.0.0/),
     };
     expect(selectCandidates({ snapshot, stage, now: NOW })).toMatchObject([
       stopped,

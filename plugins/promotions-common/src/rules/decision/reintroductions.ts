@@ -1,4 +1,4 @@
-import { Artifact, Freight, FreightWithStatus, Stage } from '../../model';
+import { Artifact, Freight, Stage } from '../../model';
 import { artifactVersion, compareFreight } from '../../versions';
 import { artifactKeys } from '../../versions/sameRelease';
 import { actualVersionIn } from '../desired/actualVersion';
@@ -38,16 +38,20 @@ const cache = new WeakMap<SnapshotIndex, Removal[]>();
 export function reintroductions(
   index: SnapshotIndex,
   target: Stage,
-  freight: FreightWithStatus,
+  freight: Freight,
 ): Reintroduction[] {
   if (!cache.has(index)) {
     cache.set(index, findRemovals(index));
   }
+  const removals = cache.get(index)!;
+  const stored = removals.length > 0 ? loaded(index, [freight.id]) : [];
+  if (stored.some(it => index.rollbacks(it).length > 0)) {
+    return [];
+  }
   const byStage = new Map<string, Reintroduction>();
-  for (const { origin, rollback, removed } of cache.get(index)!) {
+  for (const { origin, rollback, removed } of removals) {
     if (
       origin === freight.origin &&
-      index.rollbacks(freight).length === 0 &&
       missingFrom([freight], removed).length === 0 &&
       missingFrom(intendedFreight(index, target, origin), removed).length > 0
     ) {
@@ -67,7 +71,7 @@ function findRemovals(index: SnapshotIndex): Removal[] {
   const ids = [...rolledBackIds(freight), ...current.map(it => it.freight)];
   return loaded(index, ids).flatMap(from =>
     index.rollbacks(from).flatMap(rollback => {
-      const { origin, artifacts } = from;
+      const { origin } = from;
       const stage = index.stage(rollback.stage);
       const promoted = stage && currentIn(index, stage, origin);
       if (!promoted || compareFreight(promoted, from) < 0) {
@@ -75,7 +79,7 @@ function findRemovals(index: SnapshotIndex): Removal[] {
       }
       const missing = missingFrom(
         intendedFreight(index, stage, origin),
-        artifactKeys(from).map((keys, n) => ({ artifact: artifacts[n], keys })),
+        keyedArtifacts(from),
       );
       // A new commit does not fix an image that is already built.
       const images = missing.filter(it => it.artifact.kind === 'image');
@@ -119,7 +123,22 @@ function loaded({ snapshot }: SnapshotIndex, ids: string[]) {
   return [...new Set(ids)].flatMap(id => byId.get(id) ?? []);
 }
 
+function keyedArtifacts(freight: Freight): KeyedArtifact[] {
+  const keys = artifactKeys(freight);
+  return freight.artifacts.map((artifact, n) => ({ artifact, keys: keys[n] }));
+}
+
 function missingFrom(freight: Freight[], artifacts: KeyedArtifact[]) {
-  const present = new Set(freight.flatMap(artifactKeys).flat());
-  return artifacts.filter(({ keys }) => !keys.some(key => present.has(key)));
+  const present = freight.flatMap(keyedArtifacts);
+  return artifacts.filter(it => !present.some(other => isSameBuild(it, other)));
+}
+
+/** A tag that was pushed again can be the fix, so digests decide if both have one. */
+function isSameBuild(a: KeyedArtifact, b: KeyedArtifact): boolean {
+  const [first, second] = [a, b].map(({ artifact }) =>
+    artifact.kind === 'image' ? artifact.digest?.toLowerCase() : undefined,
+  );
+  return first && second
+    ? first === second
+    : a.keys.some(key => b.keys.includes(key));
 }
