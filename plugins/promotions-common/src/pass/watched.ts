@@ -222,7 +222,7 @@ function movingFreight(
   if (!isAutomatic(snapshot, stage, origin)) {
     return undefined;
   }
-  const current = index.freight(index.current(stage.name, origin) ?? '');
+  const current = index.currentFreight(stage.name, origin);
   const trusted = requested.filter(
     freight =>
       !whyManualOnly(snapshot, stage, freight) && !index.isSuspect(freight),

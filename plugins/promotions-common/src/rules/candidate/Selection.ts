@@ -55,13 +55,7 @@ export class Selection {
 
   /** The current freight of the origin in this stage. */
   current(origin: string): FreightWithStatus | undefined {
-    return this.currentIn(this.stage.name, origin);
-  }
-
-  /** The current freight of the origin in the given stage. */
-  currentIn(stage: string, origin: string): FreightWithStatus | undefined {
-    const id = this.index.current(stage, origin);
-    return id === undefined ? undefined : this.index.freight(id);
+    return this.index.currentFreight(this.stage.name, origin);
   }
 
   /**

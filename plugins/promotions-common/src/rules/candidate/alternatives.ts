@@ -32,7 +32,7 @@ export function replacedByHotfix(
   origin: string,
 ): (freight: Freight) => boolean {
   const { pipeline } = index.snapshot;
-  const current = index.freight(index.current(name, origin) ?? '');
+  const current = index.currentFreight(name, origin);
   const isEndOfRoute =
     current !== undefined &&
     isAlternative(pipeline, current) &&

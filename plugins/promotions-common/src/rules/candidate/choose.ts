@@ -125,7 +125,7 @@ function matchUpstream(
     };
   }
   const name = selection.upstreamName(upstream);
-  const freight = selection.currentIn(upstream, origin);
+  const freight = selection.index.currentFreight(upstream, origin);
   if (!freight) {
     return {
       message: `No version of ${originName(origin)} in ${name}.`,

@@ -49,8 +49,7 @@ function newestOfEach(
 ): FreightWithStatus[] {
   const found = stage.freight.flatMap(request => {
     const { origin, sources } = request;
-    const runsIn = (name = '') =>
-      index.freight(index.current(name, origin) ?? '');
+    const runsIn = (name = '') => index.currentFreight(name, origin);
     const current = runsIn(stage.name);
     if (sources.selection === 'MatchUpstream') {
       const upstream = runsIn(sources.stages[0]);

@@ -162,6 +162,11 @@ export class SnapshotIndex {
     return this.#current().get(pair(stage, origin));
   }
 
+  currentFreight(stage: string, origin: string): FreightWithStatus | undefined {
+    const id = this.current(stage, origin);
+    return id === undefined ? undefined : this.freight(id);
+  }
+
   /** Conditions of the type for the stage and its targets. */
   conditions(stage: string, type: string): readonly Condition[] {
     return this.#conditions().get(pair(stage, type)) ?? [];

@@ -29,7 +29,7 @@ export function hotfixStatus(
   if (!isAlternative(index.snapshot.pipeline, freight)) {
     return RELEASE;
   }
-  const current = index.freight(index.current(stage.name, origin) ?? '');
+  const current = index.currentFreight(stage.name, origin);
   // A hotfix that is deployed again, such as by a rollback, remains a hotfix.
   const isRepeat = current === freight || ranIn(index, stage, freight);
   const sorted = index.newestFirst(origin);

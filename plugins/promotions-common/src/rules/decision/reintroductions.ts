@@ -73,7 +73,7 @@ function findRemovals(index: SnapshotIndex): Removal[] {
     index.rollbacks(from).flatMap(rollback => {
       const { origin } = from;
       const stage = index.stage(rollback.stage);
-      const promoted = stage && currentIn(index, stage, origin);
+      const promoted = stage && index.currentFreight(stage.name, origin);
       if (!promoted || compareFreight(promoted, from) < 0) {
         return [];
       }
@@ -95,7 +95,7 @@ function findRemovals(index: SnapshotIndex): Removal[] {
  */
 function intendedFreight(index: SnapshotIndex, stage: Stage, origin: string) {
   const { snapshot } = index;
-  const current = currentIn(index, stage, origin);
+  const current = index.currentFreight(stage.name, origin);
   if (
     !current ||
     !index.rollbacks(current).some(it => it.stage === stage.name)
@@ -112,10 +112,6 @@ function intendedFreight(index: SnapshotIndex, stage: Stage, origin: string) {
   return loaded(index, ids).filter(
     it => it.origin === origin && it !== current,
   );
-}
-
-function currentIn(index: SnapshotIndex, { name }: Stage, origin: string) {
-  return index.freight(index.current(name, origin) ?? '');
 }
 
 function loaded({ snapshot }: SnapshotIndex, ids: string[]) {

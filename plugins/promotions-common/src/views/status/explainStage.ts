@@ -307,9 +307,10 @@ function explainEligible(subject: Subject): Explanation {
   if (queued) {
     return {
       status: 'Waiting',
-      summary: [`${version} is queued for ${stage.name}.`, queued.message]
-        .filter(Boolean)
-        .join(' '),
+      summary: joined(
+        `${version} is queued for ${stage.name}.`,
+        queued.message,
+      ),
       action: 'Wait for the promotion, or abort it.',
     };
   }

@@ -14,8 +14,7 @@ export function freightWithOrigins(
 ): Record<string, unknown> {
   const { index, stage, freight } = context;
   const current = stage.freight.flatMap(
-    ({ origin }) =>
-      index.freight(index.current(stage.name, origin) ?? '') ?? [],
+    ({ origin }) => index.currentFreight(stage.name, origin) ?? [],
   );
   // The last entry of each origin wins.
   return {
