@@ -1,5 +1,28 @@
 import { z } from 'zod';
-import { Fields, Schema, text, timestamp } from './fields';
+import { Fields, flag, Schema, text, timestamp } from './fields';
+
+const diagnosis = z.object({
+  health: z
+    .enum(['healthy', 'unhealthy', 'notReady', 'noResponse'])
+    .optional()
+    .describe(
+      'While the status is `Unknown`, the health of what the target runs, if the source knows it.',
+    ),
+  outage: text
+    .optional()
+    .describe(
+      'The shared system that cannot be read, such as `Cluster main`. The same for all stages that use it.',
+    ),
+  commits: z
+    .array(text)
+    .optional()
+    .describe(
+      'Revisions that no promotion made, and that were deployed just before the failure.',
+    ),
+  missing: flag
+    .optional()
+    .describe('Whether a resource that was deployed no longer exists.'),
+});
 
 /** @public */
 export const conditionFields = {
@@ -18,6 +41,17 @@ export const conditionFields = {
   lastKnownStatus: text
     .optional()
     .describe('While its probe fails, the status that it last reported.'),
+  diagnosis: diagnosis
+    .optional()
+    .describe('What the source knows about a status other than `True`.'),
+  healthyUntil: timestamp
+    .optional()
+    .describe(
+      'When it stopped being healthy. Absent while it is healthy, and if it never was.',
+    ),
+  downSince: timestamp
+    .optional()
+    .describe('When it was first seen to fail since it was last healthy.'),
   source: text.describe(
     'The reporter, such as `promotions`, `probe:http` or `sender:<name>`.',
   ),

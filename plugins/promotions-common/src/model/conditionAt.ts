@@ -1,8 +1,9 @@
 import { Condition } from './index';
+import { withHealthHistory } from './targetHealth';
 import { toMillis } from '../lib/time/instant';
 
 /** Reason of a condition whose last report has expired. */
-const EXPIRED = 'Expired';
+export const EXPIRED = 'Expired';
 
 /**
  * Returns the effective condition at a given time. A condition that expires
@@ -14,19 +15,19 @@ const EXPIRED = 'Expired';
  * @public
  */
 export function conditionAt(condition: Condition, now: number): Condition {
-  const { expiresAt, message: _message, ...rest } = condition;
+  const { expiresAt, message: _message, diagnosis: _old, ...rest } = condition;
   if (expiresAt === undefined || toMillis(expiresAt) > now) {
     return condition;
   }
   const unknown = condition.status === 'Unknown';
-  return {
+  return withHealthHistory(condition, {
     ...rest,
     expiresAt,
     status: 'Unknown',
     reason: EXPIRED,
     message: `Report expired. The last status was ${condition.status} at ${condition.observedAt}.`,
     lastTransitionAt: unknown ? condition.lastTransitionAt : expiresAt,
-  };
+  });
 }
 
 /**

@@ -100,6 +100,10 @@ export const desiredStateFields = {
     .optional()
     .describe('Present while the fields differ from what Promotions wrote.'),
   error: text.optional().describe('Why the desired state is unknown.'),
+  outage: z
+    .object({ system: text, since: timestamp })
+    .optional()
+    .describe('Present if the error affects the whole git host.'),
 };
 
 /** The values of a stage's version fields at the head of a branch. @public */

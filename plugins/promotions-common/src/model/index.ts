@@ -8,6 +8,7 @@ export * from './event';
 export type { Fields, Schema } from './fields';
 export * from './freight';
 export * from './gates';
+export * from './originNote';
 export * from './pipeline';
 export * from './promotion';
 export * from './release';

@@ -13,6 +13,7 @@ import {
 import { Condition } from './condition';
 import { CommitReading, StoredDesiredState } from './desiredState';
 import { FreightWithStatus } from './freight';
+import { OriginNote } from './originNote';
 import { Pipeline, Stage } from './pipeline';
 import {
   PromotedRevision,
@@ -123,6 +124,8 @@ export interface PipelineSnapshot {
   holds: Hold[];
   /** Each stage's desired state in git. Optional. Defaults to unknown. */
   desiredStates?: StoredDesiredState[];
+  /** Why origins discover no freight. Optional. Defaults to none. */
+  originNotes?: OriginNote[];
   /**
    * Set if the pipeline may continue another one. Policies then neither promote
    * nor roll back.

@@ -12,12 +12,15 @@ const KEY = ['pipeline_id', ...conditions.keyColumns];
  */
 const TIME_COLUMNS = ['observed_at', 'expires_at'];
 
+/** Columns that follow from earlier observations. */
+const HISTORY_COLUMNS = ['last_transition_at', 'healthy_until', 'down_since'];
+
 /**
  * Columns that hold the content of a condition. No decision depends on the
  * observation time alone.
  */
 const CONTENT_COLUMNS = conditions.columns.filter(
-  column => ![...KEY, ...TIME_COLUMNS, 'last_transition_at'].includes(column),
+  column => ![...KEY, ...TIME_COLUMNS, ...HISTORY_COLUMNS].includes(column),
 );
 
 /**

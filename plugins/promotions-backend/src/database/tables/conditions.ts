@@ -1,5 +1,5 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
-import { instant, text } from './column';
+import { instant, json, text } from './column';
 import { Table } from './Table';
 
 /** The `target` value of a condition that applies to the whole stage. */
@@ -16,6 +16,9 @@ export const conditions = new Table<Condition>({
     reason: text('reason'),
     message: text('message'),
     lastKnownStatus: text('last_known_status'),
+    diagnosis: json('diagnosis'),
+    healthyUntil: instant('healthy_until'),
+    downSince: instant('down_since'),
     source: text('source'),
     url: text('url'),
     freight: text('freight_id'),

@@ -16,6 +16,7 @@ export const desiredStates = new Table<StoredDesiredState>({
     value: text('value'),
     change: json('outside_change'),
     error: text('error'),
+    outage: json('outage'),
     searchedCommit: text('searched_commit'),
     searchedPromotion: text('searched_promotion'),
   },

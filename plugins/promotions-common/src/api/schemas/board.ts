@@ -12,6 +12,8 @@ import {
   freightWithStatusSchema,
   gateSchema,
   holdSchema,
+  OriginNote,
+  originNoteFields,
   overrideSchema,
   promotionSchema,
   stageFailureSchema,
@@ -289,27 +291,6 @@ export type BoardStage = Fields<typeof boardStageFields>;
 
 /** @public */
 export const boardStageSchema: Schema<BoardStage> = z.object(boardStageFields);
-
-/** @public */
-export const originNoteFields = {
-  origin: text,
-  message: text.describe('Full sentences.'),
-  failed: flag.describe(
-    'True if discovery failed; false if it found nothing that matches.',
-  ),
-  waiting: flag
-    .optional()
-    .describe(
-      "True if the newest artifacts do not meet the origin's criteria.",
-    ),
-};
-
-/**
- * Explains why an origin discovers no freight.
- *
- * @public
- */
-export type OriginNote = Fields<typeof originNoteFields>;
 
 const originNote: Schema<OriginNote> = z.object(originNoteFields);
 

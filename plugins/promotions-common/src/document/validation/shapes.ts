@@ -134,8 +134,18 @@ function entityShape(): Shape {
 /** The `response` of the `http` step and condition source. */
 export const HTTP_RESPONSE = shapeOf(['status', 'headers', 'body']);
 
+const OMITTED_CONDITION_FIELDS = [
+  'type',
+  'stage',
+  'target',
+  'lastKnownStatus',
+  'diagnosis',
+  'healthyUntil',
+  'downSince',
+];
+
 const CONDITION_FIELDS = Object.keys(conditionFields).filter(
-  name => !['type', 'stage', 'target', 'lastKnownStatus'].includes(name),
+  name => !OMITTED_CONDITION_FIELDS.includes(name),
 );
 
 /** Returns the variables whose fields are the same throughout a pipeline. */

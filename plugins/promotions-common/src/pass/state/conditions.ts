@@ -1,5 +1,6 @@
 import { Condition, NewTransition, PipelineSnapshot } from '../../model';
 import { conditionAt } from '../../model/conditionAt';
+import { withHealthHistory } from '../../model/targetHealth';
 import { append } from './appended';
 
 export function conditionKey(
@@ -49,8 +50,9 @@ export function withConditions<S extends PipelineSnapshot>(
   }
   const byKey = new Map(snapshot.conditions.map(c => [conditionKey(c), c]));
   const transitions: NewTransition[] = [];
-  const report = (condition: Condition) => {
-    const before = byKey.get(conditionKey(condition));
+  const report = (fresh: Condition) => {
+    const before = byKey.get(conditionKey(fresh));
+    const condition = withHealthHistory(before, fresh);
     const changed = before?.status !== condition.status;
     byKey.set(
       conditionKey(condition),

@@ -3,7 +3,7 @@ import { failedState } from '../../execution/lifecycle/release';
 import { outsideChangeMessage } from '../../rules/desired/outsideChanges';
 import { presentPhase } from '../../execution/lifecycle';
 import { Condition, Promotion, StageRun, StageStatus } from '../../model';
-import { isFailing, isPresentRollback } from './conditions';
+import { isFailing, isPresentRollback } from '../../model/conditionTypes';
 import { outsideChangeIn } from './unpromoted';
 import { driftedTargets, isUndoneOnTarget } from './drift';
 

@@ -1,4 +1,4 @@
-import { Condition } from '../../model';
+import { Condition } from './condition';
 
 /** Condition types for which `True` is bad. */
 const ADVERSE = new Set(['Drifted']);

@@ -1,0 +1,47 @@
+import { ENGINE_ACTOR } from './actors';
+import { Condition } from './condition';
+import { goodStatus } from './conditionTypes';
+
+/** The health of what a target runs, whichever version that is. */
+export type TargetHealth =
+  | NonNullable<NonNullable<Condition['diagnosis']>['health']>
+  | 'unknown';
+
+/** Reads a health condition, whose status is about one version. */
+export function targetHealth({ status, diagnosis }: Condition): TargetHealth {
+  if (status === 'True' || status === 'False') {
+    return status === 'True' ? 'healthy' : 'unhealthy';
+  }
+  return diagnosis?.health ?? 'unknown';
+}
+
+/**
+ * Sets `healthyUntil` and `downSince` of a newly reported condition. Both last
+ * until it is healthy again, so an outage is one period, however its status and
+ * version change.
+ */
+export function withHealthHistory(
+  before: Condition | undefined,
+  reported: Condition,
+): Condition {
+  const { healthyUntil: _until, downSince: _since, ...condition } = reported;
+  const health = targetHealth(condition);
+  const isCheck =
+    condition.source !== ENGINE_ACTOR && goodStatus(condition) === 'True';
+  if (health === 'healthy' || !isCheck) {
+    return condition;
+  }
+  const at = condition.lastTransitionAt;
+  const earlier =
+    before && targetHealth(before) === 'healthy'
+      ? { healthyUntil: at, downSince: undefined }
+      : before;
+  const healthyUntil = earlier?.healthyUntil;
+  const downSince =
+    earlier?.downSince ?? (health === 'unknown' ? undefined : at);
+  return {
+    ...condition,
+    ...(healthyUntil && { healthyUntil }),
+    ...(downSince && { downSince }),
+  };
+}
