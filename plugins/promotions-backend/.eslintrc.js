@@ -61,7 +61,6 @@ module.exports = layeredConfig(__dirname, {
       'steps',
       'identityMatching',
       'delivery',
-      'incidents',
       'database.ts',
       'transactionEnvironments.ts',
       'scheduling',

@@ -6,6 +6,7 @@ module.exports = layeredConfig(__dirname, {
     'views',
     'api',
     'pass',
+    'findings',
     'rules',
     'execution',
     'document',

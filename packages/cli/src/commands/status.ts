@@ -1,17 +1,20 @@
 import {
   Board,
   BoardStage,
+  Finding,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   AUTOMATION_PAUSED,
   actualVersion,
-  describeStage,
+  adviceOf,
   explainStage,
+  findingsOf,
   namedFacts,
   stageState,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
+import { findingText } from './findingText';
 import {
   boardFreight,
   CommonOptions,
@@ -26,12 +29,7 @@ export function run(
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
     const board = await session.client.getBoard(pipeline);
-    const shown = board.stages.map(it =>
-      describeStage(it, boardFreight(board)),
-    );
-    const stages = board.stages.map((stage, n) =>
-      stageSummary(board, stage, shown[n]),
-    );
+    const stages = board.stages.map(stage => stageSummary(board, stage));
     const { automationPaused } = board;
     Object.assign(session.result, {
       pipeline: board.pipeline,
@@ -44,12 +42,11 @@ export function run(
       return title;
     }
     const versions = versionColumn(board, stages);
-    const texts = stages.map((stage, n) => details(stage, shown[n].cause));
     const rows = stages.map((stage, n) => [
       stage.name,
       versions[n],
       stage.label,
-      texts[n],
+      details(stage),
     ]);
     return [
       title,
@@ -60,17 +57,15 @@ export function run(
       ),
       '',
       ...table([['STAGE', 'VERSION', 'STATE', 'DETAILS'], ...rows]),
-      ...otherCauses(stages, texts),
+      ...otherFindings(stages),
     ].join('\n');
   });
 }
 
-function stageSummary(
-  board: Board,
-  stage: BoardStage,
-  { label, tone, sentence, advice }: ReturnType<typeof describeStage>,
-) {
-  const [state, message] = stageState(stage);
+function stageSummary(board: Board, stage: BoardStage) {
+  const findings = findingsOf(stage, board);
+  const [state, message] = stageState(findings);
+  const [first] = findings;
   const versions = stage.current.flatMap(({ freight, since }) => {
     const found = boardFreight(board).find(({ id }) => id === freight);
     return found ? { ...versionSummary(found), since } : [];
@@ -81,10 +76,11 @@ function stageSummary(
     name: stage.name,
     state,
     message,
-    label,
-    tone,
-    summary: sentence,
-    action: advice,
+    label: first.label,
+    tone: first.tone,
+    summary: first.summary,
+    action: adviceOf(first),
+    findings,
     versions,
     ...facts,
     explanation,
@@ -107,29 +103,32 @@ function versionColumn(board: Board, stages: StageSummary[]): string[] {
   );
 }
 
-/** Describes the stage, or the next version if the stage is at rest. */
-function details(
-  { tone, summary, action, explanation }: StageSummary,
-  cause: string | undefined,
-): string {
-  if (tone !== 'success' && tone !== 'neutral') {
-    return action ? `${summary} ${action}` : summary;
+/** Describes the first finding, or the next version if the stage is at rest. */
+function details({ findings: [first], explanation }: StageSummary): string {
+  if (!isAtRest(first)) {
+    return findingText(first);
   }
   const next = explanation.status === 'Released' ? '' : explanation.summary;
-  return cause ? `${summary} ${next}` : next;
+  return first.cause.message ? `${first.summary} ${next}` : next;
 }
 
-/** Lists each reason why nothing moves that the table does not give. */
-function otherCauses(stages: StageSummary[], texts: string[]): string[] {
-  const shown = [...texts];
-  const lines = stages.flatMap(({ explanation }) =>
-    explanation.causes.flatMap(({ stage, summary, action }) => {
-      if (shown.some(text => text.includes(summary))) {
-        return [];
-      }
-      shown.push(summary);
-      return `  ${stage}: ${summary} ${action}`;
-    }),
+function isAtRest({ tone }: Finding): boolean {
+  return tone === 'success' || tone === 'neutral';
+}
+
+/** Lists the findings and open requirements that the table does not give. */
+function otherFindings(stages: StageSummary[]): string[] {
+  const lines = stages.flatMap(({ name, findings, explanation }) =>
+    [
+      ...findings
+        .slice(1)
+        .filter(it => it.tone !== 'success' && it.kind !== 'allPaused')
+        .map(findingText),
+      ...explanation.causes
+        .slice(isAtRest(findings[0]) ? 1 : 0)
+        .filter(({ requirement }) => requirement)
+        .map(({ summary, action }) => `${summary} ${action}`),
+    ].map(text => `  ${name}: ${text}`),
   );
   return lines.length > 0 ? ['', 'Also:', ...lines] : [];
 }

@@ -1,11 +1,13 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
   explainStage,
+  findingsOf,
+  isProblemTone,
   namedFacts,
-  StageExplanation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
-import { readStage } from '../release/readStage';
+import { readStage, StageView } from '../release/readStage';
+import { findingText } from './findingText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
 
 export function run(
@@ -21,10 +23,11 @@ export function run(
       ({ board, stage, explanation, decision }) => ({
         ...explanation,
         ...namedFacts({ freight: boardFreight(board) }, stage),
+        findings: findingsOf(stage, board),
         decision,
       }),
     );
-    const texts = views.map(({ explanation }) => format(explanation));
+    const texts = views.map(format);
     return texts.join('\n\n') || 'The pipeline has no visible stages.';
   });
 }
@@ -44,10 +47,22 @@ function suggestions(board: Board, name: string | undefined) {
   }));
 }
 
-function format({ summary, action, causes }: StageExplanation): string {
+/** A problem of the stage comes first, even if it is about another version. */
+function format({
+  board,
+  stage,
+  explanation: { summary, action, causes },
+}: Pick<StageView, 'board' | 'stage' | 'explanation'>): string {
+  const [first] = findingsOf(stage, board);
+  const index = causes.findIndex(
+    it => it.stage === stage.name && it.finding === first.kind,
+  );
+  const isSeparate = isProblemTone(first.tone) && index > 0;
+  const others = causes.filter((_, n) => n > 0 && !(isSeparate && n === index));
   return [
+    ...(isSeparate ? [findingText(first)] : []),
     summary,
-    ...causes.slice(1).map(cause => `  Also: ${cause.summary}`),
+    ...others.map(cause => `  Also: ${cause.summary}`),
     ...(action ? [`  Next: ${action}`] : []),
   ].join('\n');
 }

@@ -44,7 +44,11 @@ export async function planChange<T>(
       : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
-  const changes = changesBetween(before, after);
+  const notifications = pass?.notifications ?? [];
+  const changes = {
+    ...changesBetween(before, after),
+    ...(notifications.length > 0 && { notifications }),
+  };
   const started = startedWork(after, changes);
   const isEdited = next !== before;
   return { before, after, now, isEdited, pass, changes, started, result };

@@ -30,6 +30,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   Artifact: model.artifactSchema,
   Board: schemas.boardSchema,
   BoardStage: schemas.boardStageSchema,
+  Finding: model.findingSchema,
   BulkPlan: schemas.bulkPlanSchema,
   Calendar: schemas.calendarSchema,
   ChangeLogEntry: schemas.changeLogEntrySchema,

@@ -78,3 +78,8 @@ export function parenthetical(text: string | undefined): string {
 export function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }
+
+/** Completes a sentence with its cause, if it has one. */
+export function withCause(text: string, cause: string | undefined): string {
+  return sentence(cause ? `${text}: ${cause}` : text);
+}

@@ -6,6 +6,8 @@ export * from './desiredState';
 export * from './environment';
 export * from './event';
 export type { Fields, Schema } from './fields';
+export * from './finding';
+export * from './findingKinds';
 export * from './freight';
 export * from './gates';
 export * from './originNote';

@@ -20,6 +20,16 @@ export const progressFields = {
       ),
       message: text.describe('The failing check, or what it waits for.'),
       advice: text.optional().describe('What to check.'),
+      check: z
+        .enum([
+          'checkRequirement',
+          'checkTargets',
+          'checkRollout',
+          'checkWorker',
+          'checkStep',
+        ])
+        .optional()
+        .describe('The kind of that action.'),
     })
     .optional()
     .describe(

@@ -12,6 +12,7 @@ import {
 } from './clearance';
 import { Condition } from './condition';
 import { CommitReading, StoredDesiredState } from './desiredState';
+import { Incident } from './finding';
 import { FreightWithStatus } from './freight';
 import { OriginNote } from './originNote';
 import { Pipeline, Stage } from './pipeline';
@@ -124,6 +125,12 @@ export interface PipelineSnapshot {
   holds: Hold[];
   /** Each stage's desired state in git. Optional. Defaults to unknown. */
   desiredStates?: StoredDesiredState[];
+  /** The findings that were notified. Without it, a pass notifies none. */
+  incidents?: Incident[];
+  /** When the backend started. Optional. Defaults to long ago. */
+  upSince?: string;
+  /** Entity refs of those who can override. Optional. Defaults to none. */
+  overrideContacts?: string[];
   /** Why origins discover no freight. Optional. Defaults to none. */
   originNotes?: OriginNote[];
   /**

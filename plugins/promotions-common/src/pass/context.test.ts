@@ -1,7 +1,8 @@
 import { aSnapshot, minutesAgo, someFreight } from '../__testUtils__/builders';
 import { StageRun } from '../model';
 import { runs } from './__testUtils__/line';
-import { aliasOf, isRunOf } from './context';
+import { aliasOf } from './context';
+import { isRunOf } from '../execution/lifecycle/isRunOf';
 
 describe('aliasOf', () => {
   const snapshot = aSnapshot([], { freight: [someFreight('f1')] });

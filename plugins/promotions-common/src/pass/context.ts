@@ -1,5 +1,5 @@
 import { Decider } from '../rules/decision';
-import { CurrentFreight, PipelineSnapshot, StageRun } from '../model';
+import { PipelineSnapshot } from '../model';
 
 /**
  * Input of one planner in a pass. Each planner gets a fresh context that
@@ -30,19 +30,5 @@ export function aliasOf(
 ): string {
   return (
     snapshot.freight.find(f => f.id === freight)?.alias ?? freight.slice(0, 7)
-  );
-}
-
-/**
- * Returns whether a run belongs to this stay. Promoting the same freight again
- * starts a new run.
- *
- * @public
- */
-export function isRunOf(run: StageRun, entry: CurrentFreight): boolean {
-  return (
-    run.stage === entry.stage &&
-    run.freight === entry.freight &&
-    run.startedAt === entry.since
   );
 }

@@ -3,6 +3,7 @@ export * from './checks';
 export * from './context';
 export * from './events';
 export * from './gates';
+export type { FindingNotification } from './incidents';
 export * from './overrideRequests';
 export * from './planPass';
 export * from './promotionName';

@@ -17,6 +17,7 @@ import { PassContext } from './context';
 import { planControlFlow } from './controlFlow';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
+import { FindingNotification, planIncidents } from './incidents';
 import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
@@ -52,7 +53,7 @@ const PLANNERS = [
 export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   extends Waking {
   changes: UntypedPassChanges;
-  /** The snapshot with the changes, and the problems of releases, applied. */
+  /** The snapshot with the changes, the problems of releases and the incidents. */
   snapshot: S;
   /** The external things that the pipeline is waiting for. */
   waits: Wait[];
@@ -60,6 +61,8 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   asks: CheckRequest[];
   /** Commit lookups to make. Their results go into a snapshot's `readings`. */
   questions: HistoryLookup[];
+  /** The findings that newly need a person. */
+  notifications?: FindingNotification[];
   /** The stages whose setup blocks their next promotion. */
   awaitingSetup?: Stage[];
 }
@@ -135,13 +138,17 @@ export function planPass<S extends PipelineSnapshot>(options: {
   }
   const { runs } = options.snapshot;
   const problems = planProblems(snapshot, { runs, watched }, now);
+  const waits = waitsOf(context(), watched);
+  const incidents = planIncidents(problems.snapshot, waits, now);
+  const recheckAt = [...problems.recheckAt, ...incidents.recheckAt];
   return {
     changes,
-    snapshot: problems.snapshot,
+    snapshot: incidents.snapshot,
+    notifications: incidents.notifications,
     ...(more
       ? { wakeAt: now.toISOString() }
-      : nextWake(context(), watched, problems.recheckAt)),
-    waits: waitsOf(context(), watched),
+      : nextWake(context(), watched, recheckAt)),
+    waits,
     asks: changes.checks.map(({ stage, freight, gate, askAgainAt }) => ({
       stage,
       freight,

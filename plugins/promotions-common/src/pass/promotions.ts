@@ -109,16 +109,3 @@ export function promotionSteps({
       )
     : promotion.steps;
 }
-
-/**
- * Sorts pending promotions in start order: by priority, then by age.
- *
- * @public
- */
-export function comparePending(a: Promotion, b: Promotion): number {
-  return (
-    b.priority - a.priority ||
-    a.createdAt.localeCompare(b.createdAt) ||
-    a.id.localeCompare(b.id)
-  );
-}

@@ -9,7 +9,7 @@ import {
   StageRun,
 } from '../model';
 import { withRuns } from './state';
-import { isRunOf } from './context';
+import { isRunOf } from '../execution/lifecycle/isRunOf';
 
 /**
  * Applies a successful promotion of freight that was already current. If the

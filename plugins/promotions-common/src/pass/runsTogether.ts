@@ -5,7 +5,7 @@ import type {
   StageRun,
   TargetState,
 } from '../model';
-import { isRunOf } from './context';
+import { isRunOf } from '../execution/lifecycle/isRunOf';
 
 /*
  * Each member of a set has its own run, so that queries about freight can

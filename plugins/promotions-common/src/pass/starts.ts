@@ -20,7 +20,7 @@ import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
 import { promotionNoun, promotionPhrase } from '../rules/rollbackMarks';
 import { promotionName } from './promotionName';
-import { comparePending } from './promotions';
+import { comparePending } from '../execution/steps/queueOrder';
 import { holdAfterRollback } from './rollback';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 

@@ -14,7 +14,7 @@ import { withRejection } from './state';
 import { automatic, changed, later, pass } from './__testUtils__/line';
 import { aTask, stageWithTasks } from './__testUtils__/tasks';
 import { applyToSnapshot, noChanges, type PassChanges } from './changes';
-import { isRunOf } from './context';
+import { isRunOf } from '../execution/lifecycle/isRunOf';
 
 const stage = stageWithTasks(
   'prod',

@@ -17,10 +17,10 @@ import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
-import { unhealthySince } from '../incidents/incidents';
 import { toMillis } from '../sql/rows';
 import { PipelineChanges } from '../types';
 import { deployments, saveDeployments } from './table';
+import { unhealthySince } from './unhealthySince';
 
 /** Maximum number of skipped freight read for a stage, oldest first. */
 export const MAX_SKIPPED_FREIGHT = 50;

@@ -1,5 +1,6 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
+  FindingNotification,
   Wait,
   TypedTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -48,8 +49,7 @@ interface Outgoing {
   begun?: Wait[];
   /** Runs that succeeded for the first time. */
   released?: StageRun[];
-  /** Notifications that are not on the timeline. */
-  alerts?: Alert[];
+  findings?: FindingNotification[];
   /**
    * Low priority: sends no signal to the frontend, and waits for a minute unless
    * the pipeline has other entries. Other pipelines' entries go first.
@@ -75,7 +75,7 @@ function rowsOf(
     entries,
     begun: startedWaits = [],
     released = [],
-    alerts = [],
+    findings = [],
     isQuiet = false,
   }: Outgoing,
   now: Date,
@@ -96,14 +96,33 @@ function rowsOf(
     is_quiet: isQuiet,
   });
   return [
-    ...entries.map(entry => row('timeline', toMessage(entry))),
+    ...entries.map(entry =>
+      row('timeline', { ...toMessage(entry), hasFindings: true }),
+    ),
     ...[
       ...approvalRequests(startedWaits, now),
       ...releaseSuccesses(released, now),
-      ...alerts,
+      ...findings.map(finding => findingAlert(finding, now)),
     ].map(alert => row('notification', { ...alert, id: newId(now) })),
     ...(isQuiet ? [] : [row('signal')]),
   ];
+}
+
+function findingAlert(
+  { stage, ...data }: FindingNotification,
+  now: Date,
+): Alert {
+  const { freight, promotionId, summary } = data.finding;
+  return {
+    at: now.toISOString(),
+    kind: 'finding',
+    actor: 'promotions',
+    stage,
+    freight: freight[0],
+    promotionId,
+    message: summary,
+    data,
+  };
 }
 
 /**

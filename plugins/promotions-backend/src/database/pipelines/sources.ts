@@ -7,7 +7,7 @@ import { fromJson, fromOptionalJson } from '../sql/rows';
 import { toCurrent } from '../stageRuns/stays';
 import { TABLES } from '../tables';
 import { freight } from '../tables/freight';
-import { promotions } from '../tables/promotions';
+import { IN_FLIGHT, promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { PipelineRow } from '../tables/pipelines';
 
@@ -18,6 +18,13 @@ export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
 const PROMOTION_COLUMNS = promotions.columns.filter(
   name => name !== 'decision',
 );
+
+/** The finished promotions of a stage that its findings depend on. */
+const LAST_PROMOTIONS = [
+  "started_at is not null or phase <> 'Aborted'",
+  'desired_state is not null',
+  "phase = 'Succeeded'",
+];
 
 /**
  * Uses a fixed number of queries for any number of pipelines.
@@ -30,19 +37,15 @@ export async function readSources(
   extra: string[][] = [],
 ) {
   const of = (table: string) => tx(table).where(keyIn(tx, 'pipeline_id', ids));
-  const latest = (table: string, instant: string) =>
-    tx(table).whereIn(
-      'id',
-      of('pipeline_stages as s').select(
-        tx(`${table} as t`)
-          .whereRaw('t.pipeline_id = s.pipeline_id and t.stage = s.stage')
-          .whereNotNull(`t.${instant}`)
-          .orderBy(`t.${instant}`, 'desc')
-          .orderBy('t.id', 'desc')
-          .limit(1)
-          .select('t.id')
-          .as('id'),
-      ),
+  const lastToEnd = (which: string) =>
+    of('pipeline_stages as s').select(
+      tx('promotions as p')
+        .whereRaw('p.pipeline_id = s.pipeline_id and p.stage = s.stage')
+        .whereRaw(`p.finished_at is not null and (${which})`)
+        .orderByRaw('p.finished_at desc, p.id desc')
+        .limit(1)
+        .select('p.id')
+        .as('id'),
     );
   const rows = await tx<PipelineRow>('pipelines')
     .where(keyIn(tx, 'id', ids))
@@ -53,19 +56,26 @@ export async function readSources(
   const targets = byPipeline(await of('target_states'));
   const desired = byPipeline(await of('desired_states'));
   const waits = byPipeline(await of('waits'));
-  const runs = byPipeline(await latest('stage_runs', 'started_at'));
-  const running = byPipeline(
-    await of('promotions')
-      .whereRaw("phase = 'Running'")
-      .select(PROMOTION_COLUMNS),
+  const holds = byPipeline(await of('holds'));
+  const runs = byPipeline(
+    await tx('stays as s')
+      .joinRaw(
+        'join stage_runs as r on r.pipeline_id = s.pipeline_id and r.stage = s.stage and r.started_at = s.since and r.freight_id = s.freight_id',
+      )
+      .where(keyIn(tx, 's.pipeline_id', ids))
+      .whereRaw('s.is_current')
+      .select('r.*'),
   );
-  const stalled = byPipeline(
-    await of('promotions')
-      .whereRaw("phase = 'Pending' and problem is not null")
+  const relevant = byPipeline(
+    await tx('promotions')
+      .whereIn(
+        'id',
+        tx.union([
+          of('promotions').whereRaw(IN_FLIGHT).select('id'),
+          ...LAST_PROMOTIONS.map(lastToEnd),
+        ]),
+      )
       .select(PROMOTION_COLUMNS),
-  );
-  const ended = byPipeline(
-    await latest('promotions', 'finished_at').select(PROMOTION_COLUMNS),
   );
   const sources = rows.map(({ id, ...row }) => ({
     id,
@@ -78,25 +88,24 @@ export async function readSources(
     conditions: TABLES.conditions.fromRows(conditions(id)),
     targets: TABLES.targets.fromRows(targets(id)),
     desiredStates: TABLES.desiredStates.fromRows(desired(id)),
-    asked: TABLES.waits
+    waits: TABLES.waits
       .fromRows(waits(id))
       .filter(({ kind }) => kind === 'approval'),
+    holds: TABLES.holds.fromRows(holds(id)),
     runs: TABLES.runs.fromRows(runs(id)),
-    running: promotions.fromRows(running(id)),
-    stalledRequests: promotions.fromRows(stalled(id)),
-    ended: promotions.fromRows(ended(id)),
+    promotions: promotions.fromRows(relevant(id)),
   }));
   const named = sources.flatMap(source => {
     const all = [
       ...source.current,
-      ...source.asked,
-      ...source.running,
+      ...source.waits,
+      ...source.promotions.filter(({ phase }) => phase === 'Running'),
       ...source.desiredStates,
     ].flatMap(item => item.freight);
     const reported = source.targets
       .flatMap(state => [state, ...(state.reports ?? [])])
       .flatMap(report => report.running ?? report.freight ?? []);
-    const replaced = source.ended.flatMap(rolledBackBy);
+    const replaced = source.promotions.flatMap(rolledBackBy);
     const wanted = extra.flatMap(([id, item]) =>
       id === source.id ? item : [],
     );

@@ -26,8 +26,6 @@ import { saveTasks } from '../stageRuns/tasks';
 import { lockLinks, wakePipelines } from '../pipelines/pipelineLinks';
 import { appendTimeline } from '../history/timeline';
 import { appendTransitions } from '../conditions/transitions';
-import { alertsOf } from '../incidents/alerts';
-import { saveIncidents } from '../incidents/incidents';
 import { saveWaits } from '../gates/waits';
 import { changesVersions } from '../conditions/watchRevision';
 import { PipelineRow } from '../tables/pipelines';
@@ -167,13 +165,17 @@ async function writeChanges(
       ? after
       : [],
   );
-  const opened = changes.incidents
-    ? await saveIncidents(tx, id, changes.incidents, now)
-    : [];
-  const alerts = alertsOf(changes, opened, now);
   await writeOutbox(
     tx,
-    [{ pipelineId: id, entries, begun: startedWaits, released, alerts }],
+    [
+      {
+        pipelineId: id,
+        entries,
+        begun: startedWaits,
+        released,
+        findings: changes.notifications,
+      },
+    ],
     now,
   );
 }

@@ -5,7 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   finalStages,
-  incidentChanges,
   PipelineSnapshot,
   Wait,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -52,34 +51,17 @@ export function changesBetween(
   ];
   const stored = new Set(before.planParts);
   const planParts = after.planParts?.filter(part => !stored.has(part)) ?? [];
-  const incidents = incidentChanges(
-    before,
-    after,
-    observedStages(after, changes),
-  );
-  const hasIncidents = incidents.started.length + incidents.ended.length > 0;
   return {
     ...changes,
-    ...(hasIncidents && { incidents }),
     ...(planParts.length > 0 && { planParts }),
     ...(stages.length > 0 && {
       moved: { entityRef: after.entityRef, stages },
     }),
-    ...((changes.runs || hasIncidents) && {
+    ...(changes.runs && {
       finalStages: finalStages(after.pipeline),
     }),
     ...(after.appended && { appended: after.appended }),
   };
-}
-
-/** Returns the stages in which a change can start or end an incident. */
-function observedStages({ pipeline }: StoredState, changes: TableChanges) {
-  const { conditions, targets, desiredStates, runs, promotions } = changes;
-  const names = [conditions, targets, desiredStates, runs, promotions].flatMap(
-    (list: Changed<{ stage: string }>[] = []) =>
-      list.map(({ before, after }) => (after ?? before)?.stage),
-  );
-  return pipeline.stages.filter(({ name }) => names.includes(name));
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   verifications,
 } from './freightStatus';
 import { holds } from './holds';
+import { incidents } from './incidents';
 import { locks } from './locks';
 import { overrides } from './overrides';
 import { promotions } from './promotions';
@@ -33,6 +34,7 @@ const FACTS = {
   conditions,
   desiredStates,
   holds,
+  incidents,
   overrides,
   taskAuthorizations,
 };

@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   Appended,
-  IncidentChanges,
+  FindingNotification,
   PromotionFacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
@@ -31,11 +31,10 @@ export interface PipelineChanges extends TableChanges {
    * wait for them are woken.
    */
   moved?: { entityRef: string; stages: string[] };
-  /**
-   * The pipeline's final stages. Set together with `runs` or `incidents`.
-   */
+  /** The pipeline's final stages. Set together with `runs`. */
   finalStages?: string[];
-  incidents?: IncidentChanges;
+  /** The findings that newly need a person. */
+  notifications?: FindingNotification[];
   forgeReports?: ForgeReports;
   /** Plans that new approvals, overrides and requests refer to. */
   planParts?: StoredPlanPart[];

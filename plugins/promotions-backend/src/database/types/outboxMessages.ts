@@ -1,6 +1,7 @@
 import {
   ByKind,
   EntryFields,
+  FindingNotification,
   TimelineData,
   TimelineKind,
   TypedTimelineEntry,
@@ -37,7 +38,9 @@ export type ForwardedData = {
 /** The data of each kind of message that is not on the timeline. */
 interface AlertData {
   'approval.asked': undefined;
+  finding: Omit<FindingNotification, 'stage'>;
   'release.succeeded': undefined;
+  // Only versions before 1.2 write these four.
   'stage.drifted': undefined;
   'stage.rolledBack': undefined;
   'stage.stalled': undefined;
@@ -51,7 +54,10 @@ export type Alert = EntryFields & ByKind<AlertData>;
 export type TimelineMessage = { id: string } & EntryFields &
   ByKind<ForwardedData>;
 
-export type OutboxMessage = TimelineMessage | ({ id: string } & Alert);
+export type OutboxMessage = (TimelineMessage | ({ id: string } & Alert)) & {
+  /** Set if its writer notifies problems as findings, in separate messages. */
+  hasFindings?: true;
+};
 
 type MessageData = ForwardedData & AlertData;
 

@@ -59,6 +59,8 @@ export interface ConfiguredRules {
   contacts?: Contacts;
   /** See `PipelineSnapshot.pausedSince`. */
   pausedSince?: string;
+  /** When this backend started. */
+  upSince?: string;
 }
 
 /** Entity refs of the groups and users who are known to have a permission. */
@@ -162,6 +164,8 @@ export async function withRules(
       .map(step => step.uses),
     ...(configured.pausedSince && { pausedSince: configured.pausedSince }),
     releaseDefaults: configured.releases,
+    upSince: configured.upSince,
+    overrideContacts: configured.contacts?.override,
     autoPromotion: byStage('autoPromotion'),
     autoRollback: byStage('autoRollback'),
     mandatoryGates,

@@ -13,14 +13,11 @@ import {
   actualVersionIn,
   AUTOMATION_PAUSED,
   changeLimit,
-  comparePending,
   createDecider,
   describeRollbackByHand,
-  desiredStateViews,
   withoutFileContents,
   hasAutoPromotion,
   hasPromotionEnded,
-  healthTypes,
   instantName,
   isControlFlow,
   isObsolete,
@@ -29,14 +26,15 @@ import {
   localRequirementMessage,
   memberDecisions,
   overridesInForce,
-  overwrittenFreight,
   releaseOutcome,
   releaseRun,
   requestFor,
   requireAllFreight,
   returnsTo,
   selectCandidates,
+  stageFacts,
   stageFailures,
+  stageFindings,
   stageGates,
   suggestFreight,
   suggestRollback,
@@ -63,7 +61,6 @@ export function buildStage(options: {
   const { hidden } = viewer;
   const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === stage.name);
-  const promotions = inStage(snapshot.promotions);
   const run = inStage(snapshot.runs).sort((a, b) =>
     b.startedAt.localeCompare(a.startedAt),
   )[0];
@@ -78,35 +75,37 @@ export function buildStage(options: {
       rollback: rollbackByHand(snapshot, promotion),
     }),
   });
-  const [running] = promotions.filter(p => p.phase === 'Running');
-  const [last] = promotions.filter(hasPromotionEnded).sort(byEnd);
-  const waitingSteps = (snapshot.activeSteps ?? [])
-    .filter(({ work, waitingFor }) => work.id === running?.id && waitingFor)
-    .map(({ waitingFor, message }) => ({ waitingFor, message }));
+  const [last] = inStage(snapshot.promotions)
+    .filter(hasPromotionEnded)
+    .sort(byEnd);
+  const facts = stageFacts(snapshot, stage);
+  const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const queue = promotions
-    .filter(p => p.phase === 'Pending')
-    .sort(comparePending);
   const obsolete = queue.filter(p => isObsolete(snapshot, p, now));
-  const overwritten = overwrittenFreight(stage, snapshot.current, id =>
-    snapshot.freight.find(item => item.id === id),
-  );
-  const desired = desiredStateViews(snapshot, stage);
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
+  const rollback = controlFlow
+    ? undefined
+    : suggestRollback({ snapshot, stage, now, actor: viewer.ref });
+  const autoPromotion = controlFlow
+    ? passingView({ snapshot, stage, now, hidden })
+    : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
   return {
     name: stage.name,
     description: stage.description,
     labels: stage.labels,
     ...environmentOf(snapshot, stage),
     controlFlow,
+    findings: stageFindings(
+      { ...facts, rollback, suggestion, autoPromotion },
+      now,
+    ),
     requests: stage.freight,
     upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
-    targets: stage.targets.map(target => ({
+    targets: facts.targets.map(target => ({
       ...target,
-      state: inStage(snapshot.targets).find(s => s.target === target.name),
       facts: targetFacts(snapshot, { stage, target: target.name }, desired),
     })),
     ...(desired.length > 0 && {
@@ -116,36 +115,26 @@ export function buildStage(options: {
     gates: gatesOf(snapshot, stage),
     freezes: of(snapshot.freezes, stage) ?? [],
     actual: actualVersionIn(snapshot, stage),
-    current: inStage(snapshot.current),
+    current,
     ...(overwritten.length > 0 && { overwritten }),
     ...unverifiedOf(snapshot, stage),
     run,
     ...(run && { rerunnable: rerunnablePhases(snapshot, run) }),
     tasks: snapshot.tasks.filter(task => task.runId === run?.id),
-    conditions: inStage(snapshot.conditions),
-    healthy: healthTypes(
-      stage,
-      inStage(snapshot.current).flatMap(
-        ({ healthChecks = [] }) => healthChecks,
-      ),
-    ),
-    promotion: running && withOutcome(running),
+    conditions: facts.conditions,
+    healthy: facts.healthy,
+    promotion: facts.promotion && withOutcome(facts.promotion),
     ...(waitingSteps.length > 0 && { waitingSteps }),
     queue: queue.map(withOutcome),
     ...(obsolete.length > 0 && { obsolete: obsolete.map(({ id }) => id) }),
     lastPromotion: last && withOutcome(last),
     ...(asks.length > 0 && { asks }),
-    autoPromotion: controlFlow
-      ? passingView({ snapshot, stage, now, hidden })
-      : autoPromotionView({ snapshot, stage, now, hidden }, suggestion),
+    autoPromotion,
     autoRollback: autoRollbackView(snapshot, stage, controlFlow),
-    holds: inStage(snapshot.holds),
+    holds: facts.holds,
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
-    ...(!controlFlow && {
-      rollback: suggestRollback({ snapshot, stage, now, actor: viewer.ref }),
-      ...failuresOf(snapshot, stage),
-    }),
+    ...(!controlFlow && { rollback, ...failuresOf(snapshot, stage) }),
     permissions: allowed,
   };
 }

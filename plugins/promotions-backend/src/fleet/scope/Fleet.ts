@@ -45,7 +45,10 @@ export class Fleet {
   constructor(
     readonly database: Database,
     readonly environments: EnvironmentCache,
-    private readonly configured: { freezes: readonly Freeze[] },
+    private readonly configured: Pick<RowRules, 'releases'> & {
+      freezes: readonly Freeze[];
+    },
+    private readonly now = () => new Date(),
   ) {
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
@@ -154,7 +157,8 @@ export class Fleet {
     const freezes = (await this.freezes()).map(freeze =>
       ruleWithCurrentNames(environments, freeze),
     );
-    return { environments, freezes };
+    const { releases } = this.configured;
+    return { environments, freezes, releases, now: this.now };
   }
 
   async #rebuild(ids: string[]) {

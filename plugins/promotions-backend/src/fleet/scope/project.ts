@@ -6,17 +6,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersionIn,
-  healthTypes,
+  draftFindings,
+  FactSource,
   heldName,
   holdsExactly,
-  isControlFlow,
-  latestPromotion,
-  overwrittenFreight,
+  matrixFields,
   rolledBackBy,
   rulesForEntity,
-  stageSituation,
-  stageState,
-  unhealthyCondition,
+  stageFacts,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
@@ -30,8 +27,8 @@ import {
 } from '../../database/fleet/types';
 import { normalizeText, facetsOf } from './facets';
 
-/** Increment when rows, facets or `stageState` change, to rebuild all rows. */
-export const PROJECTION_VERSION = 11;
+/** Increment when rows, facets or findings change, to rebuild all rows. */
+export const PROJECTION_VERSION = 12;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -40,12 +37,15 @@ const SORT_LAST = '~';
 export interface RowRules {
   environments: Environments;
   freezes: Freeze[];
+  releases?: FactSource['releaseDefaults'];
+  /** A pass changes the revision when time alone changes a finding. */
+  now(): Date;
 }
 
 /** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
   source: RowSource,
-  { environments, freezes }: RowRules,
+  { environments, freezes, releases, now }: RowRules,
 ): Projected {
   const { id, revision, entityRef, entity, pipeline: document } = source;
   if (source.state === 'Archived') {
@@ -72,7 +72,15 @@ export function project(
     tags: (entity.metadata?.tags ?? []).map(normalizeText),
     broken: source.state === 'Broken',
     stages: upstreamFirst(stages).map(stage => ({
-      ...projectStage(source, stage),
+      ...projectStage(
+        {
+          ...source,
+          pipeline: { ...document!, stages },
+          releaseDefaults: releases,
+        },
+        stage,
+        now(),
+      ),
       freezes: rulesOf(stage).freezes.map(freeze => freeze.id),
     })),
   };
@@ -101,63 +109,41 @@ export function project(
   };
 }
 
-function projectStage(source: RowSource, stage: Stage): FleetStage {
+function projectStage(
+  source: RowSource & FactSource,
+  stage: Stage,
+  now: Date,
+): FleetStage {
   const { name, labels, environment } = stage;
-  const inStage = <T extends { stage: string }>(items: T[]) =>
-    items.filter(item => item.stage === name);
   const named = (ids: string[]) =>
     source.freight
       .filter(({ id }) => ids.includes(id))
       .sort((a, b) => a.newer - b.newer)
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
-  const overwritten = overwrittenFreight(stage, source.current, id =>
-    source.freight.find(item => item.id === id),
-  );
-  const current = inStage(source.current).filter(
+  const facts = stageFacts(source, stage);
+  const findings = draftFindings(facts, now);
+  const fields = matrixFields(findings);
+  const { promotion, lastSuccess, overwritten, awaitingApproval } = facts;
+  const current = facts.current.filter(
     ({ freight }) => !overwritten.includes(freight),
   );
-  const [promotion] = inStage(source.running);
-  const facts = {
-    controlFlow: isControlFlow(stage),
-    healthy: healthTypes(
-      stage,
-      current.flatMap(({ healthChecks = [] }) => healthChecks),
-    ),
-    current,
-    desired: inStage(source.desiredStates),
-    promotion,
-    queue: inStage(source.stalledRequests),
-    lastPromotion: inStage(source.ended)[0],
-    run: inStage(source.runs)[0],
-    conditions: inStage(source.conditions),
-    targets: stage.targets.map(target => ({
-      ...target,
-      state: inStage(source.targets).find(item => item.target === target.name),
-    })),
-  };
-  const [state] = stageState(facts);
-  const situation = stageSituation(facts).name;
-  const last = promotion ? undefined : latestPromotion(facts);
-  const replaced = last?.phase === 'Succeeded' ? rolledBackBy(last) : [];
+  const replaced =
+    fields.rolledBack && lastSuccess ? rolledBackBy(lastSuccess) : [];
   const inGit = unpromotedInGit(facts);
   const actual = actualVersionIn(source, stage);
   const promoted = current.map(({ freight }) => freight);
-  const hidesFailingHealth =
-    state !== 'unhealthy' &&
-    !facts.controlFlow &&
-    unhealthyCondition(facts) !== undefined;
   return {
     name,
     labels,
     environment,
-    state,
-    ...(situation !== state && { situation }),
-    rolledBack: replaced.length > 0 || undefined,
+    ...fields,
+    findings: findings
+      .filter((it, n) => n === 0 || (it.needs !== 'nobody' && !it.detailOf))
+      .map(({ kind, tone, needs, since }) => ({ kind, tone, needs, since })),
     rolledBackFrom:
       named(replaced)
         .map(({ version }) => version)
         .join(', ') || undefined,
-    unhealthy: hidesFailingHealth || undefined,
     current: current.flatMap(({ freight, origin, since }) =>
       source.freight
         .filter(({ id }) => id === freight)
@@ -181,7 +167,7 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
       }),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
-    waiting: named(inStage(source.asked).flatMap(({ freight }) => freight)),
+    waiting: named(awaitingApproval),
   };
 }
 

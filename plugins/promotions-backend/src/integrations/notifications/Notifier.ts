@@ -7,7 +7,7 @@ import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
-import { OutboxMessage, dataOf } from '../../database/types/outboxMessages';
+import { OutboxMessage } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
   audiences: Audience[];
@@ -26,16 +26,7 @@ export interface NotifierOptions {
   ) => Promise<PendingApproval | undefined>;
 }
 
-/** Kinds that need the promotion to determine their recipients or freight. */
-const WITH_PROMOTION: NotificationKind[] = [
-  'promotion-ended',
-  'stage-failed',
-  'stage-unhealthy',
-  'stage-stalled',
-  'rolled-back',
-];
-
-/** Sends notifications for timeline entries. */
+/** Sends notifications for findings and timeline entries. */
 export class Notifier {
   readonly #kinds: ReadonlySet<NotificationKind>;
 
@@ -101,11 +92,9 @@ export class Notifier {
     const { kind: entryKind, stage, freight, promotionId } = entry;
     const { store, findPendingApproval } = this.options;
     const found = freight && (await store.getFreight(id, freight));
-    const promoted =
-      promotionId &&
-      (WITH_PROMOTION.includes(kind) || entryKind === 'promotion.planChanged')
-        ? await store.getPromotion(promotionId)
-        : undefined;
+    const promoted = promotionId
+      ? await store.getPromotion(promotionId)
+      : undefined;
     const promotion = promoted?.promotion;
     const followed =
       kind === 'promotion-ended' && promotion
@@ -116,12 +105,10 @@ export class Notifier {
     const isReported =
       run?.state === 'Succeeded' && run.promotionId !== promotionId;
     const approval =
-      kind === 'approval-wanted' && stage && freight
+      entryKind === 'approval.asked' && stage && freight
         ? await findPendingApproval(id, stage, freight)
         : undefined;
-    // The freight that fails in a stage may be only a part of its promotion.
-    const set = dataOf(entry, 'stage.failed', 'rollback.refused')?.members;
-    const ids = set ?? (kind !== 'stage-failed' && promotion?.freight);
+    const ids = promotion?.freight;
     const members =
       ids && ids.length > 1
         ? await Promise.all(ids.map(each => store.getFreight(id, each)))

@@ -1,60 +1,70 @@
-import { OutboxMessage } from '../../database/types/outboxMessages';
+import {
+  FindingKind,
+  NotificationKind,
+  released,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
 
-/** Each kind is a notification topic that users can turn off. */
-export const NOTIFICATION_KINDS = [
-  'approval-wanted',
-  'promotion-ended',
-  'stage-failed',
-  'stage-unhealthy',
-  'stage-stalled',
-  'rolled-back',
-  'pipeline-message',
-  'document-broken',
-  'changed-outside',
-  'drift',
-] as const;
+export {
+  NOTIFICATION_KINDS,
+  type NotificationKind,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
-export type NotificationKind = (typeof NOTIFICATION_KINDS)[number];
+type ByMessage<T> = Partial<Record<OutboxMessage['kind'], T>>;
 
-const KINDS: Partial<Record<OutboxMessage['kind'], NotificationKind>> = {
+/** Requests, news and the messages of steps. Problems are findings. */
+const EVENT_KINDS: ByMessage<NotificationKind> = {
   'approval.asked': 'approval-wanted',
   'promotion.planChanged': 'approval-wanted',
   'promotion.succeeded': 'promotion-ended',
-  'promotion.failed': 'promotion-ended',
-  'promotion.errored': 'promotion-ended',
   'promotion.aborted': 'promotion-ended',
   'release.succeeded': 'promotion-ended',
-  'stage.failed': 'stage-failed',
-  'rollback.refused': 'rolled-back',
   'step.notified': 'pipeline-message',
   'document.broken': 'document-broken',
-  'stage.drifted': 'drift',
-  'stage.unhealthy': 'stage-unhealthy',
-  'stage.stalled': 'stage-stalled',
-  'stage.rolledBack': 'rolled-back',
+};
+
+/** The messages with which versions before 1.2 notified of a finding. */
+const EARLIER_KINDS: ByMessage<FindingKind> = {
+  'promotion.failed': 'promotionFailed',
+  'promotion.errored': 'promotionFailed',
+  'rollback.refused': 'rollbackRefused',
+  'stage.changedOutside': 'changedOutside',
+  'stage.drifted': 'drifted',
+  'stage.failed': 'verificationFailed',
+  'stage.rolledBack': 'rolledBack',
+  'stage.stalled': 'stalled',
+  'stage.unhealthy': 'unhealthy',
 };
 
 /** Returns the notification kind for an outbox message, if any. */
-export function notificationKind({
-  kind,
-  data,
-  actor,
-  freight,
-}: OutboxMessage): NotificationKind | undefined {
+export function notificationKind(
+  message: OutboxMessage,
+): NotificationKind | undefined {
+  const { kind, data, actor } = message;
+  const finding = findingKindOf(message);
+  if (finding) {
+    return released({ kind: finding, needs: 'owners' }).notification;
+  }
   if (kind === 'promotion.succeeded' && actor.startsWith('policy:')) {
     // No user requested this promotion.
     return undefined;
   }
-  if (kind === 'stage.failed' && data?.members && data.members[0] !== freight) {
-    // A set fails as a whole, so notify only for its first member.
-    return undefined;
-  }
-  if (kind === 'stage.changedOutside') {
-    // Other entries are earlier commits, or put the promoted version back.
-    return data?.replaced && !data.repeated ? 'changed-outside' : undefined;
-  }
   if (kind === 'promotion.created' && data?.rollbackOf !== undefined) {
     return 'rolled-back';
   }
-  return KINDS[kind];
+  return EVENT_KINDS[kind];
+}
+
+/** Returns the kind of the finding that an outbox message notifies of, if any. */
+export function findingKindOf(message: OutboxMessage): FindingKind | undefined {
+  const { kind, data, freight, hasFindings } = message;
+  const isSilent =
+    hasFindings ||
+    (kind === 'stage.failed' && data?.members && data.members[0] !== freight) ||
+    (kind === 'stage.changedOutside' && (!data?.replaced || data.repeated));
+  const state = dataOf(message, 'stage.failed')?.state;
+  return (
+    dataOf(message, 'finding')?.finding.kind ??
+    (isSilent ? undefined : state ?? EARLIER_KINDS[kind])
+  );
 }

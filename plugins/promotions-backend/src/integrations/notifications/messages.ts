@@ -1,167 +1,72 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
-  DocumentStatus,
   Freight,
   PipelineName,
   Promotion,
-  StageRun,
-  StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  ACTIONS,
   localRequirementMessage,
   memberName,
   personName,
-  sentence,
   setName,
+  supersededBy,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
-import { PendingApproval } from '../../engine/approvals/pendingApproval';
+import { Draft, promoter, Subject, toOwners, users, versionOf } from './Draft';
 import { withoutTags } from './escape';
-import { NotificationKind } from './kinds';
-import { decisionLink, promotionLink, stageLink } from './links';
+import { findingDraft } from './findingMessages';
+import { findingKindOf, NotificationKind } from './kinds';
+import { decisionLink, promotionLink } from './links';
 import {
-  approvalText,
-  autoRollbackText,
-  bodyOf,
-  brokenDocumentText,
-  confirmationText,
-  changedOutsideText,
+  approvalTitle,
+  autoRollbackTitle,
+  BROKEN_DOCUMENT,
+  confirmationTitle,
   documentErrorsText,
-  driftText,
   fitTitle,
   MAX_NAME_LENGTH,
-  notRolledBackText,
-  overrideText,
-  promotionEndedText,
-  rolledBackText,
-  stageFailedText,
-  stalledText,
-  stepApprovalText,
-  stepText,
-  Text,
-  unhealthyText,
+  overrideTitle,
+  promotionEndedTitle,
+  stepApprovalTitle,
+  stepTitle,
+  TitleTemplate,
 } from './texts';
-import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
-
-/** The data that a notification is built from. */
-export interface Subject {
-  kind: NotificationKind;
-  entry: OutboxMessage;
-  pipeline: PipelineName;
-  /** The current state of the pipeline document. */
-  document?: DocumentStatus;
-  /** Display name of the freight. */
-  version?: string;
-  /** The freight, followed by the rest of its set. */
-  members?: Freight[];
-  promotion?: Promotion;
-  steps?: StepRecord[];
-  /** The stage run that followed the promotion. */
-  run?: StageRun;
-  approval?: PendingApproval;
-  environmentOwners?: string[];
-}
-
-interface Draft {
-  to: string[];
-  except?: string[];
-  text: Text;
-  /** The cause, shown in the description. */
-  why: string;
-  link: string;
-  severity: NonNullable<NotificationSendOptions['payload']['severity']>;
-  scope: string[];
-}
 
 /** Covers waits that no step declares, such as for checks before a merge. */
 const LONG_PROMOTION_MS = 60_000;
 
-const SEVERITY_BY_PHASE: Partial<
-  Record<Promotion['phase'], Draft['severity']>
-> = {
-  Succeeded: 'low',
-  Aborted: 'normal',
-};
-
-const DRAFT_BUILDERS: Record<
-  NotificationKind,
-  (subject: Subject) => Draft | undefined
+const EVENT_DRAFTS: Partial<
+  Record<NotificationKind, (subject: Subject) => Draft | undefined>
 > = {
   'approval-wanted': subject =>
     subject.entry.kind === 'promotion.planChanged'
       ? planChanged(subject)
       : overrideRequested(subject) ?? approvalRequested(subject),
   'promotion-ended': promotionEnded,
-  'stage-failed': subject => ({
-    ...toOwners(subject),
-    to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
-    text: textOf(
-      stageFailedText(
-        dataOf(subject.entry, 'stage.failed')?.state,
-        subject.promotion,
-      ),
-      subject,
-    ),
-    // The entry's message starts with the general title for a single member.
-    why: bodyOf(
-      {
-        title: stageFailedText()(versionOf(subject), subject.entry.stage).title,
-      },
-      subject.entry.message,
-    ),
-    severity: 'high',
-  }),
-  'stage-unhealthy': subject => ({
-    ...toOwners(subject),
-    to: [
-      subject.pipeline.entityRef,
-      ...promoter(subject.promotion),
-      ...(subject.environmentOwners ?? []),
-    ],
-    text: textOf(unhealthyText(subject.promotion), subject),
-    why: subject.entry.message && sentence(subject.entry.message),
-    severity: 'high',
-  }),
-  'stage-stalled': subject => ({
-    ...toOwners(subject),
-    to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
-    text: textOf(stalledText(subject.promotion), subject),
-    severity: 'normal',
-  }),
-  'rolled-back': subject =>
-    subject.entry.kind === 'stage.rolledBack'
-      ? rolledBackByUser(subject)
-      : rolledBackByPolicy(subject),
+  'rolled-back': autoRollbackRequested,
   'pipeline-message': stepMessage,
   'document-broken': documentBroken,
-  'changed-outside': subject => ({
-    ...toOwners(subject),
-    text: changedOutsideText(
-      subject.entry.stage,
-      dataOf(subject.entry, 'stage.changedOutside'),
-    ),
-    severity: 'high',
-    scope: [subject.pipeline.id, `${subject.entry.stage}`],
-  }),
-  drift: subject => ({
-    ...toOwners(subject),
-    text: textOf(driftText, subject),
-    why: sentence(subject.entry.message),
-    severity: 'normal',
-    scope: [subject.pipeline.id, `${subject.entry.stage}`],
-  }),
 };
 
 /** Builds the notification, or returns undefined if it has no recipients. */
 export function messageFor(
   subject: Subject,
 ): NotificationSendOptions | undefined {
-  const draft = DRAFT_BUILDERS[subject.kind](subject);
+  const draft = findingKindOf(subject.entry)
+    ? findingDraft(subject)
+    : EVENT_DRAFTS[subject.kind]?.(subject);
   if (!draft) {
     return undefined;
   }
-  const { to, except = [], text, why, scope, ...payload } = draft;
+  const { to, except = [], title, body, scope, ...payload } = draft;
+  const fullTitle = `${titleOf(subject.pipeline)}: ${title}`;
+  const shortTitle = fitTitle(fullTitle);
+  const description = [shortTitle !== fullTitle && title, ...body]
+    .filter(Boolean)
+    .join(' ');
   // A target can report an outside change before its commit is found in git.
   const group = subject.kind === 'drift' ? 'changed-outside' : subject.kind;
   const recipients = [...new Set(to)].filter(ref => !except.includes(ref));
@@ -175,8 +80,8 @@ export function messageFor(
         },
         payload: {
           ...payload,
-          title: fitTitle(`${titleOf(subject.pipeline)}: ${text.title}`),
-          description: withoutTags(withoutBackticks(bodyOf(text, why))),
+          title: shortTitle,
+          description: withoutTags(withoutBackticks(description)),
           topic: subject.kind,
           // A notification with the same scope replaces the earlier one.
           scope: [group, ...scope].join(':'),
@@ -196,10 +101,10 @@ function approvalRequested(subject: Subject): Draft | undefined {
       return people.length > 0 ? people : [pipeline.entityRef];
     }),
     except: approval.except,
-    text: approval.step
-      ? textOf(stepApprovalText(approval.promotion), subject)
-      : textOf(approvalText(approval.promotion), subject, firstWithOthers),
-    why: [
+    title: approval.step
+      ? titleFor(stepApprovalTitle(approval.promotion), subject)
+      : titleFor(approvalTitle(approval.promotion), subject, firstWithOthers),
+    body: [
       approval.step?.message,
       !approval.step &&
         members.length > 1 &&
@@ -208,9 +113,8 @@ function approvalRequested(subject: Subject): Draft | undefined {
         )} only. Its approval also counts with other versions of the rest, or without them.`,
       approval.promotion && requested(approval.promotion),
       ...approval.requirements.map(({ message }) => message),
-    ]
-      .filter(Boolean)
-      .join(' '),
+      ACTIONS.approve,
+    ],
     link: decisionLink(pipeline.id, entry.stage, entry.freight),
     severity: 'normal',
     scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
@@ -234,39 +138,27 @@ function overrideRequested(subject: Subject): Draft | undefined {
   return {
     to: [...override.contacts, ...(toApprovers?.to ?? [])],
     except: users([promotion.requestedBy]),
-    text: textOf(overrideText(promotion, requirements.length > 0), subject),
-    why: [
+    title: titleFor(overrideTitle(promotion, requirements.length > 0), subject),
+    body: [
       requested(promotion),
       ...[...override.requirements, ...requirements].map(
         localRequirementMessage,
       ),
-    ].join(' '),
+      ACTIONS.review,
+    ],
     link: decisionLink(pipeline.id, entry.stage, promotion.freight[0]),
     severity: 'high',
     scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
   };
 }
 
-function rolledBackByPolicy(subject: Subject): Draft {
-  const isRefused = subject.entry.kind === 'rollback.refused';
-  return {
-    ...toOwners(subject),
-    text: textOf(
-      isRefused ? notRolledBackText : autoRollbackText(subject.promotion),
-      subject,
-    ),
-    severity: 'high',
-  };
-}
-
-/** Notifies the owners, except the user who rolled back. */
-function rolledBackByUser(subject: Subject): Draft {
+/** The findings of the rollback follow, such as a pull request to merge. */
+function autoRollbackRequested(subject: Subject): Draft {
   const { entry, promotion } = subject;
   return {
     ...toOwners(subject),
-    except: users([entry.actor]),
-    text: textOf(rolledBackText, subject),
-    why: promotion ? requested(promotion) : '',
+    title: titleFor(autoRollbackTitle(promotion), subject),
+    body: [entry.message, !promotion?.startedAt && promotion?.message],
     severity: 'high',
   };
 }
@@ -279,7 +171,7 @@ function planChanged(subject: Subject): Draft | undefined {
     ? {
         ...toOwners(subject),
         to: [requester],
-        text: textOf(confirmationText(promotion), subject),
+        title: titleFor(confirmationTitle(promotion), subject),
         severity: 'normal',
         scope: [promotion.id],
       }
@@ -290,10 +182,15 @@ function planChanged(subject: Subject): Draft | undefined {
 function stepMessage(subject: Subject): Draft {
   const { entry, pipeline } = subject;
   const { to, key, severity, set } = dataOf(entry, 'step.notified') ?? {};
+  const version = set ?? versionOf(subject);
   return {
     ...toOwners(subject),
     to: to?.split(' ') ?? [pipeline.entityRef],
-    text: stepText(set ?? versionOf(subject), entry.stage),
+    title: stepTitle(version, entry.stage),
+    body: [
+      entry.message,
+      version.length > MAX_NAME_LENGTH && `It has ${version}.`,
+    ],
     severity: severity ?? 'normal',
     scope: [pipeline.id, key ?? entry.id],
   };
@@ -305,8 +202,11 @@ function documentBroken(subject: Subject): Draft | undefined {
   return document?.state === 'Broken' && !isTransientFailure(document.errors)
     ? {
         ...toOwners(subject),
-        text: brokenDocumentText(document.inForceSince !== undefined),
-        why: documentErrorsText(document.errors),
+        title: BROKEN_DOCUMENT.title,
+        body: [
+          documentErrorsText(document.errors),
+          BROKEN_DOCUMENT[document.inForceSince ? 'withValid' : 'withoutValid'],
+        ],
         severity: 'high',
         scope: [pipeline.id],
       }
@@ -320,12 +220,16 @@ function requested({ requestedBy, reason }: Promotion): string {
 }
 
 /**
- * Notifies the requester, or the owners if an automatic promotion failed.
+ * Notifies the requester, or the owners if an automatic promotion was aborted.
  * Success is reported only after the stage run has also succeeded.
  */
 function promotionEnded(subject: Subject): Draft | undefined {
   const { promotion, entry, run } = subject;
-  if (!promotion) {
+  // If it may have changed the stage, it is a finding.
+  if (
+    !promotion ||
+    (entry.hasFindings && promotion.desiredState && !supersededBy(promotion))
+  ) {
     return undefined;
   }
   const succeeded = promotion.phase === 'Succeeded';
@@ -340,10 +244,10 @@ function promotionEnded(subject: Subject): Draft | undefined {
     to: byPerson ? [promotion.requestedBy] : [subject.pipeline.entityRef],
     // Skip the user who aborted it.
     except: entry.kind === 'promotion.aborted' ? users([entry.actor]) : [],
-    text: textOf(promotionEndedText(promotion), subject),
-    why: promotion.message || entry.message,
+    title: titleFor(promotionEndedTitle(promotion), subject),
+    body: [promotion.message || entry.message],
     link: promotionLink(promotion.id),
-    severity: SEVERITY_BY_PHASE[promotion.phase] ?? 'high',
+    severity: succeeded ? 'low' : 'normal',
     scope: [promotion.id],
   };
 }
@@ -361,54 +265,18 @@ function hasWaited(
   );
 }
 
-/** Returns the user who requested the promotion, if any. */
-function promoter(promotion: Promotion | undefined): string[] {
-  return promotion?.trigger === 'person' ? users([promotion.requestedBy]) : [];
-}
-
-function toOwners({ entry, pipeline }: Subject) {
-  return {
-    // The notifications plugin resolves the entity's owners.
-    to: [pipeline.entityRef],
-    why: entry.message,
-    link: entry.promotionId
-      ? promotionLink(entry.promotionId)
-      : stageLink(pipeline, entry.stage),
-    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
-  };
-}
-
-function textOf(
-  text: (version: string, stage: string | undefined) => Text,
+function titleFor(
+  template: TitleTemplate,
   subject: Subject,
   nameOf = setName,
-): Text {
+): string {
   const { members = [], entry } = subject;
-  if (members.length < 2) {
-    return text(versionOf(subject), entry.stage);
-  }
-  const name = nameOf(members);
-  if (name.length <= MAX_NAME_LENGTH) {
-    return text(name, entry.stage);
-  }
-  const { title, next = '' } = text(
-    `${memberName(members[0])} and ${members.length - 1} more`,
-    entry.stage,
-  );
-  return { title, next: `The set has ${setName(members)}. ${next}`.trim() };
+  const name = members.length < 2 ? versionOf(subject) : nameOf(members);
+  return template(name, entry.stage);
 }
 
 function firstWithOthers([first, ...others]: readonly Freight[]): string {
   return `${memberName(first)} (with ${others.map(memberName).join(', ')})`;
-}
-
-/** A target may report a revision that matches no freight. */
-function versionOf({ version, entry }: Subject): string {
-  return version ?? entry.freight?.slice(0, 7) ?? 'An unknown version';
-}
-
-function users(refs: string[]): string[] {
-  return refs.filter(ref => ref.startsWith('user:'));
 }
 
 function titleOf({ title, name }: PipelineName): string {

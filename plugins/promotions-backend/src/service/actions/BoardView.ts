@@ -5,7 +5,6 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  describeStage,
   explainStage,
   memberDecisions,
   namedFacts,
@@ -59,10 +58,6 @@ export class BoardView {
     return namedFacts({ freight: this.#freight }, stage);
   }
 
-  situation(stage: BoardStage) {
-    return describeStage(stage, this.#freight);
-  }
-
   explain(stage: BoardStage, decision?: Decision): StageExplanation {
     const { board, older: freight } = this;
     return explainStage({ board, stage, decision, freight });
@@ -76,6 +71,7 @@ export class BoardView {
       version: this.version(freightOf(decision)),
       ...(stage && {
         explanation: this.explain(stage, decision),
+        findings: stage.findings,
         permissions: stage.permissions,
       }),
     };

@@ -4,7 +4,9 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  adviceOf,
   AUTOMATION_PAUSED,
+  findingsOf,
   isRollbackPromotion,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -13,6 +15,7 @@ import { defineAction } from './defineAction';
 import {
   ActionsZod,
   explanationSchema,
+  findingsSchema,
   permissionsSchema,
   pipelineName,
 } from './schemas';
@@ -133,6 +136,7 @@ function stageSchema(z: ActionsZod) {
     label: z.string().describe('The state as people see it'),
     summary: z.string().describe('The state and its cause, in one sentence'),
     action: text.describe('What to do about the state, if anything'),
+    findings: findingsSchema(z),
     next: explanationSchema(z).describe(
       'Explains the next version for the stage, or the current one if there is no newer one',
     ),
@@ -158,8 +162,9 @@ function stageSchema(z: ActionsZod) {
 
 function describeStage(view: BoardView, stage: BoardStage) {
   const { current, promotion, queue, lastPromotion, rollback } = stage;
-  const [state, message] = stageState(stage);
-  const { label, sentence, advice } = view.situation(stage);
+  const findings = findingsOf(stage);
+  const [state, message] = stageState(findings);
+  const [first] = findings;
   const withVersion = (it: Promotion) => ({
     ...it,
     version: view.version(it.freight),
@@ -174,9 +179,9 @@ function describeStage(view: BoardView, stage: BoardStage) {
     }),
     state,
     message,
-    label,
-    summary: sentence,
-    action: advice,
+    label: first.label,
+    summary: first.summary,
+    action: adviceOf(first),
     next: view.explain(stage),
     promotions: [...(promotion ? [promotion] : []), ...queue].map(withVersion),
     lastPromotion: lastPromotion && withVersion(lastPromotion),

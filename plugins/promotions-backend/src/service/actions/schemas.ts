@@ -42,6 +42,24 @@ export function permissionsSchema(z: ActionsZod) {
     .describe('What you may do in the stage');
 }
 
+export function findingsSchema(z: ActionsZod) {
+  return z
+    .array(
+      z.object({
+        kind: z.string(),
+        tone: z.string().describe('danger and warning are problems'),
+        summary: z.string(),
+        since: z.string().optional(),
+        needs: z.string().describe('Who must act, or nobody'),
+        actions: z
+          .array(z.object({ kind: z.string(), text: z.string() }))
+          .describe('Best first'),
+      }),
+    )
+    .optional()
+    .describe('Everything that is true of the stage, most urgent first');
+}
+
 export function explanationSchema(z: ActionsZod) {
   return z.object({
     version: z.string().optional(),
@@ -140,6 +158,7 @@ export function decisionSchema(z: ActionsZod) {
     explanation: explanationSchema(z)
       .optional()
       .describe('Why the version is or is not released in the stage'),
+    findings: findingsSchema(z),
     permissions: permissionsSchema(z).optional(),
     freight: z.string().describe('Version ID'),
     at: z.string().describe('Time of the decision'),

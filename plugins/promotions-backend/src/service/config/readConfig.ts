@@ -72,6 +72,8 @@ export interface PromotionsConfig
   workingDirectory: string;
   /** When the backend started, if `pauseAutomation` is set. */
   pausedSince?: string;
+  /** When this backend started. */
+  upSince: string;
 }
 
 const name = z.string().min(1).max(100);
@@ -213,6 +215,7 @@ export function readConfig(
     ...(config?.getOptionalBoolean('pauseAutomation') && {
       pausedSince: new Date().toISOString(),
     }),
+    upSince: new Date().toISOString(),
     ...readLimits(config),
     ...readQueue(config),
   };

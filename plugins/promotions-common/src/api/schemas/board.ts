@@ -7,6 +7,7 @@ import {
   currentFreightSchema,
   decisionSchema,
   desiredStateSchema,
+  findingSchema,
   freezeSchema,
   freightRequestSchema,
   freightWithStatusSchema,
@@ -174,6 +175,12 @@ export const boardStageFields = {
     .optional()
     .describe('The environment whose rules apply to the stage.'),
   controlFlow: flag,
+  findings: z
+    .array(findingSchema)
+    .optional()
+    .describe(
+      'Everything that is true of the stage, most urgent first. A backend before 1.2 omits it.',
+    ),
   requests: z.array(freightRequestSchema),
   upstreams: z.array(text).describe('Names of all upstream stages.'),
   targets: z.array(

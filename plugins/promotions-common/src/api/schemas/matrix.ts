@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { STAGE_STATUSES } from '../../model';
+import { findingFields, STAGE_STATUSES } from '../../model';
 import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
 import { anyOf, fleetFilterFields } from './fleetFilter';
 import { limit, pageFields } from './page';
@@ -24,11 +24,12 @@ export const matrixQueryFields = {
         'invalidDocument',
         'abortedPartway',
         'stalled',
+        'needsAttention',
       ],
       'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage. \`stalled\`: a release has made no progress within its deadline.`,
+    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage. \`stalled\`: a release has made no progress within its deadline. \`needsAttention\`: the owners, the requester or an administrator must act on a finding.`,
   ),
   name: line(apiLimits.reference)
     .optional()
@@ -96,6 +97,19 @@ export const matrixStageFields = {
     .optional()
     .describe(
       'Set if the stage is in a more specific situation than `state`, such as `waitingForMerge`. Later versions may add values.',
+    ),
+  findings: z
+    .array(
+      z.object({
+        kind: findingFields.kind,
+        tone: findingFields.tone,
+        needs: findingFields.needs,
+        since: findingFields.since,
+      }),
+    )
+    .optional()
+    .describe(
+      "The stage's first finding, followed by the others on which somebody must act. The board has their texts.",
     ),
   unhealthy: flag
     .optional()

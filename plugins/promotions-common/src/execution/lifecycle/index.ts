@@ -1,6 +1,7 @@
 export * from './deploy';
 export * from './expectedWait';
 export * from './health';
+export * from './isRunOf';
 export * from './phase';
 export * from './release';
 export * from './rerun';

@@ -3,7 +3,6 @@ import {
   ReleaseOutcome,
   ReleaseState,
   StageRun,
-  StageStatus,
   TaskPhase,
 } from '../../model';
 import { supersededBy } from '../steps/superseding';
@@ -180,12 +179,12 @@ function outcome(state: ReleaseState, message?: string): ReleaseOutcome {
   return message ? { state, message } : { state };
 }
 
-const FAILED: Record<'deploy' | TaskPhase, StageStatus> = {
+const FAILED = {
   deploy: 'deployFailed',
   verification: 'verificationFailed',
   promotionTasks: 'tasksFailed',
-};
+} as const;
 
-export function failedState(run: StageRun): StageStatus {
+export function failedState(run: StageRun) {
   return FAILED[failedPhase(run) ?? 'promotionTasks'];
 }

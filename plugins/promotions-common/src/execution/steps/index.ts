@@ -15,3 +15,4 @@ export * from './superseding';
 export * from './transitions';
 export * from './variables';
 export * from './writes';
+export * from './queueOrder';

@@ -17,7 +17,7 @@ import {
 import { reported, runs } from './line';
 import { aTask, Phases, stageWithTasks } from './tasks';
 import { applyToSnapshot, noChanges, UntypedPassChanges } from '../changes';
-import { isRunOf } from '../context';
+import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import { planPass } from '../planPass';
 import { abortRun, rerunRun } from '../reruns';
 

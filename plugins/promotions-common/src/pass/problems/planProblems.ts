@@ -1,7 +1,7 @@
-import { own } from '../../lib/own';
+import { healthGracePeriod } from '../../execution/lifecycle';
 import { formatDuration } from '../../lib/time';
 import { toInstant } from '../../lib/time/instant';
-import { PipelineSnapshot, StageRun } from '../../model';
+import { ACTIONS, fillIn, PipelineSnapshot, StageRun } from '../../model';
 import { isObservedSince } from '../rollback';
 import { Watched } from '../watched';
 import { isDeploying, OpenRelease, openReleases } from './releases';
@@ -20,7 +20,7 @@ interface Assessment extends Pick<StageRun, 'problem'> {
 
 /**
  * Records the progress of each release in progress, and whether it is unhealthy
- * or stalled. No other rule reads the result: it only changes what is reported.
+ * or stalled. Only findings read the result.
  *
  * @param earlier - `runs` are those at the start of the pass
  */
@@ -37,10 +37,7 @@ export function planProblems<S extends PipelineSnapshot>(
   const recheckAt: string[] = [];
   for (const stage of pipeline.stages) {
     const deadline = stage.progressDeadline ?? releaseDefaults.progressDeadline;
-    const gracePeriod =
-      stage.healthGracePeriod ??
-      own(snapshot.autoRollback, stage.name)?.gracePeriod ??
-      releaseDefaults.healthGracePeriod;
+    const gracePeriod = healthGracePeriod(snapshot, stage) ?? 0;
     const releases = openReleases(snapshot, stage, earlier.watched);
     for (const stored of releases) {
       const progress = progressOf(snapshot, stored, earlier.runs, now);
@@ -139,7 +136,8 @@ function assessStall(
       message: `No progress for over ${formatDuration(deadline)}. ${
         wait.message
       }`,
-      advice: wait.advice,
+      advice: fillIn(ACTIONS[wait.check], { stage: release.stage.name }),
+      check: wait.check,
     },
   };
 }

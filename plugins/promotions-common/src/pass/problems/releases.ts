@@ -9,7 +9,7 @@ import {
 } from '../../model';
 import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import { currentSets } from '../../versions/sets';
-import { isRunOf } from '../context';
+import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import { isOpen } from '../gates';
 import { leadingRun } from '../runsTogether';
 import { Watched } from '../watched';

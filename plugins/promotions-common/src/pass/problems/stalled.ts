@@ -8,7 +8,7 @@ import { nameOf } from '../../execution/lifecycle/tasks';
 import { stepName } from '../../execution/steps';
 import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
-import { PipelineSnapshot, StageTask } from '../../model';
+import { PipelineSnapshot, StageRun, StageTask } from '../../model';
 import { labeledRequirementMessage } from '../../rules/candidate';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
@@ -17,8 +17,12 @@ export interface Activity {
   /** Can be in the future, while a task waits for its next measurement. */
   advancedAtMs: number;
   /** Absent if it only waits for a person, a window or a known time. */
-  wait?: { message: string; advice: string };
+  wait?: Obstacle;
 }
+
+type Obstacle = Required<
+  Pick<NonNullable<StageRun['problem']>, 'message' | 'check'>
+>;
 
 type ActiveStep = NonNullable<PipelineSnapshot['activeSteps']>[number];
 
@@ -57,7 +61,7 @@ export function activityOf(
       advancedAtMs: toMillis(milestoneAt),
       wait: {
         message: labeledRequirementMessage(obstacle),
-        advice: 'Check that requirement. The request starts once it is met.',
+        check: 'checkRequirement',
       },
     };
   }
@@ -104,7 +108,10 @@ function isDeploymentPaused(
   );
 }
 
-function deploymentWait(snapshot: PipelineSnapshot, release: OpenRelease) {
+function deploymentWait(
+  snapshot: PipelineSnapshot,
+  release: OpenRelease,
+): Obstacle {
   const { stage, runs } = release;
   const arrived = arrivedTargets(snapshot, release);
   const missing = stage.targets
@@ -113,12 +120,11 @@ function deploymentWait(snapshot: PipelineSnapshot, release: OpenRelease) {
   return missing.length > 0 && arrived.length < stage.requiredTargets
     ? {
         message: `Waiting for ${listOf(missing)} to report the deployment.`,
-        advice:
-          'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+        check: 'checkTargets',
       }
     : {
         message: runs[0].message,
-        advice: `Check the rollout and the health checks of ${stage.name}.`,
+        check: 'checkRollout',
       };
 }
 
@@ -131,14 +137,17 @@ function listOf(names: string[]): string {
   );
 }
 
-function stepWait(steps: ActiveStep[], task: StageTask | undefined) {
+function stepWait(
+  steps: ActiveStep[],
+  task: StageTask | undefined,
+): Obstacle | undefined {
   const running = steps.filter(({ state }) => state === 'Running');
   if (running.length === 0) {
     return {
       message: `Waiting for a worker to run ${
         task ? `the task ${nameOf(task)}` : 'the next step'
       }.`,
-      advice: "Ask an administrator to check the backend's log and queue.",
+      check: 'checkWorker',
     };
   }
   const step = running.find(({ waitingFor }) => !waitingFor);
@@ -152,7 +161,7 @@ function stepWait(steps: ActiveStep[], task: StageTask | undefined) {
           step.target ? ` in ${step.target}` : ''
         }${parenthetical(step.message)}`,
       ),
-      advice: 'Check its log, and the system that it calls.',
+      check: 'checkStep',
     }
   );
 }

@@ -1,9 +1,12 @@
-import { runningOn, targetStatesOf } from '../../execution/lifecycle';
+import {
+  healthConditions,
+  runningOn,
+  targetStatesOf,
+} from '../../execution/lifecycle';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { toMillis } from '../../lib/time/instant';
 import { Condition, PipelineSnapshot } from '../../model';
 import { refersToFreight } from '../../rules/conditions';
-import { healthConditions } from '../rollback';
 import { arrivedTargets, isDeploying, OpenRelease } from './releases';
 
 /** A failing health check, and since when it counts against a release. */

@@ -6,8 +6,11 @@ import {
 } from '../../execution/lifecycle/targetReports';
 import { setNameIn } from '../../versions/name';
 import { currentSets } from '../../versions/sets';
-import { hasPassed } from '../../execution/lifecycle';
-import { healthTypes } from '../../execution/lifecycle/health';
+import {
+  hasPassed,
+  healthConditions,
+  OTHER_CHANGE,
+} from '../../execution/lifecycle';
 import {
   Condition,
   CurrentFreight,
@@ -17,43 +20,15 @@ import {
 } from '../../model';
 import { parenthetical, sentence } from '../../lib/sentences';
 import { compareInstants, toMillis } from '../../lib/time/instant';
-import { isRunOf } from '../context';
+import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import { interruptedPromotions, lastSuccessAt, touches } from './history';
 import type { RollbackIncident } from './incidents';
-
-/**
- * The reason of a `False` condition whose source attributes the failure to a
- * change that the stage's promotions did not make.
- */
-export const OTHER_CHANGE = 'OtherChange';
 
 /** Explains that the condition is no evidence against the version, if so. */
 export function otherChange({ status, reason }: Condition): string | undefined {
   return status === 'False' && reason === OTHER_CHANGE
     ? 'The cause may be a change that this pipeline did not make.'
     : undefined;
-}
-
-/** Returns the stage's health conditions, about any version. */
-export function healthConditions(
-  snapshot: PipelineSnapshot,
-  stage: Stage,
-): Condition[] {
-  const checks = currentSets(snapshot.current, stage)
-    .flat()
-    .flatMap(({ healthChecks = [] }) => healthChecks);
-  const types = healthTypes(stage, checks);
-  const watches = [...stage.conditions, ...checks];
-  const isDeclared = ({ type, target }: Condition) =>
-    watches.some(watch => watch.type === type)
-      ? watches.some(watch => watch.type === type && watch.target === target)
-      : target === undefined || stage.targets.some(t => t.name === target);
-  return snapshot.conditions.filter(
-    condition =>
-      condition.stage === stage.name &&
-      types.includes(condition.type) &&
-      isDeclared(condition),
-  );
 }
 
 /** A polled condition must be observed again: one sample shows no duration. */

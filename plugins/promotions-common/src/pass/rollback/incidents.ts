@@ -12,7 +12,7 @@ import {
   StageRun,
 } from '../../model';
 import { compareInstants, toMillis } from '../../lib/time/instant';
-import { isRunOf } from '../context';
+import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import { healthFailure, otherChange } from './health';
 import { interruptedPromotions, touches } from './history';
 

@@ -14,6 +14,7 @@ import {
 } from '../../model';
 import { hasPromotionEnded } from '../state';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { own } from '../../lib/own';
 import { formatDuration } from '../../lib/time';
 import { toInstant, toMillis } from '../../lib/time/instant';
@@ -21,14 +22,11 @@ import { noChanges, PassChanges } from '../changes';
 import { PassContext } from '../context';
 import { newPromotion } from '../promotions';
 import { isObservedSince } from './health';
-import { touches } from './history';
+import { lastRollback, touches } from './history';
 import { RollbackIncident, incidentsOf } from './incidents';
 import { withReleasedPlan } from './releasedPlan';
 import { newRollbackStatus, rollbackStatus } from './status';
 import { RollbackTarget, chooseRollbackTarget } from './rollbackTarget';
-
-/** A later failure, or a policy that is enabled later, must not undo a release. */
-const MAX_RELEASE_AGE_MS = 24 * 60 * 60_000;
 
 /** An incident in a stage that a policy rolls back. */
 interface Case {
@@ -209,7 +207,9 @@ function rollBack(
     message,
     data: { policy: policy.policy, rollbackOf, evidence, decision },
   });
-  setStatus(each, 'Promoted', message, changes);
+  // The condition outlasts the rollback.
+  const status = `Automatic rollback of ${stage.name} from ${bad} to ${good}. ${evidence.message}`;
+  setStatus(each, 'Promoted', status, changes);
 }
 
 /** Notifies once per incident. Every pass tries again. */
@@ -251,7 +251,7 @@ function setStatus(
   return changed.length > 0;
 }
 
-/** A rollback stays on display for as long as its hold does. */
+/** A rollback stays on display until its hold is lifted or a fix is released. */
 function closeStatus(
   context: PassContext,
   stage: Stage,
@@ -263,12 +263,12 @@ function closeStatus(
   if (!previous || previous.reason === 'Over') {
     return;
   }
-  const isHeld = snapshot.holds.some(
-    hold => hold.stage === stage.name && hold.origin === entry.origin,
-  );
+  const isInEffect =
+    findHold(snapshot, stage.name, entry.origin) &&
+    lastRollback(snapshot, stage, [entry]);
   if (
     previous.reason !== 'Promoted' ||
-    !(isHeld || isRollingBack(context, entry))
+    !(isInEffect || isRollingBack(context, entry))
   ) {
     const { freight } = previous;
     changes.conditions.push(

@@ -16,7 +16,7 @@ import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { withdrawalIn } from '../../rules/withdrawal';
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
-import { isRunOf } from '../context';
+import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import { healthFailure } from './health';
 import {
   interruptedFirstPromotions,

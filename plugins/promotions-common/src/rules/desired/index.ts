@@ -1,5 +1,6 @@
 export * from './actualVersion';
 export * from './declaredWrites';
+export * from './drift';
 export * from './fieldChanges';
 export * from './outsideChanges';
 export * from './publicValues';

@@ -1,3 +1,2 @@
 export * from './figures';
-export * from './finalStages';
 export * from './record';

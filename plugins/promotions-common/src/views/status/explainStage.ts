@@ -1,42 +1,49 @@
 import type { Board, BoardStage } from '../../api';
-import { memberDecisions } from '../../rules/decision';
+import { nameInStage } from '../../findings/namesInStage';
 import {
-  mayStillRun,
-  reportExpecting,
-} from '../../execution/lifecycle/targetReports';
+  CauseKind,
+  ExplanationStatus,
+  released,
+} from '../../findings/released';
+import { withCause } from '../../lib/sentences';
+import {
+  ACTIONS,
+  Condition,
+  Decision,
+  fillIn,
+  FreightWithStatus,
+  isProblemTone,
+  KnownFinding,
+} from '../../model';
+import { isOpen } from '../../pass/gates';
+import { memberDecisions } from '../../rules/decision';
 import {
   actualVersion,
   heldName,
-  outsideChangeMessage,
   replacedVersion,
+  unpromotedInGit,
 } from '../../rules/desired';
 import { compareFreight, setNameIn } from '../../versions';
-import { Decision, FreightWithStatus } from '../../model';
 import { awaitedStages } from './awaitedStages';
-import { BlockerBoard, stageBlockers } from './blockers';
-import { promoteAction } from './causeTexts';
-import { describeStage } from './describeStage';
-import {
-  ExplainedCause,
-  explainCause,
-  explainRollback,
-  findFreight,
-  joined,
-  openCauses,
-  Subject,
-} from './explainCauses';
-import { nameInStage } from './namesInStage';
-import { attemptIn, RootCause } from './rootCauses';
-import {
-  promotionSituation,
-  runningSituation,
-  taskWarning,
-} from './situationOf';
-import { withCause } from './situations';
-import { stageState } from './stageState';
-import { outsideChangeIn, unpromotedInGit } from './unpromoted';
+import { FindingsBoard, findingsOf } from './boardFindings';
+import { failingCondition, rootCauses } from './rootCauses';
+import { attemptIn, causeFrom, versionFinding } from './versionCause';
 
-export type { ExplainedCause };
+/** A finding or a requirement that holds a version back, with its fix. */
+export interface ExplainedCause {
+  kind: CauseKind;
+  /** The kind of its finding. */
+  finding: string;
+  stage: string;
+  /** The stages in between, nearest to the explained stage first. */
+  via: string[];
+  message?: string;
+  condition?: Condition;
+  /** The id of the requirement, if the cause is one of the explained stage. */
+  requirement?: string;
+  summary: string;
+  action: string;
+}
 
 /** Why a version is or is not in a stage, and what to do next. */
 export interface StageExplanation {
@@ -47,16 +54,7 @@ export interface StageExplanation {
    * Unlike the verdict of a decision, which only covers entering the stage,
    * this includes what happened to the version there.
    */
-  status:
-    | 'Released'
-    | 'InProgress'
-    | 'Unhealthy'
-    | 'Drifted'
-    | 'Failed'
-    | 'Ready'
-    | 'Waiting'
-    | 'Blocked'
-    | 'NoVersion';
+  status: ExplanationStatus;
   /** The status and its first cause. */
   summary: string;
   /** The first action to take. Absent if none is needed. */
@@ -70,7 +68,7 @@ export interface StageExplanation {
 
 export interface ExplainStageOptions {
   /** The caller's board. */
-  board: Pick<Board, 'stages' | 'freight' | 'namedFreight'> & BlockerBoard;
+  board: Pick<Board, 'stages' | 'freight'> & FindingsBoard;
   stage: BoardStage;
   /** Defaults to the decision for the version that the stage suggests. */
   decision?: Decision;
@@ -78,255 +76,273 @@ export interface ExplainStageOptions {
   freight?: FreightWithStatus[];
 }
 
-const ATTEMPT_STATUSES: Partial<
-  Record<RootCause['kind'], StageExplanation['status']>
-> = {
-  unhealthy: 'Unhealthy',
-  inProgress: 'InProgress',
-  blocked: 'Waiting',
+/** The version and the stage that an explanation is about. */
+interface Subject {
+  /** Its `freight` is all known freight. */
+  board: ExplainStageOptions['board'];
+  stage: BoardStage;
+  decision: Decision;
+  ids: string[];
+  version: string;
+}
+
+type Located = Pick<ExplainedCause, 'stage' | 'via' | 'requirement'> & {
+  finding: KnownFinding;
+  kind?: CauseKind;
+};
+
+type Outcome = Pick<StageExplanation, 'status' | 'summary' | 'action'> & {
+  causes: Located[];
 };
 
 /**
- * Explains why a version is or is not in a stage. Follows open requirements
- * upstream with {@link rootCauses}.
+ * Explains why a version is or is not in a stage: from the stage's findings, and
+ * from those of the stages that its open requirements lead to.
  */
 export function explainStage(options: ExplainStageOptions): StageExplanation {
-  const { board, stage } = options;
-  const explanation = explainVersion(options);
-  const { causes, summary } = explanation;
-  const located = (place: BoardStage, via: string[] = []) =>
-    stageBlockers(board, place).map(it => ({ ...it, stage: place.name, via }));
-  // The release that the version waits for upstream can itself be waiting.
-  const upstream = causes
-    .filter(it => it.kind === 'inProgress' && it.stage !== stage.name)
-    .flatMap(({ stage: name, via }) =>
-      board.stages
-        .filter(it => it.name === name)
-        .flatMap(it => located(it, via)),
-    )
-    .filter(({ kind }) => kind === 'syncWindow' || kind === 'waiting');
-  const problems = otherProblems(options, explanation);
-  // Every promotion waits for the one that runs.
-  const blockers = [
-    ...upstream,
-    ...(stage.promotion ? problems : []),
-    // A blocking setup problem is already among the causes.
-    ...located(stage).filter(
-      it => !causes.some(cause => cause.summary.includes(it.summary)),
-    ),
-  ];
-  const main = causes.length === 0 ? blockers.at(0) : undefined;
-  return {
-    ...explanation,
-    summary: joined(summary, main?.summary),
-    ...(main && explanation.status !== 'Drifted' && { action: main.action }),
-    causes: [...causes, ...blockers, ...(stage.promotion ? [] : problems)],
-  };
-}
-
-/** The failure or stall of the stage, if it is about another version. */
-function otherProblems(
-  { board, stage, decision = stage.suggestion }: ExplainStageOptions,
-  { status }: StageExplanation,
-): ExplainedCause[] {
-  const freight = [...board.freight, ...(board.namedFreight ?? [])];
-  const shown = describeStage(stage, freight);
-  const isStall = shown.name === 'stalled' || shown.name === 'rollbackStalled';
-  const isOther = !shown.freight.some(id => id === decision?.freight);
-  if (
-    !isOther ||
-    status === 'NoVersion' ||
-    !(isStall || shown.tone === 'danger')
-  ) {
-    return [];
-  }
-  const abort = shown.actions.find(({ kind }) => kind === 'abort');
-  return [
-    {
-      kind: isStall ? 'inProgress' : 'failed',
-      stage: stage.name,
-      via: [],
-      summary: shown.sentence,
-      action: abort?.advice ?? shown.advice ?? 'Release a fixed version.',
-    },
-  ];
-}
-
-function explainVersion(options: ExplainStageOptions): StageExplanation {
-  const { board, stage, decision = stage.suggestion } = options;
-  const { name } = stage;
+  const { stage, decision = stage.suggestion } = options;
+  const { namedFreight = [], ...rest } = options.board;
   const freight = [
-    ...board.freight,
-    ...(board.namedFreight ?? []),
+    ...rest.freight,
+    ...namedFreight,
     ...(options.freight ?? []),
   ];
-  const inGit = describeGit(stage, freight);
-  if (!decision) {
-    return {
-      stage: name,
-      status: 'NoVersion',
-      summary: joined(`There is no version for ${name} yet.`, inGit),
-      action: 'Create a version, or wait until one is discovered.',
-      causes: [],
-    };
-  }
-  const ids = memberDecisions(decision).map(member => member.freight);
+  const board = { ...rest, freight };
+  const ids = decision ? memberDecisions(decision).map(it => it.freight) : [];
   const version = nameInStage(stage, freight, ids);
-  const subject = { ...board, stage, decision, freight, ids, version };
-  const result = {
-    stage: name,
-    version: setNameIn({ freight }, ids),
-    ...explain(subject),
+  const outcome: Outcome = decision
+    ? explainVersion({ board, stage, decision, ids, version })
+    : {
+        status: 'NoVersion',
+        summary: `There is no version for ${stage.name} yet.`,
+        action: ACTIONS.createVersion,
+        causes: [],
+      };
+  const others = otherCauses(board, stage, outcome.causes);
+  const next = outcome.causes.length === 0 ? others.at(0) : undefined;
+  // A version that is ready can be the fix for a problem of the stage.
+  const isUnhindered =
+    outcome.status === 'Ready' && !(next && hinders(next.finding, stage, ids));
+  const action =
+    next && !isUnhindered
+      ? explainCause(board, stage, next).action
+      : outcome.action;
+  const aborted = findingsOf(stage, board).find(
+    it => it.kind === 'aborted' && it.freight.some(id => ids.includes(id)),
+  );
+  const inGit = stage.current.length === 0 && unpromotedInGit(stage);
+  return {
+    stage: stage.name,
+    ...(decision && { version: setNameIn(board, ids) }),
+    status: outcome.status,
+    summary: joined(
+      outcome.summary,
+      inGit && !stage.promotion && `Git has ${heldName(board, inGit)}.`,
+      aborted?.summary,
+      next?.finding.summary,
+    ),
+    ...(action && { action }),
+    causes: [...outcome.causes, ...others].map(it =>
+      explainCause(board, stage, it),
+    ),
   };
-  const hasNotEntered = ['Ready', 'Waiting', 'Blocked'].includes(result.status);
-  const summary = joined(
-    result.summary,
-    !stage.promotion && result.status !== 'Drifted' && inGit,
-    hasNotEntered && describeAbort(subject),
-  );
-  // Like the card, settle what an aborted promotion has left first.
-  const shown = describeStage(stage, freight);
-  const isInterrupted =
-    result.status === 'Ready' &&
-    shown.name === 'abortedPartway' &&
-    shown.freight.some(id => ids.includes(id));
-  const action = (isInterrupted && shown.advice) || result.action;
-  return { ...result, summary, ...(action && { action }) };
 }
 
-/** Says what git has, unless that is the promoted version. */
-function describeGit(
-  stage: BoardStage,
-  freight: FreightWithStatus[],
-): string | undefined {
-  const held = unpromotedInGit(stage);
-  const name = held && heldName({ freight }, held);
-  const outside = outsideChangeIn(stage);
+function hinders(finding: KnownFinding, stage: BoardStage, ids: string[]) {
+  const { tone, promotionId, freight } = finding;
   return (
-    name &&
-    (outside
-      ? outsideChangeMessage(outside, outside.change, name)
-      : `Git has ${name}.`)
+    !isProblemTone(tone) ||
+    (promotionId !== undefined && promotionId === stage.promotion?.id) ||
+    freight.some(id => ids.includes(id))
   );
 }
 
-function explain(subject: Subject): Omit<StageExplanation, 'stage'> {
-  const { stage, decision, ids, version } = subject;
-  const { name } = stage;
+function explainVersion(subject: Subject): Outcome {
+  const { board, stage, decision, ids, version } = subject;
   const hasEntered = ids.every(id => isIn(subject, id));
-  if (hasEntered && stageState(stage)[0] === 'drifted' && isReplaced(subject)) {
-    return { ...explainDrift(subject), causes: [] };
-  }
   const open = hasEntered ? [] : openCauses(subject);
-  const attempts = ids.flatMap(id => attemptIn(stage, id) ?? []);
-  // The board has only the newest run, which can be of another origin.
+  const attempts = ids.flatMap(id => attemptIn(board, stage, id) ?? []);
+  // The board of an earlier backend has only the newest run.
   if (hasEntered && !ids.every(id => isVerified(subject, id))) {
-    attempts.push({ kind: 'inProgress' });
+    attempts.push(
+      causeFrom(versionFinding(board, stage, 'deploying', { freight: ids })),
+    );
   }
   const attempt =
-    attempts.find(({ kind }) => kind !== 'inProgress') ?? attempts[0];
+    attempts.find(({ status }) => status !== 'InProgress') ?? attempts.at(0);
   if (attempt) {
-    const cause = explainCause(subject, { ...attempt, stage: name, via: [] });
+    const cause = { ...attempt, stage: stage.name, via: [] };
     return {
-      status: ATTEMPT_STATUSES[attempt.kind] ?? 'Failed',
-      summary: cause.summary,
-      action: cause.action,
+      status: attempt.status ?? 'Failed',
+      summary: attempt.finding.summary,
+      action: explainCause(board, stage, cause).action,
       causes: [cause, ...open],
     };
   }
   if (hasEntered) {
-    return { ...explainVerified(subject), causes: [] };
+    const verb = stage.controlFlow ? 'has passed' : 'is released in';
+    const note = findingsOf(stage, board).find(it => it.kind === 'verified');
+    const text = `${version} ${verb} ${stage.name}`;
+    const summary = withCause(text, note?.cause.message);
+    return { status: 'Released', summary, causes: [] };
   }
-  if (open.length > 0) {
-    const isBlocked = decision.verdict === 'Blocked';
-    const verb =
-      isBlocked && awaitedStages(decision, open).length === 0
-        ? 'is blocked from'
-        : 'is waiting to enter';
-    return {
-      status: isBlocked ? 'Blocked' : 'Waiting',
-      summary: `${version} ${verb} ${name}. ${open[0].summary}`,
-      action: open[0].action,
-      causes: open,
-    };
+  if (open.length === 0) {
+    return { ...explainEligible(subject), causes: [] };
   }
-  return { ...explainEligible(subject), causes: [] };
-}
-
-type Explanation = Pick<StageExplanation, 'status' | 'summary' | 'action'>;
-
-function explainDrift(subject: Subject): Explanation {
-  const { stage, freight, version } = subject;
-  const { sentence, actions } = describeStage(stage, freight, runningSituation);
-  const hasNeverRun =
-    stage.run?.deploy === 'Progressing' && !outsideChangeIn(stage);
+  const isBlocked = decision.verdict === 'Blocked';
+  const causes = open.map(it => explainCause(board, stage, it));
+  const verb =
+    isBlocked && awaitedStages(decision, causes).length === 0
+      ? 'is blocked from'
+      : 'is waiting to enter';
   return {
-    status: 'Drifted',
-    summary: sentence,
-    action: joined(
-      explainRollback(subject)?.action ||
-        actions.map(({ advice }) => advice).join(' Or: ') ||
-        promoteAction(stage, version),
-      hasNeverRun &&
-        'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file.',
-    ),
+    status: isBlocked ? 'Blocked' : 'Waiting',
+    summary: `${version} ${verb} ${stage.name}. ${causes[0].summary}`,
+    action: causes[0].action,
+    causes: open,
   };
 }
 
-function describeAbort({ stage, freight, ids }: Subject): string | false {
-  const last = promotionSituation(stage);
-  return (
-    stage.lastPromotion?.phase === 'Aborted' &&
-    last?.freight.some(id => ids.includes(id)) === true &&
-    describeStage(stage, freight, () => last).sentence
-  );
+/** Replaces each open requirement with its causes upstream, if it has any. */
+function openCauses(subject: Subject): Located[] {
+  const { board, stage, decision } = subject;
+  return memberDecisions(decision).flatMap(member => {
+    const freight = board.freight.find(({ id }) => id === member.freight);
+    const upstream = (requirements: Decision['requirements']) =>
+      freight
+        ? rootCauses({
+            stages: board.stages,
+            board,
+            stage: stage.name,
+            freight,
+            requirements,
+          })
+        : [];
+    const own = member.requirements
+      .filter(it => isOpen(it) && upstream([it]).length === 0)
+      .sort(
+        (a, b) => Number(b.status === 'Unmet') - Number(a.status === 'Unmet'),
+      );
+    return [
+      ...upstream(member.requirements),
+      ...own.map(requirement => ({
+        stage: stage.name,
+        via: [],
+        requirement: requirement.id,
+        finding: versionFinding(board, stage, 'versionWaiting', {
+          freight: [member.freight],
+          cause: { message: requirement.message },
+          requirement,
+        }),
+      })),
+    ];
+  });
 }
 
-function explainVerified(subject: Subject): Explanation {
-  const { stage, ids, version } = subject;
-  const isGone = stage.targets.some(
-    ({ state }) => state?.drift && ids.some(id => !mayStillRun(state, id)),
-  );
-  if (isGone) {
-    return explainDrift(subject);
-  }
-  const verb = stage.controlFlow ? 'has passed' : 'is released in';
-  const hasRun = ids.some(id => id === stage.run?.freight);
-  const summary = withCause(
-    `${version} ${verb} ${stage.name}`,
-    hasRun ? taskWarning(stage) : undefined,
-  );
-  return { status: 'Released', summary };
+/** Lists the findings that hold versions back, apart from the known causes. */
+function otherCauses(
+  board: Subject['board'],
+  stage: BoardStage,
+  known: Located[],
+): Located[] {
+  const here = { stage: stage.name, via: [] };
+  const findingsIn = (name: string) =>
+    board.stages.flatMap(it => (it.name === name ? findingsOf(it, board) : []));
+  // The release that the version waits for upstream can itself be waiting.
+  const upstream = known
+    .filter(it => it.kind === 'inProgress' && it.stage !== stage.name)
+    .flatMap(cause =>
+      findingsIn(cause.stage)
+        .filter(({ kind }) => kind === 'syncWindow' || kind === 'waiting')
+        .map(finding => ({ stage: cause.stage, via: cause.via, finding })),
+    );
+  const hasRequirement = known.some(({ requirement }) => requirement);
+  const own = findingsOf(stage, board).filter(finding => {
+    const { cause } = released(finding);
+    const isRequirement =
+      cause === 'blocked' ||
+      (cause === 'setup' && hasRequirement && !stage.suggestion?.setupWarning);
+    return (
+      cause &&
+      !isRequirement &&
+      finding.tone !== 'info' &&
+      !known.some(
+        it => it.stage === stage.name && isSameFinding(it.finding, finding),
+      )
+    );
+  });
+  const origins = stage.requests
+    .filter(({ sources }) => !sources.direct)
+    .flatMap(
+      ({ origin }) =>
+        board.stages
+          .flatMap(it => findingsOf(it, board))
+          .find(it => it.kind !== 'paused' && it.cause.origin === origin) ?? [],
+    );
+  return [
+    ...upstream,
+    ...[...own, ...origins].map(finding => ({ ...here, finding })),
+  ];
 }
 
-function explainEligible(subject: Subject): Explanation {
-  const { stage, decision, version } = subject;
+function isSameFinding(a: KnownFinding, b: KnownFinding): boolean {
+  return a.kind === b.kind && a.promotionId === b.promotionId;
+}
+
+function explainCause(
+  board: Subject['board'],
+  explained: BoardStage,
+  {
+    finding,
+    kind = released(finding).cause!,
+    stage,
+    via,
+    requirement,
+  }: Located,
+): ExplainedCause {
+  const { message } = finding.cause;
+  // Leaving the version upstream does not bring it any closer.
+  const action = finding.actions.find(
+    it => stage === explained.name || !['rollBack', 'keep'].includes(it.kind),
+  );
+  const place = board.stages.find(({ name }) => name === stage) ?? explained;
+  const condition = failingCondition(place, finding);
+  return {
+    kind,
+    finding: finding.kind,
+    stage,
+    via,
+    ...(message && { message }),
+    ...(condition && { condition }),
+    ...(requirement && { requirement }),
+    summary: (requirement && message) || finding.summary,
+    action: action?.text ?? ACTIONS.releaseFix,
+  };
+}
+
+function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
+  const { board, stage, decision, ids, version } = subject;
   const queued = stage.queue.find(({ freight }) =>
     freight.includes(decision.freight),
   );
   if (queued) {
-    return {
-      status: 'Waiting',
-      summary: joined(
-        `${version} is queued for ${stage.name}.`,
-        queued.message,
-      ),
-      action: 'Wait for the promotion, or abort it.',
-    };
+    const { title, actions } = versionFinding(board, stage, 'queued', {
+      freight: ids,
+    });
+    const summary = joined(title, queued.message);
+    return { status: 'Waiting', summary, action: actions[0].text };
   }
   const warnings = decision.warnings?.map(({ message }) => message) ?? [];
   const newer = newerVersionIn(subject);
   return {
     status: 'Ready',
-    summary: [`${version} is ready for ${stage.name}.`, ...warnings].join(' '),
+    summary: joined(`${version} is ready for ${stage.name}.`, ...warnings),
     action: newer
-      ? `Promote it only to replace the newer version ${nameInStage(
-          stage,
-          subject.freight,
-          [newer.id],
-          [decision.freight],
-        )}.`
-      : promoteAction(stage, version),
+      ? fillIn(ACTIONS.downgrade, {
+          freight: nameInStage(stage, board.freight, [newer.id], ids),
+        })
+      : versionFinding(board, stage, 'versionNotPromoted', { freight: ids })
+          .actions[0].text,
   };
 }
 
@@ -337,24 +353,18 @@ function isIn(subject: Subject, id: string): boolean {
     : current.some(({ freight }) => freight === id);
 }
 
-function isReplaced({ stage, ids }: Subject): boolean {
-  const outside = outsideChangeIn(stage);
-  return ids.some(id =>
-    outside
-      ? !outside.freight.includes(id) ||
-        outside.change.ineffective?.freight === id
-      : stage.targets.some(({ state }) => reportExpecting(state, id)),
-  );
+function isVerified({ board, stage }: Subject, id: string): boolean {
+  const freight = board.freight.find(it => it.id === id);
+  return Object.hasOwn(freight?.status.verifiedIn ?? {}, stage.name);
 }
 
-function isVerified(subject: Subject, id: string): boolean {
-  const verifiedIn = findFreight(subject, id)?.status.verifiedIn ?? {};
-  return Object.hasOwn(verifiedIn, subject.stage.name);
-}
-
-function newerVersionIn(subject: Subject): FreightWithStatus | undefined {
-  const freight = findFreight(subject, subject.decision.freight);
-  const held = actualVersion(subject.stage, subject.freight);
-  const actual = freight && replacedVersion(held, freight, subject.freight);
+function newerVersionIn({ board, stage, decision }: Subject) {
+  const freight = board.freight.find(({ id }) => id === decision.freight);
+  const held = actualVersion(stage, board.freight);
+  const actual = freight && replacedVersion(held, freight, board.freight);
   return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
+}
+
+function joined(...sentences: Array<string | false | undefined>): string {
+  return sentences.filter(Boolean).join(' ');
 }

@@ -1,5 +1,6 @@
 import type { MatrixQuery, MatrixRow, MatrixStage } from '../../api';
 import { FAR_BEHIND_VERSIONS } from '../../api/schemas/matrix';
+import { FindingKind, FINDINGS, isProblemTone } from '../../model';
 
 /** A value of the matrix's state filter. */
 export type MatrixState = NonNullable<MatrixQuery['state']>[number];
@@ -12,12 +13,36 @@ export function behindOf({
   return actual?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
 }
 
+type FindingFields = Pick<MatrixStage, 'state' | 'situation' | 'findings'>;
+
+export type MatrixFinding = NonNullable<MatrixStage['findings']>[number];
+
+/** Returns the findings of a stage. A backend before 1.2 names only the first. */
+export function matrixFindings(stage: FindingFields): MatrixFinding[] {
+  const { state, situation = state, findings } = stage;
+  const kind = Object.hasOwn(FINDINGS, situation) ? situation : state;
+  const { tone } = FINDINGS[kind as FindingKind];
+  return (
+    findings ?? [
+      { kind, tone, needs: isProblemTone(tone) ? 'owners' : 'nobody' },
+    ]
+  );
+}
+
+/** Returns the findings on which somebody must act. Approvers have their inbox. */
+export function attentionIn(stage: FindingFields): MatrixFinding[] {
+  return matrixFindings(stage).filter(
+    ({ needs }) => needs !== 'nobody' && needs !== 'approvers',
+  );
+}
+
 /** Returns the values of the state filter that match a stage. */
 export function matrixStatesOf(
   stage: Pick<
     MatrixStage,
     | 'state'
     | 'situation'
+    | 'findings'
     | 'unhealthy'
     | 'rolledBack'
     | 'current'
@@ -27,11 +52,14 @@ export function matrixStatesOf(
   >,
 ): MatrixState[] {
   const behind = behindOf(stage);
+  const has = (kind: FindingKind) =>
+    matrixFindings(stage).some(it => it.kind === kind);
   const states: Array<MatrixState | false> = [
     stage.state,
-    stage.situation === 'abortedPartway' && 'abortedPartway',
-    ['stalled', 'rollbackStalled'].includes(stage.situation ?? '') && 'stalled',
-    (stage.unhealthy || stage.situation === 'unhealthyRollout') && 'unhealthy',
+    has('abortedPartway') && 'abortedPartway',
+    (has('stalled') || has('rollbackStalled')) && 'stalled',
+    attentionIn(stage).length > 0 && 'needsAttention',
+    stage.unhealthy === true && 'unhealthy',
     stage.rolledBack === true && 'rolledBack',
     stage.waiting.length > 0 && 'waiting',
     stage.freeze !== undefined && 'frozen',

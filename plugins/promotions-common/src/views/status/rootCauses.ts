@@ -1,48 +1,36 @@
 import type { BoardStage } from '../../api';
+import { ROOT_CAUSE_KINDS } from '../../findings/released';
 import { requiredUpstreams } from '../../rules/availability/strategy';
 import { memberDecisions } from '../../rules/decision';
 import {
   Condition,
   Decision,
   FreightWithStatus,
+  KnownFinding,
   Requirement,
 } from '../../model';
-import { unhealthyCondition } from './stageState';
-import { outsideChangeIn } from './unpromoted';
 import { isOpen } from '../../pass/gates';
+import { FindingsBoard, findingsOf } from './boardFindings';
+import {
+  attemptIn,
+  causeFrom,
+  earlierFailure,
+  VersionCause,
+  versionFinding,
+} from './versionCause';
 
-/** Kinds of root causes, most severe first. */
-const KINDS: readonly RootCause['kind'][] = [
-  'unhealthy',
-  'failed',
-  'rolledBack',
-  'blocked',
-  'paused',
-  'notPromoted',
-  'inProgress',
-];
-
-/** The reason in another stage why a requirement is not met. */
-export interface RootCause {
-  kind:
-    | 'unhealthy'
-    | 'failed'
-    | 'rolledBack'
-    | 'blocked'
-    | 'paused'
-    | 'notPromoted'
-    | 'inProgress';
+/** The finding in another stage that explains why a requirement is not met. */
+export interface RootCause extends VersionCause {
   stage: string;
   /** The stages in between, nearest to the waiting stage first. */
   via: string[];
-  message?: string;
-  /** The failing health condition. Present if `kind` is `unhealthy`. */
-  condition?: Condition;
 }
 
 export interface RootCauseOptions {
   /** The stages of the caller's board. Other stages are never named. */
   stages: readonly BoardStage[];
+  /** For the names of versions. Optional. */
+  board?: FindingsBoard;
   /** The name of the waiting stage. */
   stage: string;
   freight: Pick<FreightWithStatus, 'id' | 'origin' | 'via' | 'status'>;
@@ -50,15 +38,15 @@ export interface RootCauseOptions {
   requirements: readonly Requirement[];
 }
 
-type LocalCause = Omit<RootCause, 'stage' | 'via'>;
-
 class CauseSearch {
   /** Results by stage, because the paths of a pipeline can multiply. */
   readonly #cache = new Map<string, RootCause[]>();
   readonly #others: readonly BoardStage[];
   readonly #freight: RootCauseOptions['freight'];
+  readonly #board: FindingsBoard;
 
-  constructor({ stages, stage, freight }: RootCauseOptions) {
+  constructor({ stages, stage, freight, board = {} }: RootCauseOptions) {
+    this.#board = board;
     this.#others = stages.filter(({ name }) => name !== stage);
     this.#freight = freight;
   }
@@ -68,9 +56,11 @@ class CauseSearch {
       if (kind === 'condition') {
         const { type } = (details?.condition ?? {}) as Partial<Condition>;
         return this.#named(who).flatMap(stage => {
-          const cause = unhealthy(stage);
-          return cause && cause.condition?.type === type
-            ? located(cause, stage)
+          const finding = findingsOf(stage, this.#board).find(
+            it => failingCondition(stage, it)?.type === type,
+          );
+          return finding && type
+            ? located({ finding, kind: 'unhealthy' }, stage)
             : [];
         });
       }
@@ -97,9 +87,12 @@ class CauseSearch {
 
   #inStage(stage: BoardStage): RootCause[] {
     const { id, status } = this.#freight;
-    const attempt = attemptIn(stage, id);
+    const attempt = attemptIn(this.#board, stage, id);
     if (attempt) {
-      return located(attempt, stage);
+      // Downstream, it matters more that the version was rolled back than how.
+      const failure =
+        attempt.status === 'Drifted' && earlierFailure(this.#board, stage, id);
+      return located(failure || attempt, stage);
     }
     if (Object.hasOwn(status.verifiedIn, stage.name)) {
       return [];
@@ -111,7 +104,31 @@ class CauseSearch {
       : this.#inStages(missingUpstreams(stage, this.#freight));
     return upstream.length > 0
       ? upstream.map(cause => ({ ...cause, via: [stage.name, ...cause.via] }))
-      : located(whyNotEntered(stage, this.#freight, requirements), stage);
+      : located(causeFrom(this.#whyNotEntered(stage, requirements)), stage);
+  }
+
+  #whyNotEntered(stage: BoardStage, requirements: Requirement[] = []) {
+    const { queue, controlFlow, autoPromotion } = stage;
+    const { id, origin } = this.#freight;
+    const requirement =
+      requirements.find(({ status }) => status === 'Unmet') ??
+      requirements.find(isOpen);
+    const blocker =
+      requirement ??
+      queue.find(({ freight }) => freight.includes(id)) ??
+      (controlFlow && autoPromotion.candidate === id
+        ? autoPromotion
+        : undefined);
+    const pause = findingsOf(stage, this.#board).find(
+      ({ kind, cause }) => kind === 'paused' && cause.origin === origin,
+    );
+    if (!blocker && pause && autoPromotion.enabled) {
+      return pause;
+    }
+    const kind = blocker ? 'versionWaiting' : 'versionNotPromoted';
+    const cause = { message: blocker?.message };
+    const fields = { freight: [id], cause, requirement };
+    return versionFinding(this.#board, stage, kind, fields);
   }
 }
 
@@ -123,76 +140,20 @@ class CauseSearch {
 export function rootCauses(options: RootCauseOptions): RootCause[] {
   const causes = new CauseSearch(options).behind(options.requirements);
   return uniqueByStage(causes).sort(
-    (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+    (a, b) =>
+      ROOT_CAUSE_KINDS.indexOf(a.kind) - ROOT_CAUSE_KINDS.indexOf(b.kind),
   );
 }
 
-/** Describes an unfinished or unsuccessful release of the freight. */
-export function attemptIn(
-  stage: BoardStage,
-  freight: string,
-): LocalCause | undefined {
-  const { promotion, run, queue, asks = [], failures = [] } = stage;
-  const [approval] = asks
-    .filter(decision => decision.freight === freight)
-    .flatMap(({ requirements }) => requirements.filter(isOpen));
-  if (approval) {
-    return { kind: 'blocked', message: approval.message };
-  }
-  if (promotion?.freight.includes(freight)) {
-    return { kind: 'inProgress', message: promotion.message };
-  }
-  const isCurrent = stage.current.some(entry => entry.freight === freight);
-  const health = isCurrent ? unhealthy(stage) : undefined;
-  if (health) {
-    return health;
-  }
-  const failure = failures.find(entry => entry.freight === freight);
-  // A pending promotion does not repair the freight that the stage runs now.
-  const isRetried =
-    !isCurrent && queue.some(pending => pending.freight.includes(freight));
-  if (failure && !isRetried) {
-    const wasRolledBack = ['health', 'rollback'].includes(failure.what);
-    return {
-      kind: wasRolledBack ? 'rolledBack' : 'failed',
-      message: failure.message,
-    };
-  }
-  if (isCurrent && outsideChangeIn(stage)?.change.replaced.includes(freight)) {
-    return { kind: 'failed', message: 'Replaced outside Promotions.' };
-  }
-  return run?.freight === freight && run.state === 'Progressing'
-    ? { kind: 'inProgress', message: run.message }
-    : undefined;
-}
-
-function whyNotEntered(
-  { queue, holds, controlFlow, autoPromotion }: BoardStage,
-  { id, origin }: RootCauseOptions['freight'],
-  requirements: Requirement[] = [],
-): LocalCause {
-  const blocker =
-    requirements.find(({ status }) => status === 'Unmet') ??
-    requirements.find(isOpen) ??
-    queue.find(({ freight }) => freight.includes(id)) ??
-    (controlFlow && autoPromotion.candidate === id ? autoPromotion : undefined);
-  if (blocker) {
-    return { kind: 'blocked', message: blocker.message };
-  }
-  const hold = holds.find(entry => entry.origin === origin);
-  return hold && autoPromotion.enabled
-    ? { kind: 'paused', message: hold.reason }
-    : { kind: 'notPromoted' };
-}
-
-function unhealthy(stage: BoardStage): LocalCause | undefined {
-  const condition = unhealthyCondition(stage);
-  return (
-    condition && {
-      kind: 'unhealthy',
-      message: condition.message ?? condition.reason,
-      condition,
-    }
+/** Returns the health condition that a finding is about, if it is `False`. */
+export function failingCondition(
+  { conditions }: BoardStage,
+  { cause }: KnownFinding,
+): Condition | undefined {
+  const about = cause.conditions?.at(0);
+  return conditions.find(
+    ({ type, target, status }) =>
+      type === about?.type && target === about.target && status === 'False',
   );
 }
 
@@ -227,7 +188,7 @@ function missingUpstreams(
     });
 }
 
-function located(cause: LocalCause, { name }: BoardStage): RootCause[] {
+function located(cause: VersionCause, { name }: BoardStage): RootCause[] {
   return [{ ...cause, stage: name, via: [] }];
 }
 

@@ -9,6 +9,7 @@ import {
   appendTimeline,
   findHold,
   hasAutoPromotion,
+  isManualHold,
   originName,
   permissionToLift,
   selectCandidates,
@@ -31,11 +32,17 @@ export function holdAfter(
   actor: Actor,
   now: Date,
 ): EngineSnapshot {
-  // Without automatic promotion, there is nothing to hold.
-  if (actor.kind !== 'person' || !hasAutoPromotion(snapshot, stage)) {
+  const key = { stage: stage.name, origin: freight.origin };
+  const existing = findHold(snapshot, stage.name, freight.origin);
+  // Without automatic promotion, a hold only marks an automatic rollback.
+  if (!hasAutoPromotion(snapshot, stage)) {
+    return existing && !isManualHold(existing) && !rollback
+      ? resume(snapshot, key, actor, now)
+      : snapshot;
+  }
+  if (actor.kind !== 'person') {
     return snapshot;
   }
-  const key = { stage: stage.name, origin: freight.origin };
   const lifted = withoutHold(snapshot, key);
   // Freight that only needs a manual promotion does not overrule the policy.
   const candidate = selectCandidates({
@@ -46,7 +53,6 @@ export function holdAfter(
     baseline: freight,
   }).find(c => c.origin === freight.origin);
   if (candidate?.candidate !== freight.id) {
-    const existing = findHold(snapshot, stage.name, freight.origin);
     // Replacing a hold must not change who may lift it.
     const isRecovery = existing
       ? permissionToLift(existing) === 'promote'

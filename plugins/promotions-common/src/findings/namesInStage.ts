@@ -1,25 +1,37 @@
-import type { BoardStage } from '../../api';
-import { Freight } from '../../model';
-import { rolledBackBy } from '../../rules/rollbackMarks';
-import { setNameIn, versionsIn } from '../../versions';
+import { CurrentFreight, Freight, Promotion } from '../model';
+import { rolledBackBy } from '../rules/rollbackMarks';
+import { setNameIn, versionsIn } from '../versions';
+
+interface NamedInStage {
+  current: CurrentFreight[];
+  promotion?: Promotion;
+  queue: Promotion[];
+  lastPromotion?: Promotion;
+  lastAttempt?: Promotion;
+  desired?: Array<{ freight: string[] }>;
+  actual?: { freight: string[] };
+  suggestion?: { freight: string };
+  rollback?: { freight: string };
+}
 
 /** Returns the IDs of all freight that the status of a stage can mention. */
-export function mentionedFreight(stage: BoardStage): string[] {
-  const promotions = [stage.promotion, ...stage.queue, stage.lastPromotion];
+export function mentionedFreight(stage: NamedInStage): string[] {
+  const { lastPromotion = stage.lastAttempt, desired = [] } = stage;
+  const promotions = [stage.promotion, ...stage.queue, lastPromotion];
   return [
     ...stage.current.map(({ freight }) => freight),
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
     ...promotions.flatMap(
       promotion => (promotion && rolledBackBy(promotion)) ?? [],
     ),
-    ...(stage.actual?.freight ?? []),
+    ...[stage.actual, ...desired].flatMap(it => it?.freight ?? []),
     ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
   ];
 }
 
 /** Like `setNameIn`, but adds the alias if the stage or `beside` has a namesake. */
 export function nameInStage(
-  stage: BoardStage,
+  stage: NamedInStage,
   freight: readonly Freight[],
   ids: readonly string[],
   beside: readonly string[] = [],

@@ -7,10 +7,10 @@ import {
 } from '@promotions/testkit/engine';
 import { changeOutside } from '../../engine/__testUtils__/changeOutside';
 import { changePipeline } from '../../engine/changePipeline';
-import { NotificationKind } from '../../integrations/notifications/kinds';
-import { OutboxRecorder } from '../../integrations/outbox/__testUtils__/OutboxRecorder';
-import { downTo } from '../__testUtils__/migrations';
-import { migrate } from '../migrations/migrate';
+import { NotificationKind } from './kinds';
+import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
+import { downTo } from '../../database/__testUtils__/migrations';
+import { migrate } from '../../database/migrations/migrate';
 
 const MINUTE = 60;
 const DAY = 86_400;

@@ -1,4 +1,4 @@
-import { isControlFlow, Pipeline, Stage } from '../../model';
+import { isControlFlow, Pipeline, Stage } from '../model';
 
 /**
  * Returns the stages with no deploying stage downstream: production, whatever

@@ -1,5 +1,5 @@
-import { aRequest, aStage } from '../../__testUtils__/builders';
-import { Stage } from '../../model';
+import { aRequest, aStage } from '../__testUtils__/builders';
+import { Stage } from '../model';
 import { finalStages } from './finalStages';
 
 const deploys = (name: string, ...stages: string[]) =>

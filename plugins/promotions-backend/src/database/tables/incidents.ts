@@ -1,0 +1,16 @@
+import { Incident } from '@promotions/backstage-plugin-promotions-common/engine';
+import { instant, json, text } from './column';
+import { Table } from './Table';
+
+export const incidents = new Table<Incident>({
+  name: 'incidents',
+  key: ['stage', 'key'],
+  columns: {
+    stage: text('stage'),
+    key: text('kind'),
+    freight: json('freight'),
+    release: text('release_key', ''),
+    startedAt: instant('started_at'),
+    endedAt: instant('ended_at'),
+  },
+});

@@ -1,0 +1,70 @@
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import {
+  DocumentStatus,
+  Freight,
+  PipelineName,
+  Promotion,
+  StageRun,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
+import { OutboxMessage } from '../../database/types/outboxMessages';
+import { PendingApproval } from '../../engine/approvals/pendingApproval';
+import { NotificationKind } from './kinds';
+import { promotionLink, stageLink } from './links';
+
+/** The data that a notification is built from. */
+export interface Subject {
+  kind: NotificationKind;
+  entry: OutboxMessage;
+  pipeline: PipelineName;
+  /** The current state of the pipeline document. */
+  document?: DocumentStatus;
+  /** Display name of the freight. */
+  version?: string;
+  /** The freight, followed by the rest of its set. */
+  members?: Freight[];
+  promotion?: Promotion;
+  steps?: StepRecord[];
+  /** The stage run that followed the promotion. */
+  run?: StageRun;
+  approval?: PendingApproval;
+  environmentOwners?: string[];
+}
+
+/** A notification before it is formatted. */
+export interface Draft {
+  to: string[];
+  except?: string[];
+  title: string;
+  /** The sentences of the description. */
+  body: Array<string | false | undefined>;
+  link: string;
+  severity: NonNullable<NotificationSendOptions['payload']['severity']>;
+  scope: string[];
+}
+
+/** Returns the user who requested the promotion, if any. */
+export function promoter(promotion: Promotion | undefined): string[] {
+  return promotion?.trigger === 'person' ? users([promotion.requestedBy]) : [];
+}
+
+export function toOwners({ entry, pipeline }: Subject) {
+  return {
+    // The notifications plugin resolves the entity's owners.
+    to: [pipeline.entityRef],
+    body: [entry.message],
+    link: entry.promotionId
+      ? promotionLink(entry.promotionId)
+      : stageLink(pipeline, entry.stage),
+    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
+  };
+}
+
+/** A target may report a revision that matches no freight. */
+export function versionOf({ version, entry }: Subject): string {
+  return version ?? entry.freight?.slice(0, 7) ?? 'An unknown version';
+}
+
+export function users(refs: string[]): string[] {
+  return refs.filter(ref => ref.startsWith('user:'));
+}

@@ -1,0 +1,28 @@
+import { Finding, FindingKind, FINDINGS, Requirement } from '../model';
+import { StageFacts } from './stageFacts';
+
+/** A finding before it has its texts and actions. */
+export type Draft = Pick<
+  Finding,
+  'tone' | 'freight' | 'promotionId' | 'runId' | 'since' | 'cause' | 'needs'
+> & {
+  kind: FindingKind;
+  detailOf?: FindingKind;
+  /** The requirement that a version waits for. */
+  requirement?: Requirement;
+};
+
+/** Looks for one class of findings, without knowing any other check. */
+export type Check = (facts: StageFacts, now: number) => Draft[];
+
+export function draft(
+  kind: FindingKind,
+  fields: Partial<Omit<Draft, 'kind'>> = {},
+): Draft {
+  const { tone } = FINDINGS[kind];
+  return { kind, tone, freight: [], cause: {}, needs: 'nobody', ...fields };
+}
+
+export function currentIds({ current }: Pick<StageFacts, 'current'>): string[] {
+  return current.map(({ freight }) => freight);
+}

@@ -1,0 +1,288 @@
+import { compareInstants, toMillis } from '../lib/time/instant';
+import { ActionKind, FindingKind } from '../model';
+import { needsOverride } from '../rules/decision';
+import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
+import { isSetupProblem } from '../rules/gates/setup';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { MAX_RELEASE_AGE_MS, OTHER_CHANGE } from '../execution/lifecycle';
+import { Draft } from './Draft';
+import { Advice, isRequested, possibleAction } from './possibleActions';
+import { awaitedPullRequests, openReleases } from './releases';
+import { StageFacts } from './stageFacts';
+
+type Candidates = Array<ActionKind | false | undefined>;
+type Adviser = (finding: Draft, facts: StageFacts) => Candidates;
+
+/** The actions that can address each kind of finding, best first. */
+const ADVICE: Record<FindingKind, Candidates | Adviser> = {
+  unhealthy: afterHealthLoss,
+  unhealthyRollout: ['abort'],
+  noResponse: afterHealthLoss,
+  notReady: afterHealthLoss,
+  rollbackFailed: ['rollBack', 'retry'],
+  failedPartway: afterPartialPromotion,
+  notDeployed: ['retry', 'rollBack'],
+  deployFailed: (finding, facts) =>
+    otherCause(facts) ?? [
+      !isAfterRollback(finding, facts) && 'rollBack',
+      'promoteAgain',
+    ],
+  verificationFailed: afterFailedTasks('verifyAgain'),
+  tasksFailed: afterFailedTasks('rerunTasks'),
+  promotionFailed: ['retry'],
+  rollbackRefused: ['investigate'],
+  mergeConflict: ['resolveConflict', 'abort'],
+  rollbackStalled: (finding, facts) => [checkOf(finding, facts), 'abort'],
+  stalled: (finding, facts) => [
+    checkOf(finding, facts),
+    'abort',
+    finding.runId !== undefined && 'rollBack',
+  ],
+  notHealthyYet: ({ runId }) => ['wait', runId !== undefined && 'rollBack'],
+  rollbackDue: [],
+  abortedPartway: ['rollBack', 'retry'],
+  changeIneffective: ['rollBack', 'restore'],
+  changedOutside: ['keep', 'restore'],
+  drifted: afterDrift,
+  outage: ['fixOutage'],
+  healthUnknown: ['fixHealthCheck'],
+  originFailing: ['fixOrigin'],
+  aborting: ['wait'],
+  waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
+  rollingBack: ['waitForRollback'],
+  promoting: ['wait'],
+  deploying: ['wait'],
+  verifying: ['wait'],
+  finishing: ['wait'],
+  running: [],
+  verified: [],
+  notPromoted: [],
+  empty: [],
+  passesOn: [],
+  rolledBack: ({ needs }) => [needs !== 'nobody' && 'releaseFixAndResume'],
+  aborted: [],
+  syncWindow: ['waitForWindow'],
+  waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
+  rollbackRequested: ({ needs }, { rollback }) => [
+    rollback && needsOverride(rollback)
+      ? 'override'
+      : needs === 'approvers' && 'approve',
+    'waitForRollback',
+  ],
+  needsApproval: ['approve'],
+  queued: ['waitForPromotion'],
+  setup: ['fixSetup'],
+  paused: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
+  manual: ['promote'],
+  allPaused: ['resumeAll'],
+  originWaiting: ['publish'],
+  versionFailed: ['promoteAgain'],
+  versionRolledBack: ['releaseFixOrRepeat'],
+  versionWaiting: (finding, facts) => [forRequirement(finding, facts)],
+  versionNotPromoted: (_, { controlFlow, permissions }) => [
+    controlFlow && 'wait',
+    permissions?.promote === false ? 'askToPromote' : 'promote',
+  ],
+};
+
+/** Problems that a rollback or another promotion ends. */
+const ENDED_BY_RELEASE: FindingKind[] = [
+  'unhealthy',
+  'noResponse',
+  'notReady',
+  'rollbackFailed',
+  'failedPartway',
+  'notDeployed',
+  'deployFailed',
+  'verificationFailed',
+  'tasksFailed',
+  'promotionFailed',
+  'abortedPartway',
+  'changeIneffective',
+  'changedOutside',
+  'drifted',
+];
+
+/**
+ * Returns the actions that address the cause of a finding and are possible now.
+ * Requirements and permissions never remove one: they decide where it leads.
+ */
+export function adviceFor(
+  finding: Draft,
+  facts: StageFacts,
+  all: Draft[],
+): Advice[] {
+  const remedy =
+    ENDED_BY_RELEASE.includes(finding.kind) && remedyFor(finding, facts, all);
+  const subject = remedy || finding;
+  const entry = ADVICE[subject.kind];
+  const kinds = typeof entry === 'function' ? entry(subject, facts) : entry;
+  const actions = [...new Set(kinds)]
+    .flatMap(kind => (kind && possibleAction(kind, subject, facts)) || [])
+    .filter(action => !isRequested(action, facts));
+  return actions.length === 0 && ENDED_BY_RELEASE.includes(finding.kind)
+    ? [lastResort(finding, facts)]
+    : actions;
+}
+
+/** Returns the finding of the release that is on its way to end the problem. */
+function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
+  const isAfterProblem = (since: string) =>
+    compareInstants(since, problem.since ?? since) >= 0;
+  const release = openReleases(facts).find(it =>
+    it.run
+      ? it.subject.runId !== problem.runId &&
+        it.run.deploy === 'Progressing' &&
+        isAfterProblem(it.since)
+      : it.isRollback || awaitedPullRequests(facts, it).length === 0,
+  );
+  const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
+    promotionId: requestedRollback(facts)?.id,
+  };
+  return all.find(
+    it =>
+      (promotionId ?? runId) !== undefined &&
+      it.promotionId === promotionId &&
+      it.runId === runId &&
+      it !== problem &&
+      it.kind !== 'notHealthyYet' &&
+      !ENDED_BY_RELEASE.includes(it.kind),
+  );
+}
+
+/** A request that needs an override is not on its way for a user who can grant it. */
+function requestedRollback({ queue, rollback }: StageFacts) {
+  return rollback && needsOverride(rollback)
+    ? undefined
+    : queue.find(isRollbackPromotion);
+}
+
+function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
+  const [request] = queue;
+  return request
+    ? { kind: 'waitForPromotion', freight: request.freight }
+    : { kind: 'investigate', freight };
+}
+
+/** A rollback is the first action only if the promoted version is the suspect. */
+function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
+  const { since = '' } = finding;
+  if (hasDrift(facts)) {
+    const changedAt =
+      outsideChangeIn(facts)?.change.committedAt ??
+      driftedTargets(facts).at(0)?.report.receivedAt ??
+      '';
+    // A change that came after the failure was an attempt to end it.
+    const isSuspect = compareInstants(since, changedAt) >= 0;
+    return [!isSuspect && 'investigate', 'restore', 'rollBack'];
+  }
+  const changes = [facts.lastSuccess, facts.lastInterrupted].flatMap(
+    promotion => promotion?.startedAt ?? [],
+  );
+  const isSuspect = [...changes, ...facts.current.map(it => it.since)].some(
+    at => toMillis(since) - toMillis(at) < MAX_RELEASE_AGE_MS,
+  );
+  return (
+    otherCause(facts) ??
+    (isSuspect && !isAfterRollback(finding, facts)
+      ? ['rollBack', 'investigate']
+      : ['investigate', 'rollBack'])
+  );
+}
+
+/** Returns the actions for a failure whose source names another cause than the version. */
+function otherCause({ health }: StageFacts): Candidates | undefined {
+  if (health.some(({ diagnosis }) => diagnosis?.commits)) {
+    return ['revertCommit'];
+  }
+  if (health.some(({ diagnosis }) => diagnosis?.missing)) {
+    return ['redeploy'];
+  }
+  return health.some(({ reason }) => reason === OTHER_CHANGE)
+    ? ['investigate']
+    : undefined;
+}
+
+/** A version that a rollback returned to has worked before. */
+function isAfterRollback({ freight }: Draft, { lastSuccess }: StageFacts) {
+  return (
+    isRollbackPromotion(lastSuccess) &&
+    freight.some(id => lastSuccess?.freight.includes(id))
+  );
+}
+
+/** A step can fail for many reasons, so only a target can blame the version. */
+function afterPartialPromotion(_: Draft, facts: StageFacts): Candidates {
+  const isSuspect =
+    !otherCause(facts) &&
+    (facts.health.some(({ downSince }) => downSince) ||
+      facts.targets.some(({ state }) => state?.phase === 'Failed'));
+  return isSuspect ? ['rollBack', 'retry'] : ['retry', 'rollBack'];
+}
+
+function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
+  return (finding, facts) => {
+    const run = facts.runs.find(({ id }) => id === finding.runId);
+    const phase = rerun === 'verifyAgain' ? 'verification' : 'promotionTasks';
+    const isDown = facts.health.some(({ downSince }) => downSince);
+    return [
+      ...(isDown ? afterHealthLoss(finding, facts).slice(0, 1) : []),
+      run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain',
+      'rollBack',
+    ];
+  };
+}
+
+function afterDrift(_: Draft, facts: StageFacts): Candidates {
+  // After a rollback in the cluster, the next sync would bring the version back.
+  const isRolledBack = driftedTargets(facts).some(
+    ({ report }) =>
+      report.expected && report.freight === facts.rollback?.freight,
+  );
+  const hasNeverRun = facts.runs.some(({ deploy }) => deploy === 'Progressing');
+  return [
+    hasNeverRun && 'removeOverride',
+    isRolledBack && 'rollBack',
+    'restore',
+  ];
+}
+
+function forRequirement(
+  { requirement, freight }: Draft,
+  facts: StageFacts,
+): ActionKind {
+  if (!requirement) {
+    return 'meetRequirements';
+  }
+  const { kind, status, until, approval } = requirement;
+  const isPending = [facts.promotion, ...facts.queue].some(it =>
+    it?.freight.some(id => freight.includes(id)),
+  );
+  if (isSetupProblem(requirement)) {
+    return 'fixSetup';
+  }
+  if (kind === 'rejected') {
+    return 'withdrawRejection';
+  }
+  if (approval?.unattainable) {
+    return 'addApprovers';
+  }
+  if (kind === 'approval') {
+    const next = isPending ? 'approve' : 'requestApproval';
+    return status === 'Unmet' ? 'resolveRejection' : next;
+  }
+  if (isPending && !until) {
+    return 'waitForStart';
+  }
+  if (status === 'Unmet') {
+    return 'meetRequirement';
+  }
+  return until ? 'waitUntil' : 'waitForRequirement';
+}
+
+function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
+  const work = [facts.promotion, ...facts.queue, ...facts.runs].find(
+    it => it?.id === (runId ?? promotionId),
+  );
+  return work?.problem?.check ?? 'checkRollout';
+}

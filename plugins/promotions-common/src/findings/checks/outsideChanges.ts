@@ -1,0 +1,77 @@
+import {
+  driftCause,
+  driftedTargets,
+  outsideChangeIn,
+  outsideChangeMessage,
+} from '../../rules/desired';
+import { Check, currentIds, draft } from '../Draft';
+import { nameInStage } from '../namesInStage';
+import { rollout } from '../releases';
+import { StageFacts } from '../stageFacts';
+
+/** Reports a commit that changed the version without a promotion. */
+export const checkGit: Check = facts => {
+  const outside = outsideChangeIn(facts);
+  if (!outside) {
+    return [];
+  }
+  const { change, freight, value } = outside;
+  const held = [
+    ...freight.map(id => nameInStage(facts, facts.freight, [id])),
+    ...(value ? [value] : []),
+  ];
+  const name = held.join(', ') || 'another value';
+  // The versions of other origins are still there.
+  const gone = currentIds(facts).filter(id => change.replaced.includes(id));
+  const promoted = gone.length > 0 ? gone : currentIds(facts);
+  return [
+    draft(change.ineffective ? 'changeIneffective' : 'changedOutside', {
+      freight: promoted.length > 0 ? promoted : change.replaced,
+      since: change.committedAt,
+      cause: {
+        message: outsideChangeMessage(outside, change, name),
+        commits: [change.commit],
+      },
+      needs: 'owners',
+    }),
+  ];
+};
+
+/** Reports targets that run something else than the promoted versions. */
+export const checkDrift: Check = facts => {
+  const drifted = driftedTargets(facts);
+  const rolling = rollout(facts);
+  // Targets run another version until a rollout reaches them.
+  const isExpected = rolling && !(rolling.run && isUndoneOnTarget(facts));
+  if (drifted.length === 0 || facts.current.length === 0 || isExpected) {
+    return [];
+  }
+  const message = driftCause(facts, id =>
+    nameInStage(facts, facts.freight, [id]),
+  );
+  const transition = facts.conditions.find(
+    ({ type, status }) => type === 'Drifted' && status === 'True',
+  );
+  return [
+    draft('drifted', {
+      freight: currentIds(facts),
+      since: transition?.lastTransitionAt ?? drifted[0].report.receivedAt,
+      cause: { message },
+      needs: 'owners',
+    }),
+  ];
+};
+
+/**
+ * Whether a target has left the version since its promotion. One that has yet
+ * to receive it also reports another version.
+ */
+function isUndoneOnTarget(facts: StageFacts): boolean {
+  const { startedAt = '' } = facts.lastSuccess ?? {};
+  return driftedTargets(facts).some(
+    ({ report }) =>
+      report.expected !== undefined &&
+      report.phase === 'Succeeded' &&
+      report.receivedAt > startedAt,
+  );
+}

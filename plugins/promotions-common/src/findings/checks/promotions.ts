@@ -1,0 +1,120 @@
+import { failureCause } from '../../execution/steps/cause';
+import { supersededBy } from '../../execution/steps/superseding';
+import { FindingKind, Promotion } from '../../model';
+import { driftedTargets, outsideChangeIn } from '../../rules/desired';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { Check, currentIds, draft } from '../Draft';
+import { releaseOf } from '../releases';
+import { StageFacts } from '../stageFacts';
+
+export const checkRunningPromotion: Check = ({ promotion }) => {
+  if (!promotion) {
+    return [];
+  }
+  const { subject, since, isRollback } = releaseOf(promotion);
+  const progress = isRollback ? 'rollingBack' : 'promoting';
+  const kind = promotion.abortRequestedBy ? 'aborting' : progress;
+  return [draft(kind, { ...subject, since })];
+};
+
+/** Reports the promotions that did not succeed, until something makes up for them. */
+export const checkEndedPromotions: Check = facts => {
+  const { lastAttempt, lastInterrupted } = facts;
+  const interrupted =
+    lastInterrupted && !isUndone(facts, lastInterrupted)
+      ? lastInterrupted
+      : undefined;
+  // A retry that fails early leaves what the first attempt has changed.
+  const isRepeated =
+    interrupted && lastAttempt && hasSameFreight(interrupted, lastAttempt);
+  return [lastAttempt, isRepeated ? undefined : interrupted]
+    .flatMap(it => (it && isUnresolved(facts, it) ? it : []))
+    .flatMap(promotion => {
+      const isPartway =
+        promotion.id === interrupted?.id ||
+        Boolean(isRepeated && isUnresolved(facts, interrupted));
+      const kind = kindOf(facts, promotion, isPartway);
+      const isSettled = kind === 'aborted' || supersededBy(promotion);
+      return kind
+        ? draft(kind, {
+            ...releaseOf(promotion).subject,
+            since: promotion.finishedAt,
+            cause: { message: failureCause(promotion) },
+            needs: isSettled ? 'nobody' : 'requester',
+          })
+        : [];
+    });
+};
+
+function kindOf(
+  facts: StageFacts,
+  promotion: Promotion,
+  isPartway: boolean,
+): FindingKind | undefined {
+  if (promotion.phase === 'Aborted') {
+    const isHarmless = !promotion.desiredState && !supersededBy(promotion);
+    return isPartway
+      ? 'abortedPartway'
+      : (isHarmless && 'aborted') || undefined;
+  }
+  if (isRollbackPromotion(promotion)) {
+    return 'rollbackFailed';
+  }
+  if (!isPartway) {
+    return 'promotionFailed';
+  }
+  return hasReachedNoTarget(facts, promotion) ? 'notDeployed' : 'failedPartway';
+}
+
+function isUnresolved(facts: StageFacts, promotion: Promotion): boolean {
+  const { phase, finishedAt = promotion.createdAt } = promotion;
+  const { current, lastSuccess, promotion: running } = facts;
+  return (
+    phase !== 'Succeeded' &&
+    !current.some(({ since }) => since > finishedAt) &&
+    (lastSuccess?.finishedAt ?? '') <= finishedAt &&
+    !(running && hasSameFreight(running, promotion)) &&
+    !isDoneByHand(facts, promotion)
+  );
+}
+
+function hasSameFreight(a: Promotion, b: Promotion): boolean {
+  return a.freight.every(id => b.freight.includes(id));
+}
+
+/** Whether a person has made the change that the promotion failed to make. */
+function isDoneByHand(
+  facts: StageFacts,
+  { freight, desiredState }: Promotion,
+): boolean {
+  const held =
+    outsideChangeIn(facts)?.freight ??
+    (desiredState
+      ? []
+      : driftedTargets(facts).map(({ report }) => report.freight));
+  const added = freight.filter(id => !currentIds(facts).includes(id));
+  return added.length > 0 && added.every(id => held.includes(id));
+}
+
+/** Whether a person has reverted what the promotion wrote. */
+function isUndone({ desired = [] }: StageFacts, { freight }: Promotion) {
+  return desired.some(({ change }) =>
+    change?.replaced.some(id => freight.includes(id)),
+  );
+}
+
+/** Whether git has the version, and every target still reports the earlier one. */
+function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
+  const { targets, desired = [] } = facts;
+  const earlier = currentIds(facts).filter(id => !freight.includes(id));
+  return (
+    desired.some(state => freight.every(id => state.freight.includes(id))) &&
+    targets.length > 0 &&
+    targets.every(
+      ({ state }) =>
+        state?.phase === 'Succeeded' &&
+        !state.drift &&
+        earlier.some(id => id === state.freight),
+    )
+  );
+}

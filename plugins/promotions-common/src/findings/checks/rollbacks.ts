@@ -1,0 +1,45 @@
+import { hasPassed } from '../../execution/lifecycle';
+import { isPresentRollback } from '../../model/conditionTypes';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { Check, currentIds, draft } from '../Draft';
+import { releaseOf } from '../releases';
+
+/** Reports an automatic rollback that waits for its grace period, or is not possible. */
+export const checkAutoRollback: Check = ({ conditions }) =>
+  conditions
+    .filter(it => isPresentRollback(it) && it.status !== 'True')
+    .map(({ status, freight, message, observedAt }) =>
+      draft(status === 'False' ? 'rollbackRefused' : 'rollbackDue', {
+        freight: freight ? [freight] : [],
+        since: observedAt,
+        cause: { message },
+        needs: status === 'False' ? 'owners' : 'nobody',
+      }),
+    );
+
+/** Reports that the stage runs the version that it was rolled back to. */
+export const checkRolledBack: Check = facts => {
+  const { lastSuccess: last, runs, conditions } = facts;
+  if (
+    !last ||
+    !isRollbackPromotion(last) ||
+    !currentIds(facts).some(id => last.freight.includes(id)) ||
+    runs.some(
+      run => last.freight.includes(run.freight) && !hasPassed(run.deploy),
+    )
+  ) {
+    return [];
+  }
+  // A user knows of their own rollback, and of one after which they resumed.
+  const isOpen =
+    last.rollbackOf !== undefined &&
+    conditions.some(it => isPresentRollback(it) && it.status === 'True');
+  return [
+    draft('rolledBack', {
+      ...releaseOf(last).subject,
+      since: last.finishedAt,
+      cause: { message: last.reason },
+      ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
+    }),
+  ];
+};

@@ -1,0 +1,95 @@
+import { failedState, presentPhase } from '../../execution/lifecycle';
+import { nameOf as taskName } from '../../execution/lifecycle/tasks';
+import { failureCause } from '../../execution/steps/cause';
+import { formatList, parenthetical } from '../../lib/sentences';
+import { StageRun } from '../../model';
+import { unpromotedInGit } from '../../rules/desired';
+import { Check, currentIds, Draft, draft } from '../Draft';
+import { currentReleases } from '../releases';
+import { StageFacts } from '../stageFacts';
+
+const IN_PROGRESS = {
+  deploy: 'deploying',
+  verification: 'verifying',
+  promotionTasks: 'finishing',
+} as const;
+
+/** Reports the deployments, verifications and tasks that run or have failed. */
+export const checkRuns: Check = facts =>
+  currentReleases(facts).flatMap(({ subject, run, since, isRollback }) => {
+    if (run?.state === 'Progressing') {
+      const phase = presentPhase(run);
+      const kind =
+        isRollback && phase === 'deploy' ? 'rollingBack' : IN_PROGRESS[phase];
+      return draft(kind, {
+        ...subject,
+        since,
+        cause: { message: run.message },
+      });
+    }
+    if (run?.state !== 'Failed') {
+      return [];
+    }
+    const kind = failedState(run);
+    const failure =
+      kind === 'deployFailed'
+        ? targetFailure(facts)
+        : taskFailure(facts, run, { blocking: true });
+    return draft(kind, {
+      ...subject,
+      since: run.finishedAt,
+      cause: { message: failure ?? run.message },
+      needs: 'owners',
+    });
+  });
+
+/** Describes a stage whose version has no other finding. */
+export function atRest(facts: StageFacts): Draft {
+  const { controlFlow, current, runs, targets } = facts;
+  if (controlFlow) {
+    return draft('passesOn');
+  }
+  if (current.length === 0) {
+    return draft(unpromotedInGit(facts) ? 'notPromoted' : 'empty');
+  }
+  const run = runs.at(0);
+  const warning = run && taskFailure(facts, run, { blocking: false });
+  const isUnconfirmed = targets.some(
+    ({ state }) => state?.imageMatch === 'unconfirmed',
+  );
+  const notes = [
+    isUnconfirmed && 'no running image confirms it',
+    warning && `${warning}, which is only a warning`,
+  ];
+  return draft(run?.verification === 'Succeeded' ? 'verified' : 'running', {
+    freight: currentIds(facts),
+    since: run?.finishedAt,
+    cause: { message: notes.filter(Boolean).join('; ') || undefined },
+  });
+}
+
+function targetFailure({ targets }: StageFacts): string | undefined {
+  const failed = targets.find(({ state }) => state?.phase === 'Failed');
+  const message = failed?.state?.message;
+  return failed && targets.length > 1
+    ? `${failed.name} failed${parenthetical(message)}`
+    : message;
+}
+
+function taskFailure(
+  { tasks }: StageFacts,
+  run: StageRun,
+  { blocking }: { blocking: boolean },
+): string | undefined {
+  const failed = tasks.filter(
+    it =>
+      it.runId === run.id &&
+      it.round === run.round &&
+      it.state === 'Failed' &&
+      it.blocking === blocking,
+  );
+  const cause = parenthetical(failureCause(failed.at(0) ?? {}));
+  return failed.length > 0
+    ? `${formatList(failed.map(taskName))} failed${cause}`
+    : undefined;
+}

@@ -1,0 +1,97 @@
+import { findExpectedWait } from '../../execution/lifecycle';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { Check, draft } from '../Draft';
+import {
+  awaitedPullRequests,
+  openReleases,
+  Release,
+  releaseOf,
+} from '../releases';
+import { StageFacts } from '../stageFacts';
+
+export const checkStalls: Check = facts =>
+  [...openReleases(facts), ...facts.queue.map(releaseOf)].flatMap(
+    ({ subject, problem, isRollback }) =>
+      problem?.kind === 'stalled'
+        ? draft(isRollback ? 'rollbackStalled' : 'stalled', {
+            ...subject,
+            since: problem.since,
+            cause: { message: problem.message },
+            needs: 'owners',
+          })
+        : [],
+  );
+
+export const checkPullRequests: Check = facts =>
+  openReleases(facts).flatMap(release => {
+    const open = awaitedPullRequests(facts, release);
+    if (open.length === 0 || facts.promotion?.abortRequestedBy) {
+      return [];
+    }
+    const conflict = open.find(({ reason }) => reason === 'Conflict');
+    // A step merges such a pull request once the forge's checks have passed.
+    const forPerson = open.find(({ reason }) => reason !== 'Merging');
+    const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
+    return draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
+      ...release.subject,
+      since: conflict?.observedAt ?? lastTransitionAt,
+      cause: { url, ...((conflict || !forPerson) && { message }) },
+      needs: forPerson ? 'owners' : 'nobody',
+    });
+  });
+
+/** Reports sync windows, paused canaries and steps that wait for a known time. */
+export const checkExpectedWaits: Check = facts =>
+  openReleases(facts).flatMap(release => {
+    const hasOwnFinding =
+      awaitedPullRequests(facts, release).length > 0 ||
+      release.subject.freight.some(id => facts.awaitingApproval.includes(id));
+    const wait = waitsOf(facts, release).find(
+      ({ waitingFor }) => waitingFor !== 'person' || !hasOwnFinding,
+    );
+    return wait
+      ? draft(wait.waitingFor === 'window' ? 'syncWindow' : 'waiting', {
+          ...release.subject,
+          cause: { message: wait.message },
+          needs: wait.waitingFor === 'person' ? 'requester' : 'nobody',
+        })
+      : [];
+  });
+
+function waitsOf(facts: StageFacts, { run, subject }: Release) {
+  const { promotion, waitingSteps = [], targets, conditions } = facts;
+  if (!run) {
+    return waitingSteps;
+  }
+  const wait =
+    !promotion &&
+    run.deploy === 'Progressing' &&
+    findExpectedWait({
+      stage: facts,
+      freight: subject.freight,
+      targets: targets.flatMap(({ state }) => state ?? []),
+      conditions,
+    });
+  return wait ? [wait] : [];
+}
+
+/**
+ * Reports pending promotions, and versions that wait for an approval. Their
+ * requirements can name stages that a reader may not see, so they are omitted.
+ */
+export const checkRequests: Check = ({ queue, awaitingApproval }) => {
+  const requests = queue.map(request => {
+    const { subject, since } = releaseOf(request);
+    const isAwaited = request.freight.some(id => awaitingApproval.includes(id));
+    const kind = isAwaited ? 'needsApproval' : 'queued';
+    return draft(isRollbackPromotion(request) ? 'rollbackRequested' : kind, {
+      ...subject,
+      since,
+      needs: isAwaited ? 'approvers' : 'nobody',
+    });
+  });
+  const others = [...new Set(awaitingApproval)]
+    .filter(id => !queue.some(({ freight }) => freight.includes(id)))
+    .map(id => draft('needsApproval', { freight: [id], needs: 'approvers' }));
+  return [...requests, ...others];
+};

@@ -1,0 +1,121 @@
+import { compareInstants } from '../lib/time/instant';
+import { FindingKind } from '../model';
+import { Draft } from './Draft';
+
+interface Explanation {
+  by: FindingKind[];
+  explains: FindingKind[];
+  when?(explainer: Draft, detail: Draft): boolean;
+}
+
+const DOWN: FindingKind[] = ['unhealthy', 'noResponse', 'notReady'];
+const RUNNING: FindingKind[] = ['promoting', 'rollingBack', 'aborting'];
+const PROGRESS: FindingKind[] = [
+  ...RUNNING,
+  'deploying',
+  'verifying',
+  'finishing',
+];
+const PULL_REQUEST: FindingKind[] = ['mergeConflict', 'waitingForMerge'];
+const PARTWAY: FindingKind[] = [
+  'failedPartway',
+  'abortedPartway',
+  'rollbackFailed',
+];
+
+const isSameRelease = (a: Draft, b: Draft) =>
+  a.promotionId === b.promotionId && a.runId === b.runId;
+
+const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
+
+/** The first row that applies to a finding makes it a detail of another. */
+const EXPLANATIONS: Explanation[] = [
+  {
+    by: ['mergeConflict'],
+    explains: ['stalled', 'rollbackStalled'],
+    when: isSameRelease,
+  },
+  {
+    by: ['stalled', 'rollbackStalled'],
+    explains: ['queued', 'rollbackRequested', 'notReady'],
+    when: isSameRelease,
+  },
+  {
+    by: [
+      ...PULL_REQUEST,
+      'stalled',
+      'rollbackStalled',
+      'unhealthy',
+      'unhealthyRollout',
+    ],
+    explains: PROGRESS,
+    when: isSameRelease,
+  },
+  {
+    by: ['deployFailed', 'verificationFailed'],
+    explains: [...DOWN, 'healthUnknown'],
+    // A later outage is a new problem.
+    when: (failure, { since = '', cause }) =>
+      !cause.system && compareInstants(since, failure.since ?? '') <= 0,
+  },
+  {
+    by: ['changedOutside'],
+    explains: [
+      'deployFailed',
+      'verificationFailed',
+      'tasksFailed',
+      'deploying',
+      'verifying',
+      'finishing',
+    ],
+    when: (change, run) => run.freight.some(id => change.freight.includes(id)),
+  },
+  {
+    by: ['changedOutside', 'changeIneffective', 'deployFailed', ...PARTWAY],
+    explains: ['drifted'],
+  },
+  { by: ['drifted'], explains: ['deploying'] },
+  {
+    by: ['outage'],
+    explains: ['healthUnknown'],
+    when: (outage, { cause }) => cause.system === outage.cause.system,
+  },
+  {
+    by: [...RUNNING, ...PULL_REQUEST],
+    explains: ['promotionFailed', 'aborted'],
+    when: isAboutPromotion,
+  },
+  {
+    by: RUNNING,
+    explains: [...PARTWAY, 'notDeployed'],
+    when: running => isAboutPromotion(running) && !running.detailOf,
+  },
+  {
+    by: ['rolledBack', 'changedOutside', 'changeIneffective'],
+    explains: ['paused'],
+    when: (cause, pause) =>
+      cause.needs !== 'nobody' && pause.needs !== 'nobody',
+  },
+];
+
+/** Marks each explained finding as a detail, and moves it behind its explanation. */
+export function withDetails(findings: Draft[]): Draft[] {
+  const all = findings.map(finding => ({ ...finding }));
+  const parents = new Map<Draft, Draft>();
+  for (const { by, explains, when } of EXPLANATIONS) {
+    for (const detail of all.filter(it => explains.includes(it.kind))) {
+      const parent = all.find(
+        it => by.includes(it.kind) && (when?.(it, detail) ?? true),
+      );
+      if (parent && !parents.has(detail)) {
+        detail.detailOf = parent.kind;
+        parents.set(detail, parent);
+      }
+    }
+  }
+  const withItsDetails = (finding: Draft): Draft[] => [
+    finding,
+    ...all.filter(it => parents.get(it) === finding).flatMap(withItsDetails),
+  ];
+  return all.filter(it => !parents.has(it)).flatMap(withItsDetails);
+}

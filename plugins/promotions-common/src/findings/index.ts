@@ -1,0 +1,5 @@
+export { mentionedFreight } from './namesInStage';
+export { wayBack } from './possibleActions';
+export * from './released';
+export { type FactSource, type StageFacts, stageFacts } from './stageFacts';
+export { byUrgency, draftFindings, stageFindings } from './stageFindings';

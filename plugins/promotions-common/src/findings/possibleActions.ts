@@ -1,0 +1,105 @@
+import { ActionKind } from '../model';
+import { memberDecisions, needsOverride } from '../rules/decision';
+import { outsideChangeIn } from '../rules/desired';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { currentIds, Draft } from './Draft';
+import { StageFacts } from './stageFacts';
+
+/** An action before it has its text. */
+export interface Advice
+  extends Pick<Draft, 'freight' | 'promotionId' | 'runId'> {
+  kind: ActionKind;
+  url?: string;
+}
+
+type InGit = Parameters<typeof outsideChangeIn>[0];
+
+/** Returns the action with its subject, unless it is not possible. */
+export function possibleAction(
+  kind: ActionKind,
+  { freight, promotionId, runId, cause }: Draft,
+  facts: StageFacts,
+): Advice | undefined {
+  const inGit = replacementInGit(facts);
+  const about = (ids: string[]) =>
+    ids.length > 0 ? { kind, freight: ids } : undefined;
+  switch (kind) {
+    case 'rollBack': {
+      const decision = wayBack(facts);
+      return about(
+        decision ? memberDecisions(decision).map(it => it.freight) : [],
+      );
+    }
+    case 'keep':
+      return about(inGit && inGit.value === undefined ? inGit.freight : []);
+    case 'restore':
+      return about(
+        freight.filter(
+          id =>
+            currentIds(facts).includes(id) &&
+            !facts.overwritten?.includes(id) &&
+            !inGit?.freight.includes(id),
+        ),
+      );
+    case 'promote':
+      return about(
+        freight.length > 0 ? freight : [facts.suggestion?.freight ?? []].flat(),
+      );
+    case 'abort':
+      return promotionId === facts.promotion?.id &&
+        facts.promotion?.abortRequestedBy === undefined &&
+        runId === undefined
+        ? { kind, freight, promotionId }
+        : undefined;
+    case 'merge':
+    case 'resolveConflict':
+      return { kind, freight, url: cause.url };
+    default:
+      return { kind, freight, promotionId, runId };
+  }
+}
+
+const REPEATS: ActionKind[] = [
+  'verifyAgain',
+  'rerunTasks',
+  'keep',
+  'restore',
+  'redeploy',
+  'promoteAgain',
+  'retry',
+];
+
+/** Nothing repeats a pending request, or brings back what a rollback is removing. */
+export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
+  return (
+    REPEATS.includes(kind) &&
+    queue.some(
+      request =>
+        isRollbackPromotion(request) ||
+        request.freight.some(id => freight.includes(id)),
+    )
+  );
+}
+
+/**
+ * The decision for the version that Roll back returns to. There is none after
+ * an outside change, which Restore undoes, or while that version is on its way.
+ * A request that needs an override is not on its way.
+ */
+export function wayBack(
+  stage: Pick<StageFacts, 'rollback' | 'promotion' | 'queue'> & InGit,
+) {
+  const { rollback, promotion, queue } = stage;
+  const pending = rollback && needsOverride(rollback) ? [] : queue;
+  return rollback &&
+    !replacementInGit(stage) &&
+    ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))
+    ? rollback
+    : undefined;
+}
+
+/** An edit of the tag beside a digest leaves the promoted version in place. */
+function replacementInGit(stage: InGit) {
+  const outside = outsideChangeIn(stage);
+  return outside?.change.ineffective ? undefined : outside;
+}

@@ -1,0 +1,91 @@
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps/phase';
+import { Condition, Promotion, StageRun } from '../model';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { StageFacts } from './stageFacts';
+
+/** A promotion, or the runs that it started. A set is one release. */
+export interface Release extends Pick<StageRun, 'problem'> {
+  subject: { freight: string[]; promotionId?: string; runId?: string };
+  /** The same for a promotion and the first round of its runs. */
+  key: string;
+  since: string;
+  isRollback: boolean;
+  /** The run that owns the tasks. Absent until the steps have ended. */
+  run?: StageFacts['runs'][number];
+}
+
+export function releaseOf(promotion: Promotion): Release {
+  const { id, freight, problem, startedAt, createdAt } = promotion;
+  return {
+    subject: { freight, promotionId: id },
+    key: `${id}/${startedAt ? 1 : 0}`,
+    since: startedAt ?? createdAt,
+    isRollback: isRollbackPromotion(promotion),
+    problem,
+  };
+}
+
+/** Returns the releases of the current freight, newest first. */
+export function currentReleases({ runs, lastSuccess }: StageFacts): Release[] {
+  const idOf = ({ promotionId, id }: StageRun) => promotionId ?? id;
+  return runs
+    .filter(run => runs.find(it => idOf(it) === idOf(run)) === run)
+    .map(run => {
+      const { id, promotionId, round, problem } = run;
+      const members = runs.filter(it => idOf(it) === idOf(run));
+      // A repeated promotion starts a new round of an earlier promotion's run.
+      const promotion = lastSuccess?.freight.includes(run.freight)
+        ? lastSuccess
+        : undefined;
+      const isRerun = round > 1 && run.verifyingSince !== undefined;
+      return {
+        subject: {
+          freight: members.map(({ freight }) => freight),
+          promotionId,
+          runId: id,
+        },
+        key: `${idOf(run)}/${round}`,
+        since:
+          (isRerun ? run.verifyingSince : promotion?.startedAt) ??
+          run.startedAt,
+        isRollback: isRollbackPromotion(promotion),
+        problem,
+        run,
+      };
+    });
+}
+
+/** Returns the releases that have started and not ended, newest first. */
+export function openReleases(facts: StageFacts): Release[] {
+  return [
+    ...(facts.promotion ? [releaseOf(facts.promotion)] : []),
+    ...currentReleases(facts).filter(it => it.run?.state === 'Progressing'),
+  ];
+}
+
+/** Returns the open pull requests that a release waits for. */
+export function awaitedPullRequests(
+  { conditions, promotion }: StageFacts,
+  { run, since, subject }: Release,
+): Condition[] {
+  return conditions.filter(
+    ({ type, status, source, observedAt, freight }) =>
+      type === 'PullRequestOpen' &&
+      status === 'True' &&
+      (run
+        ? !promotion &&
+          run.deploy === 'Progressing' &&
+          subject.freight.some(id => id === (freight ?? id))
+        : observedAt >= since &&
+          STEPS_THAT_WAIT_FOR_MERGE.some(it => source === `promotion:${it}`)),
+  );
+}
+
+/** Returns the release that may be changing what the targets run right now. */
+export function rollout(facts: StageFacts): Release | undefined {
+  return openReleases(facts).find(
+    release =>
+      (!release.run || release.run.deploy === 'Progressing') &&
+      awaitedPullRequests(facts, release).length === 0,
+  );
+}

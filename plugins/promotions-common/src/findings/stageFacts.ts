@@ -1,0 +1,179 @@
+import {
+  canRerun,
+  healthConditions,
+  healthGracePeriod,
+  healthTypes,
+  isRunOf,
+} from '../execution/lifecycle';
+import { comparePending } from '../execution/steps/queueOrder';
+import { compareInstants, compareText } from '../lib/time/instant';
+import {
+  Condition,
+  CurrentFreight,
+  Decision,
+  DesiredState,
+  Freight,
+  Hold,
+  isControlFlow,
+  OriginNote,
+  PipelineSnapshot,
+  Promotion,
+  Stage,
+  StageRun,
+  StageTask,
+  StepRecord,
+  TargetState,
+  TaskPhase,
+  Wait,
+} from '../model';
+import { desiredStateViews, VersionRecords } from '../rules/desired';
+import { overwrittenFreight } from '../versions';
+
+/** Everything that the findings of a stage follow from. */
+export interface StageFacts {
+  name: string;
+  controlFlow: boolean;
+  requests: Stage['freight'];
+  /** Known freight, for its names. */
+  freight: readonly Freight[];
+  current: CurrentFreight[];
+  overwritten: string[];
+  desired: DesiredState[];
+  targets: Array<Stage['targets'][number] & { state?: TargetState }>;
+  conditions: Condition[];
+  /** The types of the health conditions, including those not yet reported. */
+  healthy: string[];
+  health: Condition[];
+  /** The runs of the current freight, newest first. */
+  runs: Array<StageRun & { rerunnable?: TaskPhase[] }>;
+  tasks: StageTask[];
+  promotion?: Promotion;
+  waitingSteps: Array<Pick<StepRecord, 'waitingFor' | 'message'>>;
+  queue: Promotion[];
+  /** The last promotion that started or failed. */
+  lastAttempt?: Promotion;
+  /** The last promotion that ended after it may have changed the stage. */
+  lastInterrupted?: Promotion;
+  lastSuccess?: Promotion;
+  /** IDs of the freight that waits for an approval or an override. */
+  awaitingApproval: string[];
+  holds: Hold[];
+  originNotes: OriginNote[];
+  automationPaused?: boolean;
+  /** In milliseconds. */
+  gracePeriod?: number;
+  progressDeadline?: number;
+  overrideContacts?: string[];
+
+  // These take decisions, so callers add them only where they are shown.
+  rollback?: Decision;
+  permissions?: { promote: boolean };
+  suggestion?: Decision;
+  autoPromotion?: {
+    enabled: boolean;
+    reason?: string;
+    message: string;
+    manualReason?: string;
+  };
+}
+
+/** The stored records that facts are collected from. */
+export type FactSource = VersionRecords &
+  Pick<
+    PipelineSnapshot,
+    'pipeline' | 'conditions' | 'runs' | 'promotions' | 'holds'
+  > &
+  Partial<
+    Pick<
+      PipelineSnapshot,
+      | 'tasks'
+      | 'activeSteps'
+      | 'originNotes'
+      | 'autoRollback'
+      | 'releaseDefaults'
+      | 'pausedSince'
+      | 'overrideContacts'
+    >
+  > & { waits: readonly Wait[] };
+
+/** Collects the facts of a stage, for the board, the fleet and the pass. */
+export function stageFacts(source: FactSource, stage: Stage): StageFacts {
+  const { name } = stage;
+  const inStage = <T extends { stage: string }>(items: readonly T[]) =>
+    items.filter(item => item.stage === name);
+  const current = inStage(source.current);
+  const states = inStage(source.targets);
+  const tasks = inStage(source.tasks ?? []);
+  const promotions = inStage(source.promotions);
+  const promotion = promotions.find(({ phase }) => phase === 'Running');
+  const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
+  return {
+    name,
+    controlFlow: isControlFlow(stage),
+    requests: stage.freight,
+    freight: source.freight,
+    current,
+    overwritten: overwrittenFreight(stage, current, id =>
+      source.freight.find(item => item.id === id),
+    ),
+    desired: desiredStateViews(source, stage),
+    targets: stage.targets.map(target => ({
+      ...target,
+      state: states.find(state => state.target === target.name),
+    })),
+    conditions: inStage(source.conditions),
+    healthy: healthTypes(
+      stage,
+      current.flatMap(({ healthChecks = [] }) => healthChecks),
+    ),
+    health: healthConditions(source, stage),
+    runs: source.runs
+      .filter(run => current.some(entry => isRunOf(run, entry)))
+      .sort(
+        (a, b) =>
+          compareInstants(b.startedAt, a.startedAt) || compareText(b.id, a.id),
+      )
+      .map(run => ({
+        ...run,
+        rerunnable: (['verification', 'promotionTasks'] as const).filter(
+          phase =>
+            canRerun({ snapshot: { ...source, tasks }, run, phase }).possible,
+        ),
+      })),
+    tasks,
+    promotion,
+    waitingSteps: (source.activeSteps ?? [])
+      .filter(({ work, waitingFor }) => work.id === promotion?.id && waitingFor)
+      .map(({ waitingFor, message }) => ({ waitingFor, message })),
+    queue: promotions
+      .filter(({ phase }) => phase === 'Pending')
+      .sort(comparePending),
+    ...lastOfEachKind(ended),
+    awaitingApproval: inStage(source.waits)
+      .filter(({ kind }) => kind === 'approval')
+      .map(({ freight }) => freight),
+    holds: inStage(source.holds),
+    originNotes: source.originNotes ?? [],
+    automationPaused: source.pausedSince !== undefined,
+    gracePeriod: healthGracePeriod(source, stage),
+    progressDeadline:
+      stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
+    overrideContacts: source.overrideContacts,
+  };
+}
+
+/** @param ended - finished promotions, the last to end first */
+export function lastOfEachKind(ended: Promotion[]) {
+  return {
+    lastAttempt: ended.find(it => it.startedAt || it.phase !== 'Aborted'),
+    lastInterrupted: ended.find(it => it.desiredState),
+    lastSuccess: ended.find(it => it.phase === 'Succeeded'),
+  };
+}
+
+function lastToEndFirst(a: Promotion, b: Promotion): number {
+  return (
+    compareText(b.finishedAt ?? '', a.finishedAt ?? '') ||
+    compareText(b.id, a.id)
+  );
+}

@@ -1,0 +1,124 @@
+import {
+  entityName,
+  formatList,
+  instantName,
+  sentence,
+  withCause,
+} from '../lib/sentences';
+import {
+  ACTIONS,
+  fillIn,
+  FINDING_KINDS,
+  FINDINGS,
+  KnownFinding,
+} from '../model';
+import { adviceFor } from './advice';
+import { checkManual, checkPauses, checkSetup } from './checks/automation';
+import { checkHealth } from './checks/health';
+import { checkDrift, checkGit } from './checks/outsideChanges';
+import {
+  checkEndedPromotions,
+  checkRunningPromotion,
+} from './checks/promotions';
+import { checkAutoRollback, checkRolledBack } from './checks/rollbacks';
+import { atRest, checkRuns } from './checks/runs';
+import { checkOrigins, checkOutages } from './checks/sources';
+import {
+  checkExpectedWaits,
+  checkPullRequests,
+  checkRequests,
+  checkStalls,
+} from './checks/waits';
+import { Check, Draft } from './Draft';
+import { withDetails } from './explanations';
+import { nameInStage } from './namesInStage';
+import { StageFacts } from './stageFacts';
+
+/** The checks of what a stage runs. If they find nothing, it is at rest. */
+const VERSION_CHECKS: Check[] = [checkHealth, checkRuns, checkGit, checkDrift];
+
+const OTHER_CHECKS: Check[] = [
+  checkRunningPromotion,
+  checkEndedPromotions,
+  checkStalls,
+  checkPullRequests,
+  checkExpectedWaits,
+  checkRequests,
+  checkAutoRollback,
+  checkRolledBack,
+  checkOutages,
+  checkOrigins,
+  checkPauses,
+  checkManual,
+  checkSetup,
+];
+
+/** Returns every finding of a stage, most urgent first. There is at least one. */
+export function stageFindings(facts: StageFacts, now: Date): KnownFinding[] {
+  const all = draftFindings(facts, now);
+  return all.map(finding => completeFinding(finding, facts, all));
+}
+
+/** Like {@link stageFindings}, without the cost of texts and actions. */
+export function draftFindings(facts: StageFacts, now: Date): Draft[] {
+  const run = (checks: Check[]) =>
+    checks.flatMap(check => check(facts, now.getTime()));
+  const ofVersion = facts.controlFlow ? [] : run(VERSION_CHECKS);
+  const all = [
+    ...(ofVersion.length > 0 ? ofVersion : [atRest(facts)]),
+    ...run(OTHER_CHECKS),
+  ];
+  return withDetails(all.sort(byUrgency));
+}
+
+/** Adds the texts and the actions. */
+export function completeFinding(
+  finding: Draft,
+  facts: StageFacts,
+  all: Draft[] = [],
+): KnownFinding {
+  const { requirement, ...fields } = finding;
+  const { kind, freight, cause } = fields;
+  const { label, sentence: template } = FINDINGS[kind];
+  const { name: stage, overrideContacts = [] } = facts;
+  const nameOf = (ids: string[]) => nameInStage(facts, facts.freight, ids);
+  const { origin, system } = cause;
+  const title = fillIn(template, {
+    stage,
+    freight: nameOf(freight),
+    origin,
+    system,
+  });
+  const commits = facts.health.flatMap(it => it.diagnosis?.commits ?? []);
+  return {
+    ...fields,
+    label,
+    title: sentence(title),
+    summary: withCause(title, cause.message),
+    actions: adviceFor(finding, facts, all).map(action => ({
+      ...action,
+      text: fillIn(ACTIONS[action.kind], {
+        stage,
+        freight: nameOf(action.freight),
+        url: action.url ?? 'its pull request',
+        commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
+        requirement: requirement?.id,
+        until: requirement?.until && instantName(requirement.until),
+        who:
+          formatList(overrideContacts.map(entityName), 'or') ||
+          'a user with the permission promotions.gate.override',
+      }),
+    })),
+  };
+}
+
+/** Orders findings, also of different stages, with the most urgent first. */
+export function byUrgency(
+  a: { kind: string; tone: string },
+  b: { kind: string; tone: string },
+): number {
+  const toneRank = ({ tone }: typeof a) => ['warning', 'danger'].indexOf(tone);
+  const kindRank = ({ kind }: typeof a) =>
+    FINDING_KINDS.findIndex(it => it === kind);
+  return toneRank(b) - toneRank(a) || kindRank(a) - kindRank(b);
+}

@@ -1,0 +1,84 @@
+import { z } from 'zod';
+import { Fields, Schema, text, timestamp } from './fields';
+import { ActionKind, FindingKind, TONES } from './findingKinds';
+
+/** @public */
+export const findingFields = {
+  kind: text.describe(
+    'Such as `unhealthy` or `waitingForMerge`. Later versions may add kinds.',
+  ),
+  tone: z.enum(TONES),
+  label: text.describe('One to three words.'),
+  title: text.describe('One sentence, without the cause.'),
+  summary: text.describe('The title with its cause.'),
+  freight: z.array(text).describe('Ids of the freight that it is about.'),
+  promotionId: text.optional().describe('The release that it is about.'),
+  runId: text
+    .optional()
+    .describe('Present if it is about the stage run after the promotion.'),
+  since: timestamp.optional(),
+  cause: z.object({
+    message: text.optional(),
+    conditions: z
+      .array(z.object({ type: text, target: text.optional() }))
+      .optional(),
+    commits: z.array(text).optional(),
+    origin: text.optional(),
+    system: text.optional().describe('The shared system that cannot be read.'),
+    url: text.optional().describe('The pull request.'),
+  }),
+  needs: z
+    .enum(['nobody', 'requester', 'owners', 'approvers', 'administrators'])
+    .describe('Who must act.'),
+  actions: z
+    .array(
+      z.object({
+        kind: text.describe('Such as `rollBack`, `retry` or `merge`.'),
+        text,
+        freight: z.array(text),
+        promotionId: text.optional(),
+        runId: text.optional(),
+        url: text.optional(),
+      }),
+    )
+    .describe('What addresses the cause and is possible now, best first.'),
+  detailOf: text
+    .optional()
+    .describe('The kind of the earlier finding that explains this one.'),
+};
+
+/**
+ * One thing that is true of a stage, such as a failing health check or an open
+ * pull request.
+ *
+ * @public
+ */
+export type Finding = Fields<typeof findingFields>;
+
+export const findingSchema: Schema<Finding> = z.object(findingFields);
+
+/** An action of a kind that this version knows. */
+export type KnownAction = Finding['actions'][number] & { kind: ActionKind };
+
+/** A finding of a kind that this version knows. */
+export type KnownFinding = Omit<Finding, 'kind' | 'actions'> & {
+  kind: FindingKind;
+  actions: KnownAction[];
+};
+
+/**
+ * Records that a finding has needed a person, so that it is notified only once.
+ *
+ * @ignore Only the deprecated `PipelineSnapshot` refers to it.
+ */
+export interface Incident {
+  stage: string;
+  /** Identifies the occurrence within its stage. */
+  key: string;
+  freight: string[];
+  /** The release for whose whole duration the incident stays open. */
+  release?: string;
+  startedAt: string;
+  /** Only an outage is stored after its end, for the delivery metrics. */
+  endedAt?: string;
+}

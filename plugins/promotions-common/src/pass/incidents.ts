@@ -1,0 +1,61 @@
+import { nextIncidents } from '../findings/incidents';
+import { stageFacts } from '../findings/stageFacts';
+import { completeFinding, draftFindings } from '../findings/stageFindings';
+import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
+import { finalStages } from '../rules/finalStages';
+import { suggestRollback } from './rollback';
+
+/**
+ * A finding to notify, with the details that it explains.
+ *
+ * @ignore Only the deprecated `Pass` refers to it.
+ */
+export interface FindingNotification {
+  stage: string;
+  finding: KnownFinding;
+  details: KnownFinding[];
+}
+
+/** The key of the incident that a migration stores, to mark the time of the upgrade. */
+const UPGRADE = 'upgrade';
+
+/** Finds the findings that newly need a person, and records them as incidents. */
+export function planIncidents<S extends PipelineSnapshot>(
+  snapshot: S,
+  waits: readonly Wait[],
+  now: Date,
+) {
+  const { incidents: stored, pipeline, upSince } = snapshot;
+  const notifications: FindingNotification[] = [];
+  const recheckAt: string[] = [];
+  if (!stored) {
+    return { snapshot, notifications, recheckAt };
+  }
+  const upgrade = stored.find(({ key }) => key === UPGRADE);
+  const incidents: Incident[] = upgrade ? [upgrade] : [];
+  const finals = finalStages(pipeline);
+  const source = { ...snapshot, waits };
+  for (const stage of pipeline.stages) {
+    const facts = stageFacts(source, stage);
+    const findings = draftFindings(facts, now);
+    const next = nextIncidents({
+      facts,
+      findings,
+      incidents: stored.filter(it => it.stage === stage.name),
+      isFinal: finals.includes(stage.name),
+      upgradedAt: upgrade?.startedAt,
+      upSince,
+      now,
+    });
+    incidents.push(...next.incidents);
+    recheckAt.push(...next.recheckAt);
+    for (const finding of next.notify) {
+      const rollback = suggestRollback({ snapshot, stage, now });
+      const [own, ...details] = findings
+        .filter(it => it === finding || it.detailOf === finding.kind)
+        .map(it => completeFinding(it, { ...facts, rollback }, findings));
+      notifications.push({ stage: stage.name, finding: own, details });
+    }
+  }
+  return { snapshot: { ...snapshot, incidents }, notifications, recheckAt };
+}

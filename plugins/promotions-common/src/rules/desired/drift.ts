@@ -1,0 +1,103 @@
+import {
+  driftOf,
+  reportExpecting,
+  versionReported,
+} from '../../execution/lifecycle/targetReports';
+import {
+  CurrentFreight,
+  DesiredState,
+  HeldVersions,
+  OutsideChange,
+  Promotion,
+  TargetReport,
+  TargetState,
+} from '../../model';
+import { mergeHeld } from './actualVersion';
+import { runningInstead } from './outsideChanges';
+
+/** What was promoted to a stage, what git has, and what its targets report. */
+interface StageContents {
+  current: CurrentFreight[];
+  desired?: DesiredState[];
+  targets: Array<{ name: string; state?: TargetState }>;
+  promotion?: Promotion;
+}
+
+/**
+ * Returns the desired state that an outside change has made differ from the
+ * promoted versions. A change that only undid a failed promotion has not.
+ */
+export function outsideChangeIn({
+  current,
+  desired = [],
+}: Pick<StageContents, 'current' | 'desired'>):
+  | (DesiredState & { change: OutsideChange })
+  | undefined {
+  const isCurrent = (id: string) => current.some(it => it.freight === id);
+  return desired
+    .flatMap(({ change, ...state }) => (change ? { ...state, change } : []))
+    .find(
+      ({ change, freight, value }) =>
+        value !== undefined ||
+        change.ineffective !== undefined ||
+        change.replaced.some(isCurrent) ||
+        !freight.every(isCurrent),
+    );
+}
+
+/**
+ * Returns what git has instead of a promoted version: after an outside change,
+ * or before the first promotion.
+ */
+export function unpromotedInGit(
+  stage: Pick<StageContents, 'current' | 'desired'>,
+): HeldVersions | undefined {
+  const { current, desired = [] } = stage;
+  return outsideChangeIn(stage) ?? mergeHeld(current.length > 0 ? [] : desired);
+}
+
+/** Lists the targets that run something else than the promoted versions. */
+export function driftedTargets({
+  targets,
+  current,
+  promotion,
+}: StageContents): Array<{ name: string; report: TargetReport }> {
+  return targets.flatMap(({ name, state }) => {
+    const missed = current
+      .flatMap(({ freight }) => reportExpecting(state, freight) ?? [])
+      .find(
+        ({ drift, freight = '' }) =>
+          drift || !promotion?.freight.includes(freight),
+      );
+    const report = missed ?? (state && driftOf(state));
+    return report ? { name, report } : [];
+  });
+}
+
+/** Whether git or a target has another version than the promoted one. */
+export function hasDrift({ current, desired, targets }: StageContents) {
+  return (
+    outsideChangeIn({ current, desired }) !== undefined ||
+    driftedTargets({ current, targets }).length > 0
+  );
+}
+
+/** Says what the first target that has drifted runs. */
+export function driftCause(
+  stage: StageContents,
+  nameOf: (freight: string) => string,
+): string | undefined {
+  const [first] = driftedTargets(stage);
+  if (!first) {
+    return undefined;
+  }
+  const { name, report } = first;
+  const { freight, value } = versionReported(report);
+  const running = freight.map(nameOf).at(0) ?? value;
+  const place = stage.targets.length > 1 ? ` in ${name}` : '';
+  return running && report.expected && !freight.includes(report.expected)
+    ? `${runningInstead(running, nameOf(report.expected))}${place}`
+    : `${name} reports ${
+        report.freight ? nameOf(report.freight) : value ?? report.revision
+      }`;
+}

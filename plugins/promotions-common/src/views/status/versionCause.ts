@@ -1,0 +1,114 @@
+import type { BoardStage } from '../../api';
+import { mayStillRun } from '../../execution/lifecycle/targetReports';
+import { Draft, draft } from '../../findings/Draft';
+import {
+  ExplanationStatus,
+  released,
+  RootCauseKind,
+} from '../../findings/released';
+import { completeFinding } from '../../findings/stageFindings';
+import { FindingKind, KnownFinding } from '../../model';
+import { isOpen } from '../../pass/gates';
+import { driftedTargets } from '../../rules/desired';
+import { rolledBackBy } from '../../rules/rollbackMarks';
+import { factsOnBoard, FindingsBoard, findingsOf } from './boardFindings';
+
+/** The finding that says where one version stands in a stage. */
+export interface VersionCause {
+  finding: KnownFinding;
+  kind: RootCauseKind;
+  status?: ExplanationStatus;
+}
+
+export function causeFrom(finding: KnownFinding): VersionCause {
+  const { cause, status } = released(finding);
+  return { finding, kind: cause as RootCauseKind, status };
+}
+
+/** Describes a version that is not among the stage's own findings. */
+export function versionFinding(
+  board: FindingsBoard,
+  stage: BoardStage,
+  kind: FindingKind,
+  fields: Partial<Draft>,
+): KnownFinding {
+  return completeFinding(draft(kind, fields), factsOnBoard(stage, board));
+}
+
+/** Finds an unfinished or unsuccessful release of the freight. */
+export function attemptIn(
+  board: FindingsBoard,
+  stage: BoardStage,
+  id: string,
+): VersionCause | undefined {
+  const { promotion, queue, asks = [] } = stage;
+  const [approval] = asks
+    .filter(decision => decision.freight === id)
+    .flatMap(({ requirements }) => requirements.filter(isOpen));
+  if (approval) {
+    const cause = { message: approval.message };
+    const fields = { freight: [id], cause, requirement: approval };
+    return causeFrom(versionFinding(board, stage, 'versionWaiting', fields));
+  }
+  const about = findingsOf(stage, board)
+    .filter(it => it.freight.includes(id) && !isHarmlessDrift(stage, it, id))
+    .filter(it => !queue.some(request => request.id === it.promotionId))
+    .map(causeFrom)
+    .filter(({ status }) => status);
+  const progress = about.filter(({ status }) => status === 'InProgress');
+  if (promotion?.freight.includes(id)) {
+    return progress.find(({ finding }) => finding.runId === undefined);
+  }
+  // A pending promotion does not repair the freight that the stage runs now.
+  const isRetried =
+    !stage.current.some(({ freight }) => freight === id) &&
+    queue.some(({ freight }) => freight.includes(id));
+  return isRetried
+    ? undefined
+    : about.find(it => !progress.includes(it)) ??
+        earlierFailure(board, stage, id) ??
+        progress.at(0);
+}
+
+/** A target whose later deployment has failed still runs the version. */
+function isHarmlessDrift(
+  stage: BoardStage,
+  { kind }: KnownFinding,
+  id: string,
+) {
+  const drifted = kind === 'drifted' ? driftedTargets(stage) : undefined;
+  return drifted?.every(
+    ({ name, report }) =>
+      report.expected !== id &&
+      stage.targets.some(
+        it => it.name === name && it.state && mayStillRun(it.state, id),
+      ),
+  );
+}
+
+/** Finds the failure of a version that has left the stage, or is leaving it. */
+export function earlierFailure(
+  board: FindingsBoard,
+  stage: BoardStage,
+  id: string,
+): VersionCause | undefined {
+  const failure = stage.failures?.find(({ freight }) => freight === id);
+  if (!failure) {
+    return undefined;
+  }
+  const kind = ['health', 'rollback'].includes(failure.what)
+    ? 'versionRolledBack'
+    : 'versionFailed';
+  const fields = { freight: [id], cause: { message: failure.message } };
+  const cause = causeFrom(versionFinding(board, stage, kind, fields));
+  // A version is marked from the request on, while it still runs.
+  const rollback = [stage.promotion, ...stage.queue, stage.lastPromotion].find(
+    it => it && it.phase !== 'Succeeded' && rolledBackBy(it).includes(id),
+  );
+  const unfinished =
+    rollback &&
+    findingsOf(stage, board).find(
+      it => it.promotionId === rollback.id && !it.runId,
+    );
+  return unfinished ? { ...cause, finding: unfinished } : cause;
+}
