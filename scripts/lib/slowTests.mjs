@@ -15,5 +15,4 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-kubernetes/src/flux/reconcile',
   'plugins/promotions-common/src/document/budget',
   'tests/import/kargo',
-  'tests/journeys/argoCd',
 ].map(name => `${name}.integration.test.ts`);

@@ -85,6 +85,11 @@ const INTEGRATION_PROGRAMS = [
   'crane',
 ];
 
+const ALL_ON_POSTGRES = {
+  PROMOTIONS_TEST_SUITE: 'integration',
+  PROMOTIONS_POSTGRES_TESTS: 'all',
+};
+
 /**
  * The stages of each suite, in order. A stage has
  * - `command`: the program and its arguments
@@ -212,7 +217,16 @@ export const suites = {
       ],
     },
     slow: {
-      ...jest('slow', { PROMOTIONS_TEST_SUITE: 'integration' }, ...SLOW_TESTS),
+      ...jest('slow', ALL_ON_POSTGRES, ...SLOW_TESTS),
+      programs: INTEGRATION_PROGRAMS,
+    },
+    // CI uses PostgreSQL only for the tests of SQL and concurrency.
+    postgres: {
+      ...jest(
+        'postgres',
+        { ...ALL_ON_POSTGRES, PROMOTIONS_OMITTED_TESTS: SLOW_TESTS.join() },
+        '--testNamePattern=\\(PostgreSQL\\)',
+      ),
       programs: INTEGRATION_PROGRAMS,
     },
     // Backstage's standard command, which runs each test file in a sandbox.

@@ -81,6 +81,27 @@ test('the release suite runs every test that CI omits', () => {
   }
 });
 
+test('CI includes the journeys with the real Argo CD', () => {
+  const { env, programs } = stagesOf('integration').find(
+    stage => stage.name === 'integration',
+  );
+  assert.doesNotMatch(env.PROMOTIONS_OMITTED_TESTS, /tests\/journeys/);
+  assert.ok(programs.includes('argocd'));
+});
+
+test('the release suite runs every database test on PostgreSQL', () => {
+  const { postgres, slow } = Object.fromEntries(
+    stagesOf('release').map(stage => [stage.name, stage]),
+  );
+  for (const { env } of [postgres, slow]) {
+    assert.equal(env.PROMOTIONS_TEST_SUITE, 'integration');
+    assert.equal(env.PROMOTIONS_POSTGRES_TESTS, 'all');
+  }
+  for (const file of postgres.env.PROMOTIONS_OMITTED_TESTS.split(',')) {
+    assert.ok(slow.command.includes(file), file);
+  }
+});
+
 test('every plugin and package has the standard test command, with the preset', () => {
   for (const parent of ['plugins', 'packages']) {
     for (const name of fs.readdirSync(fromRoot(parent))) {

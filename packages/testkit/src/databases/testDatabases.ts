@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
 import { createPostgres, startPostgres } from './postgres';
+import { runsOnPostgres } from './postgresScope';
 import { createSqlite } from './sqlite';
 import { DatabaseInstance, TestDatabase, TestDatabases } from './types';
 
@@ -10,8 +11,9 @@ type Tests = (databases: TestDatabases) => void;
 const POSTGRES_START_TIMEOUT_MS = 120_000;
 
 /**
- * Runs the tests on SQLite in the unit suite, and on PostgreSQL in the
- * integration suite.
+ * Runs the tests on SQLite and on PostgreSQL. The integration suite uses
+ * PostgreSQL only for the files that {@link runsOnPostgres} selects, and the
+ * release suite for all files.
  *
  * @example
  * describeEachDatabase('freight', databases => {
@@ -23,7 +25,9 @@ const POSTGRES_START_TIMEOUT_MS = 120_000;
  */
 export function describeEachDatabase(name: string, tests: Tests): void {
   describeSqlite(name, tests);
-  describePostgres(name, tests);
+  if (runsOnPostgres(expect.getState().testPath!)) {
+    describePostgres(name, tests);
+  }
 }
 
 /** Runs the tests on SQLite only. */
