@@ -1,9 +1,10 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
+  adviceOf,
   explainStage,
   findingsOf,
-  isProblemTone,
   namedFacts,
+  needsAttention,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
@@ -57,7 +58,8 @@ function format({
   const index = causes.findIndex(
     it => it.stage === stage.name && it.finding === first.kind,
   );
-  const isSeparate = isProblemTone(first.tone) && index > 0;
+  const isLeading = index === 0 && action === adviceOf(first);
+  const isSeparate = needsAttention(first) && !isLeading;
   const others = causes.filter((_, n) => n > 0 && !(isSeparate && n === index));
   return [
     ...(isSeparate ? [findingText(first)] : []),
