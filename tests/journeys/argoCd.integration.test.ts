@@ -7,6 +7,7 @@ import {
   runJourney,
   toTeam,
   verified,
+  waitsForMerge,
 } from './lib/Journey';
 import { StartTarget } from './lib/Target';
 
@@ -54,6 +55,7 @@ it.concurrent(
         );
         await journey.step('The approver approves it', () => world.approve(), {
           prod: { runs: '1.1.0', label: 'Waiting for merge' },
+          notified: waitsForMerge('1.0.0'),
         });
         await journey.step('A reviewer merges it', () => world.git.merge(), {
           prod: verified('1.0.0'),

@@ -5,6 +5,7 @@ import {
   runJourney,
   toTeam,
   verified,
+  waitsForMerge,
 } from './lib/Journey';
 import { SimulatedTarget } from './lib/SimulatedTarget';
 
@@ -60,6 +61,7 @@ it.concurrent('follows production through reverts and pull requests', () =>
       () => world.cli('rollback', 'prod'),
       {
         prod: { runs: '1.1.1', label: 'Waiting for merge' },
+        notified: waitsForMerge('1.0.0'),
       },
     );
     // Until the request is closed, the same change on main could be its merge.
@@ -100,6 +102,7 @@ it.concurrent('follows production through reverts and pull requests', () =>
       {
         notified: [
           /^developer promotion-ended: .*1.2.0 to prod was superseded/,
+          ...waitsForMerge('1.0.0'),
         ],
       },
     );
@@ -125,6 +128,7 @@ it.concurrent('follows production through reverts and pull requests', () =>
       () => world.cli('promote', 'prod', '1.2.0'),
       {
         prod: { runs: '1.0.0', label: 'Waiting for merge' },
+        notified: waitsForMerge('1.2.0'),
       },
     );
     const { head, number } = git.pullRequest;
@@ -141,5 +145,9 @@ it.concurrent('follows production through reverts and pull requests', () =>
         notified: toTeam('changed-outside', says),
       },
     );
+    await journey.step('The pods crash', () => world.target.crash('prod'), {
+      prod: { runs: '1.1.1', label: 'Unhealthy' },
+      notified: toTeam('stage-unhealthy', /prod is unhealthy/),
+    });
   }),
 );

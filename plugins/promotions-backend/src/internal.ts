@@ -36,6 +36,7 @@ export { type Actor, type EventSender } from './engine/callers';
 /** @internal */
 export {
   changePipeline,
+  type EngineSnapshot,
   type PipelineAccess,
   readSnapshot,
 } from './engine/changePipeline';
@@ -171,3 +172,11 @@ export { runCheck } from './integrations/probes/checks';
 export { DocumentValidator } from './service/validation/DocumentValidator';
 /** @internal */
 export { decodeText } from './catalog/decodeText';
+/** @internal */
+export { readSources, type RowSource } from './database/pipelines/sources';
+/** @internal */
+export { project } from './fleet/scope/project';
+/** @internal */
+export { withResult } from './integrations/probes/writeResult';
+/** @internal */
+export { getStatusAction } from './service/actions/getStatus';

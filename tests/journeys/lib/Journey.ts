@@ -25,6 +25,10 @@ export const toTeam = (kind: string, text: RegExp) =>
     role => new RegExp(`^${role} ${kind}: .*${text.source}`, 's'),
   );
 
+/** The notifications of a pull request that waits for its merge. */
+export const waitsForMerge = (version: string) =>
+  toTeam('approval-wanted', new RegExp(`${version} enters prod.*and merge`));
+
 /** A sequence of steps, each followed by the shared check. */
 export class Journey<T extends Target = Target> {
   readonly #notifications: Notifications;
@@ -104,6 +108,7 @@ export class Journey<T extends Target = Target> {
         says: undefined,
         wayBack: undefined,
       },
+      notified: waitsForMerge(version),
     });
   }
 

@@ -19,6 +19,7 @@ interface Sync {
  */
 export class SimulatedTarget implements Target {
   readonly #lastSyncs = new Map<StageName, Sync>();
+  readonly #downSince = new Map<StageName, string>();
   #reportedHead?: string;
 
   private constructor(
@@ -34,7 +35,7 @@ export class SimulatedTarget implements Target {
 
   get connection() {
     return {
-      stage: (name: StageName) => ({ targets: [{ name }] }),
+      stage: (name: StageName) => ({ targets: [{ name }], healthy: ['Healthy'] }),
       senders: [
         { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
       ],
@@ -43,6 +44,16 @@ export class SimulatedTarget implements Target {
 
   async workload(stage: StageName): Promise<Workload> {
     return this.#lastSyncs.get(stage)!.workload;
+  }
+
+  isDown(stage: StageName): boolean {
+    return this.#downSince.has(stage);
+  }
+
+  /** Makes the stage's pods fail for good. */
+  crash(stage: StageName): void {
+    this.#downSince.set(stage, new Date().toISOString());
+    this.#reportedHead = undefined;
   }
 
   async sync(stage: StageName): Promise<void> {
@@ -92,8 +103,8 @@ export class SimulatedTarget implements Target {
       sync: 'Synced',
       comparedRevisions: [head],
       reconciledAt: at,
-      health: 'Healthy',
-      healthSince: finishedAt,
+      health: this.isDown(stage) ? 'Degraded' : 'Healthy',
+      healthSince: this.#downSince.get(stage) ?? finishedAt,
       images: workload.replicas > 0 ? images : [],
     };
   }

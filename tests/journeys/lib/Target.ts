@@ -22,6 +22,8 @@ export interface Target {
   /** The rollbacks that users made in the cluster, oldest first. */
   readonly rollbacks?: Array<{ stage: StageName; image: string }>;
   workload(stage: StageName): Promise<Workload>;
+  /** Whether the stage's pods fail outside a rollout. */
+  isDown?(stage: StageName): boolean;
   /** Syncs the head of the branch. */
   sync(stage: StageName): Promise<void>;
   /** Deploys and reports new commits. Absent if the target runs by itself. */

@@ -84,6 +84,12 @@ export class Comparison {
     }
   }
 
+  contains(subject: string, found: string, text = ''): void {
+    if (!found.includes(text)) {
+      this.problems.push(`${subject}: "${found.trim()}" lacks "${text}"`);
+    }
+  }
+
   match(subject: string, found: string, pattern: RegExp): void {
     if (!pattern.test(found)) {
       this.problems.push(`${subject}: "${found.trim()}", expected ${pattern}`);

@@ -2,6 +2,7 @@ import { STAGES } from '../manifests';
 import { World } from '../World';
 import { checkChanges, checkInbox, checkPullRequests } from './changes';
 import { Comparison, StepRecord } from './Comparison';
+import { checkDownTargets, checkFirstFinding, checkNotifiedFindings } from './findings';
 import { checkChangeLog, checkNotifications, checkOutcomes } from './history';
 import { checkCommitSearch, checkVersionSearch } from './search';
 import { checkBoard, checkStatus, checkTarget, checkWhy } from './stages';
@@ -13,6 +14,8 @@ const CHECKS = [
   checkBoard,
   checkStatus,
   checkWhy,
+  checkFirstFinding,
+  checkDownTargets,
   checkVersionSearch,
   checkCommitSearch,
   checkChanges,
@@ -21,6 +24,7 @@ const CHECKS = [
   checkChangeLog,
   checkOutcomes,
   checkNotifications,
+  checkNotifiedFindings,
 ];
 
 /** Compares git and the target with every answer of the product, and returns the differences. */

@@ -100,7 +100,7 @@ export async function writeResult(
 }
 
 /** How long a status has lasted counts per version, even if it stays the same. */
-function withResult(
+export function withResult(
   snapshot: EngineSnapshot,
   result: Condition,
 ): EngineSnapshot {

@@ -43,6 +43,8 @@ const SITUATIONS = [
   'hangsInVerification',
   'controllerLost',
   'onlyStalled',
+  'down',
+  'notified',
 ];
 
 // `Referee` states the invariants.

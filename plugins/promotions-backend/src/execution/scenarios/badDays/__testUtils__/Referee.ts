@@ -4,15 +4,13 @@ import type { Simulation } from './Simulation';
 import {
   GRACE_PERIOD,
   MAX_REPORT_DELAY,
-  POLL_INTERVAL,
+  RESPONSE_TIME,
   SECOND,
   Site,
 } from './world';
 
 /** The engine learns late which version runs, so it can be off by this much. */
 const TOLERANCE = MAX_REPORT_DELAY + SECOND;
-/** A failure that lasts this long in a quiet stage must have been answered. */
-const RESPONSE_TIME = GRACE_PERIOD + 3 * POLL_INTERVAL;
 
 /**
  * Judges what the engine writes against the ground truth. It uses none of the
@@ -25,6 +23,8 @@ const RESPONSE_TIME = GRACE_PERIOD + 3 * POLL_INTERVAL;
  * - A policy does not promote a version that was rolled back.
  * - A lasting failure ends in a rollback or a refusal.
  * - No stage stays unsettled in silence: see `checkNoSilence`.
+ * - A target that is down is shown and notified, and all surfaces agree: see
+ *   `checkFindings` and `checkNotified`.
  * - A stage may return to a version that it has verified: see `checkWayBack`.
  */
 export class Referee {

@@ -17,6 +17,7 @@ import { createRegistry } from '../../../../engine/registry';
 import { StepWorker } from '../../../worker/StepWorker';
 import { Cluster } from './Cluster';
 import { pipelineOf } from './document';
+import { checkFindings, checkNotified } from './findings';
 import { Referee } from './Referee';
 import { simulatedSteps } from './steps';
 import { GRACE_PERIOD, PROGRESS_DEADLINE, SECOND, Setup, Site } from './world';
@@ -112,6 +113,7 @@ export class Simulation {
     }
     await this.#runDueWork();
     this.referee.checkLiveness();
+    await checkFindings(this);
     this.referee.assertNoViolation();
   }
 
@@ -164,6 +166,13 @@ export class Simulation {
       ],
       access: { written: (_, { snapshot }) => this.referee.observe(snapshot) },
     });
+    const { store } = this.backend;
+    const applyChanges = store.applyChanges.bind(store);
+    store.applyChanges = async (...args) => {
+      const result = await applyChanges(...args);
+      await checkNotified(this, args[2].notifications ?? []);
+      return result;
+    };
     const registry = createRegistry();
     registry.addStepRunner(...simulatedSteps(this));
     this.#worker = new StepWorker({

@@ -1,5 +1,5 @@
 import { OutboxMessage } from '../../../../database/types/outboxMessages';
-import { notificationKind } from '../../../../integrations/notifications/kinds';
+import { findingKindOf, notificationKind } from '../../../../integrations/notifications/kinds';
 import type { Simulation } from './Simulation';
 import { PROGRESS_DEADLINE, SECOND, Site } from './world';
 
@@ -25,7 +25,7 @@ export async function checkNoSilence(simulation: Simulation) {
       notified = await notificationsOf(simulation, site);
     }
     referee.expect(!isSilent(), site, 'is unsettled, and nobody was notified.');
-    if (notified.join() === 'stage.stalled' && !isAtRest(simulation, site)) {
+    if (notified.join() === 'stalled' && !isAtRest(simulation, site)) {
       simulation.note('onlyStalled', site.name);
     }
   }
@@ -57,6 +57,6 @@ async function notificationsOf({ backend }: Simulation, site: Site) {
   return entries
     .map(entry => JSON.parse(entry) as OutboxMessage)
     .filter(it => it.stage === site.name && notificationKind(it))
-    .map(({ kind }) => kind)
+    .map(it => findingKindOf(it) ?? it.kind)
     .filter(kind => !GOOD_NEWS.includes(kind));
 }

@@ -8,6 +8,8 @@ export const GRACE_PERIOD = 60 * SECOND;
 export const PROGRESS_DEADLINE = 120 * SECOND;
 export const POLL_INTERVAL = 25 * SECOND;
 export const MAX_REPORT_DELAY = 8 * SECOND;
+/** A failure that lasts this long in a quiet stage must have been answered. */
+export const RESPONSE_TIME = GRACE_PERIOD + 3 * POLL_INTERVAL;
 
 /** How a version fails in a stage. */
 export type Defect =
@@ -100,6 +102,8 @@ export class Site {
   readonly failedAt = new Map<number, number>();
   readonly verified = new Set<number>();
   readonly rejected = new Set<number>();
+  /** When a notification last said that a target is down. */
+  outageNotifiedAt?: number;
 
   constructor(readonly name: string, private readonly setup: Setup) {
     this.targets = ['eu', 'us']

@@ -1,0 +1,89 @@
+import {
+  FindingNotification,
+  isProblemTone,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { boardStages } from '@promotions/testkit/engine';
+import { readSources } from '../../../../database/pipelines/sources';
+import { project } from '../../../../fleet/scope/project';
+import { NO_ENVIRONMENTS } from '../../../../outbound/environments/Environments';
+import type { Simulation } from './Simulation';
+import { RESPONSE_TIME, Site } from './world';
+
+const DOWN = ['unhealthy', 'unhealthyRollout', 'notHealthyYet'];
+
+/**
+ * A target that is down has a red or orange finding, of which the last stage
+ * notifies. The fleet leads with the same finding as the board.
+ */
+export async function checkFindings(simulation: Simulation) {
+  const { backend, referee, sites, now } = simulation;
+  const [source] = await readSources(backend.knex, [backend.id]);
+  const row = project(source, {
+    environments: NO_ENVIRONMENTS,
+    freezes: [],
+    releases: backend.access.configured.releases,
+    now: backend.access.now,
+  }).listed!.pipeline;
+  for (const { name, findings = [] } of await boardStages(backend)) {
+    const site = simulation.site(name);
+    const [inFleet] = row.stages.find(it => it.name === name)!.findings!;
+    referee.expect(
+      inFleet.kind === findings[0].kind,
+      site,
+      `the fleet leads with ${inFleet.kind}, the board with ${findings[0].kind}.`,
+    );
+    const failingSince = Math.min(
+      ...site.targets.flatMap(
+        it => it.unhealthySince(it.running?.version ?? 0) ?? [],
+      ),
+    );
+    if (!site.released || failingSince === Infinity) {
+      continue;
+    }
+    simulation.note('down', name);
+    referee.expect(
+      findings.some(it => DOWN.includes(it.kind) && isProblemTone(it.tone)),
+      site,
+      `is down, but has only ${findings.map(it => it.kind)}.`,
+    );
+    referee.expect(
+      site !== sites.at(-1) ||
+        now - failingSince < RESPONSE_TIME ||
+        (site.outageNotifiedAt ?? 0) >= lastSeenHealthy(site),
+      site,
+      'is down, and nobody was notified.',
+    );
+  }
+}
+
+/** A notification has the sentence and the action that the board has right now. */
+export async function checkNotified(
+  simulation: Simulation,
+  notifications: FindingNotification[],
+) {
+  for (const { stage, finding, details } of notifications) {
+    const site = simulation.site(stage);
+    const shown = (await boardStages(simulation.backend))
+      .find(({ name }) => name === stage)
+      ?.findings?.find(({ summary }) => summary === finding.summary);
+    simulation.note('notified', `${stage} ${finding.summary}`);
+    simulation.referee.expect(
+      shown !== undefined && shown.actions[0]?.text === finding.actions[0]?.text,
+      site,
+      `the notification of ${finding.kind} differs from the board.`,
+    );
+    if ([finding, ...details].some(({ kind }) => DOWN.includes(kind))) {
+      site.outageNotifiedAt = simulation.now;
+    }
+  }
+}
+
+/** The last time at which the latest samples of all targets were `True`. */
+function lastSeenHealthy({ targets }: Site): number {
+  const isHealthyAt = (time: number) =>
+    targets.every(
+      ({ samples }) => samples.findLast(it => it.at <= time)?.status === 'True',
+    );
+  const times = targets.flatMap(({ samples }) => samples.map(({ at }) => at));
+  return Math.max(1, ...times.filter(isHealthyAt));
+}

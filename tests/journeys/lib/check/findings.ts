@@ -1,0 +1,59 @@
+import { Finding } from '@promotions/backstage-plugin-promotions-common';
+import { Comparison } from './Comparison';
+
+/** The kinds of notification that are always a finding of a stage. */
+const OF_FINDING = /^\w+ (stage-\w+|changed-outside|drift): /;
+
+const isProblem = ({ tone }: Finding) => ['danger', 'warning'].includes(tone);
+
+/** `status`, `why` and the matrix lead with the board's first finding and action. */
+export async function checkFirstFinding(comparison: Comparison) {
+  const { world } = comparison;
+  const status = JSON.parse(await world.cli('status', '--json'));
+  const { items } = await world.client.getMatrix();
+  const cells = items.find(row => row.pipelineId === world.pipelineId)!.cells;
+  const isStage = (name: string) => (it: { name: string }) => it.name === name;
+  for (const { name, view } of comparison.stages) {
+    const [first] = view.findings!;
+    const [inStatus] = status.stages.find(isStage(name)).findings;
+    comparison.equal(`status: ${name} leads with`, inStatus, first);
+    const inMatrix = cells.flatMap(it => it.stages).find(isStage(name));
+    comparison.equal(
+      `matrix: ${name} leads with`,
+      inMatrix?.findings?.[0].kind,
+      first.kind,
+    );
+    if (isProblem(first) || first.needs !== 'nobody') {
+      const why = await world.cli('why', name);
+      comparison.contains(`why: ${name}`, why.split('\n')[0], first.summary);
+      comparison.contains(`why: ${name}`, why, first.actions[0]?.text);
+    }
+  }
+}
+
+export function checkDownTargets(comparison: Comparison) {
+  for (const { name, view } of comparison.stages) {
+    if (comparison.world.target.isDown?.(name)) {
+      const isShown = view.findings!.some(
+        it => isProblem(it) && it.cause.conditions !== undefined,
+      );
+      comparison.equal(`board: ${name} is shown as down`, isShown, true);
+    }
+  }
+}
+
+/** A notification of a finding has its sentence and its action. */
+export function checkNotifiedFindings(comparison: Comparison) {
+  const findings = comparison.stages.flatMap(({ view }) => view.findings!);
+  for (const line of comparison.step.received) {
+    const finding = findings.find(
+      ({ title, needs }) =>
+        needs !== 'nobody' && line.includes(title.replace(/\.$/, '')),
+    );
+    if (finding) {
+      comparison.contains('notification', line, finding.actions[0]?.text);
+    } else if (OF_FINDING.test(line)) {
+      comparison.problems.push(`notification without a finding: ${line}`);
+    }
+  }
+}

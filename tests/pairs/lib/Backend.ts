@@ -1,0 +1,212 @@
+import {
+  changePipeline,
+  createEngine,
+  Engine,
+  EngineSnapshot,
+  Environments,
+  PipelineAccess,
+  project,
+  readSources,
+  RowSource,
+  Store,
+  withResult,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import {
+  Board,
+  Condition,
+  OriginNote,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  conditionVersion,
+  FindingNotification,
+  normalizeStage,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { TestDatabases } from '@promotions/testkit/databases';
+import {
+  ADA,
+  CLUSTER,
+  createTestEngine,
+  singleStagePipeline,
+} from '@promotions/testkit/engine';
+import { MemoryStore } from './MemoryStore';
+
+export const MINUTE = 60_000;
+export const STAGE = 'live';
+
+export type Reading = Pick<
+  Condition,
+  'status' | 'reason' | 'message' | 'diagnosis'
+>;
+
+/** The real engine with one pipeline, on SQLite or in memory, and its clock. */
+export class Backend {
+  now = Date.parse('2026-01-10T12:00:00.000Z');
+  /** What discovery has stored. */
+  originNotes: OriginNote[] = [];
+  /** The result of the last write. */
+  snapshot!: PipelineSnapshot;
+  /** Called after each write that notifies. */
+  onNotify: (all: FindingNotification[]) => void = () => {};
+  readonly access: PipelineAccess;
+  readonly engine: Engine;
+
+  private constructor(
+    readonly id: string,
+    access: PipelineAccess,
+    private readonly store: Store | MemoryStore,
+    private readonly readRow: () => Promise<RowSource>,
+  ) {
+    const source = store as Store;
+    const overrides: Partial<Store> = {
+      readSnapshot: async (...args) => ({
+        ...(await source.readSnapshot(...args))!,
+        originNotes: this.originNotes,
+      }),
+      applyChanges: (...args) => {
+        this.onNotify(args[2].notifications ?? []);
+        return source.applyChanges(...args);
+      },
+    };
+    this.access = {
+      ...access,
+      store: new Proxy(source, {
+        get: (_, name: keyof Store) =>
+          overrides[name] ?? (source[name] as Function).bind(source),
+      }),
+      now: () => new Date(this.now),
+      written: (pipelineId, planned) => {
+        this.snapshot = planned.snapshot;
+        if (store instanceof MemoryStore) {
+          store.written(pipelineId, planned);
+        }
+      },
+    };
+    this.engine = createEngine(this.access, {
+      stageTouched: () => {},
+      refreshDocument: async () => {},
+    });
+  }
+
+  static async onSqlite(databases: TestDatabases, isFinal: boolean) {
+    const { id, access, store, knex } = await createTestEngine(databases, {
+      pipeline: pipelineOf(isFinal),
+      releases: { progressDeadline: 15 * MINUTE, healthGracePeriod: MINUTE },
+    });
+    const readRow = async () => (await readSources(knex, [id]))[0];
+    return new Backend(id, access, store, readRow);
+  }
+
+  /** Continues in memory. */
+  async copy(): Promise<Backend> {
+    const { id, store, now, snapshot, originNotes } = this;
+    const memory =
+      store instanceof MemoryStore
+        ? store.copy()
+        : new MemoryStore((await store.readSnapshot(id))!);
+    const fields = Object.keys(await this.readRow());
+    const copy = new Backend(id, this.access, memory, async () =>
+      memory.rowSource(fields),
+    );
+    return Object.assign(copy, { now, snapshot, originNotes });
+  }
+
+  /** Returns the time after a second, so that records have distinct times. */
+  tick(): string {
+    this.now += 1000;
+    return new Date(this.now).toISOString();
+  }
+
+  configure(rules: Partial<PipelineAccess['configured']>) {
+    this.access.configured = { ...this.access.configured, ...rules };
+  }
+
+  change(edit: (snapshot: EngineSnapshot, now: Date) => EngineSnapshot) {
+    return changePipeline(this.access, this.id, (snapshot, now) => ({
+      next: edit(snapshot, now),
+      result: undefined,
+    }));
+  }
+
+  async reportDeployment(revision: string, phase: 'Succeeded' | 'Failed') {
+    const at = this.tick();
+    const event = { id: at, at, stage: STAGE, target: STAGE, revision, phase };
+    if (this.store instanceof MemoryStore) {
+      const events = [{ ...event, sender: CLUSTER.name, receivedAt: at }];
+      await this.change(snapshot => ({ ...snapshot, events }));
+    } else {
+      await this.engine.acceptEvent({ ...event, pipeline: this.id }, CLUSTER);
+      await this.engine.reconcile(this.id);
+    }
+  }
+
+  /** Stores results as the watcher does, but in one write. */
+  reportProbes(readings: Record<string, Reading>) {
+    return this.change((snapshot, now) => {
+      const at = now.toISOString();
+      const [stage] = snapshot.pipeline.stages;
+      const results = stage.conditions.map(watch => ({
+        ...readings[watch.type],
+        type: watch.type,
+        stage: STAGE,
+        freight: conditionVersion(snapshot, stage, { watch, byStep: false }),
+        source: `probe:${watch.uses}`,
+        observedAt: at,
+        lastTransitionAt: at,
+      }));
+      return results.reduce(withResult, snapshot);
+    });
+  }
+
+  /** The board of a user with all permissions. */
+  board(): Promise<Board> {
+    const may = { createFreight: true, reject: true, refresh: true };
+    const stage = () => ({ promote: true } as never);
+    return this.engine.board(
+      this.id,
+      { freightLimit: 10 },
+      { ...may, stage },
+      ADA,
+    );
+  }
+
+  async fleetStage() {
+    const { configured, now } = this.access;
+    const { listed } = project(await this.readRow(), {
+      environments: new Environments([]),
+      freezes: [...configured.freezes],
+      releases: configured.releases,
+      now,
+    });
+    return listed!.pipeline.stages[0];
+  }
+}
+
+/** A controller reports `Healthy`, and an HTTP check reports `Available`. */
+function pipelineOf(isFinal: boolean): Pipeline {
+  const stageOf = (name: string, before?: string) =>
+    normalizeStage(
+      {
+        name,
+        targets: [{ name }],
+        healthy: ['Healthy', 'Available'],
+        conditions: [
+          { type: 'Healthy', uses: 'argocd' },
+          { type: 'Available', uses: 'http' },
+        ],
+        promotion: {
+          steps: ['git-wait-for-pr', 'git-push', 'announce'].map(uses => ({
+            uses,
+          })),
+        },
+        verification: { tasks: [{ uses: 'smoke-test' }] },
+        promotionTasks: [{ uses: 'tag' }],
+      },
+      { origins: ['app'], before },
+    );
+  return {
+    ...singleStagePipeline({ stage: {} }),
+    stages: [stageOf(STAGE), ...(isFinal ? [] : [stageOf('next', STAGE)])],
+  };
+}

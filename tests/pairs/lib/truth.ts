@@ -1,0 +1,159 @@
+/*
+ * The ground truth of a stage, and the problems that follow from it. It is plain
+ * data, so that it can be copied, and uses none of the product's rules.
+ */
+import { FindingKind } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Reading } from './Backend';
+
+/** Where the release of a version goes wrong or waits, until a user fixes it. */
+export type Obstacle =
+  | 'slowStep'
+  | 'pullRequest'
+  | 'conflict'
+  | 'failsBeforePush'
+  | 'slowStepAfterPush'
+  | 'failsAfterPush'
+  | 'noSync'
+  | 'failsToSync'
+  | 'verification'
+  | 'promotionTasks';
+
+/** The faults that the controller's health shows. Each hides those after it. */
+const CONTROLLER = {
+  clusterOutage: unknown('Timed out.', { outage: 'Cluster main' }),
+  accessRefused: unknown('Access was refused.'),
+  deleted: {
+    status: 'False',
+    reason: 'Missing',
+    message: 'Deployment app is missing.',
+    diagnosis: { missing: true },
+  },
+  badCommit: {
+    status: 'False',
+    reason: 'OtherChange',
+    message: 'Degraded after a commit.',
+    diagnosis: { commits: ['c0ffee00'] },
+  },
+  degraded: { status: 'False', reason: 'Degraded', message: 'Degraded.' },
+  notReady: {
+    ...unknown('0 of 3 pods are ready.', { health: 'notReady' }),
+    reason: 'Progressing',
+  },
+} satisfies Record<string, Reading>;
+
+export type Fault = keyof typeof CONTROLLER | 'noResponse';
+
+export interface Truth {
+  /** Freight IDs by version. */
+  versions: Record<string, string>;
+  /** The version of the last promotion that succeeded. */
+  released?: string;
+  /** The version that a promotion pushed last. */
+  pushed?: string;
+  /** The head of the branch. */
+  git?: { version: string; at: string; isByHand?: boolean };
+  /** The commit that the controller tried to apply last. */
+  synced?: string;
+  running?: string;
+  /** Each fault, with the version that has it, or true if all have it. */
+  faults: Partial<Record<Fault, string | true>>;
+  obstacles: Record<string, Obstacle>;
+  /** What the worker knows of each running promotion. */
+  work: Record<string, { fence: number; step?: number; reason?: string }>;
+  /** The problems that past events have left, and the findings that can say so. */
+  problems: Partial<Record<Problem, FindingKind[]>>;
+  /** Since when a health check has seen the target fail without a break. */
+  downSince?: number;
+  /** When each release started, and when its last task ended. */
+  releases: Array<{ from: number; to?: number }>;
+  backendStartedAt: number;
+}
+
+export type Problem =
+  | 'failedPromotion'
+  | 'partlyDeployed'
+  | 'failedRun'
+  | 'openPromotion'
+  | 'rollout'
+  | 'stall'
+  | 'rolledBack'
+  | 'clusterRollback'
+  | 'pause'
+  | 'origin';
+
+const UNHEALTHY: FindingKind[] = [
+  'unhealthy',
+  'unhealthyRollout',
+  'notHealthyYet',
+];
+
+const SHOWN_AS: Record<Fault, FindingKind[]> = {
+  clusterOutage: ['outage'],
+  accessRefused: ['healthUnknown'],
+  deleted: UNHEALTHY,
+  badCommit: UNHEALTHY,
+  degraded: UNHEALTHY,
+  notReady: ['notReady'],
+  noResponse: ['noResponse'],
+};
+
+/** The findings that say that a target is down. */
+export const DOWN: string[] = [...UNHEALTHY, 'notReady', 'noResponse'];
+
+function unknown(message: string, diagnosis?: Reading['diagnosis']): Reading {
+  return { status: 'Unknown', reason: 'ProbeFailed', message, diagnosis };
+}
+
+function has({ faults, running }: Truth, fault: Fault): boolean {
+  return faults[fault] === true || (faults[fault] ?? '') === running;
+}
+
+function controllerFault(truth: Truth) {
+  const all = Object.keys(CONTROLLER) as Array<keyof typeof CONTROLLER>;
+  return all.find(fault => has(truth, fault));
+}
+
+/** The faults that a health check can see. */
+export function visibleFaults(truth: Truth): Fault[] {
+  const fault = controllerFault(truth);
+  return [
+    ...(fault ? [fault] : []),
+    ...(has(truth, 'noResponse') ? ['noResponse' as const] : []),
+  ];
+}
+
+export function isDown(truth: Truth): boolean {
+  return visibleFaults(truth).some(it => DOWN.includes(SHOWN_AS[it][0]));
+}
+
+/** The result of each health check, by the type of its condition. */
+export function readings(truth: Truth): Record<string, Reading> {
+  const fault = controllerFault(truth);
+  return {
+    Healthy: fault ? CONTROLLER[fault] : { status: 'True' },
+    Available: has(truth, 'noResponse')
+      ? unknown('No response.', { health: 'noResponse' })
+      : { status: 'True' },
+  };
+}
+
+/** Whether a person has put another version into git than the released one. */
+export function isChangedByHand({ git, released }: Truth): boolean {
+  return Boolean(git?.isByHand) && git?.version !== released;
+}
+
+/** Every present problem, with the findings that can say so. */
+export function problemsOf(truth: Truth): Record<string, FindingKind[]> {
+  const { problems } = truth;
+  const isRollingOut =
+    problems.rollout || problems.openPromotion?.includes('promoting');
+  const faults = visibleFaults(truth)
+    // Pods are not ready in every rollout.
+    .filter(fault => fault !== 'notReady' || !isRollingOut)
+    .map(fault => [fault, SHOWN_AS[fault]]);
+  return {
+    ...Object.fromEntries(faults),
+    ...problems,
+    ...(isChangedByHand(truth) && { git: ['changedOutside'] }),
+  };
+}
