@@ -46,6 +46,7 @@ module.exports = layeredConfig(__dirname, {
       'forges',
       'fleet',
       'calendar',
+      'outages',
       'snapshots',
       'administration',
       'pipelines',

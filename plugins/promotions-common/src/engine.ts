@@ -30,6 +30,7 @@ export type * from './model';
 export { ENGINE_ACTOR, isControlFlow, STAGE_STATUSES } from './model';
 export { permissionToLift } from './model/actors';
 export * from './model/annotations';
+export { conditionFields } from './model/condition';
 export * from './model/conditionAt';
 export * from './model/conditionTypes';
 export * from './model/entityFilter';

@@ -24,6 +24,7 @@ export {
 export * from './controllers/fluxReasons';
 export { isOutage } from './controllers/outage';
 export * from './createForgeModule';
+export * from './diagnosis';
 export * from './files/linkTargets';
 export { openTextFile } from './files/textFile';
 export * from './forgeRefusal';
@@ -39,6 +40,7 @@ export {
   trustedCertificates,
 } from './network/certificates';
 export { ConnectionError } from './network/errors';
+export * from './network/hostFailure';
 export * from './network/networkFetch';
 export * from './network/proxy';
 export * from './network/request';

@@ -1,6 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   Artifact,
+  Condition,
   Freight,
   Origin,
   Stage,
@@ -124,6 +125,8 @@ export interface ConditionReport {
   reason?: string;
   message?: string;
   url?: string;
+  /** What the source knows about a status other than `True`. */
+  diagnosis?: Condition['diagnosis'];
   /**
    * Revisions written to external systems, as in a step result. For example,
    * the merge commit of a pull request that no step waited for.
@@ -149,13 +152,18 @@ export interface ConditionReport {
   /**
    * With the status `False`: the revisions before and after the last change. If
    * the version was deployed before it and no promotion made it, the reason
-   * becomes `OtherChange`, which prevents an automatic rollback.
+   * becomes `OtherChange`, which prevents an automatic rollback. With the health
+   * `notReady`, it only sets `diagnosis.commits`.
    */
   lastChange?: {
     from: DeployedSource[];
     to: DeployedSource[];
     /** The promotion whose step deployed the change, if any. */
     promotionId?: string;
+    /** ISO 8601: when its deployment started. */
+    at?: string;
+    /** Deploying the new revisions changed no resource. */
+    unchanged?: boolean;
   };
   /**
    * The status is still being determined. The last result for the same version

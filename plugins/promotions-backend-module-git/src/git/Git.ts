@@ -3,10 +3,15 @@ import {
   runProgram,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { Access, gitEnvironment, needsGitSuffix, redact } from './environment';
-import { describeNetworkFailure, proxyCredentialsFor } from './network';
+import {
+  describeNetworkFailure,
+  hostFailureIn,
+  proxyCredentialsFor,
+} from './network';
 import { withoutAddress } from './withoutAddress';
 
 export interface GitCall {
@@ -24,12 +29,20 @@ export interface GitCall {
 }
 
 /** A failed git command. The message contains no credentials. */
-export class GitError extends Error {
-  /** @param url - remote URL, replaced by the repository name in the message */
-  constructor(readonly command: string, readonly stderr: string, url?: string) {
+export class GitError extends HostError {
+  /** @param access - its URL is replaced by the repository name in the message */
+  constructor(
+    readonly command: string,
+    readonly stderr: string,
+    access?: Access,
+  ) {
+    const { url, credentials } = access ?? {};
     const output = url ? withoutAddress(stderr, url) : stderr;
     const cause = url && describeNetworkFailure(stderr, url);
-    super(`git ${command} failed: ${cause || summary(output)}`);
+    super(
+      `git ${command} failed: ${cause || summary(output)}`,
+      hostFailureIn(stderr, credentials !== undefined),
+    );
     this.name = 'GitError';
   }
 }
@@ -143,7 +156,7 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
       redact,
       result.stderr,
     );
-    throw new GitError(args[args[0] === '-c' ? 2 : 0], stderr, url);
+    throw new GitError(args[args[0] === '-c' ? 2 : 0], stderr, call.access);
   }
   return result;
 }

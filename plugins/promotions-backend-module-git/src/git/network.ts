@@ -4,6 +4,8 @@ import { describeMissingTls } from '@promotions/backstage-plugin-promotions-comm
 import {
   describeProxyFailure,
   describeUntrustedCertificate,
+  HostFailure,
+  hostFailureOfStatus,
   inheritedEnvironment,
   proxyCredentials,
   proxyFor,
@@ -13,6 +15,13 @@ import {
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+
+export const UNAUTHENTICATED =
+  /could not read (Username|Password)|Authentication failed/;
+export const NETWORK_ERROR =
+  /unable to access|RPC failed|early EOF|disconnect|hung up/;
+const HTTP_STATUS =
+  /(?:returned error:|RPC failed; HTTP|tunnel failed, response|Received HTTP code) (\d{3})/;
 
 const INHERITED = ['SSL_CERT_DIR', 'GIT_SSL_CAINFO', 'GIT_SSL_CAPATH'];
 
@@ -79,6 +88,20 @@ export function describeNetworkFailure(
   return /resolve proxy|Failed to connect to|Proxy CONNECT aborted/.test(stderr)
     ? describeProxyFailure()
     : undefined;
+}
+
+/** Reads from git's output whether the whole host is affected. */
+export function hostFailureIn(
+  stderr: string,
+  hasCredentials: boolean,
+): HostFailure | undefined {
+  const status = UNAUTHENTICATED.test(stderr)
+    ? 401
+    : Number(HTTP_STATUS.exec(stderr)?.[1]);
+  if (status) {
+    return hostFailureOfStatus(status, hasCredentials);
+  }
+  return NETWORK_ERROR.test(stderr) ? 'noResponse' : undefined;
 }
 
 let written: { certificates: string; file: string } | undefined;

@@ -4,23 +4,24 @@ import {
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Branches } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  Branches,
+  HostError,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { readFile, rm } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkBranch, checkUrl } from './arguments';
 import { Access } from './environment';
 import { git, GitCall, GitError, gitOutput } from './Git';
 import { describeRedirect } from './describeRedirect';
-import { describeTlsFailure } from './network';
+import { describeTlsFailure, NETWORK_ERROR, UNAUTHENTICATED } from './network';
 
-const UNAUTHENTICATED =
-  /could not read (Username|Password)|Authentication failed/;
 const FORBIDDEN = /The requested URL returned error: 403/;
 const NOT_FOUND = /repository '.*' not found/;
-const HTTP_STATUS =
-  /(?:returned error:|RPC failed; HTTP|tunnel failed, response|Received HTTP code) (\d{3})/;
 const DEFAULT_BRANCH = /^ref: refs\/heads\/(\S+)\tHEAD$/m;
 const NEW_TOKEN_DELAYS_MS = [500, 1_500, 3_000];
+/** Shorter than the default timeout of a poll, which a large fetch may also reach. */
+const LISTING_TIMEOUT_MS = 45_000;
 
 /** The host's address or a token for it could not be obtained. */
 class LookupError extends Error {}
@@ -224,12 +225,7 @@ export async function ignoreUnknownCommit<T>(
 }
 
 export function isNetworkError(error: unknown): boolean {
-  return (
-    error instanceof GitError &&
-    /unable to access|RPC failed|early EOF|disconnect|hung up/.test(
-      error.stderr,
-    )
-  );
+  return error instanceof GitError && NETWORK_ERROR.test(error.stderr);
 }
 
 /** Whether the host is unreachable, overloaded or failing, which may be brief. */
@@ -237,10 +233,24 @@ export function isOutage(error: unknown): boolean {
   if (!(error instanceof GitError)) {
     return error instanceof LookupError;
   }
-  const status = Number(HTTP_STATUS.exec(error.stderr)?.[1]);
-  return status
-    ? status >= 500 || status === 408 || status === 429
-    : isNetworkError(error) && !describeTlsFailure(error.stderr);
+  const { hostFailure, stderr } = error;
+  return (
+    hostFailure === 'unavailable' ||
+    (hostFailure === 'noResponse' && !describeTlsFailure(stderr))
+  );
+}
+
+/** Limits a poll's listing, so that a host that hangs is recognized as such. */
+export function listingSignal(signal?: AbortSignal): AbortSignal {
+  const controller = new AbortController();
+  const message = `The git host did not respond within ${
+    LISTING_TIMEOUT_MS / 1000
+  } s.`;
+  const abort = () => controller.abort(new HostError(message, 'noResponse'));
+  setTimeout(abort, LISTING_TIMEOUT_MS).unref();
+  return signal
+    ? AbortSignal.any([signal, controller.signal])
+    : controller.signal;
 }
 
 /**

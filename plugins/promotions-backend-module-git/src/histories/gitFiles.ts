@@ -16,6 +16,7 @@ import {
   fetchRefs,
   ignoreUnknownCommit,
   listBranches,
+  listingSignal,
   resolveAccess,
 } from '../git/remote';
 import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
@@ -26,7 +27,6 @@ import { FileIndex } from './FileIndex';
 const DEPTH = 200;
 const MAX_LISTINGS = 2_000;
 const LISTING_TTL_MS = 60_000;
-const LISTING_TIMEOUT_MS = 30_000;
 const MAX_INDEXES = 10_000;
 
 const HASH = /^[0-9a-f]{40,64}$/;
@@ -75,11 +75,12 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
       if (last && !(fresh && last.isStarted)) {
         return last.result;
       }
+      // Includes the wait for the last listing, which may hang too.
+      const signal = listingSignal();
       const listing: Listing = {
         isStarted: false,
         result: Promise.allSettled([last?.result]).then(() => {
           listing.isStarted = true;
-          const signal = AbortSignal.timeout(LISTING_TIMEOUT_MS);
           return listBranches(access, { cwd: tmpdir(), signal });
         }),
       };

@@ -2,6 +2,10 @@ import {
   createFreightSource,
   FreightSource,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  gitHostName,
+  withSharedSystem,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { resolveAccess } from '../git/remote';
 import { gitConfig } from './config';
 import { RepositoryCache } from './RepositoryCache';
@@ -13,7 +17,7 @@ import { watchTags } from './watchTags';
  * tags.
  */
 export function createGitSource(cache: RepositoryCache): FreightSource {
-  return createFreightSource({
+  const source = createFreightSource({
     uses: 'git',
     description: 'Watches a branch or the tags of a git repository',
     schema: gitConfig,
@@ -25,4 +29,8 @@ export function createGitSource(cache: RepositoryCache): FreightSource {
         : watchBranch(cache, access, context);
     },
   });
+  return withSharedSystem(
+    ({ url }: { url: string }) => gitHostName(url),
+    source,
+  );
 }

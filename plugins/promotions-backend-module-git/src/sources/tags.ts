@@ -7,7 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { tmpdir } from 'node:os';
 import { Access } from '../git/environment';
-import { listRemote } from '../git/remote';
+import { listingSignal, listRemote } from '../git/remote';
 import { TagFilter } from './config';
 
 export interface VersionTag extends RankedTag {
@@ -28,7 +28,7 @@ export async function listTags(
         [`refs/tags/${names}`, `refs/tags/${names}^{}`],
         {
           cwd: tmpdir(),
-          signal,
+          signal: listingSignal(signal),
         },
       ),
     );

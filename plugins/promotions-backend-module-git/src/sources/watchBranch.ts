@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { selectCommits, skippedNotes } from '../filters/selectCommits';
 import { checkBranch } from '../git/arguments';
 import { Access } from '../git/environment';
-import { defaultBranch, listRemote } from '../git/remote';
+import { defaultBranch, listingSignal, listRemote } from '../git/remote';
 import { commonAncestor, countCommits } from './commits';
 import { artifactBase, GitContext, skippedNote, readCursor } from './config';
 import { excludedSchema, leftOutCommits, toLeftOut } from './leftOut';
@@ -39,7 +39,7 @@ export async function watchBranch(
 ): Promise<Discovery> {
   const { paths, limit } = context.config;
   const { signal } = context;
-  const call = { cwd: tmpdir(), signal };
+  const call = { cwd: tmpdir(), signal: listingSignal(signal) };
   const branch = context.config.branch
     ? checkBranch(context.config.branch)
     : await defaultBranch(access, call);

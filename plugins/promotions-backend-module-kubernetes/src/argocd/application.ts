@@ -50,6 +50,7 @@ export interface SyncResult extends Revisions, Sources {
     kind?: string;
     name?: string;
     status?: string;
+    message?: string;
     images?: string[];
     hookType?: string;
     hookPhase?: string;
@@ -59,6 +60,7 @@ export interface SyncResult extends Revisions, Sources {
 export interface OperationState {
   phase: string;
   message?: string;
+  startedAt?: string;
   finishedAt?: string;
   operation?: Operation;
   syncResult?: SyncResult;
@@ -87,7 +89,9 @@ export interface Application extends KubeObject {
     reconciledAt?: string;
     operationState?: OperationState;
     /** Complete syncs that succeeded, oldest first. */
-    history?: Array<Revisions & Sources & Initiated>;
+    history?: Array<
+      Revisions & Sources & Initiated & { deployStartedAt?: string }
+    >;
     sourceHydrator?: {
       currentOperation?: { phase?: string; message?: string };
       lastSuccessfulOperation?: { drySHA?: string; hydratedSHA?: string };

@@ -13,8 +13,9 @@ export function withBlame(
   { promoted }: ReportConfig,
   freight: Freight[] = [],
 ): ConditionReport {
-  const { applied, previous } = state;
-  if (report.status !== 'False' || state.status !== 'False') {
+  const { applied, previous, status, reason } = state;
+  // The report is about another revision, or about drift.
+  if (report.status !== status || report.reason !== reason) {
     return report;
   }
   // An update has no revision of its own that the backend could match.
@@ -22,19 +23,23 @@ export function withBlame(
     promoted?.reportAs &&
     previous &&
     hasUpdates(previous.sources, promoted.sources ?? []);
-  if (wasUpdatedBefore || failsInOtherResources(state, freight)) {
-    return { ...report, reason: OTHER_CHANGE };
-  }
-  return applied && previous
-    ? {
-        ...report,
+  const isOther =
+    status === 'False' &&
+    (wasUpdatedBefore || failsInOtherResources(state, freight));
+  return {
+    ...report,
+    ...(isOther && { reason: OTHER_CHANGE }),
+    ...(applied &&
+      previous && {
         lastChange: {
           from: deployedSources(previous),
           to: deployedSources(applied),
           promotionId: promotionOfInitiator(state.changedBy),
+          at: state.changedAt,
+          unchanged: state.isUnchanged,
         },
-      }
-    : report;
+      }),
+  };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { targetHealth } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   SeenDeployment,
@@ -10,6 +11,8 @@ export interface Match {
   origin: string;
 }
 
+const WORST_HEALTH_FIRST = ['unhealthy', 'notReady', 'unknown'];
+
 /** The worst status of all matches, and a deployment if they agree on one. */
 export function combine(matches: Match[]): ConditionReport {
   const reports = matches.map(({ report }) => report);
@@ -20,13 +23,28 @@ export function combine(matches: Match[]): ConditionReport {
     reports.find(({ reason }) => reason !== 'Healthy') ??
     reports[0];
   return {
-    ...worst,
+    ...withWorstHealth(worst, reports),
     ...(worst.reason === 'Healthy' &&
       reports.length > 1 && {
         message: `All ${reports.length} Applications are Healthy.`,
       }),
     deployment: deploymentOf(matches),
   };
+}
+
+/** One `Unknown` match must not hide that another is down. */
+function withWorstHealth(worst: ConditionReport, all: ConditionReport[]) {
+  const [sickest = worst] = WORST_HEALTH_FIRST.flatMap(health =>
+    [worst, ...all].filter(report => targetHealth(report) === health),
+  );
+  return sickest === worst
+    ? worst
+    : {
+        ...worst,
+        message: `${worst.message} ${sickest.message}`,
+        diagnosis: sickest.diagnosis,
+        lastChange: sickest.lastChange,
+      };
 }
 
 function deploymentOf(matches: Match[]): SeenDeployment | undefined {

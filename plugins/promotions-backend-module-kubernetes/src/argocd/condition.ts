@@ -3,10 +3,14 @@ import {
   isTerminal,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { withClosedWindow } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  withClosedWindow,
+  withSharedSystem,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
+import { clusterName } from '../cluster/errors';
 import { checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
 import { Watches } from '../watch/Watches';
@@ -30,7 +34,7 @@ const WATCHED = { kind: APPLICATIONS, stateOf: applicationState };
 const MAX_WAIT_MS = 1000;
 
 export function argoCdCondition(watches: Watches) {
-  return createConditionSource({
+  const source = createConditionSource({
     uses: 'argocd',
     description: 'The health and deployed revisions of Argo CD Applications.',
     schema: z
@@ -54,6 +58,7 @@ export function argoCdCondition(watches: Watches) {
       return combine(await Promise.all(names.map(probe)));
     },
   });
+  return withSharedSystem(clusterName, source);
 }
 
 async function probeOne(

@@ -3,7 +3,10 @@ import {
   ConditionReport,
   DeployedSource,
 } from '@promotions/backstage-plugin-promotions-node';
-import { argoCdDeployment } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  aboutOtherVersion,
+  argoCdDeployment,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import {
   controllerText,
@@ -55,17 +58,22 @@ export function applicationReport(
 ): ConditionReport {
   const { applied } = state;
   const { revisions = [], sources = [] } = config.promoted ?? {};
-  if (!hasUpdates(applied?.sources ?? [], sources)) {
-    return otherRevision(config);
-  }
   const report = reportOf(state, config);
+  const otherRevision = aboutOtherVersion(
+    report,
+    'OtherRevision',
+    `Application ${config.name} is not running the promoted revision.`,
+  );
+  if (!hasUpdates(applied?.sources ?? [], sources)) {
+    return otherRevision;
+  }
   if (revisions.every(revision => applied?.revisions.includes(revision))) {
     return report;
   }
   // A later commit may still contain the promoted one, which the backend checks.
   return applied
     ? { ...report, about: deployedSources(applied) }
-    : otherRevision(config);
+    : otherRevision;
 }
 
 export function deployedSources(sync: AppliedSync): DeployedSource[] {
@@ -80,7 +88,7 @@ function reportOf(
   config: ReportConfig,
 ): ConditionReport {
   const { name, synced, promoted } = config;
-  const { status, reason, provisional } = state;
+  const { status, reason, provisional, diagnosis } = state;
   const health = reason === ROLLOUT_PAUSED ? 'Suspended' : reason;
   const isUnnamed =
     !state.unhealthy?.length &&
@@ -95,6 +103,7 @@ function reportOf(
       ...hint,
     ].join(' '),
     ...(provisional && { provisional }),
+    ...(diagnosis && { diagnosis }),
   };
   if (promoted?.reportAs) {
     const { phase, isIncomplete } = state.deployment ?? {};
@@ -104,13 +113,13 @@ function reportOf(
   }
   const { deployment, unclear } = argoCdDeployment(state, config.revisionFrom);
   if (unclear) {
-    return {
-      status: 'Unknown',
-      reason: 'RevisionUnclear',
-      message: `Application ${name} has ${
+    return aboutOtherVersion(
+      report,
+      'RevisionUnclear',
+      `Application ${name} has ${
         unclear.found.join(' and ') || 'nothing'
       } for ${unclear.from}, but revisionFrom needs exactly one version.`,
-    };
+    );
   }
   return deployment
     ? {
@@ -118,12 +127,4 @@ function reportOf(
         deployment: { ...seenAt(config, deployment.phase, []), ...deployment },
       }
     : report;
-}
-
-function otherRevision({ name }: ObjectLocation): ConditionReport {
-  return {
-    status: 'Unknown',
-    reason: 'OtherRevision',
-    message: `Application ${name} is not running the promoted revision.`,
-  };
 }

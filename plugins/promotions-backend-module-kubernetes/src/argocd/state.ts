@@ -1,7 +1,9 @@
 import {
+  argoCdDiagnosis,
   argoCdFacts,
   ArgoCdState,
   argoCdState,
+  Diagnosis,
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
@@ -9,6 +11,7 @@ import {
   Application,
   automationOf,
   isRefreshing,
+  OperationState,
   Revisions,
   revisionsOf,
   Source,
@@ -21,6 +24,7 @@ import { WindowSubject } from './syncWindows';
 export interface ApplicationState extends ArgoCdState {
   /** The previous status may be kept until the sync ends. */
   provisional?: boolean;
+  diagnosis?: Diagnosis;
   isOutOfSync?: boolean;
   /**
    * Whether a requested comparison is pending. Set only while the state is
@@ -30,10 +34,14 @@ export interface ApplicationState extends ArgoCdState {
   /** Set while the automated sync has not started to deploy a new revision. */
   unsynced?: WindowSubject;
   applied?: AppliedSync;
-  /** The last successful sync that differs from it. Set only while `False`. */
+  /** The last successful sync that differs from it. Set only while it fails. */
   previous?: AppliedSync;
   /** The user who started the sync that followed `previous`. */
   changedBy?: string;
+  /** When that sync started. */
+  changedAt?: string;
+  /** Whether that sync deployed nothing of its revision. */
+  isUnchanged?: boolean;
   /** The unhealthy resources that Argo CD names. */
   unhealthy?: Array<{ kind: string; images: string[] }>;
 }
@@ -58,14 +66,18 @@ export function applicationState(application: Application): ApplicationState {
   const { status } = application;
   const applied = lastApplied(application);
   const results = status?.operationState?.syncResult?.resources ?? [];
+  const diagnosis = argoCdDiagnosis(facts, state);
+  const isFailing =
+    state.status === 'False' || diagnosis?.health === 'notReady';
   return {
     ...state,
+    diagnosis,
     provisional: state.reason === 'Syncing' && facts.health !== 'Degraded',
     isOutOfSync: facts.sync === 'OutOfSync',
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
     unsynced: unsyncedSubject(application, applied),
     applied,
-    ...(state.status === 'False' && lastChangeOf(application, applied)),
+    ...(isFailing && lastChangeOf(application, applied)),
     unhealthy: unhealthyResources(facts).map(({ kind, name }) => ({
       kind,
       images:
@@ -79,8 +91,35 @@ function lastChangeOf({ status = {} }: Application, applied?: AppliedSync) {
   const { history = [], operationState } = status;
   const syncs = history.map(entry => summaryOf(entry, status));
   const index = syncs.findLastIndex(it => !isDeepStrictEqual(it, applied));
-  const change = history[index + 1] ?? operationState?.operation;
-  return { previous: syncs[index], changedBy: change?.initiatedBy?.username };
+  const entry = history.at(index + 1);
+  const change = entry ?? operationState?.operation;
+  return {
+    previous: syncs[index],
+    changedBy: change?.initiatedBy?.username,
+    changedAt: entry ? entry.deployStartedAt : operationState?.startedAt,
+    // Only the last operation has results, and it may have repeated the change.
+    isUnchanged:
+      index + 2 >= history.length && changedNothing(operationState, entry),
+  };
+}
+
+/**
+ * A manual or self-healing sync takes the head of the branch, even if that commit
+ * is about something else.
+ *
+ * @param entry - the history entry of the change, which a partial sync lacks
+ */
+function changedNothing(state: OperationState | undefined, entry?: object) {
+  if (state?.operation?.sync?.resources?.length) {
+    return !entry;
+  }
+  const results =
+    state?.syncResult?.resources?.filter(it => !it.hookType) ?? [];
+  // The messages are the output of `kubectl apply`.
+  return (
+    results.length > 0 &&
+    results.every(it => it.message?.endsWith(' unchanged'))
+  );
 }
 
 function unsyncedSubject(application: Application, applied?: AppliedSync) {

@@ -2,6 +2,10 @@ import {
   StepContext,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  HostFailure,
+  hostFailureOfStatus,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 
 export const CREDENTIALS_KEY = 'promotions.kubernetes.credentials';
@@ -19,16 +23,29 @@ export class ClusterError extends Error {
    */
   readonly reason?: string;
   readonly terminal: boolean;
+  readonly hostFailure?: HostFailure;
 
   constructor(
     message: string,
-    details: { status?: number; reason?: string; terminal?: boolean } = {},
+    details: {
+      status?: number;
+      reason?: string;
+      terminal?: boolean;
+      hostFailure?: HostFailure;
+    } = {},
   ) {
     super(message);
     this.status = details.status;
     this.reason = details.reason;
     this.terminal = details.terminal ?? false;
+    this.hostFailure =
+      details.hostFailure ?? hostFailureOfStatus(details.status ?? 0, true);
   }
+}
+
+/** The name of a cluster in an outage. */
+export function clusterName({ cluster }: { cluster: string }): string {
+  return `Cluster ${cluster}`;
 }
 
 /** Returns a `catch` handler that ignores errors with this reason. */
@@ -108,7 +125,7 @@ export function toClusterError(
   if (ownCredential && (status === 401 || (status === 403 && !kubeStatus))) {
     return new ClusterError(
       `Cluster ${cluster} rejected the token of Promotions (HTTP ${status}). Ask an administrator to renew it in \`${CREDENTIALS_KEY}\`.`,
-      details,
+      { ...details, hostFailure: 'credentialsRejected' },
     );
   }
   if (status === 401) {

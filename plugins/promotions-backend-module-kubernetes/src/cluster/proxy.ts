@@ -138,6 +138,7 @@ async function* requestPlugin(
             timeoutMs / 1000
           } seconds.`
         : `The connection to cluster ${cluster} through Backstage's Kubernetes plugin failed.`,
+      { hostFailure: 'noResponse' },
     );
   } finally {
     clearTimeout(timer);

@@ -2,8 +2,13 @@ import {
   ConditionReport,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
-import { fluxAliases } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  aboutOtherVersion,
+  fluxAliases,
+  withSharedSystem,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
+import { clusterName } from '../cluster/errors';
 import { checkReport } from '../gitops/healthCheck';
 import {
   needsObject,
@@ -38,7 +43,7 @@ const schema = z.strictObject({
 export type FluxConditionConfig = z.output<typeof schema>;
 
 export function fluxCondition(watches: Watches) {
-  return createConditionSource({
+  const source = createConditionSource({
     uses: 'flux',
     description:
       'The readiness and deployed revision of a Flux Kustomization or HelmRelease.',
@@ -57,6 +62,7 @@ export function fluxCondition(watches: Watches) {
         : fluxReport(found, context.config);
     },
   });
+  return withSharedSystem(clusterName, source);
 }
 
 export function fluxReport(
@@ -94,15 +100,15 @@ export function fluxReport(
     return { ...report, deployment: suspectedAt(config, [revisions.revision]) };
   }
   return phase === 'Succeeded'
-    ? {
-        status: 'Unknown',
-        reason: 'RevisionUnclear',
-        message: `${config.kind} ${
+    ? aboutOtherVersion(
+        report,
+        'RevisionUnclear',
+        `${config.kind} ${
           config.name
         } has no ${missing}. Set revisionFrom to one of: ${Object.keys(
           revisions,
         ).join(', ')}.`,
-      }
+      )
     : report;
 }
 

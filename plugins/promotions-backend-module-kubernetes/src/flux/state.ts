@@ -1,6 +1,7 @@
 import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
+  Diagnosis,
   FluxMeaning,
   FluxReading,
   readFluxStatus,
@@ -73,11 +74,13 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
     },
   };
   const isShared = sharedWith(object).length > 0;
+  const health = HEALTH[meaning] ? undefined : attemptHealth(object, reason);
   return {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
       reason: isShared && meaning === 'unhealthy' ? OTHER_CHANGE : reason,
       message: `${label}: ${controllerText(message)}`,
+      ...(health && { diagnosis: { health } }),
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },
@@ -90,6 +93,19 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       BEFORE_APPLY.includes(reason) &&
       (currentCondition(object, 'Healthy')?.status ?? 'True') === 'True',
   };
+}
+
+/** The health of a revision that Flux has applied, but not found ready. */
+function attemptHealth(
+  object: FluxObject,
+  reason: string,
+): Diagnosis['health'] {
+  if (reason === 'HealthCheckFailed') {
+    return 'unhealthy';
+  }
+  // Flux sets this while its health checks wait for the workloads.
+  const isChecking = currentCondition(object, 'Healthy')?.status === 'Unknown';
+  return isChecking ? 'notReady' : undefined;
 }
 
 function lastApplied({ status = {} }: FluxObject): FluxState['applied'] {

@@ -1,3 +1,4 @@
+import { Diagnosis } from '@promotions/backstage-plugin-promotions-node/engine';
 import { KubeCondition, KubeObject } from '../cluster';
 
 type Count =
@@ -6,6 +7,7 @@ type Count =
   | 'updatedReplicas'
   | 'readyReplicas'
   | 'availableReplicas'
+  | 'unavailableReplicas'
   | 'desiredNumberScheduled'
   | 'updatedNumberScheduled'
   | 'numberAvailable';
@@ -31,6 +33,7 @@ export interface Rollout {
   reason: string;
   /** Sentence fragment that follows the workload's name. */
   description: string;
+  diagnosis?: Diagnosis;
 }
 
 /** The state of any kind of workload. */
@@ -161,10 +164,10 @@ export function rolloutOf(
   }
   if (progress.isPastDeadline) {
     const containers = spec.template?.spec.containers ?? [];
+    const isOwn = containers.some(({ image }) => isDesired(image));
     return {
-      status: containers.some(({ image }) => isDesired(image))
-        ? 'False'
-        : 'Unknown',
+      status: isOwn ? 'False' : 'Unknown',
+      ...(!isOwn && { diagnosis: { health: 'notReady' } }),
       reason: 'ProgressDeadlineExceeded',
       description: 'exceeded its rollout deadline. Check its new pods',
     };
@@ -177,7 +180,13 @@ export function rolloutOf(
       description: 'is rolled out',
     };
   }
-  return spec.paused
-    ? unknown('Paused', `is paused: ${unfinished}`)
-    : unknown('Progressing', `is not ready: ${unfinished}`);
+  if (spec.paused) {
+    return unknown('Paused', `is paused: ${unfinished}`);
+  }
+  const health =
+    shortage || status.unavailableReplicas ? 'notReady' : 'healthy';
+  return {
+    ...unknown('Progressing', `is not ready: ${unfinished}`),
+    diagnosis: { health },
+  };
 }

@@ -3,12 +3,14 @@ import {
   ConditionSource,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
+import { withSharedSystem } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { Clusters, objectName, locationFields } from '../cluster';
+import { clusterName } from '../cluster/errors';
 import { rolloutOf, Workload } from './rollout';
 
 export function workloadSource(clusters: Clusters): ConditionSource {
-  return createConditionSource({
+  const source = createConditionSource({
     uses: 'kubernetes-workload',
     description:
       'Whether a Deployment, StatefulSet or DaemonSet is rolled out and ready.',
@@ -40,6 +42,7 @@ export function workloadSource(clusters: Clusters): ConditionSource {
             status: 'False',
             reason: 'NotFound',
             description: 'does not exist',
+            diagnosis: { missing: true },
           };
       return {
         ...report,
@@ -47,4 +50,5 @@ export function workloadSource(clusters: Clusters): ConditionSource {
       };
     },
   });
+  return withSharedSystem(clusterName, source);
 }

@@ -7,6 +7,8 @@ import {
 import {
   addressOf,
   Registries,
+  registryName,
+  withSharedSystem,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { tagOfVersion } from '../registry/manifests';
 import { loadChartIndex } from './chartIndex';
@@ -16,7 +18,7 @@ import { registryIndex, BuildIndex } from './BuildIndex';
 
 /** The freight source `chart`. */
 export function createChartSource(registries: Registries): FreightSource {
-  return createFreightSource({
+  const source = createFreightSource({
     uses: 'chart',
     description:
       'Watches a Helm chart in an OCI registry or a chart repository',
@@ -47,6 +49,7 @@ export function createChartSource(registries: Registries): FreightSource {
       );
     },
   });
+  return withSharedSystem(registryName, source);
 }
 
 function urlOf({ repository, chart }: { repository: string; chart?: string }) {

@@ -7,6 +7,8 @@ import {
 import {
   addressOf,
   Registries,
+  registryName,
+  withSharedSystem,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { tagLookup } from '../registry/tagLookup';
 import { imageConfig } from './config';
@@ -45,5 +47,8 @@ export function createImageSource(registries: Registries): FreightSource {
       });
     },
   });
-  return { ...imageSource, ...tagLookup(registries) };
+  return withSharedSystem(registryName, {
+    ...imageSource,
+    ...tagLookup(registries),
+  });
 }

@@ -34,6 +34,8 @@ import {
   wakePipelines,
   wakeReleasesInProgress,
 } from './pipelines/pipelineLinks';
+import { savePolls } from './pipelines/originNotes';
+import * as outages from './outages/outages';
 import { RuleChange } from './pipelines/pipelineStages';
 import * as pipelines from './pipelines/pipelines';
 import { listFreightWithoutPlans } from './gates/planParts';
@@ -181,7 +183,7 @@ export class Store {
   readSubscriptions = this.single(subscriptions.readSubscriptions);
   readSubscriptionNotes = this.single(subscriptions.readSubscriptionNotes);
   saveSubscription = this.single(subscriptions.saveSubscription);
-  replaceSubscriptions = this.write(subscriptions.replaceSubscriptions);
+  savePolls = this.writeWithRetry(savePolls);
 
   // Promotions, runs and tasks
   getPromotion = this.single(promotions.getPromotion);
@@ -259,6 +261,11 @@ export class Store {
   deleteArchived = this.single(archive.deleteArchived);
   listArchive = this.read(archive.listArchive);
   readLag = this.read(readLag);
+
+  // Outages
+  listOutageFacts = this.read(outages.listOutageFacts);
+  syncOutages = this.single(outages.syncOutages);
+  saveOutageAlert = this.write(outages.saveOutageAlert);
 
   // Change log
   listChangeLog = this.read(listChangeLog);

@@ -3,6 +3,10 @@ import {
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  HostError,
+  hostFailureOf,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 
 /**
  * Wraps `fetch` so that secrets are masked before anything can transform them:
@@ -22,7 +26,9 @@ export function secretSafeFetch(
       }
       const message =
         'The request failed. The cause is hidden because the URL contains a secret. Check that the address is granted and reachable.';
-      throw isTerminal(error) ? new TerminalError(message) : new Error(message);
+      throw isTerminal(error)
+        ? new TerminalError(message)
+        : new HostError(message, hostFailureOf(error));
     }
   };
 }

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   ConnectionError,
+  HostError,
   HttpRequest,
   proxyFor,
   sendRequest,
@@ -202,15 +203,12 @@ async function withDeadline<T>(
   } catch (error) {
     signal?.throwIfAborted();
     if (timedOut) {
-      const detail =
-        error instanceof ConnectionError
-          ? ' The proxy did not open the connection.'
-          : '';
-      throw new Error(
+      const isProxy = error instanceof ConnectionError;
+      const detail = isProxy ? ' The proxy did not open the connection.' : '';
+      throw new HostError(
         `Request timed out after ${timeoutMs / 1000} s.${detail}`,
-        {
-          cause: error,
-        },
+        isProxy ? 'proxyFailed' : 'noResponse',
+        { cause: error },
       );
     }
     throw toReadableError(error);

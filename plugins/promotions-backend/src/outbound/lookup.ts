@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
 import dns, { LookupAddress } from 'node:dns';
 import { isIP, LookupFunction } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';
@@ -49,7 +50,10 @@ export async function checkedAddresses(
     ? [{ address: name, family }]
     : await lookup(name).catch(() => {
         // The hostname is logged, but not every user may see it.
-        throw new Error('Host not found. Check the hostname in the URL.');
+        throw new HostError(
+          'Host not found. Check the hostname in the URL.',
+          'noResponse',
+        );
       });
   for (const { address } of addresses) {
     const problem = addressProblem(address, rules);

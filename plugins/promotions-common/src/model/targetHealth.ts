@@ -8,7 +8,10 @@ export type TargetHealth =
   | 'unknown';
 
 /** Reads a health condition, whose status is about one version. */
-export function targetHealth({ status, diagnosis }: Condition): TargetHealth {
+export function targetHealth({
+  status,
+  diagnosis,
+}: Pick<Condition, 'status' | 'diagnosis'>): TargetHealth {
   if (status === 'True' || status === 'False') {
     return status === 'True' ? 'healthy' : 'unhealthy';
   }

@@ -3,6 +3,7 @@ import {
   SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { Diagnosis } from '../diagnosis';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 import { describeResources, unhealthyResources } from './argocdResources';
@@ -49,6 +50,13 @@ const COMPARISON_ERRORS = [
   'UnknownError',
 ];
 
+/** While the status is `Unknown`, `Degraded` may be left from before a sync. */
+const UNDECIDED_HEALTH: Partial<Record<string, Diagnosis['health']>> = {
+  Healthy: 'healthy',
+  Progressing: 'notReady',
+  Degraded: 'notReady',
+};
+
 /**
  * Interprets the status of an Application. It uses the controller's timestamps
  * and no clock, so the same facts always give the same state.
@@ -93,6 +101,18 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
   const isSyncOnly = compared.length === 0 && !facts.dryRun && !facts.partial;
   const revisions = isSyncOnly ? syncedRevisions(facts) : compared;
   return { ...health, deployment: deploymentOf(facts, phase, revisions) };
+}
+
+/** Returns what the facts add to the status that `argoCdState` derived from them. */
+export function argoCdDiagnosis(
+  facts: ArgoCdFacts,
+  { status }: Health,
+): Diagnosis | undefined {
+  if (status !== 'Unknown') {
+    return facts.health === 'Missing' ? { missing: true } : undefined;
+  }
+  const health = UNDECIDED_HEALTH[facts.health ?? ''];
+  return health && !comparisonErrors(facts).fatal ? { health } : undefined;
 }
 
 /** Whether a sync failed because a service was unavailable. */
@@ -167,8 +187,7 @@ function isAssessedBeforeSync({ reconciledAt, finishedAt, sync }: ArgoCdFacts) {
     : reconciledAt <= finishedAt;
 }
 
-function healthOf(facts: ArgoCdFacts, operation?: string): Health {
-  const { health, sync, conditions, finishedAt } = facts;
+function comparisonErrors({ conditions }: ArgoCdFacts) {
   const errors = (conditions ?? []).filter(({ type }) =>
     COMPARISON_ERRORS.includes(type),
   );
@@ -176,6 +195,12 @@ function healthOf(facts: ArgoCdFacts, operation?: string): Health {
   const fatal = errors.find(
     ({ message }) => !message?.startsWith('Failed to load target state'),
   );
+  return { errors, fatal };
+}
+
+function healthOf(facts: ArgoCdFacts, operation?: string): Health {
+  const { health, sync, finishedAt } = facts;
+  const { errors, fatal } = comparisonErrors(facts);
   if (fatal) {
     return unknown(fatal.type, `cannot be assessed: ${fatal.message}`);
   }

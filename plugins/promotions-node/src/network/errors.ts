@@ -1,3 +1,4 @@
+import { HostError } from './hostFailure';
 import { describeProxyFailure } from './proxy';
 
 /**
@@ -5,11 +6,13 @@ import { describeProxyFailure } from './proxy';
  * has no address or credentials, so any user may see it. It is not terminal, so
  * that an outage or a password rotation does not end the work that waits.
  */
-export class ConnectionError extends Error {
+export class ConnectionError extends HostError {
   override name = 'ConnectionError';
 }
 
 /** @param status - the proxy's HTTP status, or undefined if it did not respond */
 export function proxyError(status?: number, cause?: unknown): ConnectionError {
-  return new ConnectionError(describeProxyFailure(status), { cause });
+  return new ConnectionError(describeProxyFailure(status), 'proxyFailed', {
+    cause,
+  });
 }

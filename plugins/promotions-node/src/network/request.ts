@@ -7,6 +7,7 @@ import { TerminalError } from '../errors';
 import { OutboundRequest, OutboundResponse } from '../outbound';
 import { describeUntrustedCertificate, secureContext } from './certificates';
 import { ConnectionError, proxyError } from './errors';
+import { hostFailureOf } from './hostFailure';
 import { proxyFor } from './proxy';
 import {
   ForwardingAgent,
@@ -67,8 +68,11 @@ export function sendRequest(request: HttpRequest): Promise<OutboundResponse> {
         sendRequest({ ...request, pool: undefined }).then(resolve, reject);
       } else {
         const message = describeTlsFailure(error, request);
+        const failure = hostFailureOf(error);
         reject(
-          message ? new ConnectionError(message, { cause: error }) : error,
+          message
+            ? new ConnectionError(message, failure, { cause: error })
+            : error,
         );
       }
     });

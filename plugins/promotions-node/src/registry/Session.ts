@@ -1,3 +1,4 @@
+import { HostError } from '../network/hostFailure';
 import { Outbound, OutboundRequest, OutboundResponse } from '../outbound';
 import { z } from 'zod';
 import { addressOf } from './address';
@@ -140,7 +141,7 @@ export class Session {
       headers: cached ? { 'if-none-match': cached.etag } : {},
     });
     if (!response) {
-      throw statusError(404, false);
+      throw statusError({ status: 404, headers: {} });
     }
     if (cached && response.status === 304) {
       return cached.value;
@@ -230,13 +231,10 @@ export class Session {
   }
 
   #accepted(response: OutboundResponse): OutboundResponse {
-    if (this.options.isCloudIdentity && [401, 403].includes(response.status)) {
-      throw new Error(
-        `The registry rejected the backend's cloud identity (${response.status}). Check the repository name, and ask an administrator whether the identity has pull access.`,
-      );
-    }
+    const { basic, isCloudIdentity } = this.options;
     if (response.status !== 200 && response.status !== 304) {
-      throw statusError(response.status, Boolean(this.options.basic));
+      const credentials = isCloudIdentity ? 'cloud' : 'grant';
+      throw statusError(response, basic ? credentials : undefined);
     }
     return response;
   }
@@ -282,8 +280,9 @@ export class Session {
       const hint = this.options.basic
         ? ''
         : ' Most registries allow more requests if the grant has `credentials`.';
-      throw new Error(
+      throw new HostError(
         `Registry rate limit exceeded. Retrying after ${time} UTC.${hint}`,
+        'unavailable',
       );
     }
   }

@@ -41,3 +41,8 @@ export function addressOf(repository: string): Address {
   }
   return address;
 }
+
+/** The name of a repository's registry in an outage. */
+export function registryName({ repository }: { repository: string }): string {
+  return `Registry ${splitRepository(repository).host}`;
+}

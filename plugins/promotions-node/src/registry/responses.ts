@@ -1,3 +1,4 @@
+import { HostError, hostFailureOfStatus } from '../network/hostFailure';
 import { OutboundResponse } from '../outbound';
 import { z } from 'zod';
 
@@ -36,19 +37,30 @@ export function unexpectedResponse(
 }
 
 /** Converts an HTTP error status to an actionable error. */
-export function statusError(status: number, hasCredentials: boolean): Error {
-  if (status === 401 || status === 403) {
-    return new Error(
-      hasCredentials
-        ? `The registry rejected the credentials (${status}). Check the repository name, and ask an administrator whether the grant's \`credentials\` are valid and have pull access.`
-        : `The registry requires credentials (${status}). Check the repository name, or ask an administrator to add \`credentials\` to its grant.`,
-    );
-  }
-  return new Error(
-    status === 404
-      ? 'Repository not found in the registry (404). Check its name, or push the first version.'
-      : `The registry returned HTTP ${status}. The request will be retried.`,
+export function statusError(
+  { status, headers }: Pick<OutboundResponse, 'status' | 'headers'>,
+  credentials?: 'grant' | 'cloud',
+): Error {
+  // A token that does not cover one repository is answered with a new challenge.
+  const isLogin = !tokenService(headers['www-authenticate']);
+  return new HostError(
+    describeStatus(status, credentials),
+    hostFailureOfStatus(status, credentials !== undefined && isLogin),
   );
+}
+
+function describeStatus(status: number, credentials?: 'grant' | 'cloud') {
+  if (status === 401 || status === 403) {
+    if (credentials === 'cloud') {
+      return `The registry rejected the backend's cloud identity (${status}). Check the repository name, and ask an administrator whether the identity has pull access.`;
+    }
+    return credentials
+      ? `The registry rejected the credentials (${status}). Check the repository name, and ask an administrator whether the grant's \`credentials\` are valid and have pull access.`
+      : `The registry requires credentials (${status}). Check the repository name, or ask an administrator to add \`credentials\` to its grant.`;
+  }
+  return status === 404
+    ? 'Repository not found in the registry (404). Check its name, or push the first version.'
+    : `The registry returned HTTP ${status}. The request will be retried.`;
 }
 
 const MINUTE = 60_000;

@@ -1,4 +1,6 @@
 import { Knex } from 'knex';
+import { Selection } from '../sql/batchedReads';
+import { keyIn } from '../sql/dialect';
 import {
   compact,
   fromJson,
@@ -21,15 +23,36 @@ interface SubscriptionRow {
   artifacts: string;
   checked_at: Millis | null;
   error: string | null;
+  failing_since: Millis | null;
+  outage: string | null;
   message: string | null;
   tracked: string | null;
   excluded: string | null;
   criteria: string | null;
 }
 
-type SubscriptionNotes = Pick<
+const NOTE_COLUMNS = [
+  'pipeline_id',
+  'origin',
+  'position',
+  'error',
+  'failing_since',
+  'outage',
+  'message',
+  'criteria',
+] as const;
+
+export type NotesRow = Pick<SubscriptionRow, (typeof NOTE_COLUMNS)[number]>;
+
+export type SubscriptionNotes = Pick<
   SubscriptionState,
-  'origin' | 'index' | 'error' | 'message' | 'excluded' | 'criteria'
+  | 'origin'
+  | 'index'
+  | 'error'
+  | 'failingSince'
+  | 'outage'
+  | 'message'
+  | 'criteria'
 >;
 
 /** Returns the subscription states, ordered by origin and index. */
@@ -50,34 +73,45 @@ export async function readSubscriptions(
       artifacts: fromJson(row.artifacts),
       checkedAt: toOptionalIso(row.checked_at),
       tracked: fromOptionalJson(row.tracked),
+      excluded: fromOptionalJson(row.excluded),
     }),
   );
 }
 
-/** Like {@link readSubscriptions}, but only what the board shows. */
-export async function readSubscriptionNotes(
+/** Selects the columns that explain why subscriptions discover no freight. */
+export function selectNotes(
   tx: Knex,
-  pipelineId: string,
-): Promise<SubscriptionNotes[]> {
+  pipelineIds: string[],
+): Selection<NotesRow> {
+  return {
+    columns: NOTE_COLUMNS,
+    rows: tx('subscriptions').where(keyIn(tx, 'pipeline_id', pipelineIds)),
+  };
+}
+
+/** Like {@link readSubscriptions}, but only what the board shows. */
+export async function readSubscriptionNotes(tx: Knex, pipelineId: string) {
   const rows = await tx<SubscriptionRow>('subscriptions')
     .where({ pipeline_id: pipelineId })
     .orderBy(['origin', 'position'])
-    .select('origin', 'position', 'error', 'message', 'excluded', 'criteria');
-  return rows.map(toNotes);
+    .select(...NOTE_COLUMNS, 'excluded');
+  return rows.map(row => ({
+    ...toNotes(row),
+    excluded: fromOptionalJson<SubscriptionState['excluded']>(row.excluded),
+  }));
 }
 
-function toNotes(
-  row: Pick<
-    SubscriptionRow,
-    'position' | Exclude<keyof SubscriptionNotes, 'index'>
-  >,
-): SubscriptionNotes {
+export function toNotes(row: NotesRow): SubscriptionNotes {
   return {
     origin: row.origin,
     index: row.position,
-    error: optional(row.error),
+    // A replica of an earlier release clears only the error.
+    ...(row.error !== null && {
+      error: row.error,
+      failingSince: toOptionalIso(row.failing_since),
+      outage: optional(row.outage),
+    }),
     message: optional(row.message),
-    excluded: fromOptionalJson(row.excluded),
     criteria: fromOptionalJson(row.criteria),
   };
 }
@@ -96,6 +130,8 @@ export async function saveSubscription(
       artifacts: toJson(state.artifacts ?? null),
       checked_at: toOptionalMillis(state.checkedAt),
       error: state.error ?? null,
+      failing_since: toOptionalMillis(state.failingSince),
+      outage: state.outage ?? null,
       message: state.message ?? null,
       tracked: toOptionalJson(state.tracked),
       excluded: toOptionalJson(state.excluded),

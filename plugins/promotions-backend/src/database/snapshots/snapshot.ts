@@ -2,6 +2,8 @@ import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { runInSlices, mapInSlices } from '../../lib/timeSlices';
 import { selectStatus, toWithStatus } from '../freight/freightStatus';
+import { selectNotes } from '../freight/subscriptions';
+import { toOriginNotes } from '../pipelines/originNotes';
 import { selectPendingEvents, toPendingEvents } from '../events/events';
 import { freezes, policies as policyTable } from '../administration/rules';
 import { selectOverrides } from '../gates/overrides';
@@ -125,6 +127,7 @@ export async function readSnapshot(
       inFlight: selectInFlight(tx, id),
       targets: TABLES.targets.of(tx, id),
       waits: TABLES.waits.of(tx, id),
+      notes: selectNotes(tx, [id]),
       ...selectFacts(tx, { id, updated_at: updatedAt }),
       policies: policyTable.select(tx),
       freezes: freezes.select(tx),
@@ -148,6 +151,7 @@ export async function readSnapshot(
     events.length > 0 ||
     inFlight.some(({ phase }) => phase === 'Running') ||
     targets.some(({ freight }) => freight === undefined);
+  const originNotes = toOriginNotes(pipeline, first.notes);
   const state = {
     pipelineId: id,
     pipeline,
@@ -156,6 +160,7 @@ export async function readSnapshot(
     targets,
     waits: TABLES.waits.fromRows(first.waits),
     ...toFacts(first),
+    ...(originNotes.length > 0 && { originNotes }),
     ...(needsPublished && { left: await readPromotedRevisions(tx, id) }),
   };
   const selection = isWhole

@@ -20,6 +20,10 @@ export interface SubscriptionState {
   artifacts: unknown;
   checkedAt?: string;
   error?: string;
+  /** With an error: when the polls began to fail. Set by `savePolls`. */
+  failingSince?: string;
+  /** With an error: the registry or git host, if all of it is affected. */
+  outage?: string;
   /** Explains why none of the available versions match. */
   message?: string;
   /** Oldest first. Absent in states written by earlier releases. */

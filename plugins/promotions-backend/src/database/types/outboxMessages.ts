@@ -1,3 +1,4 @@
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
   ByKind,
   EntryFields,
@@ -42,6 +43,11 @@ interface AlertData {
   'stage.rolledBack': undefined;
   'stage.stalled': undefined;
   'stage.unhealthy': undefined;
+  /** A finished notification, and the IDs of the audiences that receive it. */
+  'system.unavailable': {
+    notification: NotificationSendOptions;
+    audiences: string[];
+  };
 }
 
 /** A message that only notifies users, and is not published as an event. */

@@ -37,12 +37,14 @@ export async function readBoard(
 ): Promise<Board> {
   const { store, now } = access;
   const { freightLimit: limit, freightCursor: cursor } = query;
-  const build = async (snapshot: EngineSnapshot) =>
-    runInSlices(
+  const build = async (snapshot: EngineSnapshot) => {
+    const discovery = await readDiscoveryNotes(store, snapshot);
+    return runInSlices(
       buildBoard({
-        snapshot,
+        // The text of a note can change while the snapshot stays cached.
+        snapshot: { ...snapshot, originNotes: discovery.originNotes },
         freight: await readBoardFreight(store, snapshot, { limit, cursor }),
-        discovery: await readDiscoveryNotes(store, snapshot),
+        discovery,
         asks: await readAsks(store, snapshot, now()),
         permissions,
         contacts: access.configured.contacts,
@@ -50,6 +52,7 @@ export async function readBoard(
         viewer,
       }),
     );
+  };
   const board = await queryPipeline(access, pipelineId, build, {
     recent: limit,
     forDisplay: true,

@@ -1,7 +1,8 @@
+import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Board,
-  OriginNote,
-} from '@promotions/backstage-plugin-promotions-common';
+  isSubscribed,
+  originNotesOf,
+} from '../../database/pipelines/originNotes';
 import { Store } from '../../database/Store';
 import { EngineSnapshot } from '../changePipeline';
 
@@ -15,29 +16,13 @@ export async function readDiscoveryNotes(
   if (pipeline.origins.every(origin => origin.subscriptions.length === 0)) {
     return {};
   }
-  const origins = new Map(pipeline.origins.map(item => [item.name, item]));
-  const states = (await store.readSubscriptionNotes(pipelineId)).filter(
-    ({ origin, index }) => origins.get(origin)?.subscriptions[index],
-  );
-  const originNotes = states.flatMap(({ origin, error, message, criteria }) => {
-    const notes: OriginNote[] = [];
-    const text = error ?? message;
-    if (text !== undefined) {
-      notes.push({ origin, message: text, failed: error !== undefined });
-    }
-    if (criteria?.waiting) {
-      notes.push({
-        origin,
-        message: criteria.waiting,
-        failed: false,
-        waiting: true,
-      });
-    }
-    return notes;
-  });
-  const excludedVersions = states.flatMap(({ origin, excluded = [] }) =>
-    excluded.map(exclusion => ({ origin, ...exclusion })),
-  );
+  const states = await store.readSubscriptionNotes(pipelineId);
+  const originNotes = originNotesOf(pipeline, states);
+  const excludedVersions = states
+    .filter(state => isSubscribed(pipeline, state))
+    .flatMap(({ origin, excluded = [] }) =>
+      excluded.map(exclusion => ({ origin, ...exclusion })),
+    );
   return {
     ...(originNotes.length > 0 && { originNotes }),
     ...(excludedVersions.length > 0 && { excludedVersions }),

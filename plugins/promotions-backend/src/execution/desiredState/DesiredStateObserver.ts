@@ -11,6 +11,10 @@ import {
   requireFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
+import {
+  gitHostName,
+  hostFailureOf,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
 import {
   RECENT_PROMOTIONS,
@@ -313,7 +317,8 @@ export class DesiredStateObserver {
             }.`,
           );
     } catch (error) {
-      return unknown(messageOf(error));
+      const downAt = hostFailureOf(error) && this.options.access.now();
+      return unknownState(source, messageOf(error), downAt);
     }
   }
 }
@@ -347,10 +352,15 @@ function withoutPromotion({ snapshot, steps }: Records, id: string): Records {
   };
 }
 
-/** Keeps what is needed to continue once the branch can be read again. */
+/**
+ * Keeps what is needed to continue once the branch can be read again.
+ *
+ * @param downAt - the current time, if the error affects the whole host
+ */
 function unknownState(
   { snapshot, stage, destination }: Source,
   error: string,
+  downAt?: Date,
 ): Observation {
   const { target, repository, branch, declared } = destination;
   const stored = desiredStatesOf(snapshot, stage.name).find(
@@ -370,6 +380,10 @@ function unknownState(
     freight: [],
     value: undefined,
     error,
+    outage: downAt && {
+      system: gitHostName(repository),
+      since: stored?.outage?.since ?? downAt.toISOString(),
+    },
   };
   return { state, commits: [] };
 }

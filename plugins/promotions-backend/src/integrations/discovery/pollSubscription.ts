@@ -13,6 +13,10 @@ import {
   Discovery,
   FreightSource,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  diagnoseFailure,
+  hostFailureOf,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { SubscriptionState, TrackedArtifact } from '../../database/Store';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { Mask } from '../../execution/secrets/Mask';
@@ -79,9 +83,9 @@ export async function pollSubscription(
   const { subscriptions, criteria } = origin;
   const subscription = subscriptions[before.index];
   const checkedAt = context.access.now().toISOString();
-  const failed = (error: string): PollResult => {
+  const failed = (error: string, outage?: string): PollResult => {
     const newest = newestOffered(before.tracked, lastListing(before).at(-1));
-    const state = { ...before, checkedAt, error };
+    const state = { ...before, checkedAt, error, outage };
     return {
       state,
       before: newest,
@@ -151,7 +155,12 @@ export async function pollSubscription(
         `Version discovery failed for origin ${before.origin} of ${snapshot.entityRef}: ${message}`,
       );
     }
-    return failed(message);
+    const diagnosis = diagnoseFailure(
+      source,
+      hostFailureOf(error),
+      subscription.config,
+    );
+    return failed(message, diagnosis?.outage);
   }
 }
 

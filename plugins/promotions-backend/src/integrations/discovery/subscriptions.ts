@@ -99,9 +99,10 @@ export async function discoverOnce(
       },
     };
   });
-  await access.store.replaceSubscriptions(
+  await access.store.savePolls(
     { pipelineId: snapshot.pipelineId, origin: origin.name },
     next,
+    access.now(),
   );
   return results.every(({ state }) => state.error === undefined);
 }
@@ -115,14 +116,15 @@ async function showRejection(
 ): Promise<void> {
   if (error instanceof InputError) {
     const stored = await access.store.readSubscriptions(pipelineId);
-    await access.store.saveSubscription({
-      pipelineId,
-      origin,
-      index: 0,
-      artifacts: [],
-      ...stored.find(it => it.origin === origin && it.index === 0),
+    const key = { pipelineId, origin };
+    const [first = { ...key, index: 0, artifacts: [] }, ...others] =
+      stored.filter(it => it.origin === origin);
+    const rejected = {
+      ...first,
       error: `Failed to create a version: ${error.message}`,
-    });
+      outage: undefined,
+    };
+    await access.store.savePolls(key, [rejected, ...others], access.now());
   }
 }
 

@@ -6,15 +6,15 @@ import { predatesPause } from '@promotions/backstage-plugin-promotions-common/en
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
 import { pendingApproval } from '../../engine/approvals/pendingApproval';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/changePipeline';
 import { publishByStep, publishChange } from './changeEvents';
+import { Audience } from '../notifications/Audience';
 import { ChatChannel, ChatChannelConfig } from '../notifications/ChatChannel';
 import { NotificationKind } from '../notifications/kinds';
 import { Notifier } from '../notifications/Notifier';
 import { OptionalNotifications } from '../notifications/OptionalNotifications';
+import { placeOf } from '../notifications/placeOf';
+import { sendToAll } from '../notifications/sendToAll';
 import {
   OutboxLimits,
   OutboxSender,
@@ -30,10 +30,7 @@ export interface OutboxServices {
   signals: SignalsService;
 }
 
-/**
- * Creates the outbox sender with its signal, event and notification effects.
- */
-export function createOutboxSender(options: {
+interface OutboxOptions {
   services: OutboxServices;
   access: PipelineAccess;
   config: {
@@ -43,9 +40,14 @@ export function createOutboxSender(options: {
   };
   appUrl: string;
   sent?: OutboxSenderOptions['sent'];
-}): OutboxSender {
-  const { services, access, config, appUrl } = options;
-  const { store, now } = access;
+}
+
+/** Creates the delivery channels: Backstage's notifications and the chats. */
+export function createAudiences({
+  services,
+  config,
+  appUrl,
+}: OutboxOptions): Audience[] {
   const { logger } = services;
   const backstage = new OptionalNotifications({
     service: services.notifications,
@@ -53,31 +55,29 @@ export function createOutboxSender(options: {
     logger,
   });
   const { timeoutMs } = config.outbox;
-  const notifier = new Notifier({
-    audiences: [
-      {
-        id: 'backstage',
-        kinds: config.notifications.kinds,
-        send: message => backstage.send(message),
-      },
-      ...config.chat.map(
-        channel => new ChatChannel(channel, { appUrl, timeoutMs, logger }),
-      ),
-    ],
-    placeOf: async (id, stage = '') => {
-      const snapshot = await readSnapshotIfDeclared(access, id, {
-        partial: true,
-      });
-      const {
-        name: environment,
-        formerNames,
-        owners,
-      } = snapshot?.memberships?.get(stage)?.environment ?? {};
-      // A pipeline whose document was never valid has no snapshot.
-      const entity = (snapshot ?? (await store.getPipelineDocument(id)))
-        ?.entity;
-      return entity && { entity, environment, formerNames, owners };
+  return [
+    {
+      id: 'backstage',
+      kinds: config.notifications.kinds,
+      send: message => backstage.send(message),
     },
+    ...config.chat.map(
+      channel => new ChatChannel(channel, { appUrl, timeoutMs, logger }),
+    ),
+  ];
+}
+
+/**
+ * Creates the outbox sender with its signal, event and notification effects.
+ */
+export function createOutboxSender(options: OutboxOptions): OutboxSender {
+  const { services, access, config } = options;
+  const { store, now } = access;
+  const { logger } = services;
+  const audiences = createAudiences(options);
+  const notifier = new Notifier({
+    audiences,
+    placeOf: (id, stage) => placeOf(access, id, stage),
     store,
     findPendingApproval: (...args) => pendingApproval(access, ...args),
   });
@@ -96,7 +96,14 @@ export function createOutboxSender(options: {
         }
       },
       concernsPeople: entry => notifier.concerns(entry),
-      notify: (...args) => notifier.notify(...args),
+      notify: (id, entry, reached) => {
+        if (entry.kind !== 'system.unavailable') {
+          return notifier.notify(id, entry, reached);
+        }
+        const { notification, audiences: ids } = entry.data;
+        const chosen = audiences.filter(it => ids.includes(it.id));
+        return sendToAll(chosen, notification, reached);
+      },
     },
     worker: `${hostname()}-${process.pid}-${ulid()}`,
     now,

@@ -1,5 +1,6 @@
 import { NotAllowedError } from '@backstage/errors';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { aboutOtherVersion } from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
 import {
   stampAfterReport,
@@ -180,7 +181,7 @@ export class ObservedDeployments {
       verdict.kind === 'contradicted'
         ? `The running image ${verdict.image} is not the promoted one.`
         : 'Waiting for the pods of another version to terminate.';
-    const report = { status: 'Unknown', reason: 'OtherImage', message };
+    const report = aboutOtherVersion(outcome.report, 'OtherImage', message);
     return { ...probeResult, outcome: { report: { ...report, deployment } } };
   }
 
@@ -259,16 +260,14 @@ export class ObservedDeployments {
       return probeResult;
     }
     const revisions = about.map(({ revision }) => revision).join(' and ');
-    const report = {
-      status: 'Unknown',
-      reason: 'OtherRevision',
-      message:
-        isCurrent === undefined
-          ? `Checking whether ${revisions} contains the promoted commit.`
-          : `The deployed revision ${revisions} is not the promoted one.`,
-      deployment,
-    };
-    return { ...probeResult, outcome: { report } };
+    const report = aboutOtherVersion(
+      outcome.report,
+      'OtherRevision',
+      isCurrent === undefined
+        ? `Checking whether ${revisions} contains the promoted commit.`
+        : `The deployed revision ${revisions} is not the promoted one.`,
+    );
+    return { ...probeResult, outcome: { report: { ...report, deployment } } };
   }
 
   async #findChanges(

@@ -1,6 +1,15 @@
-import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import {
+  OTHER_CHANGE,
+  targetHealth,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import type { RevisionMatcher } from './RevisionMatcher';
+
+/** A failure that starts later than this after a change is not blamed on it. */
+const MAX_DELAY_MS = 30 * 60_000;
+/** The time of a change comes from the cluster's clock. */
+const CLOCK_SKEW_MS = 30_000;
 
 /**
  * Marks a failure that follows a change which was deployed on top of the stage's
@@ -14,11 +23,14 @@ export async function attributeFailure(
   report: ConditionReport,
   version: string | undefined,
 ): Promise<ConditionReport> {
-  const { status, message = '', lastChange } = report;
-  if (status !== 'False' || !lastChange) {
+  const { status, message = '', lastChange, diagnosis } = report;
+  if (
+    !lastChange ||
+    (status !== 'False' && targetHealth(report) !== 'notReady')
+  ) {
     return report;
   }
-  const { from, to, promotionId } = lastChange;
+  const { from, to, promotionId, unchanged } = lastChange;
   const added = to
     .map(({ revision }) => revision)
     .filter(revision => !from.some(item => item.revision === revision));
@@ -26,13 +38,45 @@ export async function attributeFailure(
     added.length > 0 &&
     (await matcher.isCurrent(place, from, version)) &&
     !(await matcher.isPromoted(place, added, promotionId));
-  return isOther
-    ? {
-        ...report,
-        reason: OTHER_CHANGE,
-        message: `${message} ${added.join(
-          ' and ',
-        )} was deployed after this version.`.trim(),
-      }
-    : report;
+  if (!isOther) {
+    return report;
+  }
+  // No commit explains a resource that was deleted in the cluster.
+  const isSuspect = !unchanged && !diagnosis?.missing;
+  return {
+    ...report,
+    ...(isSuspect && { diagnosis: { ...diagnosis, commits: added } }),
+    ...(status === 'False' && {
+      reason: OTHER_CHANGE,
+      message: `${message} ${added.join(
+        ' and ',
+      )} was deployed after this version.`.trim(),
+    }),
+  };
+}
+
+/**
+ * Keeps the suspected commits only if the failure started soon after their
+ * deployment. A change during a failure keeps the earlier suspects.
+ */
+export function withTimelyCommits(
+  condition: Condition,
+  stored: Condition | undefined,
+  changedAt: string | undefined,
+): Condition {
+  if (!condition.diagnosis?.commits || !changedAt) {
+    return condition;
+  }
+  const failedAt = stored?.downSince ?? condition.observedAt;
+  const delay = Date.parse(failedAt) - Date.parse(changedAt);
+  if (delay >= -CLOCK_SKEW_MS && delay <= MAX_DELAY_MS) {
+    return condition;
+  }
+  const { commits: _late, ...rest } = condition.diagnosis;
+  const commits = delay < 0 && stored?.diagnosis?.commits;
+  const diagnosis = { ...rest, ...(commits && { commits }) };
+  return {
+    ...condition,
+    diagnosis: Object.keys(diagnosis).length > 0 ? diagnosis : undefined,
+  };
 }

@@ -16,6 +16,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../watcher/querySource';
+import { withTimelyCommits } from './attributeFailure';
 import { StageWatch } from './healthChecks';
 import { ProbeInput } from './ProbeInputs';
 import { ObservedDeployments } from './ObservedDeployments';
@@ -47,6 +48,11 @@ type ProbeResult = ConditionReport & Pick<Condition, 'lastKnownStatus'>;
 
 /** Maximum delay between failing probes. */
 const MAX_BACKOFF_MS = 5 * 60_000;
+/**
+ * The first failures back off less, so that a recovery within five minutes is
+ * seen before it would cause a notification.
+ */
+const EARLY_BACKOFF = { failures: 10, maxMs: 60_000 };
 
 /**
  * Queries the condition source once and stores the result, which is valid for
@@ -69,7 +75,7 @@ export async function probeOnce(
   const write = (from: Parameters<typeof writeResult>[3]) =>
     writeResult(context, probe, version, from);
   if ('error' in outcome) {
-    await write(stored => toCondition(unknown(outcome.error, stored)));
+    await write(stored => toCondition(unknown(outcome, stored)));
     return false;
   }
   const published = outcome.report.left;
@@ -86,9 +92,13 @@ export async function probeOnce(
     );
   }
   const condition = toCondition(outcome.report);
+  const toStore = (stored?: Condition) =>
+    withTimelyCommits(condition, stored, outcome.report.lastChange?.at);
   if (outcome.report.provisional) {
     await write(stored =>
-      (stored?.expiresAt ?? '') > condition.observedAt ? undefined : condition,
+      (stored?.expiresAt ?? '') > condition.observedAt
+        ? undefined
+        : toStore(stored),
     );
     return true;
   }
@@ -98,7 +108,7 @@ export async function probeOnce(
     !mayExtend ||
     !(await context.extend({ pipelineId, watchRevision, condition }))
   ) {
-    await write(() => condition);
+    await write(toStore);
   }
   return true;
 }
@@ -143,7 +153,7 @@ async function request(
 
 function conditionOf(
   { stage, watch, askedBy }: Probe,
-  { status, reason, message, lastKnownStatus, url }: ProbeResult,
+  { status, reason, message, lastKnownStatus, url, diagnosis }: ProbeResult,
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
@@ -156,6 +166,7 @@ function conditionOf(
     reason,
     message,
     lastKnownStatus,
+    diagnosis: status === 'True' ? undefined : diagnosis,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,
@@ -168,7 +179,10 @@ function conditionOf(
   };
 }
 
-function unknown(error: string, stored: Condition | undefined): ProbeResult {
+function unknown(
+  { error, diagnosis }: { error: string } & Pick<Condition, 'diagnosis'>,
+  stored: Condition | undefined,
+): ProbeResult {
   const lastKnownStatus =
     stored?.status === 'Unknown' ? stored.lastKnownStatus : stored?.status;
   return {
@@ -178,6 +192,7 @@ function unknown(error: string, stored: Condition | undefined): ProbeResult {
       ? `${sentence(error)} It was ${lastKnownStatus} before.`
       : error,
     lastKnownStatus,
+    diagnosis,
     url: stored?.url,
   };
 }
@@ -196,7 +211,10 @@ export function nextProbeIn(
         every,
         backoffDelay(failures - 1, {
           initialMs: every,
-          maxMs: MAX_BACKOFF_MS,
+          maxMs:
+            failures <= EARLY_BACKOFF.failures
+              ? EARLY_BACKOFF.maxMs
+              : MAX_BACKOFF_MS,
         }),
       );
 }

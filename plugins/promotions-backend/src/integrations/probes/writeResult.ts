@@ -10,6 +10,7 @@ import {
   isRollback,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isDeepStrictEqual } from 'node:util';
 import {
   changePipeline,
   EngineSnapshot,
@@ -142,6 +143,7 @@ function isWorthWriting(
     stored.reason !== condition.reason ||
     stored.message !== condition.message ||
     stored.url !== condition.url ||
+    !isDeepStrictEqual(stored.diagnosis, condition.diagnosis) ||
     (stored.expiresAt === undefined) !== (condition.expiresAt === undefined) ||
     age >= Math.min(REFRESH_MS, watch.ttl / 3) ||
     isAwaited(snapshot, condition)

@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
+  conditionFields,
   fieldsWithSecrets,
   renderTemplate,
   secretFieldRefusal,
@@ -12,6 +13,11 @@ import {
   SourceContext,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  diagnoseFailure,
+  Diagnosis,
+  hostFailureOf,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Mask } from '../../execution/secrets/Mask';
 import { parseRevisions } from '../../execution/stepContext/reports';
 import { Outbounds, ReachedBy } from '../../outbound';
@@ -59,7 +65,9 @@ export interface Requester
 export async function querySource(
   context: QueryContext,
   query: SourceQuery,
-): Promise<{ report: ConditionReport } | { error: string }> {
+): Promise<
+  { report: ConditionReport } | { error: string; diagnosis?: Diagnosis }
+> {
   const { uses, timeout, requester, watch } = query;
   const source = context.source(uses);
   if (!source) {
@@ -69,6 +77,7 @@ export async function querySource(
   }
   const mask = new Mask([]);
   const { reachedBy, ...subject } = requester;
+  let started: { config: unknown; signal: AbortSignal } | undefined;
   const probe = async (signal: AbortSignal) => {
     const { config, secrets } = await renderConfig(
       context,
@@ -81,10 +90,10 @@ export async function querySource(
     const named = new Mask(secrets).ignoringShortPrefixes();
     const outbound = context.outboundFor(requester.entity, { for: reachedBy });
     const fetch = secretSafeFetch(outbound, value => named.json(value));
+    started = { config: parseConfig(source, config), signal };
     return source.probe({
       ...subject,
-      config: parseConfig(source, config),
-      signal,
+      ...started,
       watch,
       ...masking(mask, { ...outbound, fetch }, context.logger),
     });
@@ -111,7 +120,15 @@ export async function querySource(
         }
       : { error: `The condition source ${uses} returned no status.` };
   } catch (error) {
-    return { error: withoutBackticks(mask.error(error).message) };
+    const failure = started?.signal.aborted
+      ? 'noResponse'
+      : hostFailureOf(error);
+    const diagnosis =
+      started && diagnoseFailure(source, failure, started.config);
+    return {
+      error: withoutBackticks(mask.error(error).message),
+      ...(diagnosis && { diagnosis: boundedDiagnosis(mask.json(diagnosis)) }),
+    };
   }
 }
 
@@ -158,12 +175,15 @@ async function renderConfig(
 
 /** Maximum length of each stored text field, in characters. */
 const MAX_TEXT_LENGTH = 2_000;
+const MAX_NAME_LENGTH = 300;
+const MAX_COMMITS = 10;
 
 function textFields({
   status,
   reason,
   message,
   url,
+  diagnosis,
 }: ConditionReport): Omit<ConditionReport, 'left' | 'response'> {
   return {
     status: sanitize(status),
@@ -172,7 +192,23 @@ function textFields({
       message: sanitize(withoutBackticks(message)),
     }),
     ...(url !== undefined && { url: sanitize(url) }),
+    ...(diagnosis !== undefined && { diagnosis: boundedDiagnosis(diagnosis) }),
   };
+}
+
+/** Drops a diagnosis that does not match the schema. */
+function boundedDiagnosis(reported: unknown): Diagnosis | undefined {
+  const { data } = conditionFields.diagnosis.safeParse(reported);
+  const name = (text: string) => sanitize(text).slice(0, MAX_NAME_LENGTH);
+  return (
+    data && {
+      ...data,
+      ...(data.outage && { outage: name(data.outage) }),
+      ...(data.commits && {
+        commits: data.commits.slice(0, MAX_COMMITS).map(name),
+      }),
+    }
+  );
 }
 
 /** Also removes NUL characters, which databases reject in text. */

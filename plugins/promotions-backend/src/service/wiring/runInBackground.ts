@@ -64,6 +64,13 @@ export function runInBackground(
       timeout: { minutes: 10 },
       fn: () => desiredStates.pollAll(),
     });
+    await jobs.schedule({
+      id: 'notify-outages',
+      frequency: { seconds: 30 },
+      initialDelay: { seconds: 30 },
+      timeout: { minutes: 10 },
+      fn: () => parts.outages.check(),
+    });
     await scheduler.scheduleTask({
       id: 'watch-pipelines',
       frequency: refresh,

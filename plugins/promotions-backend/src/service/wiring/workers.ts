@@ -1,7 +1,11 @@
 import { promotionChanges } from '../../integrations/comparison/promotionChanges';
 import { lookUpTag } from '../../integrations/discovery/queryRegistry';
 import { readSnapshot } from '../../engine/changePipeline';
-import { createOutboxSender } from '../../integrations/outbox/createOutboxSender';
+import { OutageMonitor } from '../../integrations/outages/OutageMonitor';
+import {
+  createAudiences,
+  createOutboxSender,
+} from '../../integrations/outbox/createOutboxSender';
 import { HistoryArchiver } from '../../integrations/outbox/HistoryArchiver';
 import { announce } from '../../integrations/outbox/signals';
 import { PushGuard } from '../../execution/desiredState/PushGuard';
@@ -43,11 +47,10 @@ export function createWorkers(parts: Core) {
     drainMs: config.limits.drain,
   });
   const previewer = new Previewer({ ...stepOptions, access });
+  const delivery = { services, access, config, appUrl: uiBaseUrl };
+  const outages = new OutageMonitor(access, createAudiences(delivery));
   const outbox = createOutboxSender({
-    services,
-    access,
-    config,
-    appUrl: uiBaseUrl,
+    ...delivery,
     sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
   });
   const archiver = new HistoryArchiver({
@@ -57,7 +60,7 @@ export function createWorkers(parts: Core) {
     logger,
     done: (outcome, count) => telemetry.count('history', { outcome }, count),
   });
-  return { worker, previewer, outbox, archiver };
+  return { worker, previewer, outbox, outages, archiver };
 }
 
 export type Workers = ReturnType<typeof createWorkers>;

@@ -11,7 +11,7 @@ export function conditionWhileEmpty(
   { pipeline, current }: Pick<PipelineSnapshot, 'pipeline' | 'current'>,
   condition: Condition,
 ): Condition {
-  const { expiresAt: _expires, ...rest } = condition;
+  const { expiresAt: _expires, diagnosis: _diagnosis, ...rest } = condition;
   const isHealth = pipeline.stages.some(
     ({ name, healthy }) =>
       name === condition.stage && healthy.includes(condition.type),

@@ -6,6 +6,7 @@ import {
   ConditionReport,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
+import { Diagnosing } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { redactUrl } from '../../../outbound/urls';
 import {
@@ -28,11 +29,7 @@ import {
 /** Upper bound only. The watch enforces its own timeout through the signal. */
 const MAX_TIMEOUT_MS = 5 * 60 * 1000;
 
-/**
- * `http`: the condition is `True` if the URL responds as expected, `False` if
- * it responds otherwise, and `Unknown` if it does not respond.
- */
-export const httpConditionSource = createConditionSource({
+const source = createConditionSource({
   uses: 'http',
   description:
     'Sends an HTTP request and checks the status or body of the response',
@@ -105,3 +102,13 @@ export const httpConditionSource = createConditionSource({
     };
   },
 });
+
+/**
+ * `http`: the condition is `True` if the URL responds as expected, `False` if
+ * it responds otherwise, and `Unknown` if it does not respond.
+ */
+export const httpConditionSource: typeof source & Diagnosing = {
+  ...source,
+  diagnose: failure =>
+    failure === 'noResponse' ? { health: 'noResponse' } : undefined,
+};

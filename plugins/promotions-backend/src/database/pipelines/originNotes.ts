@@ -1,0 +1,116 @@
+import {
+  OriginNote,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { isDeepStrictEqual } from 'node:util';
+import { groupBy } from '../../lib/groupBy';
+import {
+  NotesRow,
+  readSubscriptionNotes,
+  replaceSubscriptions,
+  selectNotes,
+  SubscriptionNotes,
+  toNotes,
+} from '../freight/subscriptions';
+import { readBatch, sortedBy } from '../sql/batchedReads';
+import { compact } from '../sql/rows';
+import { SubscriptionState } from '../types';
+import { wakePipelines } from './pipelineLinks';
+
+type Origins = Pick<Pipeline, 'origins'>;
+
+/** Whether the document still has the subscription of a stored state. */
+export function isSubscribed(
+  { origins }: Origins,
+  { origin, index }: Pick<SubscriptionState, 'origin' | 'index'>,
+): boolean {
+  return origins.some(it => it.name === origin && it.subscriptions[index]);
+}
+
+/** Explains why the document's subscriptions discover no freight. */
+export function originNotesOf(
+  pipeline: Origins,
+  states: SubscriptionNotes[],
+): OriginNote[] {
+  return states
+    .filter(state => isSubscribed(pipeline, state))
+    .flatMap(({ origin, error, failingSince, outage, message, criteria }) => {
+      const notes: OriginNote[] = [];
+      const text = error ?? message;
+      if (text !== undefined) {
+        const failed = error !== undefined;
+        notes.push(
+          compact({
+            origin,
+            message: text,
+            failed,
+            since: failingSince,
+            outage,
+          }),
+        );
+      }
+      if (criteria?.waiting) {
+        notes.push({
+          origin,
+          message: criteria.waiting,
+          failed: false,
+          waiting: true,
+        });
+      }
+      return notes;
+    });
+}
+
+/** @param rows - of one pipeline, from `selectNotes` */
+export function toOriginNotes(pipeline: Origins, rows: NotesRow[]) {
+  const states = sortedBy(rows, ['origin', 'position']).map(toNotes);
+  return originNotesOf(pipeline, states);
+}
+
+/**
+ * Reads the notes of many pipelines in one query.
+ *
+ * @param pipelines - the documents, by pipeline ID
+ * @returns the notes by pipeline ID. A pipeline without any may be absent.
+ */
+export async function readOriginNotes(
+  tx: Knex,
+  pipelines: ReadonlyMap<string, Origins>,
+): Promise<Map<string, OriginNote[]>> {
+  const { notes } = await readBatch(tx, {
+    notes: selectNotes(tx, [...pipelines.keys()]),
+  });
+  return new Map(
+    groupBy(notes, row => row.pipeline_id).map(rows => {
+      const id = rows[0].pipeline_id;
+      return [id, toOriginNotes(pipelines.get(id)!, rows)];
+    }),
+  );
+}
+
+/**
+ * Stores the results of an origin's polls, and wakes the pipeline if one starts
+ * or stops failing. Another message is no reason, because it may contain a time.
+ */
+export async function savePolls(
+  tx: Knex,
+  key: Pick<SubscriptionState, 'pipelineId' | 'origin'>,
+  polled: SubscriptionState[],
+  now: Date,
+): Promise<void> {
+  const states = polled.map(state =>
+    state.error === undefined
+      ? { ...state, failingSince: undefined, outage: undefined }
+      : { ...state, failingSince: state.failingSince ?? now.toISOString() },
+  );
+  const failures = (all: SubscriptionNotes[]) =>
+    all
+      .filter(it => it.origin === key.origin && it.error !== undefined)
+      .map(it => [it.index, it.failingSince, it.outage]);
+  const stored = await readSubscriptionNotes(tx, key.pipelineId);
+  if (!isDeepStrictEqual(failures(stored), failures(states))) {
+    await wakePipelines(tx, now, [key.pipelineId]);
+  }
+  await replaceSubscriptions(tx, key, states);
+}

@@ -1,0 +1,64 @@
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import {
+  sentence,
+  withoutBackticks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { OutageFact } from '../../database/outages/outages';
+import { withoutTags } from '../notifications/escape';
+import { NotificationKind } from '../notifications/kinds';
+import { stageLink } from '../notifications/links';
+
+export const OUTAGE_KIND: NotificationKind = 'stage-unhealthy';
+
+function outageText(system: string) {
+  return {
+    title: `${system} cannot be read.`,
+    action:
+      'Check the connection and the credentials. Promotions keeps retrying.',
+  };
+}
+
+/**
+ * @param facts - all about one system; the first one supplies the cause
+ * @param pipelines - the affected ones
+ */
+export function outageNotification(
+  facts: OutageFact[],
+  pipelines: Array<{ id: string; entityRef: string }>,
+  recipients: string[],
+): NotificationSendOptions {
+  const [{ system, message, stage }] = facts;
+  const { title, action } = outageText(system);
+  const stages = facts.flatMap(it =>
+    it.stage ? `${it.pipelineId}/${it.stage}` : [],
+  );
+  const components = count(
+    pipelines.map(it => it.entityRef),
+    'component',
+  );
+  // An origin has no stage, so a number of stages would be too low.
+  const affected =
+    stages.length < facts.length
+      ? components
+      : `${count(stages, 'stage')} of ${components}`;
+  const description = `${sentence(
+    message,
+  )} This affects ${affected}. ${action}`;
+  return {
+    recipients: { type: 'entity', entityRef: recipients },
+    payload: {
+      title,
+      description: withoutTags(withoutBackticks(description)),
+      link:
+        pipelines.length > 1 ? '/promotions' : stageLink(pipelines[0], stage),
+      severity: 'high',
+      topic: OUTAGE_KIND,
+      scope: `${OUTAGE_KIND}:outage:${system}`,
+    },
+  };
+}
+
+function count(items: string[], noun: string): string {
+  const { size } = new Set(items);
+  return `${size} ${noun}${size === 1 ? '' : 's'}`;
+}

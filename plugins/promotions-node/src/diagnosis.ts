@@ -1,0 +1,51 @@
+import { targetHealth } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HostFailure } from './network/hostFailure';
+import { ConditionReport } from './sources';
+
+export type Diagnosis = NonNullable<ConditionReport['diagnosis']>;
+
+/** A condition or freight source that explains the failures of its host. */
+export interface Diagnosing<TConfig = unknown> {
+  diagnose(failure: HostFailure, config: TConfig): Diagnosis | undefined;
+}
+
+/** Calls the source's `diagnose`, if it has one. */
+export function diagnoseFailure(
+  source: object,
+  failure: HostFailure | undefined,
+  config: unknown,
+): Diagnosis | undefined {
+  return failure && (source as Partial<Diagnosing>).diagnose?.(failure, config);
+}
+
+/** Makes a source report the failures of its host as an outage of that system. */
+export function withSharedSystem<TSource extends object, TConfig>(
+  nameOf: (config: TConfig) => string,
+  source: TSource,
+): TSource & Diagnosing<TConfig> {
+  return { ...source, diagnose: (_, config) => ({ outage: nameOf(config) }) };
+}
+
+export function gitHostName(url: string): string {
+  return `Git host ${new URL(url).host}`;
+}
+
+/**
+ * Replaces a report that is not about the stage's version with `Unknown`. Keeps
+ * the health, which belongs to the target.
+ */
+export function aboutOtherVersion(
+  report: ConditionReport,
+  reason: string,
+  message: string,
+): ConditionReport {
+  const health = targetHealth(report);
+  const unknown = { status: 'Unknown', reason, message };
+  return health === 'unknown'
+    ? unknown
+    : {
+        ...unknown,
+        message: `${message} ${report.message ?? ''}`.trim(),
+        diagnosis: { ...report.diagnosis, health },
+      };
+}
