@@ -180,7 +180,7 @@ describe('a HelmRelease', () => {
 
   it('offers no other values', () => {
     expect(read('HelmRelease', release, 'values.password').message).toMatch(
-      /one of: revision, app-version, values.image.tag.$/,
+      /one of: revision, app-version, values.image.tag\. /,
     );
   });
 

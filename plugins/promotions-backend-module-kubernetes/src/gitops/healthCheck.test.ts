@@ -5,10 +5,12 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { synced } from '../__testUtils__/controllers';
+import { ready, synced } from '../__testUtils__/controllers';
 import { argoCdCondition } from '../argocd/condition';
-import { Cluster } from '../cluster';
+import { Cluster, Clusters } from '../cluster';
 import { fluxCondition } from '../flux/condition';
+import { combine } from '../argocd/combine';
+import { workloadSource } from '../workloads/workloadSource';
 import { Watches } from '../watch/Watches';
 
 const place = { cluster: 'main', namespace: 'apps', name: 'shop' };
@@ -228,5 +230,184 @@ it.each([
   const status = { ...synced('b'), operationState };
   expect(await probe(argoCdCondition, {}, { metadata, status })).toMatchObject({
     deployment: { phase },
+  });
+});
+
+describe('the diagnosis', () => {
+  const later = { reconciledAt: '2026-01-10T13:00:00Z' };
+  const application = (health: string, more = {}, spec = {}) => ({
+    metadata,
+    spec,
+    status: { ...synced('a', health), ...later, ...more },
+  });
+  const syncing = { operationState: { phase: 'Running' } };
+  const behind = { sync: { status: 'OutOfSync', revision: 'b' } };
+  const closed = {
+    syncPolicy: { automated: {} },
+    syncWindows: [
+      {
+        kind: 'deny',
+        schedule: '* * * * *',
+        duration: '1h',
+        applications: ['shop'],
+      },
+    ],
+  };
+  const notReady = { health: 'notReady' };
+
+  it.each([
+    ['Progressing', application('Progressing'), notReady],
+    ['Syncing', application('Progressing', syncing), notReady],
+    ['Syncing', application('Healthy', syncing), { health: 'healthy' }],
+    ['Settling', { metadata, status: synced('a', 'Degraded') }, notReady],
+    ['SyncWindowClosed', application('Progressing', behind, closed), notReady],
+    ['Suspended', application('Suspended'), undefined],
+    ['Missing', application('Missing', behind), undefined],
+    ['Missing', application('Missing'), { missing: true }],
+    ['NotFound', undefined, undefined],
+    [
+      'ComparisonError',
+      application('Healthy', { conditions: [{ type: 'ComparisonError' }] }),
+      undefined,
+    ],
+  ])(
+    'of an Application with the reason %s',
+    async (reason, object, expected) => {
+      const report = await probe(argoCdCondition, {}, object);
+      expect([report.reason, report.diagnosis]).toEqual([reason, expected]);
+    },
+  );
+
+  it.each([
+    ['Healthy', 'healthy'],
+    ['Progressing', 'notReady'],
+    ['Degraded', 'unhealthy'],
+  ])(
+    'has the health of another revision that is %s',
+    async (actual, health) => {
+      const config = { promoted: { sources: [{ parameters: { tag: '2' } }] } };
+      expect(await probe(argoCdCondition, config, application(actual))).toEqual(
+        {
+          status: 'Unknown',
+          reason: 'OtherRevision',
+          message: expect.stringMatching(`promoted revision.*is ${actual}`),
+          diagnosis: { health },
+        },
+      );
+    },
+  );
+
+  it('of a selector is that of the sickest Application', async () => {
+    const matches = [];
+    for (const object of [
+      application('Suspended'),
+      application('Progressing'),
+    ]) {
+      matches.push({
+        report: await probe(argoCdCondition, {}, object),
+        origin: '',
+      });
+    }
+    expect(combine(matches)).toMatchObject({
+      reason: 'Suspended',
+      diagnosis: notReady,
+    });
+  });
+
+  it.each([
+    ['changed a resource', 'deployment.apps/shop configured', {}, false],
+    ['changed nothing', 'deployment.apps/shop unchanged', {}, true],
+    [
+      'only healed drift',
+      'deployment.apps/shop configured',
+      { resources: [{}] },
+      true,
+    ],
+  ])('describes a last sync that %s', async (_, message, sync, unchanged) => {
+    const at = '2026-01-10T11:59:00Z';
+    const { operationState } = synced('a');
+    const object = application('Progressing', {
+      history: [
+        { revision: 'z' },
+        ...('resources' in sync
+          ? []
+          : [{ revision: 'a', deployStartedAt: at }]),
+      ],
+      operationState: {
+        ...operationState,
+        startedAt: at,
+        operation: { sync },
+        syncResult: { revision: 'a', resources: [{ message }] },
+      },
+    });
+    expect((await probe(argoCdCondition, {}, object)).lastChange).toMatchObject(
+      {
+        from: [{ revision: 'z' }],
+        to: [{ revision: 'a' }],
+        at,
+        unchanged,
+      },
+    );
+  });
+
+  it.each([
+    ['Unknown', 'Progressing', 'Unknown', notReady],
+    ['False', 'HealthCheckFailed', 'False', { health: 'unhealthy' }],
+    ['False', 'DependencyNotReady', 'True', undefined],
+  ])(
+    'of a Kustomization that is %s, %s',
+    async (status, reason, healthy, expected) => {
+      const { conditions, ...rest } = ready(status, reason);
+      const object = {
+        metadata: { ...metadata, generation: 1 },
+        status: {
+          ...rest,
+          conditions: [
+            ...conditions,
+            { ...conditions[0], type: 'Healthy', status: healthy },
+          ],
+          lastAppliedRevision: 'a',
+          lastAttemptedRevision: 'b',
+        },
+      };
+      const report = await probe(
+        fluxCondition,
+        { kind: 'Kustomization', promoted },
+        object,
+      );
+      expect([report.status, report.diagnosis]).toEqual(['Unknown', expected]);
+    },
+  );
+
+  const deployment = (status: object, spec = {}) => ({
+    metadata,
+    spec: { replicas: 2, ...spec },
+    status: {
+      observedGeneration: 1,
+      replicas: 2,
+      updatedReplicas: 2,
+      availableReplicas: 2,
+      ...status,
+    },
+  });
+
+  it.each([
+    ['was deleted', undefined, { missing: true }],
+    ['lost a pod', deployment({ availableReplicas: 1 }), notReady],
+    [
+      'has a crashing new pod',
+      deployment({ replicas: 3, unavailableReplicas: 1 }),
+      notReady,
+    ],
+    ['stops an old pod', deployment({ replicas: 3 }), { health: 'healthy' }],
+    [
+      'is paused',
+      deployment({ availableReplicas: 1 }, { paused: true }),
+      undefined,
+    ],
+  ])('of a Deployment that %s', async (_, object, expected) => {
+    const create = ({ clusters }: Watches) =>
+      workloadSource(clusters as Clusters);
+    expect((await probe(create, {}, object)).diagnosis).toEqual(expected);
   });
 });

@@ -208,7 +208,12 @@ describeEachDatabase('freight discovery', databases => {
     ]);
     await poll({ images: new Error('No route to host.') });
     expect(await notes()).toEqual([
-      { origin: 'app', message: 'No route to host.', failed: true },
+      {
+        origin: 'app',
+        message: 'No route to host.',
+        failed: true,
+        since: '2026-11-21T12:02:00.000Z',
+      },
     ]);
     await poll({ images: { artifacts: [image('1.0.0')] } });
     expect(await notes()).toEqual([]);

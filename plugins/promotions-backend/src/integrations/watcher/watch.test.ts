@@ -466,6 +466,7 @@ describeSqlite('a watched condition', databases => {
     expect(nextProbeIn(WATCH, 0)).toBe(10_000);
     expect(nextProbeIn(WATCH, 1)).toBe(10_000);
     expect(nextProbeIn(WATCH, 3)).toBe(40_000);
+    expect(nextProbeIn(WATCH, 10)).toBe(60_000);
     expect(nextProbeIn(WATCH, 30)).toBe(300_000);
     expect(nextProbeIn({ ...WATCH, every: 600_000 }, 30)).toBe(600_000);
   });

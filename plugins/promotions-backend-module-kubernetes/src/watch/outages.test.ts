@@ -1,0 +1,115 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  diagnoseFailure,
+  hostFailureOf,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { until } from '@promotions/testkit/engine';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { synced } from '../__testUtils__/controllers';
+import { argoCdCondition } from '../argocd/condition';
+import { Clusters } from '../cluster';
+import { Watches } from './Watches';
+
+const config = { cluster: 'main', namespace: 'apps', name: 'shop' };
+const failing = (status: number): TestResponse => ({
+  status,
+  body: JSON.stringify({ kind: 'Status', message: 'No.' }),
+});
+
+let server: TestServer;
+let watches: Watches;
+/** Returns the response of a broken cluster, or undefined to hang. */
+let fault: (() => TestResponse | undefined) | undefined;
+
+beforeEach(async () => {
+  fault = undefined;
+  server = await TestServer.start(({ path }) => {
+    if (path.endsWith('/clusters')) {
+      return { body: '{"items":[]}' };
+    }
+    const object = { metadata: config, items: [], status: synced('a') };
+    const body = path.includes('watch=true') ? '' : JSON.stringify(object);
+    return fault ? fault() : { body };
+  });
+  const clusters = new Clusters({
+    auth: mockServices.auth(),
+    discovery: mockServices.discovery.mock({
+      getBaseUrl: async () => server.url,
+    }),
+  });
+  watches = new Watches(
+    {
+      connect: async () => clusters.configured(config),
+      configured: (...args) => clusters.configured(...args),
+    },
+    mockServices.logger.mock(),
+  );
+});
+afterEach(async () => {
+  jest.useRealTimers();
+  watches.stop();
+  await server.stop();
+});
+
+/** Returns the status, or the outage, or `error`. */
+function probe(changed?: () => Promise<void>) {
+  const source = argoCdCondition(watches);
+  const context = createMockSourceContext(source, { config });
+  return source
+    .probe({ ...context, watch: changed && { key: 'a', changed } })
+    .then(
+      ({ status }) => status,
+      error =>
+        diagnoseFailure(source, hostFailureOf(error), config)?.outage ??
+        'error',
+    );
+}
+
+it.each([
+  [401, 'Cluster main'],
+  [503, 'Cluster main'],
+  [403, 'error'],
+  [404, 'error'],
+])('classifies HTTP %s as %s', async (status, expected) => {
+  fault = () => failing(status);
+  expect(await probe()).toBe(expected);
+});
+
+it('classifies a refused connection as an outage', async () => {
+  await server.stop();
+  expect(await probe()).toBe('Cluster main');
+});
+
+it.each([
+  ['rejects the token', () => failing(401)],
+  ['hangs', () => undefined],
+])('stops serving cached health if an idle cluster %s', async (_, broken) => {
+  const results: string[] = [];
+  const changed = async () => {
+    results.push(await probe(changed));
+  };
+  await changed();
+  await until(() => results.length > 1);
+  // Only the timeouts of requests use the global timers.
+  jest.useFakeTimers({
+    doNotFake: [
+      'nextTick',
+      'setImmediate',
+      'performance',
+      'Date',
+      'queueMicrotask',
+      'hrtime',
+    ],
+  });
+  fault = broken;
+  let waitedMs = 0;
+  while (results.at(-1) === 'True' && waitedMs < 600_000) {
+    await sleep(20);
+    waitedMs += jest.getTimerCount() > 0 ? 2_000 : 0;
+    jest.advanceTimersByTime(2_000);
+  }
+  expect(results.at(-1)).toBe('Cluster main');
+  expect(waitedMs).toBeLessThan(180_000);
+});
