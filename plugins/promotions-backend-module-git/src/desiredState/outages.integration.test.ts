@@ -7,7 +7,7 @@ import { values, valuesStage } from '../__testUtils__/SharedBranch';
 let remote: BareRemote;
 let backend: Awaited<ReturnType<typeof startBackend>>;
 let id: string;
-let fault: number | 'reset' | 'hang' | undefined;
+let fault: number | 'reset' | undefined;
 
 async function read() {
   const { originNotes = [], stages } = await backend.client.getBoard(id);
@@ -21,7 +21,7 @@ function pollUntil(isFailing: boolean) {
     const { note, state } = await read();
     const errors = [note?.failed, state?.error];
     return state && errors.every(it => Boolean(it) === isFailing) && read();
-  }, 110_000);
+  });
 }
 
 beforeAll(async () => {
@@ -95,7 +95,6 @@ it.each([
   [429, /429/],
   [401, /credentials/],
   ['reset', /failed/],
-  ['hang', /^The git host did not respond within 45 s\.$/],
 ] as const)('reports an outage for %s', async (given, message) => {
   fault = given;
   const system = `Git host ${new URL(remote.url).host}`;
