@@ -63,7 +63,7 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   fault = undefined;
-  expect((await pollUntil(false)).state).not.toHaveProperty('outage');
+  await pollUntil(false);
 });
 afterAll(async () => {
   await backend.stop();
@@ -77,7 +77,7 @@ it.each([403, 404])('reports no outage for HTTP %s', async status => {
   expect(note?.since).toBeDefined();
 });
 
-it('keeps the start of an outage while its error changes', async () => {
+it('keeps the start of an outage until the host recovers', async () => {
   fault = 502;
   const first = await pollUntil(true);
   fault = 503;
@@ -88,6 +88,8 @@ it('keeps the start of an outage while its error changes', async () => {
   });
   expect(second.note?.since).toBe(first.note?.since);
   expect(second.state?.outage).toEqual(first.state?.outage);
+  fault = undefined;
+  expect((await pollUntil(false)).state).not.toHaveProperty('outage');
 });
 
 it.each([
