@@ -16,6 +16,7 @@ const PROGRESS: FindingKind[] = [
   'verifying',
   'finishing',
 ];
+const STALLED: FindingKind[] = ['stalled', 'rollbackStalled'];
 const PULL_REQUEST: FindingKind[] = ['mergeConflict', 'waitingForMerge'];
 const PARTWAY: FindingKind[] = [
   'failedPartway',
@@ -31,23 +32,17 @@ const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [
   {
-    by: ['mergeConflict'],
-    explains: ['stalled', 'rollbackStalled'],
+    by: ['unhealthy', 'unhealthyRollout', 'mergeConflict'],
+    explains: STALLED,
     when: isSameRelease,
   },
   {
-    by: ['stalled', 'rollbackStalled'],
+    by: STALLED,
     explains: ['queued', 'rollbackRequested', 'notReady'],
     when: isSameRelease,
   },
   {
-    by: [
-      ...PULL_REQUEST,
-      'stalled',
-      'rollbackStalled',
-      'unhealthy',
-      'unhealthyRollout',
-    ],
+    by: [...PULL_REQUEST, ...STALLED, 'unhealthy', 'unhealthyRollout'],
     explains: PROGRESS,
     when: isSameRelease,
   },
@@ -75,6 +70,12 @@ const EXPLANATIONS: Explanation[] = [
     explains: ['drifted'],
   },
   { by: ['drifted'], explains: ['deploying'] },
+  {
+    by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],
+    explains: STALLED,
+    // The run waits for a version that something else has replaced.
+    when: (_, stall) => !isAboutPromotion(stall),
+  },
   {
     by: ['outage'],
     explains: ['healthUnknown'],

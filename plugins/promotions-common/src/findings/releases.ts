@@ -25,6 +25,11 @@ export function releaseOf(promotion: Promotion): Release {
   };
 }
 
+/** Returns the stall of a release, which may be unhealthy as well. */
+export function stallOf(problem: Release['problem']): Release['problem'] {
+  return problem?.kind === 'stalled' ? problem : problem?.stall;
+}
+
 /** Returns the releases of the current freight, newest first. */
 export function currentReleases({ runs, lastSuccess }: StageFacts): Release[] {
   const idOf = ({ promotionId, id }: StageRun) => promotionId ?? id;

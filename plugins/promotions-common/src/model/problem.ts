@@ -1,6 +1,25 @@
 import { z } from 'zod';
 import { text, timestamp } from './fields';
 
+const problem = z.object({
+  kind: z.enum(['unhealthy', 'stalled']),
+  since: timestamp.describe(
+    'When the grace period or the progress deadline ended.',
+  ),
+  message: text.describe('The failing check, or what it waits for.'),
+  advice: text.optional().describe('What to check.'),
+  check: z
+    .enum([
+      'checkRequirement',
+      'checkTargets',
+      'checkRollout',
+      'checkWorker',
+      'checkStep',
+    ])
+    .optional()
+    .describe('The kind of that action.'),
+});
+
 /** The fields of a promotion or stage run that follow its progress. */
 export const progressFields = {
   progress: z
@@ -12,24 +31,11 @@ export const progressFields = {
     .describe(
       'The last milestone after the start, apart from steps and tasks. Only set while it is in progress.',
     ),
-  problem: z
-    .object({
-      kind: z.enum(['unhealthy', 'stalled']),
-      since: timestamp.describe(
-        'When the grace period or the progress deadline ended.',
-      ),
-      message: text.describe('The failing check, or what it waits for.'),
-      advice: text.optional().describe('What to check.'),
-      check: z
-        .enum([
-          'checkRequirement',
-          'checkTargets',
-          'checkRollout',
-          'checkWorker',
-          'checkStep',
-        ])
+  problem: problem
+    .extend({
+      stall: problem
         .optional()
-        .describe('The kind of that action.'),
+        .describe('Present if it is stalled as well as unhealthy.'),
     })
     .optional()
     .describe(

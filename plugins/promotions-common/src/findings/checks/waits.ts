@@ -6,20 +6,23 @@ import {
   openReleases,
   Release,
   releaseOf,
+  stallOf,
 } from '../releases';
 import { StageFacts } from '../stageFacts';
 
 export const checkStalls: Check = facts =>
   [...openReleases(facts), ...facts.queue.map(releaseOf)].flatMap(
-    ({ subject, problem, isRollback }) =>
-      problem?.kind === 'stalled'
+    ({ subject, problem, isRollback }) => {
+      const stall = stallOf(problem);
+      return stall
         ? draft(isRollback ? 'rollbackStalled' : 'stalled', {
             ...subject,
-            since: problem.since,
-            cause: { message: problem.message },
+            since: stall.since,
+            cause: { message: stall.message },
             needs: 'owners',
           })
-        : [],
+        : [];
+    },
   );
 
 export const checkPullRequests: Check = facts =>

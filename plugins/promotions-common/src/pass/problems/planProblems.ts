@@ -50,7 +50,8 @@ export function planProblems<S extends PipelineSnapshot>(
           ? {}
           : assessStall(snapshot, release, deadline, now.getTime()),
       ];
-      const problem = results.find(result => result.problem)?.problem;
+      const [unhealthy, stall] = results.map(result => result.problem);
+      const problem = unhealthy ? { ...unhealthy, stall } : stall;
       recheckAt.push(
         ...results.flatMap(({ recheckAtMs: at }) => (at ? toInstant(at) : [])),
       );
