@@ -40,9 +40,8 @@ export const checkGit: Check = facts => {
 /** Reports targets that run something else than the promoted versions. */
 export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
-  const rolling = rollout(facts);
   // Targets run another version until a rollout reaches them.
-  const isExpected = rolling && !(rolling.run && isUndoneOnTarget(facts));
+  const isExpected = rollout(facts) && !isUndoneOnTarget(facts);
   if (drifted.length === 0 || facts.current.length === 0 || isExpected) {
     return [];
   }
@@ -71,6 +70,8 @@ function isUndoneOnTarget(facts: StageFacts): boolean {
   return driftedTargets(facts).some(
     ({ report }) =>
       report.expected !== undefined &&
+      // A report can arrive before the promotion has stored its commit.
+      (!facts.promotion || report.freight !== undefined) &&
       report.phase === 'Succeeded' &&
       report.receivedAt > startedAt,
   );
