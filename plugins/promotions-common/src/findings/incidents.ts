@@ -78,7 +78,7 @@ export function nextIncidents(options: IncidentOptions) {
     const isShownOnly =
       released(finding).notification === 'stage-unhealthy' &&
       !isFinal &&
-      !release;
+      (finding.promotionId ?? finding.runId) === undefined;
     const isCovered = findings.some(
       it => it.kind === finding.detailOf && it.needs !== 'nobody',
     );
@@ -122,7 +122,7 @@ function occurrenceOf(
     release ? { key: `${name}/${release}`, release } : { key: name };
   switch (released(finding).notification) {
     case 'stage-unhealthy':
-      return perRelease(DOWN.includes(kind) ? OUTAGE : kind);
+      return DOWN.includes(kind) ? perRelease(OUTAGE) : { key: kind };
     case 'stage-stalled':
       return perRelease('stalled');
     case 'stage-failed':
@@ -153,6 +153,7 @@ function continues(incident: Incident, facts: StageFacts, findings: Draft[]) {
   }
   return (
     (key === OUTAGE && facts.health.some(({ downSince }) => downSince)) ||
+    key === `ended/${facts.lastInterrupted?.id}` ||
     (key === 'drifted' && driftedTargets(facts).length > 0) ||
     findings.some(it => occurrenceOf(it, facts).key === key)
   );
