@@ -4,10 +4,14 @@ import { needsOverride } from '../rules/decision';
 import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import { MAX_RELEASE_AGE_MS, OTHER_CHANGE } from '../execution/lifecycle';
-import { Draft } from './Draft';
+import {
+  hasPassed,
+  MAX_RELEASE_AGE_MS,
+  OTHER_CHANGE,
+} from '../execution/lifecycle';
+import { currentIds, Draft } from './Draft';
 import { Advice, isRequested, possibleAction } from './possibleActions';
-import { awaitedPullRequests, openReleases } from './releases';
+import { awaitedPullRequests, openReleases, stallOf } from './releases';
 import { StageFacts } from './stageFacts';
 
 type Candidates = Array<ActionKind | false | undefined>;
@@ -45,7 +49,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   changedOutside: ['keep', 'restore'],
   drifted: afterDrift,
   outage: ['fixOutage'],
-  healthUnknown: ['fixHealthCheck'],
+  healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
   originFailing: ['fixOrigin'],
   aborting: ['wait'],
   waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
@@ -125,16 +129,35 @@ export function adviceFor(
     : actions;
 }
 
+/** The findings that say how far a release has come. */
+const PROGRESS: FindingKind[] = [
+  'unhealthyRollout',
+  'mergeConflict',
+  'rollbackStalled',
+  'stalled',
+  'aborting',
+  'waitingForMerge',
+  'rollingBack',
+  'promoting',
+  'deploying',
+  'rollbackRequested',
+];
+
 /** Returns the finding of the release that is on its way to end the problem. */
 function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
-  const isAfterProblem = (since: string) =>
-    compareInstants(since, problem.since ?? since) >= 0;
+  const held = [
+    ...currentIds(facts),
+    ...(outsideChangeIn(facts)?.freight ?? []),
+  ];
   const release = openReleases(facts).find(it =>
     it.run
       ? it.subject.runId !== problem.runId &&
         it.run.deploy === 'Progressing' &&
-        isAfterProblem(it.since)
-      : it.isRollback || awaitedPullRequests(facts, it).length === 0,
+        compareInstants(it.since, problem.since ?? it.since) >= 0
+      : // The pull request of the next version can stay open for days.
+        awaitedPullRequests(facts, it).length === 0 ||
+        it.isRollback ||
+        it.subject.freight.every(id => held.includes(id)),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
     promotionId: requestedRollback(facts)?.id,
@@ -144,9 +167,7 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       (promotionId ?? runId) !== undefined &&
       it.promotionId === promotionId &&
       it.runId === runId &&
-      it !== problem &&
-      it.kind !== 'notHealthyYet' &&
-      !ENDED_BY_RELEASE.includes(it.kind),
+      PROGRESS.includes(it.kind),
   );
 }
 
@@ -167,7 +188,7 @@ function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
-  if (hasDrift(facts)) {
+  if (hasDrift(facts) && !isCommitBlamed(facts)) {
     const changedAt =
       outsideChangeIn(facts)?.change.committedAt ??
       driftedTargets(facts).at(0)?.report.receivedAt ??
@@ -191,16 +212,25 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
 }
 
 /** Returns the actions for a failure whose source names another cause than the version. */
-function otherCause({ health }: StageFacts): Candidates | undefined {
-  if (health.some(({ diagnosis }) => diagnosis?.commits)) {
+function otherCause(facts: StageFacts): Candidates | undefined {
+  const { health, runs } = facts;
+  if (isCommitBlamed(facts)) {
     return ['revertCommit'];
   }
+  // Repeating a deployment recreates nothing while the first has not succeeded.
   if (health.some(({ diagnosis }) => diagnosis?.missing)) {
-    return ['redeploy'];
+    const deploy = runs.find(it => !hasPassed(it.deploy))?.deploy;
+    return deploy === 'Failed'
+      ? ['promoteAgain', 'rollBack']
+      : [deploy ? 'checkTargets' : 'redeploy'];
   }
   return health.some(({ reason }) => reason === OTHER_CHANGE)
     ? ['investigate']
     : undefined;
+}
+
+function isCommitBlamed({ health }: StageFacts): boolean {
+  return health.some(({ diagnosis }) => diagnosis?.commits);
 }
 
 /** A version that a rollback returned to has worked before. */
@@ -224,6 +254,12 @@ function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
   return (finding, facts) => {
     const run = facts.runs.find(({ id }) => id === finding.runId);
     const phase = rerun === 'verifyAgain' ? 'verification' : 'promotionTasks';
+    const runsOther = ({ state }: StageFacts['targets'][number]) =>
+      !finding.freight.includes(state?.freight ?? finding.freight[0]);
+    // Tasks wait until a target runs their version.
+    if (facts.targets.length > 0 && facts.targets.every(runsOther)) {
+      return ['rollBack', 'promoteAgain'];
+    }
     const isDown = facts.health.some(({ downSince }) => downSince);
     return [
       ...(isDown ? afterHealthLoss(finding, facts).slice(0, 1) : []),
@@ -284,5 +320,5 @@ function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
   const work = [facts.promotion, ...facts.queue, ...facts.runs].find(
     it => it?.id === (runId ?? promotionId),
   );
-  return work?.problem?.check ?? 'checkRollout';
+  return stallOf(work?.problem)?.check ?? 'checkRollout';
 }

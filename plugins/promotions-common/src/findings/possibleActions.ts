@@ -45,6 +45,9 @@ export function possibleAction(
       return about(
         freight.length > 0 ? freight : [facts.suggestion?.freight ?? []].flat(),
       );
+    case 'retry':
+      // A later promotion has superseded it.
+      return facts.promotion ? undefined : { kind, freight, promotionId };
     case 'abort':
       return promotionId === facts.promotion?.id &&
         facts.promotion?.abortRequestedBy === undefined &&
