@@ -10,6 +10,7 @@ import { freight } from '../tables/freight';
 import { IN_FLIGHT, promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { PipelineRow } from '../tables/pipelines';
+import { readOriginNotes } from './originNotes';
 
 /** The pipeline data that a fleet row is built from. */
 export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
@@ -114,8 +115,13 @@ export async function readSources(
     );
   });
   const found = byPipeline(await readFreight(tx, named));
+  const originNotes = await readOriginNotes(
+    tx,
+    new Map(sources.map(it => [it.id, it.pipeline ?? { origins: [] }])),
+  );
   return sources.map(source => ({
     ...source,
+    originNotes: originNotes.get(source.id) ?? [],
     freight: found(source.id).map(row => ({
       ...freight.fromRow(row),
       newer: Number(row.newer),
