@@ -35,7 +35,10 @@ export class SimulatedTarget implements Target {
 
   get connection() {
     return {
-      stage: (name: StageName) => ({ targets: [{ name }], healthy: ['Healthy'] }),
+      stage: (name: StageName) => ({
+        targets: [{ name }],
+        healthy: ['Healthy'],
+      }),
       senders: [
         { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
       ],

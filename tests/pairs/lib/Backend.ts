@@ -14,7 +14,6 @@ import {
 import {
   Board,
   Condition,
-  OriginNote,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -43,8 +42,6 @@ export type Reading = Pick<
 /** The real engine with one pipeline, on SQLite or in memory, and its clock. */
 export class Backend {
   now = Date.parse('2026-01-10T12:00:00.000Z');
-  /** What discovery has stored. */
-  originNotes: OriginNote[] = [];
   /** The result of the last write. */
   snapshot!: PipelineSnapshot;
   /** Called after each write that notifies. */
@@ -60,10 +57,6 @@ export class Backend {
   ) {
     const source = store as Store;
     const overrides: Partial<Store> = {
-      readSnapshot: async (...args) => ({
-        ...(await source.readSnapshot(...args))!,
-        originNotes: this.originNotes,
-      }),
       applyChanges: (...args) => {
         this.onNotify(args[2].notifications ?? []);
         return source.applyChanges(...args);
@@ -100,7 +93,7 @@ export class Backend {
 
   /** Continues in memory. */
   async copy(): Promise<Backend> {
-    const { id, store, now, snapshot, originNotes } = this;
+    const { id, store, now, snapshot } = this;
     const memory =
       store instanceof MemoryStore
         ? store.copy()
@@ -109,7 +102,7 @@ export class Backend {
     const copy = new Backend(id, this.access, memory, async () =>
       memory.rowSource(fields),
     );
-    return Object.assign(copy, { now, snapshot, originNotes });
+    return Object.assign(copy, { now, snapshot });
   }
 
   /** Returns the time after a second, so that records have distinct times. */
@@ -157,6 +150,15 @@ export class Backend {
       }));
       return results.reduce(withResult, snapshot);
     });
+  }
+
+  /** Stores the result of a poll of the origin, as discovery does. */
+  async reportPoll(error?: string) {
+    const key = { pipelineId: this.id, origin: 'app' };
+    const [stored] = await this.store.readSubscriptionNotes(this.id);
+    const state = { ...stored, ...key, index: 0, artifacts: [], error };
+    await this.store.savePolls(key, [state], this.access.now());
+    await this.engine.reconcile(this.id);
   }
 
   /** The board of a user with all permissions. */
@@ -207,6 +209,13 @@ function pipelineOf(isFinal: boolean): Pipeline {
     );
   return {
     ...singleStagePipeline({ stage: {} }),
+    origins: [
+      {
+        name: 'app',
+        creation: 'Manual',
+        subscriptions: [{ uses: 'image', config: {} }],
+      },
+    ],
     stages: [stageOf(STAGE), ...(isFinal ? [] : [stageOf('next', STAGE)])],
   };
 }

@@ -12,6 +12,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { NewPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 
+type Poll = { origin: string; error?: string };
+
 /**
  * Stores one pipeline as the snapshot that its last write planned. That is ten
  * times as fast as SQLite, and a copy is free. A sample of the pairs runs on
@@ -76,6 +78,24 @@ export class MemoryStore {
       freight: freight.map((item, newer) => ({ ...item, newer })),
     };
     return Object.fromEntries(fields.map(it => [it, all[it]])) as RowSource;
+  }
+
+  async savePolls(_key: unknown, [{ origin, error }]: Poll[], now: Date) {
+    const [{ since = now.toISOString() } = {}] =
+      this.snapshot.originNotes ?? [];
+    const originNotes = error
+      ? [{ origin, message: error, failed: true, since }]
+      : [];
+    this.snapshot = { ...this.snapshot, originNotes };
+  }
+
+  async readSubscriptionNotes(_id: string) {
+    return (this.snapshot.originNotes ?? []).map(it => ({
+      origin: it.origin,
+      index: 0,
+      error: it.message,
+      failingSince: it.since,
+    }));
   }
 
   async getPromotion(id: string) {

@@ -3,7 +3,7 @@ import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/en
 import { MINUTE } from './Backend';
 import { adviceName, followAdvice } from './followAdvice';
 import { Surfaces } from './Surfaces';
-import { DOWN, problemsOf } from './truth';
+import { DOWN, isRollingOut, problemsOf } from './truth';
 import { Notification, World } from './World';
 
 const ALERT_DELAY_MS = 5 * MINUTE;
@@ -119,9 +119,10 @@ export class Referee {
     }
     const dueAt = Math.max(downSince, backendStartedAt) + ALERT_DELAY_MS;
     const during = releases.filter(({ to = Infinity }) => to >= downSince);
-    const isDuringRelease = during.some(
-      ({ from, to }) => from <= downSince && to === undefined,
-    );
+    // A release that waits for its pull request has changed nothing.
+    const isDuringRelease =
+      isRollingOut(truth) &&
+      during.some(({ from, to }) => from <= downSince && to === undefined);
     const sent = notifications.filter(
       ({ at, finding, details }) =>
         at >= downSince &&

@@ -137,7 +137,11 @@ export class World {
     truth.pushed = isByHand ? truth.pushed : version;
     const id = truth.versions[version];
     const held = id ? { freight: [id] } : { freight: [], value: version };
-    const commit = { commit: `${Date.parse(at)}`, author: 'Uma', committedAt: at };
+    const commit = {
+      commit: `${Date.parse(at)}`,
+      author: 'Uma',
+      committedAt: at,
+    };
     const isChange = version !== truth.pushed;
     const state = {
       stage: STAGE,
@@ -349,10 +353,15 @@ export class World {
   async #sync(): Promise<boolean> {
     const { truth } = this;
     const { git, obstacles, problems } = truth;
-    if (!git || git.at === truth.synced || obstacles[git.version] === 'noSync') {
+    if (
+      !git ||
+      git.at === truth.synced ||
+      obstacles[git.version] === 'noSync'
+    ) {
       return false;
     }
     truth.synced = git.at;
+    delete problems.stall;
     const fails = obstacles[git.version] === 'failsToSync';
     if (fails && git.version === truth.released) {
       problems.failedRun = ['deployFailed'];

@@ -40,7 +40,8 @@ const fixRelease = fix(
 const fixService = fix('degraded', 'notReady', 'noResponse');
 const unblock = fix('slowStep', 'noSync');
 
-const promote: Perform = (world, action) => world.promote(world.versionOf(action));
+const promote: Perform = (world, action) =>
+  world.promote(world.versionOf(action));
 
 const resume: Perform = async world => {
   delete world.truth.problems.pause;
@@ -104,8 +105,8 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   fixHealthCheck: fix('accessRefused'),
   fixOutage: fix('clusterOutage'),
   fixOrigin: async world => {
-    world.backend.originNotes = [];
     delete world.truth.problems.origin;
+    await world.write(backend => backend.reportPoll());
   },
   // Waiting ends what is only slow. Anything else becomes a stall.
   wait: inOrder(unblock, world => world.wait(17)),

@@ -1,4 +1,9 @@
-import { ADA, aFreeze, aPolicy, approvalGate } from '@promotions/testkit/engine';
+import {
+  ADA,
+  aFreeze,
+  aPolicy,
+  approvalGate,
+} from '@promotions/testkit/engine';
 import { MINUTE, STAGE } from './Backend';
 import { Fault, Obstacle } from './truth';
 import { World } from './World';
@@ -30,8 +35,9 @@ const commit =
   (version: string): Happening =>
   async world => {
     await world.commit(version, true);
-    // The commit replaces what a promotion has left half done.
+    // The commit replaces what earlier promotions have written.
     delete world.truth.problems.partlyDeployed;
+    delete world.truth.problems.rolledBack;
     await world.settle();
   };
 
@@ -53,7 +59,10 @@ const automaticRollback =
   (fault: Fault, obstacle?: Obstacle): Happening =>
   async world => {
     const { truth } = world;
-    addPolicy(world, 'safe', { autoRollback: true, rollbackGracePeriod: MINUTE });
+    addPolicy(world, 'safe', {
+      autoRollback: true,
+      rollbackGracePeriod: MINUTE,
+    });
     for (const version of obstacle ? Object.keys(truth.versions) : []) {
       truth.obstacles[version] ??= obstacle!;
     }
@@ -74,7 +83,7 @@ export const HARMLESS: Record<string, Happening> = {
   },
   'a backend restart': async world => {
     const { backend, truth } = world;
-    backend.now += 10 * MINUTE;
+    backend.now += 7 * MINUTE;
     truth.backendStartedAt = backend.now;
     backend.configure({ upSince: backend.tick() });
     await world.write(({ engine, id }) => engine.reconcile(id));
@@ -106,9 +115,12 @@ export const HAPPENINGS: Record<string, Happening> = {
   'a revert in git': commit(EARLIER),
   'a hotfix in git': commit('hotfix'),
   'a rollback in the cluster': async world => {
-    const { released, git, problems } = world.truth;
+    const { released, running, git, problems } = world.truth;
     await world.deploy(EARLIER);
-    if (released !== EARLIER && git?.version !== EARLIER) {
+    // A merge can reach the target before Promotions sees it.
+    const arriving = world.promotions('Running').map(it => world.versionOf(it));
+    const expected = [released, git?.version, ...arriving];
+    if (released === running && !expected.includes(EARLIER)) {
       problems.clusterRollback = ['drifted'];
     }
     await world.settle();
@@ -140,12 +152,8 @@ export const HAPPENINGS: Record<string, Happening> = {
   ),
   'an automatic rollback is refused': automaticRollback('badCommit'),
   'the origin fails': async world => {
-    const { backend, truth } = world;
-    const message = 'The repository was not found.';
-    const since = backend.originNotes.at(0)?.since ?? backend.tick();
-    backend.originNotes = [{ origin: 'app', failed: true, message, since }];
-    truth.problems.origin = ['originFailing'];
-    await world.write(({ engine, id }) => engine.reconcile(id));
+    world.truth.problems.origin = ['originFailing'];
+    await world.write(backend => backend.reportPoll('Repository not found.'));
   },
 };
 

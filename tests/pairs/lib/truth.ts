@@ -142,14 +142,17 @@ export function isChangedByHand({ git, released }: Truth): boolean {
   return Boolean(git?.isByHand) && git?.version !== released;
 }
 
+export function isRollingOut({ problems }: Truth): boolean {
+  const { rollout, openPromotion = [] } = problems;
+  return rollout !== undefined || openPromotion.includes('promoting');
+}
+
 /** Every present problem, with the findings that can say so. */
 export function problemsOf(truth: Truth): Record<string, FindingKind[]> {
   const { problems } = truth;
-  const isRollingOut =
-    problems.rollout || problems.openPromotion?.includes('promoting');
   const faults = visibleFaults(truth)
     // Pods are not ready in every rollout.
-    .filter(fault => fault !== 'notReady' || !isRollingOut)
+    .filter(fault => fault !== 'notReady' || !isRollingOut(truth))
     .map(fault => [fault, SHOWN_AS[fault]]);
   return {
     ...Object.fromEntries(faults),

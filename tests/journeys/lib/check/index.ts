@@ -2,7 +2,11 @@ import { STAGES } from '../manifests';
 import { World } from '../World';
 import { checkChanges, checkInbox, checkPullRequests } from './changes';
 import { Comparison, StepRecord } from './Comparison';
-import { checkDownTargets, checkFirstFinding, checkNotifiedFindings } from './findings';
+import {
+  checkDownTargets,
+  checkFirstFinding,
+  checkNotifiedFindings,
+} from './findings';
 import { checkChangeLog, checkNotifications, checkOutcomes } from './history';
 import { checkCommitSearch, checkVersionSearch } from './search';
 import { checkBoard, checkStatus, checkTarget, checkWhy } from './stages';

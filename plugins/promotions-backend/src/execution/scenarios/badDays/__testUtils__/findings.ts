@@ -68,7 +68,8 @@ export async function checkNotified(
       ?.findings?.find(({ summary }) => summary === finding.summary);
     simulation.note('notified', `${stage} ${finding.summary}`);
     simulation.referee.expect(
-      shown !== undefined && shown.actions[0]?.text === finding.actions[0]?.text,
+      shown !== undefined &&
+        shown.actions[0]?.text === finding.actions[0]?.text,
       site,
       `the notification of ${finding.kind} differs from the board.`,
     );

@@ -1,5 +1,8 @@
 import { OutboxMessage } from '../../../../database/types/outboxMessages';
-import { findingKindOf, notificationKind } from '../../../../integrations/notifications/kinds';
+import {
+  findingKindOf,
+  notificationKind,
+} from '../../../../integrations/notifications/kinds';
 import type { Simulation } from './Simulation';
 import { PROGRESS_DEADLINE, SECOND, Site } from './world';
 
