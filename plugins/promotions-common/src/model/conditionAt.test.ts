@@ -19,6 +19,7 @@ describe('conditionAt', () => {
       reason: 'Expired',
       message: `Report expired. The last status was True at ${healthy.observedAt}.`,
       lastTransitionAt: minutesAgo(-5),
+      healthyUntil: minutesAgo(-5),
     });
   });
 

@@ -365,7 +365,7 @@ describe('conditions, holds and checks', () => {
       holdsSet: [{ ...hold('dev', 'db'), reason: 'Wait.' }],
       checks: [check('b', 1)],
     });
-    expect(next.conditions).toEqual([{ ...ready, status: 'False' }, eu]);
+    expect(next.conditions).toMatchObject([{ ...ready, status: 'False' }, eu]);
     expect(next.holds.map(({ origin }) => origin)).toEqual(['app', 'db']);
     expect(next.holds[1]).toMatchObject({ reason: 'Wait.' });
     expect(next.checks).toEqual([check('a', 0), check('b', 1)]);

@@ -1,4 +1,4 @@
-import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf, stageState } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -87,7 +87,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     await dev.health('dev', 'False', '1.0.0');
     await dev.wait(600);
     expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0']);
-    expect(stageState(await dev.board('dev'))[0]).toBe('verified');
+    expect(stageState(findingsOf(await dev.board('dev')))[0]).toBe('verified');
   });
 
   it('is inconclusive while the target runs another version', async () => {
@@ -254,7 +254,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       await dev.arrive('2.5.0', 'dev');
       await dev.report('3.0.0', 'dev', 'Failed');
       const board = await dev.board('dev');
-      expect(stageState(board)[0]).toBe('deployFailed');
+      expect(stageState(findingsOf(board))[0]).toBe('deployFailed');
       expect(dev.versionOf(board.targets[0].state?.running)).toBe('2.5.0');
 
       // A controller that repeats its error does not extend the grace period.

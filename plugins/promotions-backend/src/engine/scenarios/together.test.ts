@@ -21,7 +21,6 @@ import { proposePromotion, proposeRollback } from '../../fleet/bulk/proposals';
 import { proposeRemoval } from '../../fleet/bulk/proposeRemoval';
 import { pendingApproval } from '../approvals/pendingApproval';
 import { readSnapshot } from '../changePipeline';
-import { toMessage } from '../../database/types/outboxMessages';
 
 const steps = [{ uses: 'compose-output' }];
 const SAME = 'freight.origins.app.version == freight.origins.chart.version';
@@ -286,10 +285,10 @@ describeEachDatabase('a set of freight', databases => {
       now,
     );
     const failureEntries = async () => {
-      const { items } = await setup.store.listTimeline(setup.id, { limit: 50 });
-      return items.filter(
-        entry => notificationKind(toMessage(entry)) === 'stage-failed',
-      );
+      const entries = await setup.knex('outbox').whereNotNull('entry').pluck('entry');
+      return entries
+        .map(entry => JSON.parse(entry))
+        .filter(entry => notificationKind(entry) === 'stage-failed');
     };
 
     await setup.event('1', 'dev', '1.0.0', 'Failed');

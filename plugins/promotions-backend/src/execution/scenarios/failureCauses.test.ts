@@ -1,4 +1,4 @@
-import { describeStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   boardStages,
@@ -28,8 +28,8 @@ describeEachDatabase('the cause on the card of a stage', databases => {
     await setup.promote('1.0.0');
     return until(async () => {
       const [board] = await boardStages(setup);
-      const { tone, cause } = describeStage(board, []);
-      return tone === 'danger' && cause;
+      const [{ tone, cause }] = findingsOf(board);
+      return tone === 'danger' && cause.message;
     });
   }
 

@@ -1,7 +1,8 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import {
-  describeStage,
+  adviceOf,
   explainStage,
+  findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
 import { describeEachDatabase } from '@promotions/testkit/databases';
@@ -71,12 +72,13 @@ describeEachDatabase('a release in progress', databases => {
     const card = async () => {
       const [board] = await boardStages(setup);
       const { freight } = await setup.snapshot();
-      const { actions, ...shown } = describeStage(board, freight);
+      const [first] = findingsOf(board);
       const why = explainStage({
         board: { stages: [board], freight },
         stage: board,
       });
-      return { ...shown, actions: actions.map(({ kind }) => kind), why };
+      const actions = first.actions.map(({ kind }) => kind);
+      return { ...first, advice: adviceOf(first), actions, why };
     };
     const notifications = async () => {
       const sender = new OutboxRecorder(setup.access);
@@ -119,8 +121,8 @@ describeEachDatabase('a release in progress', databases => {
       expect(await card()).toMatchObject({
         label: 'Unhealthy',
         tone: 'danger',
-        sentence: 'dev is unhealthy: HTTP 503.',
-        actions: ['rollBack'],
+        summary: 'dev is unhealthy: HTTP 503.',
+        actions: ['rollBack', 'investigate'],
       });
       expect((await details(promotion)).outcome).toMatchObject({
         state: 'Deploying',
@@ -133,8 +135,8 @@ describeEachDatabase('a release in progress', databases => {
       expect(await notifications()).toMatchObject([
         {
           entityRef: [OWNERS, ADA.ref],
-          title: 'podinfo: dev is unhealthy after the release of 2.0.0.',
-          description: 'HTTP 503. Promote a working version, or roll back.',
+          title: 'podinfo: dev is unhealthy.',
+          description: 'HTTP 503. Roll back dev to 1.0.0.',
           link: expect.stringContaining(promotion.id),
           severity: 'high',
         },
@@ -191,12 +193,12 @@ describeEachDatabase('a release in progress', databases => {
       await pass(MINUTE);
       expect(await card()).toMatchObject({
         tone: 'danger',
-        sentence: 'dev is unhealthy while 2.0.0 rolls out: HTTP 503.',
+        summary: 'dev is unhealthy while 2.0.0 rolls out: HTTP 503.',
         actions: ['abort'],
       });
       await finish('dev');
       await pass(MINUTE);
-      expect(await card()).toMatchObject({ actions: ['rollBack'] });
+      expect(await card()).toMatchObject({ actions: ['rollBack', 'investigate'] });
       expect(await notifications()).toHaveLength(1);
     });
 
@@ -250,16 +252,16 @@ describeEachDatabase('a release in progress', databases => {
       expect(await card()).toMatchObject({
         label: 'Stalled',
         tone: 'warning',
-        sentence,
+        summary: sentence,
         advice,
-        actions: ['rollBack'],
+        actions: ['checkTargets', 'rollBack'],
         why: { status: 'InProgress', summary: sentence, action: advice },
       });
 
       await report('2.0.0', 'eu');
       expect(await card()).toMatchObject({ label: 'Deploying' });
       await pass(15 * MINUTE);
-      expect((await card()).sentence).toContain('Waiting for us to report');
+      expect((await card()).summary).toContain('Waiting for us to report');
       expect(await notifications()).toMatchObject([
         {
           entityRef: [OWNERS, ADA.ref],
@@ -378,7 +380,7 @@ describeEachDatabase('a release in progress', databases => {
       await report('2.0.0');
       await health('True');
       await pass(15 * MINUTE);
-      expect((await card()).sentence).toContain(
+      expect((await card()).summary).toContain(
         'Waiting for a worker to run the task smoke.',
       );
     });
@@ -411,9 +413,9 @@ describeEachDatabase('a release in progress', databases => {
       expect(await notifications()).toEqual([]);
       await pass(2 * MINUTE);
       expect(await card()).toMatchObject({
-        sentence:
+        summary:
           'The release of 2.0.0 in dev is stalled: No progress for over 15m. Waiting for the step deploy (Syncing).',
-        actions: ['abort'],
+        actions: ['checkStep', 'abort'],
       });
       expect(await notifications()).toHaveLength(1);
 

@@ -2,7 +2,7 @@ import {
   Board,
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf, stageState } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeEachDatabase,
   describePostgres,
@@ -75,7 +75,7 @@ function stagesOn({ stages, freight }: Board) {
   const [first] = stages.flatMap(stage => stage.current);
   return stages.map(stage => ({
     name: stage.name,
-    state: stageState(stage)[0],
+    state: stageState(findingsOf(stage))[0],
     incoming: (stage.promotion?.freight ?? []).map(id => ({ freight: id })),
     current: stage.current.map(({ freight: id, since }) => ({
       since,
@@ -287,7 +287,7 @@ describeEachDatabase('matrix rows', databases => {
     await api.matrix();
     const { basis } = await api.knex('fleet_rows').first();
     await slow.save(
-      [project(old, { environments: NO_ENVIRONMENTS, freezes: [] })],
+      [project(old, { environments: NO_ENVIRONMENTS, freezes: [], now: () => new Date() })],
       { core: basis.slice(0, 16), freezes: basis.slice(16) },
     );
     expect(await api.names('state=promoting')).toHaveLength(1);

@@ -5,7 +5,8 @@ import {
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { NotificationKind, notificationKind } from './kinds';
-import { messageFor, Subject } from './messages';
+import { Subject } from './Draft';
+import { messageFor } from './messages';
 import { OutboxMessage } from '../../database/types/outboxMessages';
 
 const pipeline = {
@@ -70,29 +71,42 @@ function build(
   });
 }
 
+/** The outbox message of a finding. */
+const found = (kind: string, fields: object = {}, details: object[] = []) => {
+  const finding = {
+    kind,
+    tone: 'danger',
+    title: 'It is so.',
+    cause: { message: 'Set `path`' },
+    needs: 'owners',
+    actions: [{ text: 'Do this.' }, { text: 'Or that.' }],
+    ...fields,
+  };
+  return entry('finding', { promotionId: 'p1', data: { finding, details } });
+};
+
+const notify = (actual: OutboxMessage, options?: Partial<Subject>) =>
+  build(notificationKind(actual)!, actual, options);
+
 const ended = (phase: Promotion['phase'], options: Partial<Promotion> = {}) =>
   build('promotion-ended', entry(`promotion.${phase.toLowerCase()}`), {
     promotion: promotion({ phase, ...options }),
   });
 
 describe('the requester of a promotion', () => {
-  it('is notified of a failure with its cause and a link', () => {
-    expect(ended('Failed')).toEqual({
+  it('is notified of a failure with its sentence, cause, first action and link', () => {
+    const failure = found('promotionFailed', { needs: 'requester' });
+    expect(notify(failure, { promotion: promotion() })).toEqual({
       recipients: { type: 'entity', entityRef: ['user:default/ada'] },
       payload: {
-        title: 'podinfo: The promotion of v1.4.2 to prod failed.',
-        description: 'It went like this. Fix the problem and retry.',
+        title: 'podinfo: It is so.',
+        description: 'Set path. Do this.',
         link: '/promotions/runs/p1',
         severity: 'high',
         topic: 'promotion-ended',
         scope: 'promotion-ended:p1',
       },
     });
-    expect(ended('Errored')?.payload.title).toContain('failed');
-    const marked = entry('stage.failed', { message: 'Set `path`.' });
-    expect(build('stage-failed', marked)?.payload.description).toBe(
-      'Set path. Promote a working version, or roll back.',
-    );
   });
 
   it('is notified that a newer version superseded it', () => {
@@ -116,58 +130,49 @@ describe('the requester of a promotion', () => {
 
 describe('the owners', () => {
   it('keep one notification if drift turns out to be an outside change', () => {
-    const drift = build('drift', entry('stage.drifted'));
-    const change = build('changed-outside', entry('stage.changedOutside'));
+    const drift = notify(found('drifted'));
+    const change = notify(found('changedOutside'));
     expect(drift?.payload.scope).toBe(change?.payload.scope);
   });
 
-  it.each<[NotificationKind, OutboxMessage, string, string]>([
+  it('read the problems that a finding explains', () => {
+    const details = [
+      { needs: 'owners', summary: 'Automation is paused.' },
+      { needs: 'nobody', summary: 'It is deploying.' },
+    ];
+    expect(notify(found('changedOutside', {}, details))?.payload).toMatchObject({
+      description: 'Set path. Automation is paused. Do this.',
+    });
+  });
+
+  it.each<[string, Partial<TimelineEntry>, NotificationKind, string]>([
+    ['stage.failed', {}, 'stage-failed', 'v1.4.2 is not verified in prod.'],
     [
+      'stage.failed',
+      { data: { state: 'deployFailed' } },
       'stage-failed',
-      entry('stage.failed', {
-        message: 'v1.4.2 failed in prod. It went like this.',
-      }),
-      'podinfo: v1.4.2 failed in prod.',
-      'Promote a working version, or roll back.',
+      'v1.4.2 failed to deploy to prod.',
     ],
     [
-      'stage-failed',
-      entry('stage.failed', {
-        message: 'v1.4.2 failed in prod. It went like this.',
-        data: { state: 'deployFailed' },
-      }),
-      'podinfo: v1.4.2 failed to deploy to prod.',
-      'Promote a working version, or roll back.',
-    ],
-    [
-      'stage-failed',
-      entry('stage.failed', { data: { state: 'verificationFailed' } }),
-      'podinfo: v1.4.2 is not verified in prod.',
-      'Read the log and fix the problem. Then verify prod again.',
-    ],
-    [
+      'rollback.refused',
+      {},
       'rolled-back',
-      entry('rollback.refused'),
-      'podinfo: prod could not be rolled back from v1.4.2.',
-      'Action required: investigate, then promote a working version.',
+      'prod could not be rolled back from v1.4.2.',
     ],
-    [
-      'drift',
-      entry('stage.drifted'),
-      'podinfo: prod has drifted from v1.4.2.',
-      'Roll back prod if that was intended, or promote v1.4.2 again.',
-    ],
-  ])('are notified of %s', (kind, actual, title, next) => {
-    expect(notificationKind(actual)).toBe(kind);
-    expect(build(kind, actual)).toMatchObject({
+    ['stage.drifted', {}, 'drift', 'prod has drifted from v1.4.2.'],
+    ['stage.unhealthy', {}, 'stage-unhealthy', 'prod is unhealthy.'],
+  ])('are notified of %s that 1.1 left in the outbox', (kind, more, topic, title) => {
+    const earlier = entry(kind, more);
+    expect(notify(earlier)).toMatchObject({
       recipients: { entityRef: ['component:default/podinfo'] },
       payload: {
-        title,
-        description: `It went like this. ${next}`,
+        title: `podinfo: ${title}`,
+        description: 'It went like this.',
         link: '/catalog/default/component/podinfo/promotions?pipeline=pipe&stage=prod',
-        topic: kind,
+        topic,
       },
     });
+    expect(notificationKind({ ...earlier, hasFindings: true })).toBeUndefined();
   });
 });
 
@@ -191,21 +196,13 @@ describe.each<Partial<Promotion>>([
     expect(
       [
         ended('Succeeded', later),
-        ended('Failed', later),
-        ended('Errored', later),
         ended('Aborted', later),
         ended('Aborted', superseded),
-        build('stage-failed', entry('stage.failed'), {
-          promotion: promotion(later),
-        }),
       ].map(titleOf),
     ).toEqual([
       'prod was rolled back to v1.4.2.',
-      'The rollback of prod to v1.4.2 failed.',
-      'The rollback of prod to v1.4.2 failed.',
       'The rollback of prod to v1.4.2 was aborted.',
       'The rollback of prod to v1.4.2 was superseded.',
-      'v1.4.2 failed in prod after a rollback.',
     ]);
   });
 
@@ -231,8 +228,7 @@ describe.each<Partial<Promotion>>([
       })?.payload;
     expect(payloadOf({ phase: 'Running' })).toMatchObject({
       title: 'podinfo: An automatic rollback of prod to v1.4.2 started.',
-      description:
-        'It went like this. Resume automation once a working version is available.',
+      description:'It went like this.',
       topic: 'rolled-back',
     });
     expect(
@@ -312,7 +308,7 @@ describe('an approval notification', () => {
       payload: {
         title: 'podinfo: v1.4.2 needs approval for prod.',
         description:
-          'Requested by ada: Fixes login. Waits for the approval of 1 person of release. Approve or reject it.',
+          'Requested by ada: Fixes login. Waits for the approval of 1 person of release. An approver can decide on the Approvals page.',
         link: '/promotions/approvals?pipeline=pipe&stage=prod&freight=f1',
         severity: 'normal',
         topic: 'approval-wanted',
@@ -361,22 +357,12 @@ describe('an approval notification', () => {
   });
 });
 
-it('shortens a title to what the notifications plugin can store', () => {
-  const message = build('stage-failed', entry('stage.failed'), {
-    pipeline: { ...pipeline, title: 'Shop '.repeat(30) },
-    version: 'v'.repeat(128),
-  });
-  expect(message?.payload.title).toMatch(/^.{254}…$/);
-});
-
-it('lists a set in the description if it is too long for the title', () => {
-  const members = Array.from({ length: 20 }, (_, n) => member(`service-${n}`));
-  expect(
-    build('stage-failed', entry('stage.failed'), { members })?.payload,
-  ).toMatchObject({
-    title: 'podinfo: service-0 1 and 19 more failed in prod.',
-    description: expect.stringContaining('service-19 1'),
-  });
+it('shortens a title to what the notifications plugin can store, and loses nothing', () => {
+  const title = `${'service 1, '.repeat(30)}chart 2 failed to deploy to prod.`;
+  const { payload } = notify(found('deployFailed', { title }))!;
+  expect(payload.title).toHaveLength(255);
+  expect(payload.title).toMatch(/^podinfo: .*….* failed to deploy to prod\.$/);
+  expect(payload.description).toContain(title);
 });
 
 describe('a changed plan', () => {

@@ -85,9 +85,11 @@ export function autoRollbackTitle(
 /** On PostgreSQL, the notifications plugin rejects a longer title. */
 const MAX_TITLE_LENGTH = 255;
 
+/** Cuts the middle, because the end says what has happened. */
 export function fitTitle(title: string): string {
+  const half = Math.floor(MAX_TITLE_LENGTH / 2);
   return title.length > MAX_TITLE_LENGTH
-    ? `${title.slice(0, MAX_TITLE_LENGTH - 1)}…`
+    ? `${title.slice(0, half)}…${title.slice(-half)}`
     : title;
 }
 

@@ -1,6 +1,6 @@
 import {
-  describeStage,
   explainStage,
+  findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ArgoCdFacts } from '@promotions/backstage-plugin-promotions-node';
 import {
@@ -60,10 +60,7 @@ describeSqlite('changes in the cluster', databases => {
     const syncedAt = clock.now.toISOString();
     const place = { stage: 'dev', target: 'dev' };
     const status = async () =>
-      describeStage(
-        (await boardStages(test))[0],
-        (await test.snapshot()).freight,
-      );
+findingsOf((await boardStages(test))[0])[0];
     return {
       ...test,
       promote,

@@ -2,6 +2,7 @@ import {
   Board,
   BoardStage,
   Decision,
+  Finding,
   Freeze,
   matchesGlob,
   Promotion,
@@ -9,6 +10,7 @@ import {
 import {
   IsHidden,
   stagesOfGate,
+  withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { namedFreight } from '../../engine/queries/namedFreight';
 import { narrowFreight } from './freight';
@@ -58,8 +60,10 @@ function narrowStage(
   stage: BoardStage,
   { sees, isHidden, promotion, decision }: NarrowBoardOptions,
 ): BoardStage {
+  const queue = stage.queue.map(promotion);
   return {
     ...stage,
+    findings: stage.findings?.map(it => narrowFinding(it, stage.queue, queue)),
     requests: stage.requests.map(request => ({
       ...request,
       sources: {
@@ -73,12 +77,27 @@ function narrowStage(
     gates: stage.gates.filter(({ gate }) => !stagesOfGate(gate).some(isHidden)),
     freezes: stage.freezes.map(freeze => narrowFreeze(freeze, stage.name)),
     promotion: stage.promotion && promotion(stage.promotion),
-    queue: stage.queue.map(promotion),
+    queue,
     lastPromotion: stage.lastPromotion && promotion(stage.lastPromotion),
     ...(stage.asks && { asks: stage.asks.map(decision) }),
     suggestion: stage.suggestion && decision(stage.suggestion),
     ...(stage.rollback && { rollback: decision(stage.rollback) }),
   };
+}
+
+/** The finding of a request quotes its requirements, which can name a hidden stage. */
+function narrowFinding(
+  finding: Finding,
+  queue: Promotion[],
+  narrowed: Promotion[],
+): Finding {
+  const index = queue.findIndex(({ id }) => id === finding.promotionId);
+  if (index < 0 || queue[index] === narrowed[index]) {
+    return finding;
+  }
+  const { message } = narrowed[index];
+  const summary = withCause(finding.title.slice(0, -1), message);
+  return { ...finding, cause: { message }, summary };
 }
 
 /**

@@ -75,10 +75,7 @@ function waitsOf(facts: StageFacts, { run, subject }: Release) {
   return wait ? [wait] : [];
 }
 
-/**
- * Reports pending promotions, and versions that wait for an approval. Their
- * requirements can name stages that a reader may not see, so they are omitted.
- */
+/** Reports pending promotions, and versions that wait for an approval. */
 export const checkRequests: Check = ({ queue, awaitingApproval }) => {
   const requests = queue.map(request => {
     const { subject, since } = releaseOf(request);
@@ -87,6 +84,7 @@ export const checkRequests: Check = ({ queue, awaitingApproval }) => {
     return draft(isRollbackPromotion(request) ? 'rollbackRequested' : kind, {
       ...subject,
       since,
+      cause: { message: request.message },
       needs: isAwaited ? 'approvers' : 'nobody',
     });
   });

@@ -251,7 +251,7 @@ describe('automatic rollback', () => {
       expect.objectContaining({
         type: 'RolledBack',
         reason: 'Promoted',
-        message,
+        message: `Automatic rollback of prod from alias-f3 to alias-f2. ${evidence.message}`,
       }),
     );
     expect(hold).toEqual(changes.timeline[2].data);

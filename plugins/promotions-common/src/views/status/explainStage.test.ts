@@ -1,6 +1,5 @@
 import type { BoardStage } from '../../api';
 import { Decision, FreightWithStatus, Requirement } from '../../model';
-import { describeStage } from './describeStage';
 import { explainStage } from './explainStage';
 
 const freight = [2, 1].map(
@@ -17,7 +16,7 @@ const freight = [2, 1].map(
 
 /** A partial stage, with the fields that the explanation reads. */
 function stage(name: string, more: object = {}) {
-  const empty = { current: [], conditions: [], queue: [], holds: [] };
+  const empty = { current: [], conditions: [], queue: [], holds: [], tasks: [] };
   return {
     name,
     requests: [],
@@ -35,11 +34,12 @@ const suggests = (
 ) => ({
   suggestion: { freight: 'v2', verdict, requirements } as Decision,
 });
+const AT = '2026-01-03T00:00:00.000Z';
 const eligible = suggests('Eligible');
-const current = { current: [{ origin: 'app', freight: 'v2' }] };
+const current = { current: [{ origin: 'app', freight: 'v2', since: AT }] };
 const unhealthy = {
   ...current,
-  conditions: [{ type: 'Healthy', status: 'False', message: 'HTTP 503' }],
+  conditions: [{ type: 'Healthy', status: 'False', message: 'HTTP 503', lastTransitionAt: AT }],
 };
 const reporting = (state: object) => ({
   ...current,
@@ -65,7 +65,7 @@ function explain(prod: object, others: BoardStage[] = [], decision?: object) {
 
 describe('explainStage', () => {
   it('does not advise promoting a version that is being rolled back', () => {
-    const request = { freight: ['v1'], rollback: { from: ['v2'] } };
+    const request = { id: 'back', freight: ['v1'], rollback: { from: ['v2'] } };
     const failed = {
       ...eligible,
       ...current,
@@ -74,12 +74,8 @@ describe('explainStage', () => {
       queue: [{ ...request, message: approval.message }],
     };
     expect(explain(failed)).toMatchObject({
-      summary: expect.stringMatching(/failed to deploy.* rollback .* waiting/),
+      summary: '2.0.0 failed to deploy to prod.',
       action: 'Wait for the rollback, or abort it.',
-    });
-    expect(describeStage(stage('prod', failed), freight)).toMatchObject({
-      advice: `A rollback to 1.0.0 is requested. ${approval.message}`,
-      actions: [],
     });
   });
 
@@ -88,7 +84,7 @@ describe('explainStage', () => {
     const { action } = explain({
       ...eligible,
       ...current,
-      queue: [{ freight: ['v1'], rollback: { from: ['v2'] } }],
+      queue: [{ id: 'back', freight: ['v1'], rollback: { from: ['v2'] } }],
       failures: [{ freight: 'v2', what: 'rollback' }],
       rollback: { freight: 'v1', verdict: 'Waiting', requirements },
       contacts: { override: ['group:default/admins'] },
@@ -99,6 +95,7 @@ describe('explainStage', () => {
   it('does not report a requested rollback as done', () => {
     const queue = [
       {
+        id: 'back',
         freight: ['v1'],
         rollback: { from: ['v2'] },
         message: approval.message,
@@ -108,14 +105,14 @@ describe('explainStage', () => {
     expect(explain({ ...eligible, ...current, queue, failures })).toMatchObject(
       {
         summary:
-          'The rollback of prod from 2.0.0 to 1.0.0 is waiting. Waiting for 1 approval.',
+          'The rollback of prod to 1.0.0 is waiting: Waiting for 1 approval.',
         action: 'Wait for the rollback, or abort it.',
       },
     );
   });
 
   it('describes a failed deployment as the card does', () => {
-    const run = { freight: 'v2', state: 'Failed', deploy: 'Failed' };
+    const run = { freight: 'v2', state: 'Failed', deploy: 'Failed', finishedAt: AT };
     expect(explain({ ...eligible, ...unhealthy, run }).summary).toBe(
       '2.0.0 failed to deploy to prod.',
     );
@@ -123,13 +120,13 @@ describe('explainStage', () => {
 
   it('names an upstream stage whose version was replaced outside Promotions', () => {
     const change = { commit: 'c', author: 'Sam', replaced: ['v2'] };
-    const desired = [{ freight: [], value: '3.0.0', change }];
+    const desired = [{ stage: 'dev', freight: [], value: '3.0.0', change }];
     const upstream = { kind: 'upstream', status: 'Unmet', who: ['dev'] };
     expect(
       explain(suggests('Blocked', upstream as Requirement), [
         stage('dev', { ...current, desired }),
       ]).summary,
-    ).toContain('2.0.0 failed in dev: Replaced outside Promotions.');
+    ).toContain('dev no longer matches 2.0.0: Sam changed dev to 3.0.0');
   });
 
   it.each([
@@ -156,14 +153,14 @@ describe('explainStage', () => {
     [
       { ...eligible, ...reporting({ phase: 'Failed', running: 'v2' }) },
       'Released',
-      '2.0.0 is released in prod.',
-      /^$/,
+      '2.0.0 is released in prod. prod has drifted from 2.0.0: eu reports 9.0.0.',
+      /^Promote 2.0.0 to prod to restore/,
     ],
     [
       { ...eligible, ...unhealthy },
       'Unhealthy',
       'prod is unhealthy: HTTP 503.',
-      /^Fix the Healthy check of prod/,
+      /^Find the cause in the logs of prod/,
     ],
     [
       { ...eligible, promotion: { freight: ['v2'] } },
@@ -219,7 +216,8 @@ describe('explainStage', () => {
     const lastPromotion = {
       freight: ['v2'],
       phase: 'Aborted',
-      startedAt: '2026-01-03T00:00:00.000Z',
+      startedAt: AT,
+      finishedAt: AT,
       message: 'Aborted by sam.',
     };
     expect(explain({ ...eligible, lastPromotion }).summary).toBe(
@@ -231,7 +229,8 @@ describe('explainStage', () => {
     const lastPromotion = {
       freight: ['v2'],
       phase: 'Aborted',
-      startedAt: '2026-01-03T00:00:00.000Z',
+      startedAt: AT,
+      finishedAt: AT,
       desiredState: 'Changed',
     };
     const rollback = { freight: 'v1', requirements: [] };
@@ -241,7 +240,7 @@ describe('explainStage', () => {
   });
 
   it('suspects an override if the promoted version has never run', () => {
-    const state = { phase: 'Succeeded', freight: 'v1', expected: 'v2' };
+    const state = { phase: 'Succeeded', freight: 'v1', expected: 'v2', receivedAt: AT };
     const run = { freight: 'v2', state: 'Progressing', deploy: 'Progressing' };
     const drifted = { ...eligible, ...reporting(state) };
 
@@ -270,7 +269,7 @@ describe('explainStage', () => {
     expect(summary).toBe(
       '2.0.0 is blocked from prod. qa is unhealthy: HTTP 503.',
     );
-    expect(action).toMatch(/^Fix the Healthy check of qa/);
+    expect(action).toMatch(/^Find the cause in the logs of qa/);
     expect(causes).toMatchObject([
       { kind: 'unhealthy', stage: 'qa' },
       { kind: 'blocked', stage: 'prod', requirement: 'release' },

@@ -326,10 +326,10 @@ function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
     freight.includes(decision.freight),
   );
   if (queued) {
-    const { title, actions } = versionFinding(board, stage, 'queued', {
+    const { summary, actions } = versionFinding(board, stage, 'queued', {
       freight: ids,
+      cause: { message: queued.message },
     });
-    const summary = joined(title, queued.message);
     return { status: 'Waiting', summary, action: actions[0].text };
   }
   const warnings = decision.warnings?.map(({ message }) => message) ?? [];

@@ -12,11 +12,13 @@ function stage(name: string, upstreams: string[], more: object = {}) {
     availabilityStrategy: 'All',
   };
   const empty = { current: [], conditions: [], queue: [], holds: [] };
+  const lists = { targets: [], tasks: [] };
   return {
     name,
     requests: [{ origin: 'app', sources }],
     autoPromotion: { enabled: true },
     ...empty,
+    ...lists,
     ...more,
   } as unknown as BoardStage;
 }
@@ -40,10 +42,10 @@ const suggests = (freight: string, ...requirements: Requirement[]) => ({
   suggestion: { freight, requirements } as Decision,
 });
 
-const health = { type: 'Healthy', status: 'False', message: 'HTTP 503' };
+const health = { type: 'Healthy', status: 'False', message: 'HTTP 503', lastTransitionAt: AT };
 const deploying = {
-  current: [{ freight: 'v2' }],
-  run: { freight: 'v2', state: 'Progressing', message: 'Deploying.' },
+  current: [{ freight: 'v2', since: AT }],
+  run: { freight: 'v2', startedAt: AT, state: 'Progressing', message: 'Deploying.' },
 };
 const unhealthy = { ...deploying, conditions: [health as Condition] };
 const failure = (what: string) => ({
@@ -64,8 +66,8 @@ function causes(
     stage: 'prod',
     freight: freight as RootCauseOptions['freight'],
     requirements,
-  }).map(({ kind, stage: name, via, message }) =>
-    [kind, name, ...via, message].filter(Boolean).join(' | '),
+  }).map(({ kind, stage: name, via, finding }) =>
+    [kind, name, ...via, finding.cause.message].filter(Boolean).join(' | '),
   );
 }
 
@@ -95,11 +97,11 @@ describe('rootCauses', () => {
       },
       'blocked | qa | Soak.',
     ],
-    [{ holds: [{ origin: 'app', reason: 'Fair.' }] }, 'paused | qa | Fair.'],
+    [{ holds: [{ origin: 'app', by: 'policy:safe' }] }, 'paused | qa | It was paused after an automatic rollback. Users who may promote can resume it'],
     [suggests('v2'), 'notPromoted | qa'],
     [suggests('v1', approval), 'notPromoted | qa'],
     [
-      { current: [{ freight: 'v1' }], conditions: [health] },
+      { current: [{ freight: 'v1', since: AT }], conditions: [health] },
       'notPromoted | qa',
     ],
   ])('explains a stage with %j', (state, expected) => {

@@ -1,0 +1,541 @@
+import { FINDING_KINDS, FindingKind, STAGE_STATUSES } from '../model';
+import { at, down, health, prod, run, UNHEALTHY } from './__testUtils__/facts';
+import { matrixFields, stageState } from './released';
+import { stageFindings } from './stageFindings';
+
+const PULL_REQUEST = 'https://git.example.com/pull/7';
+
+const promotion = { id: 'p3', freight: ['v3'], startedAt: at(20) };
+const rollback = { ...promotion, freight: ['v1'], rollback: { from: ['v2'] } };
+const request = { ...promotion, startedAt: undefined, createdAt: at(20) };
+const ended = (changes: object) => ({
+  lastAttempt: { ...promotion, finishedAt: at(30), ...changes },
+});
+const failed = { phase: 'Failed', message: "Step 'step-3': HTTP 500." };
+const aborted = { phase: 'Aborted', message: 'Aborted by sam.' };
+const partway = (changes: object) => {
+  const { lastAttempt } = ended({ ...changes, desiredState: 'Changed' });
+  const back = { freight: 'v2', requirements: [] };
+  return { lastAttempt, lastInterrupted: lastAttempt, rollback: back };
+};
+const failedTask = (title: string) => ({
+  tasks: [
+    { ...failed, state: 'Failed', title, blocking: true, round: 1, runId: 'r2' },
+  ],
+});
+const deploying = { state: 'Progressing', deploy: 'Progressing' };
+const unhealthy = health(UNHEALTHY);
+const stall = { kind: 'stalled', message: 'No progress.', check: 'checkStep' };
+const change = {
+  commit: '4e1c0aa7',
+  author: 'Sam',
+  replaced: ['v2'],
+  committedAt: at(40),
+};
+const reverted = { desired: [{ stage: 'prod', freight: ['v1'], change }] };
+const pullRequest = (changes: object = {}) => ({
+  conditions: [
+    {
+      type: 'PullRequestOpen',
+      status: 'True',
+      source: 'promotion:git-wait-for-pr',
+      observedAt: at(30),
+      url: PULL_REQUEST,
+      ...changes,
+    },
+  ],
+});
+const autoRollback = (status: string, message?: string) => ({
+  conditions: [{ type: 'RolledBack', status, freight: 'v2', message }],
+});
+const rolledBackTo2 = {
+  id: 'p2',
+  freight: ['v2'],
+  phase: 'Succeeded',
+  rollbackOf: 'v3',
+  reason: 'HTTP 503.',
+  startedAt: at(9),
+};
+const origin = (changes: object) => ({
+  originNotes: [{ origin: 'app', message: 'No tags.', ...changes }],
+});
+const ready = { suggestion: { freight: 'v3', requirements: [] } };
+
+type StageKind = Exclude<FindingKind, `version${string}`>;
+
+/** The facts, the summary and the actions of every kind. */
+const CASES: Record<StageKind, [object, string, ...string[]]> = {
+  unhealthy: [
+    unhealthy,
+    'prod is unhealthy: HTTP 503.',
+    'rollBack v1',
+    'investigate v2',
+  ],
+  unhealthyRollout: [
+    {
+      promotion: {
+        ...promotion,
+        problem: { kind: 'unhealthy', message: 'HTTP 503' },
+      },
+      ...unhealthy,
+    },
+    'prod is unhealthy while 3.0.0 rolls out: HTTP 503.',
+    'abort v3',
+  ],
+  noResponse: [
+    down('noResponse', { message: 'Connection refused' }),
+    'prod is not responding: Connection refused.',
+    'rollBack v1',
+    'investigate v2',
+  ],
+  notReady: [
+    down('notReady'),
+    'prod is not ready: 0 of 3 pods.',
+    'rollBack v1',
+    'investigate v2',
+  ],
+  notHealthyYet: [
+    { ...run(deploying), ...unhealthy },
+    'prod is not healthy yet while 2.0.0 rolls out: HTTP 503.',
+    'wait v2',
+    'rollBack v1',
+  ],
+  healthUnknown: [
+    health({ message: 'Access denied' }),
+    'The health of prod is unknown: Access denied.',
+    'fixHealthCheck v2',
+  ],
+  outage: [
+    health({ message: 'Timed out', diagnosis: { outage: 'Cluster main' } }),
+    'Cluster main cannot be read: Timed out.',
+    'fixOutage',
+  ],
+  stalled: [
+    run({ ...deploying, problem: stall }),
+    'The release of 2.0.0 in prod is stalled: No progress.',
+    'checkStep v2',
+    'rollBack v1',
+  ],
+  rollbackStalled: [
+    { promotion: { ...rollback, problem: stall } },
+    'The rollback of prod to 1.0.0 is stalled: No progress.',
+    'checkStep v1',
+    'abort v1',
+  ],
+  deployFailed: [
+    {
+      ...run({ state: 'Failed', deploy: 'Failed' }),
+      targets: [{ state: { phase: 'Failed', message: 'Image not found' } }],
+    },
+    '2.0.0 failed to deploy to prod: Image not found.',
+    'rollBack v1',
+    'promoteAgain v2',
+  ],
+  verificationFailed: [
+    {
+      ...run({
+        state: 'Failed',
+        verification: 'Failed',
+        rerunnable: ['verification'],
+      }),
+      ...failedTask('Smoke test'),
+    },
+    '2.0.0 is not verified in prod: Smoke test failed (HTTP 500).',
+    'verifyAgain v2',
+    'rollBack v1',
+  ],
+  tasksFailed: [
+    {
+      ...run({
+        state: 'Failed',
+        promotionTasks: 'Failed',
+        rerunnable: ['verification', 'promotionTasks'],
+      }),
+      ...failedTask('Changelog'),
+    },
+    'The release of 2.0.0 in prod is incomplete: Changelog failed (HTTP 500).',
+    'rerunTasks v2',
+    'rollBack v1',
+  ],
+  promotionFailed: [
+    ended(failed),
+    'The promotion of 3.0.0 to prod failed: HTTP 500.',
+    'retry v3',
+  ],
+  failedPartway: [
+    partway(failed),
+    '3.0.0 may be partly deployed to prod: HTTP 500.',
+    'retry v3',
+    'rollBack v2',
+  ],
+  notDeployed: [
+    {
+      ...partway(failed),
+      desired: [{ freight: ['v3'] }],
+      targets: [{ state: { phase: 'Succeeded', freight: 'v2' } }],
+    },
+    '3.0.0 was written for prod, but no target has deployed it: HTTP 500.',
+    'retry v3',
+    'rollBack v2',
+  ],
+  rollbackFailed: [
+    ended({ ...rollback, ...failed }),
+    'prod was not rolled back to 1.0.0: HTTP 500.',
+    'rollBack v1',
+    'retry v1',
+  ],
+  rollbackRefused: [
+    autoRollback('False', 'No earlier version.'),
+    'prod could not be rolled back from 2.0.0: No earlier version.',
+    'investigate v2',
+  ],
+  rollbackDue: [
+    autoRollback('Unknown', 'In 5m.'),
+    'prod may be rolled back from 2.0.0: In 5m.',
+  ],
+  abortedPartway: [
+    partway(aborted),
+    '3.0.0 may be partly deployed to prod: Aborted by sam.',
+    'rollBack v2',
+    'retry v3',
+  ],
+  aborted: [
+    ended(aborted),
+    '3.0.0 was stopped before it changed prod: Aborted by sam.',
+  ],
+  rolledBack: [
+    { lastSuccess: rolledBackTo2, ...autoRollback('True') },
+    'prod was rolled back to 2.0.0: HTTP 503.',
+    'releaseFixAndResume v2',
+  ],
+  changeIneffective: [
+    {
+      desired: [
+        {
+          stage: 'prod',
+          freight: ['v2'],
+          change: {
+            ...change,
+            replaced: [],
+            ineffective: { tag: '1.0.0', freight: 'v2' },
+          },
+        },
+      ],
+    },
+    'prod still has 2.0.0: Sam changed the tag of prod to 1.0.0 (commit 4e1c0aa7), but the digest still selects 2.0.0.',
+    'rollBack v1',
+    'restore v2',
+  ],
+  changedOutside: [
+    reverted,
+    'prod no longer matches 2.0.0: Sam changed prod to 1.0.0 outside Promotions (commit 4e1c0aa7).',
+    'keep v1',
+    'restore v2',
+  ],
+  drifted: [
+    { targets: [{ name: 'eu', state: { drift: true, revision: '9.0.0' } }] },
+    'prod has drifted from 2.0.0: eu reports 9.0.0.',
+    'restore v2',
+  ],
+  aborting: [
+    { promotion: { ...promotion, abortRequestedBy: 'user:default/ada' } },
+    'The promotion of 3.0.0 to prod is being aborted.',
+    'wait v3',
+  ],
+  promoting: [{ promotion }, '3.0.0 is being promoted to prod.', 'wait v3'],
+  rollingBack: [
+    { promotion: rollback },
+    'prod is rolling back to 1.0.0.',
+    'waitForRollback v1',
+  ],
+  waitingForMerge: [
+    { promotion, ...pullRequest() },
+    '3.0.0 enters prod when its pull request is merged.',
+    'merge v3',
+  ],
+  mergeConflict: [
+    { promotion, ...pullRequest({ reason: 'Conflict', message: 'Conflict.' }) },
+    'The pull request of 3.0.0 for prod cannot be merged: Conflict.',
+    'resolveConflict v3',
+    'abort v3',
+  ],
+  deploying: [run(deploying), '2.0.0 is deploying to prod.', 'wait v2'],
+  verifying: [
+    run({ state: 'Progressing', verification: 'Progressing' }),
+    '2.0.0 is being verified in prod.',
+    'wait v2',
+  ],
+  finishing: [
+    run({ state: 'Progressing', promotionTasks: 'Progressing' }),
+    '2.0.0 is verified in prod, and its tasks are running.',
+    'wait v2',
+  ],
+  running: [{ runs: [] }, '2.0.0 is deployed to prod.'],
+  verified: [{}, '2.0.0 is verified in prod.'],
+  notPromoted: [
+    { current: [], runs: [], desired: [{ freight: ['v1'] }] },
+    'Git has a version for prod, but nothing was promoted yet.',
+  ],
+  empty: [
+    { current: [], runs: [] },
+    'No version has been promoted to prod yet.',
+  ],
+  passesOn: [
+    { controlFlow: true },
+    'Versions pass through prod when its requirements are met.',
+  ],
+  syncWindow: [
+    { promotion, waitingSteps: [{ waitingFor: 'window' }] },
+    'The release of 3.0.0 in prod is waiting for a sync window.',
+    'waitForWindow v3',
+  ],
+  waiting: [
+    { promotion, waitingSteps: [{ waitingFor: 'time', message: 'Until 9.' }] },
+    'The release of 3.0.0 in prod is waiting: Until 9.',
+    'wait v3',
+  ],
+  rollbackRequested: [
+    { queue: [{ ...rollback, startedAt: undefined }] },
+    'The rollback of prod to 1.0.0 is waiting.',
+    'waitForRollback v1',
+  ],
+  needsApproval: [
+    { queue: [request], awaitingApproval: ['v3'] },
+    '3.0.0 needs approval for prod.',
+    'approve v3',
+  ],
+  queued: [
+    { queue: [request] },
+    '3.0.0 is queued for prod.',
+    'waitForPromotion v3',
+  ],
+  setup: [
+    { suggestion: { ...ready.suggestion, setupWarning: 'No grant.' } },
+    'The setup of prod is incomplete: No grant.',
+    'fixSetup',
+  ],
+  paused: [
+    { holds: [{ origin: 'app', by: 'user:default/ada', reason: 'Fair.' }] },
+    'Automation is paused in prod: It was paused by ada (Fair). Users with the permission promotions.hold.manage can resume it.',
+    'resume',
+  ],
+  manual: [
+    { ...ready, autoPromotion: { enabled: true, manualReason: 'Major.' } },
+    'No policy promotes 3.0.0 to prod: Major.',
+    'promote v3',
+  ],
+  allPaused: [
+    { automationPaused: true },
+    'All automation is paused.',
+    'resumeAll',
+  ],
+  originFailing: [
+    origin({ failed: true }),
+    'No new version can arrive from app: No tags.',
+    'fixOrigin',
+  ],
+  originWaiting: [
+    origin({ waiting: true }),
+    'No new version can arrive from app: No tags.',
+    'publish',
+  ],
+};
+
+const findings = (facts: object, minute = 61) =>
+  stageFindings(prod(facts), new Date(at(minute)));
+const kinds = (facts: object, minute?: number) =>
+  findings(facts, minute).map(it => `${it.detailOf ? '>' : ''}${it.kind}`);
+const actionsOf = (facts: object, kind?: string) =>
+  findings(facts)
+    .find(it => it.kind === (kind ?? it.kind))
+    ?.actions.map(it => `${it.kind} ${it.freight}`.trim());
+
+describe.each(Object.entries(CASES))('%s', (kind, [facts, text, ...all]) => {
+  it('has its summary and its actions', () => {
+    expect(findings(facts).find(it => it.kind === kind)?.summary).toBe(text);
+    expect(actionsOf(facts, kind)).toEqual(all);
+  });
+
+  it('has the same actions during a freeze', () => {
+    const frozen = { ...prod(facts).rollback, verdict: 'Blocked' };
+    expect(actionsOf({ ...facts, rollback: frozen }, kind)).toEqual(all);
+  });
+});
+
+describe('the released state', () => {
+  it.each(STAGE_STATUSES)('%s follows from the finding of its name', state => {
+    expect(FINDING_KINDS).toContain(state);
+    expect(stageState(findings(CASES[state][0]))[0]).toBe(state);
+  });
+
+  it.each<[StageKind, object]>([
+    ['notReady', { state: 'unhealthy', situation: 'notReady' }],
+    ['healthUnknown', { state: 'running', situation: 'healthUnknown' }],
+    ['waitingForMerge', { state: 'promoting', situation: 'waitingForMerge' }],
+    ['stalled', { state: 'deploying', situation: 'stalled' }],
+    ['changedOutside', { state: 'drifted', situation: 'changedOutside' }],
+    ['notHealthyYet', { state: 'deploying', unhealthy: true }],
+    ['verified', { state: 'verified', situation: undefined }],
+  ])('of %s is in the matrix', (kind, fields) => {
+    expect(matrixFields(findings(CASES[kind][0]))).toMatchObject(fields);
+  });
+});
+
+describe('health', () => {
+  it.each(['notReady', 'noResponse'])(
+    '%s is orange at once, and needs the owners after five minutes',
+    kind => {
+      const since = at(60);
+      expect(findings(down(kind), 64)).toMatchObject([
+        { kind, tone: 'warning', needs: 'nobody', since },
+      ]);
+      expect(findings(down(kind), 65)).toMatchObject([
+        { kind, tone: 'danger', needs: 'owners', since },
+      ]);
+    },
+  );
+
+  it('waits for a longer grace period', () => {
+    const facts = { ...down('notReady'), gracePeriod: 10 * 60_000 };
+    expect(findings(facts, 69)[0].needs).toBe('nobody');
+    expect(findings(facts, 70)[0].needs).toBe('owners');
+  });
+
+  it('ignores pods that start during a rollout, until its deadline', () => {
+    const facts = { ...run(deploying), ...down('notReady') };
+    expect(kinds(facts, 74)).toEqual(['deploying']);
+    expect(kinds(facts, 75)).toEqual(['notReady', 'deploying']);
+  });
+
+  it('does not let a rollout hide an outage that began before it', () => {
+    const later = { promotion: { ...promotion, startedAt: at(61) } };
+    expect(kinds({ ...down('notReady'), ...later }, 62)).toEqual([
+      'notReady',
+      'promoting',
+    ]);
+  });
+
+  it('belongs to the target, whichever version it runs', () => {
+    const other = health({ ...UNHEALTHY, freight: 'v1' });
+    expect(kinds({ ...reverted, ...other })).toEqual([
+      'unhealthy',
+      'changedOutside',
+    ]);
+    const otherRevision = (state: string) =>
+      kinds({ ...reverted, ...down(state, { reason: 'OtherRevision' }) });
+    expect(otherRevision('unhealthy')).toEqual(['unhealthy', 'changedOutside']);
+    expect(otherRevision('healthy')).toEqual(['changedOutside']);
+  });
+
+  it('is not green if the source has never been healthy, or never reported', () => {
+    const never = down('noResponse', { healthyUntil: undefined });
+    expect(findings(never, 600)).toMatchObject([
+      { needs: 'nobody', summary: expect.stringContaining('never been') },
+    ]);
+    expect(findings({ healthy: ['Healthy'] })).toMatchObject([
+      { kind: 'healthUnknown', summary: expect.stringContaining('never') },
+    ]);
+  });
+
+  it('is unknown once a report has expired', () => {
+    const reported = health({ status: 'True', expiresAt: at(62) });
+    expect(kinds(reported, 61)).toEqual(['verified']);
+    expect(kinds(reported, 62)).toEqual(['healthUnknown']);
+  });
+
+  it('leaves the outage of a cluster to the administrators', () => {
+    expect(findings(CASES.outage[0], 600)).toMatchObject([
+      { kind: 'outage', needs: 'administrators' },
+      { kind: 'healthUnknown', needs: 'nobody', detailOf: 'outage' },
+    ]);
+  });
+});
+
+describe('two things at once', () => {
+  it.each<[StageKind, StageKind, string[]]>([
+    ['unhealthy', 'promotionFailed', ['unhealthy', 'promotionFailed']],
+    ['unhealthy', 'verificationFailed', ['unhealthy', 'verificationFailed']],
+    ['unhealthy', 'waitingForMerge', ['unhealthy', 'waitingForMerge', '>promoting']],
+    ['changedOutside', 'mergeConflict', ['mergeConflict', '>promoting', 'changedOutside']],
+    ['changedOutside', 'drifted', ['changedOutside', '>drifted']],
+    ['deployFailed', 'promoting', ['deployFailed', 'promoting']],
+    ['paused', 'originFailing', ['originFailing', 'verified', 'paused']],
+  ])('%s and %s', (a, b, expected) => {
+    expect(kinds({ ...CASES[a][0], ...CASES[b][0] })).toEqual(expected);
+  });
+
+  it('keeps the failed run of another origin', () => {
+    const [own] = run({}).runs;
+    const other = { id: 'r1', promotionId: 'p1', freight: 'v1' };
+    const failure = { ...own, ...other, state: 'Failed', deploy: 'Failed' };
+    expect(findings({ runs: [own, failure] })).toMatchObject([
+      { kind: 'deployFailed', freight: ['v1'] },
+    ]);
+  });
+
+  it('keeps a partial promotion after a later one has failed early', () => {
+    const later = ended({ ...failed, id: 'p4', freight: ['v1'] });
+    expect(kinds({ ...partway(failed), ...later })).toEqual([
+      'failedPartway',
+      'promotionFailed',
+      'verified',
+    ]);
+  });
+
+  it('names only the versions that an outside change has replaced', () => {
+    const config = { origin: 'config', freight: 'v3', since: at(10) };
+    const current = [...prod({}).current, config];
+    expect(findings({ ...reverted, current })[0].title).toBe(
+      'prod no longer matches 2.0.0.',
+    );
+  });
+});
+
+describe('advice follows the cause', () => {
+  const because = (diagnosis: object) => health({ ...UNHEALTHY, diagnosis });
+
+  it("names a person's commit, and does not offer a rollback", () => {
+    const [{ actions }] = findings(because({ commits: ['4e1c0aa7d00d'] }));
+    expect(actions.map(({ text }) => text)).toEqual([
+      'Revert commit 4e1c0aa7, which no promotion made.',
+    ]);
+  });
+
+  it('promotes again what was deleted', () => {
+    expect(actionsOf(because({ missing: true }))).toEqual(['redeploy v2']);
+  });
+
+  it('does not suspect a version that has run for days', () => {
+    const late = health({ ...UNHEALTHY, downSince: at(3000) });
+    expect(actionsOf(late)).toEqual(['investigate v2', 'rollBack v1']);
+  });
+
+  it('rolls a partial promotion back if the target has become unhealthy', () => {
+    const facts = { ...partway(failed), ...unhealthy };
+    expect(actionsOf(facts)?.[0]).toBe('rollBack v2');
+    expect(actionsOf(facts, 'failedPartway')?.[0]).toBe('rollBack v2');
+  });
+
+  it('restores the version if a change by hand has broken the stage', () => {
+    expect(actionsOf({ ...reverted, ...unhealthy })).toEqual(['restore v2']);
+  });
+
+  it('merges the pull request of a rollback', () => {
+    const facts = { ...unhealthy, promotion: rollback, ...pullRequest() };
+    expect(findings(facts)[0]).toMatchObject({
+      kind: 'unhealthy',
+      actions: [{ text: `Review and merge ${PULL_REQUEST}` }],
+    });
+  });
+
+  it('does not offer a rollback that is already requested', () => {
+    const facts = { ...unhealthy, ...CASES.rollbackRequested[0] };
+    expect(actionsOf(facts)).toEqual(['waitForRollback v1']);
+  });
+
+  it('says "rolling back" until the target runs the earlier version', () => {
+    const facts = CASES.rolledBack[0];
+    expect(kinds({ ...facts, ...run(deploying) })).toEqual(['rollingBack']);
+    expect(kinds(facts)).toEqual(['rolledBack', 'verified']);
+  });
+});
