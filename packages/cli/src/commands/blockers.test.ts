@@ -37,7 +37,8 @@ describe('status and why', () => {
     });
     await cli.run('create-version auto --artifact app=1.0.0');
 
-    const pause = /Automation is paused in dev by \S+ \(Load test\)\. You can/;
+    const pause =
+      /Automation is paused in dev: \S+ paused it \(Load test\)\. Users with/;
     for (const line of ['status auto', 'why auto dev', 'why auto']) {
       expect((await cli.run(line)).stdout).toMatch(pause);
     }
@@ -57,7 +58,7 @@ describe('status and why', () => {
     );
 
     const status = await printed('status expired', 'No new version can arrive');
-    expect(status.match(/No new version can arrive.*401/g)).toHaveLength(1);
+    expect(status.match(/^dev .*No new version can arrive.*401/gm)).toHaveLength(1);
     for (const line of ['why expired', 'why expired staging']) {
       expect((await cli.run(line)).stdout).toMatch(/can arrive.*401/);
     }

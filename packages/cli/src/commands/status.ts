@@ -118,18 +118,21 @@ function isAtRest({ tone }: Finding): boolean {
 
 /** Lists the findings and open requirements that the table does not give. */
 function otherFindings(stages: StageSummary[]): string[] {
-  const lines = stages.flatMap(({ name, findings, explanation }) =>
-    [
-      ...findings
-        .slice(1)
+  const lines = stages.flatMap(({ name, findings, explanation }) => {
+    const [first, ...others] = findings;
+    const { status, causes } = explanation;
+    const isInTable = isAtRest(first) && status !== 'Released';
+    const shown = isInTable ? causes.at(0) : undefined;
+    return [
+      ...others
         .filter(it => it.tone !== 'success' && it.kind !== 'allPaused')
+        .filter(it => shown?.stage !== name || shown.finding !== it.kind)
         .map(findingText),
-      ...explanation.causes
-        .slice(isAtRest(findings[0]) ? 1 : 0)
-        .filter(({ requirement }) => requirement)
+      ...causes
+        .filter(cause => cause.requirement && cause !== shown)
         .map(({ summary, action }) => `${summary} ${action}`),
-    ].map(text => `  ${name}: ${text}`),
-  );
+    ].map(text => `  ${name}: ${text}`);
+  });
   return lines.length > 0 ? ['', 'Also:', ...lines] : [];
 }
 

@@ -77,7 +77,7 @@ const EXPLANATIONS: Explanation[] = [
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['outage'],
-    explains: ['healthUnknown'],
+    explains: ['healthUnknown', 'originFailing'],
     when: (outage, { cause }) => cause.system === outage.cause.system,
   },
   {

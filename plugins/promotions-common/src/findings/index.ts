@@ -1,3 +1,4 @@
+export { MIN_ALERT_DELAY_MS } from './checks/health';
 export { mentionedFreight } from './namesInStage';
 export { wayBack } from './possibleActions';
 export * from './released';

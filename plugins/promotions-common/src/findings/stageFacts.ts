@@ -6,6 +6,7 @@ import {
   isRunOf,
 } from '../execution/lifecycle';
 import { comparePending } from '../execution/steps/queueOrder';
+import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
   Condition,
@@ -60,6 +61,8 @@ export interface StageFacts {
   holds: Hold[];
   originNotes: OriginNote[];
   automationPaused?: boolean;
+  /** Whether its policy overwrites changes made outside Promotions. */
+  overwritesChanges?: boolean;
   /** In milliseconds. */
   gracePeriod?: number;
   progressDeadline?: number;
@@ -89,6 +92,7 @@ export type FactSource = VersionRecords &
       | 'tasks'
       | 'activeSteps'
       | 'originNotes'
+      | 'autoPromotion'
       | 'autoRollback'
       | 'releaseDefaults'
       | 'pausedSince'
@@ -155,6 +159,8 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
     automationPaused: source.pausedSince !== undefined,
+    overwritesChanges: own(source.autoPromotion ?? {}, name)
+      ?.overwriteOutsideChanges,
     gracePeriod: healthGracePeriod(source, stage),
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,

@@ -20,7 +20,14 @@ const partway = (changes: object) => {
 };
 const failedTask = (title: string) => ({
   tasks: [
-    { ...failed, state: 'Failed', title, blocking: true, round: 1, runId: 'r2' },
+    {
+      ...failed,
+      state: 'Failed',
+      title,
+      blocking: true,
+      round: 1,
+      runId: 'r2',
+    },
   ],
 });
 const deploying = { state: 'Progressing', deploy: 'Progressing' };
@@ -316,7 +323,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   paused: [
     { holds: [{ origin: 'app', by: 'user:default/ada', reason: 'Fair.' }] },
-    'Automation is paused in prod: It was paused by ada (Fair). Users with the permission promotions.hold.manage can resume it.',
+    'Automation is paused in prod: ada paused it (Fair). Users with the permission promotions.hold.manage can resume it.',
     'resume',
   ],
   manual: [
@@ -416,7 +423,8 @@ describe('health', () => {
   });
 
   it('belongs to the target, whichever version it runs', () => {
-    const other = health({ ...UNHEALTHY, freight: 'v1' });
+    const other = health({ ...UNHEALTHY, freight: 'v1', observedAt: at(60) });
+    expect(kinds(other)).toEqual(['healthUnknown']);
     expect(kinds({ ...reverted, ...other })).toEqual([
       'unhealthy',
       'changedOutside',
@@ -455,8 +463,16 @@ describe('two things at once', () => {
   it.each<[StageKind, StageKind, string[]]>([
     ['unhealthy', 'promotionFailed', ['unhealthy', 'promotionFailed']],
     ['unhealthy', 'verificationFailed', ['unhealthy', 'verificationFailed']],
-    ['unhealthy', 'waitingForMerge', ['unhealthy', 'waitingForMerge', '>promoting']],
-    ['changedOutside', 'mergeConflict', ['mergeConflict', '>promoting', 'changedOutside']],
+    [
+      'unhealthy',
+      'waitingForMerge',
+      ['unhealthy', 'waitingForMerge', '>promoting'],
+    ],
+    [
+      'changedOutside',
+      'mergeConflict',
+      ['mergeConflict', '>promoting', 'changedOutside'],
+    ],
     ['changedOutside', 'drifted', ['changedOutside', '>drifted']],
     ['deployFailed', 'promoting', ['deployFailed', 'promoting']],
     ['paused', 'originFailing', ['originFailing', 'verified', 'paused']],

@@ -3,13 +3,14 @@ import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows } from '../sql/dialect';
-import { fromJson, fromOptionalJson } from '../sql/rows';
+import { fromJson } from '../sql/rows';
 import { toCurrent } from '../stageRuns/stays';
 import { TABLES } from '../tables';
 import { freight } from '../tables/freight';
 import { IN_FLIGHT, promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { PipelineRow } from '../tables/pipelines';
+import { readOriginNotes } from './originNotes';
 
 /** The pipeline data that a fleet row is built from. */
 export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
@@ -77,12 +78,19 @@ export async function readSources(
       )
       .select(PROMOTION_COLUMNS),
   );
+  const documents = new Map(
+    rows.flatMap(({ id, document }) =>
+      document ? [[id, fromJson<Pipeline>(document)] as const] : [],
+    ),
+  );
+  const originNotes = await readOriginNotes(tx, documents);
   const sources = rows.map(({ id, ...row }) => ({
     id,
     entityRef: row.entity_ref,
     revision: row.revision,
     state: row.state,
-    pipeline: fromOptionalJson<Pipeline>(row.document),
+    pipeline: documents.get(id),
+    originNotes: originNotes.get(id),
     entity: fromJson<Partial<Entity>>(row.entity),
     current: toCurrent(stays(id)),
     conditions: TABLES.conditions.fromRows(conditions(id)),

@@ -1,4 +1,7 @@
-import { findingsOf, stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  stageState,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -87,7 +90,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     await dev.health('dev', 'False', '1.0.0');
     await dev.wait(600);
     expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0']);
-    expect(stageState(findingsOf(await dev.board('dev')))[0]).toBe('verified');
+    expect(findingsOf(await dev.board('dev'))[0].kind).toBe('healthUnknown');
   });
 
   it('is inconclusive while the target runs another version', async () => {

@@ -260,11 +260,11 @@ describeEachDatabase('a set of freight', databases => {
       expect(titles().sort()).toEqual([
         'An automatic rollback of dev to app 2 and chart 2 started.',
         'The promotion of app 2 and chart 2 to dev succeeded.',
-        'The rollback of dev to app 2 and chart 2 failed.',
         'app 1 and chart 1 failed to deploy to dev.',
         'app 3 and chart 3 failed to deploy to dev.',
         'dev could not be rolled back from app 1 and chart 1.',
         'dev could not be rolled back from app 3 and chart 3.',
+        'dev was not rolled back to app 2 and chart 2.',
       ]);
     } finally {
       await recorder.stop();
@@ -285,7 +285,10 @@ describeEachDatabase('a set of freight', databases => {
       now,
     );
     const failureEntries = async () => {
-      const entries = await setup.knex('outbox').whereNotNull('entry').pluck('entry');
+      const entries = await setup
+        .knex('outbox')
+        .whereNotNull('entry')
+        .pluck('entry');
       return entries
         .map(entry => JSON.parse(entry))
         .filter(entry => notificationKind(entry) === 'stage-failed');

@@ -7,6 +7,7 @@ import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
+import { sendToAll } from './sendToAll';
 import { OutboxMessage } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
@@ -71,17 +72,10 @@ export class Notifier {
     const context =
       remaining.some(({ follows }) => follows) &&
       (await placeOf(pipelineId, entry.stage));
-    const sending = remaining
-      .filter(
-        audience => !audience.follows || (context && audience.follows(context)),
-      )
-      .map(async audience => {
-        await audience.send(message);
-        reached.add(audience.id);
-      });
-    // Wait until `reached` is complete before throwing the first failure.
-    await Promise.allSettled(sending);
-    await Promise.all(sending);
+    const following = remaining.filter(
+      audience => !audience.follows || (context && audience.follows(context)),
+    );
+    await sendToAll(following, message, reached);
   }
 
   async #loadSubject(

@@ -72,7 +72,7 @@ describeEachDatabase('trouble in a stage', databases => {
         recipients: { entityRef: OWNERS },
         payload: {
           title: 'podinfo: dev is unhealthy.',
-          description: 'HTTP 503. Promote a working version, or roll back.',
+          description: 'HTTP 503. Roll back dev to 1.0.0.',
         },
       },
     ]);
@@ -108,8 +108,7 @@ describeEachDatabase('trouble in a stage', databases => {
         recipients: { entityRef: OWNERS },
         payload: {
           title: 'podinfo: dev has drifted from 2.0.0.',
-          description:
-            'dev reports 9.9.9. Roll back dev if that was intended, or promote 2.0.0 again.',
+          description: 'dev reports 9.9.9. Promote 2.0.0 to dev to restore it.',
         },
       },
     ]);

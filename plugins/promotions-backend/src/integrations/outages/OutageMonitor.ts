@@ -1,3 +1,4 @@
+import { MIN_ALERT_DELAY_MS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutageFact } from '../../database/outages/outages';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { groupBy } from '../../lib/groupBy';
@@ -5,8 +6,6 @@ import { ownersOf } from '../../permissions/resources';
 import { Audience } from '../notifications/Audience';
 import { placeOf } from '../notifications/placeOf';
 import { OUTAGE_KIND, outageNotification } from './outageNotification';
-
-const GRACE_PERIOD_MS = 5 * 60_000;
 
 /** Turns the stored facts about a shared system into one notification per outage. */
 export class OutageMonitor {
@@ -32,7 +31,7 @@ export class OutageMonitor {
       const cause = facts.find(
         ({ since, confirmedAt = now.getTime() }) =>
           confirmedAt - Math.max(since, seenAt, this.#startedAt) >=
-          GRACE_PERIOD_MS,
+          MIN_ALERT_DELAY_MS,
       );
       if (cause) {
         await this.#notify([cause, ...facts.filter(it => it !== cause)], now);

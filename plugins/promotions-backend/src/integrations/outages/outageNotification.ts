@@ -1,5 +1,8 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
+  ACTIONS,
+  fillIn,
+  FINDINGS,
   sentence,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -9,14 +12,6 @@ import { NotificationKind } from '../notifications/kinds';
 import { stageLink } from '../notifications/links';
 
 export const OUTAGE_KIND: NotificationKind = 'stage-unhealthy';
-
-function outageText(system: string) {
-  return {
-    title: `${system} cannot be read.`,
-    action:
-      'Check the connection and the credentials. Promotions keeps retrying.',
-  };
-}
 
 /**
  * @param facts - all about one system; the first one supplies the cause
@@ -28,7 +23,7 @@ export function outageNotification(
   recipients: string[],
 ): NotificationSendOptions {
   const [{ system, message, stage }] = facts;
-  const { title, action } = outageText(system);
+  const title = sentence(fillIn(FINDINGS.outage.sentence, { system }));
   const stages = facts.flatMap(it =>
     it.stage ? `${it.pipelineId}/${it.stage}` : [],
   );
@@ -41,9 +36,9 @@ export function outageNotification(
     stages.length < facts.length
       ? components
       : `${count(stages, 'stage')} of ${components}`;
-  const description = `${sentence(
-    message,
-  )} This affects ${affected}. ${action}`;
+  const description = `${sentence(message)} This affects ${affected}. ${
+    ACTIONS.fixOutage
+  }`;
   return {
     recipients: { type: 'entity', entityRef: recipients },
     payload: {

@@ -59,8 +59,7 @@ describeSqlite('changes in the cluster', databases => {
     const released = await promote('1.1.0');
     const syncedAt = clock.now.toISOString();
     const place = { stage: 'dev', target: 'dev' };
-    const status = async () =>
-findingsOf((await boardStages(test))[0])[0];
+    const status = async () => findingsOf((await boardStages(test))[0])[0];
     return {
       ...test,
       promote,
@@ -103,7 +102,7 @@ findingsOf((await boardStages(test))[0])[0];
           await engine.acceptEvent({ ...event, ...selected }, CLUSTER);
           await engine.reconcile(id);
         }
-        return (await status()).sentence;
+        return (await status()).summary;
       },
     };
   }
@@ -218,7 +217,7 @@ findingsOf((await boardStages(test))[0])[0];
     for (const facts of reports) {
       await see(facts);
     }
-    expect((await status()).sentence).toEqual(expected);
+    expect((await status()).summary).toEqual(expected);
     expect((await mark())?.by).toBe(
       expected === UNDONE ? 'target:dev' : undefined,
     );
@@ -248,11 +247,14 @@ findingsOf((await boardStages(test))[0])[0];
   );
 
   it('marks a version that is undone after its deployment has failed', async () => {
-    const { see, mark } = await setUp();
+    const test = await setUp();
+    const { see, mark } = test;
     await see({ health: 'Degraded', reconciledAt: '2026-01-10T13:00:00Z' });
-    expect(await see({ ...changed(), images: [OLD] })).toMatch(
-      /failed to deploy.*Running 1.0.0, expected 1.1.0/,
-    );
+    await see({ ...changed(), images: [OLD] });
+    expect(findingsOf((await boardStages(test))[0])).toMatchObject([
+      { kind: 'deployFailed' },
+      { summary: UNDONE, detailOf: 'deployFailed' },
+    ]);
     expect(await mark()).toBeDefined();
   });
 
@@ -265,7 +267,7 @@ findingsOf((await boardStages(test))[0])[0];
       'restore',
     ]);
     await promote('1.2.0');
-    expect((await status()).name).toBe('deploying');
+    expect((await status()).kind).toBe('deploying');
     expect(await mark()).toBeDefined();
   });
 
@@ -274,7 +276,7 @@ findingsOf((await boardStages(test))[0])[0];
     await see({});
     await see({ ...changed(), images: [OLD] });
     await promote('1.1.0');
-    expect((await status()).name).toBe('deploying');
+    expect((await status()).kind).toBe('deploying');
     expect(await see({})).toBe(VERIFIED);
     expect(await mark()).toBeUndefined();
     expect((await details((await promotions())[0])).outcome?.state).toBe(
@@ -289,7 +291,7 @@ findingsOf((await boardStages(test))[0])[0];
     await test.engine.createPromotion(test.id, { stage: 'dev', freight }, ADA);
     await test.see({ ...changed(), images: [OLD] });
     await test.finish('dev', 'Failed');
-    expect((await test.status()).sentence).toBe(UNDONE);
+    expect((await test.status()).summary).toBe(UNDONE);
   });
 
   it('ends the mark of a canceled rollback when the version is promoted again', async () => {
@@ -301,7 +303,7 @@ findingsOf((await boardStages(test))[0])[0];
     const stages = await boardStages(test);
     const board = { stages, freight: (await test.snapshot()).freight };
     expect(explainStage({ board, stage: stages[0] }).summary).toBe(
-      'The rollback of dev from 1.1.0 to 1.0.0 did not finish.',
+      'dev was not rolled back to 1.0.0.',
     );
 
     await test.promote('1.1.0');

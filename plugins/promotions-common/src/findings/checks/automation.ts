@@ -16,19 +16,19 @@ export const checkPauses: Check = ({ holds, automationPaused }) => [
 ];
 
 function describeHold(hold: Hold, all: Hold[]): string {
-  const cause = {
-    rollback: 'after a rollback',
-    outsideChange: 'after a change outside Promotions',
-    none: isManualHold(hold)
-      ? `by ${personName(hold.by)}${parenthetical(hold.reason)}`
-      : 'after an automatic rollback',
+  const actor = {
+    rollback: 'a rollback',
+    outsideChange: 'a change outside Promotions',
+    none: isManualHold(hold) ? personName(hold.by) : 'an automatic rollback',
   }[hold.cause ?? hold.after ?? 'none'];
+  const reason =
+    permissionToLift(hold) === 'hold' ? parenthetical(hold.reason) : '';
   const who =
     permissionToLift(hold) === 'promote'
       ? 'who may promote'
       : 'with the permission promotions.hold.manage';
-  const subject = all.length > 1 ? hold.origin : 'It';
-  return `${subject} was paused ${cause}. Users ${who} can resume it`;
+  const subject = all.length > 1 ? hold.origin : 'it';
+  return `${actor} paused ${subject}${reason}. Users ${who} can resume it`;
 }
 
 /** Reports a ready version that the stage's policy passes over. */

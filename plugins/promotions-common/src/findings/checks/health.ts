@@ -1,3 +1,4 @@
+import { mayStillRun } from '../../execution/lifecycle';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { sentence } from '../../lib/sentences';
 import { Condition } from '../../model';
@@ -13,6 +14,11 @@ export const MIN_ALERT_DELAY_MS = 5 * 60_000;
 
 /** Reasons of `Unknown` for states that somebody has chosen. */
 const INTENDED = ['Suspended', 'OtherRevision'];
+
+const LATE_REPORT = {
+  status: 'Unknown',
+  message: 'The last report is about a version that no longer runs',
+};
 
 /** The conditions that have the same health, the longest-lasting first. */
 interface Loss {
@@ -50,6 +56,7 @@ export function healthDueTimes(facts: StageFacts, now: number): number[] {
 function lossesOf(facts: StageFacts, now: number): Loss[] {
   const all = facts.health
     .map(condition => conditionAt(condition, now))
+    .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it))
     .filter(it => facts.current.length > 0 && targetHealth(it) !== 'healthy')
     .sort((a, b) => compareInstants(startOf(a), startOf(b)));
   // An outage has its own audience, so it must not hide another cause.
@@ -76,6 +83,18 @@ function lossesOf(facts: StageFacts, now: number): Loss[] {
       dueAt: delay === undefined ? undefined : toMillis(since) + delay,
     };
   });
+}
+
+/** Whether it was reported about a version that had already left the stage. */
+function isLate(facts: StageFacts, { freight, observedAt }: Condition) {
+  const { current, promotion, lastInterrupted, desired, targets } = facts;
+  const present = [promotion, lastInterrupted, ...current, ...desired];
+  return (
+    freight !== undefined &&
+    current.every(({ since }) => since < observedAt) &&
+    !present.flatMap(it => it?.freight).includes(freight) &&
+    !targets.some(({ state }) => state && mayStillRun(state, freight))
+  );
 }
 
 function startOf(condition: Condition): string {
@@ -148,12 +167,13 @@ function findingOf(
   return draft(kind, {
     ...about,
     tone: isDue && health !== 'unknown' ? 'danger' : 'warning',
-    ...(!wasHealthy && {
-      cause: {
-        ...about.cause,
-        message: `${sentence(message)} It has never been healthy.`,
-      },
-    }),
+    ...(!wasHealthy &&
+      message && {
+        cause: {
+          ...about.cause,
+          message: `${sentence(message)} It has never been healthy.`,
+        },
+      }),
   });
 }
 
@@ -172,7 +192,10 @@ function causeOf(conditions: Condition[], facts?: StageFacts): Draft['cause'] {
   const text = message ?? reason ?? `${type} is ${status}`;
   const isNamed = target !== undefined && (facts?.targets.length ?? 0) > 1;
   return {
-    message: isNamed ? `${target}: ${text}` : text,
+    // The finding of the outage has its message.
+    ...(!diagnosis?.outage && {
+      message: isNamed ? `${target}: ${text}` : text,
+    }),
     conditions: conditions.map(it => ({ type: it.type, target: it.target })),
     commits: conditions.find(it => it.diagnosis?.commits)?.diagnosis?.commits,
     system: diagnosis?.outage,

@@ -21,6 +21,7 @@ export const checkGit: Check = facts => {
     ...(value ? [value] : []),
   ];
   const name = held.join(', ') || 'another value';
+  const message = outsideChangeMessage(outside, change, name);
   // The versions of other origins are still there.
   const gone = currentIds(facts).filter(id => change.replaced.includes(id));
   const promoted = gone.length > 0 ? gone : currentIds(facts);
@@ -29,7 +30,9 @@ export const checkGit: Check = facts => {
       freight: promoted.length > 0 ? promoted : change.replaced,
       since: change.committedAt,
       cause: {
-        message: outsideChangeMessage(outside, change, name),
+        message: facts.overwritesChanges
+          ? `${message} The policy lets the next promotion overwrite it.`
+          : message,
         commits: [change.commit],
       },
       needs: 'owners',

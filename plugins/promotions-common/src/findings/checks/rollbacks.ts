@@ -5,17 +5,22 @@ import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
-export const checkAutoRollback: Check = ({ conditions }) =>
-  conditions
-    .filter(it => isPresentRollback(it) && it.status !== 'True')
-    .map(({ status, freight, message, observedAt }) =>
-      draft(status === 'False' ? 'rollbackRefused' : 'rollbackDue', {
-        freight: freight ? [freight] : [],
-        since: observedAt,
-        cause: { message },
-        needs: status === 'False' ? 'owners' : 'nobody',
-      }),
-    );
+export const checkAutoRollback: Check = ({ conditions }) => {
+  const all = conditions.filter(
+    it => isPresentRollback(it) && it.status !== 'True',
+  );
+  // Each member of a set has a condition with the same message.
+  return [...new Set(all.map(({ message }) => message))].map(message => {
+    const members = all.filter(it => it.message === message);
+    const [{ status, observedAt }] = members;
+    return draft(status === 'False' ? 'rollbackRefused' : 'rollbackDue', {
+      freight: members.flatMap(({ freight }) => freight ?? []),
+      since: observedAt,
+      cause: { message },
+      needs: status === 'False' ? 'owners' : 'nobody',
+    });
+  });
+};
 
 /** Reports that the stage runs the version that it was rolled back to. */
 export const checkRolledBack: Check = facts => {

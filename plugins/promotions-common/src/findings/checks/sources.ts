@@ -28,12 +28,12 @@ export const checkOutages: Check = (facts, now) => {
 /** Reports origins from which no version arrives, in the stages that take them first. */
 export const checkOrigins: Check = (facts, now) =>
   directNotes(facts)
-    .filter(({ failed, waiting, outage }) => (failed && !outage) || waiting)
-    .map(({ origin, message, failed, since }) =>
+    .filter(({ failed, waiting }) => failed || waiting)
+    .map(({ origin, message, failed, since, outage: system }) =>
       draft(failed ? 'originFailing' : 'originWaiting', {
         since,
-        cause: { origin, message },
-        needs: failed && isDue(since, now) ? 'owners' : 'nobody',
+        cause: system ? { origin, system } : { origin, message },
+        needs: failed && !system && isDue(since, now) ? 'owners' : 'nobody',
       }),
     );
 

@@ -16,7 +16,13 @@ const freight = [2, 1].map(
 
 /** A partial stage, with the fields that the explanation reads. */
 function stage(name: string, more: object = {}) {
-  const empty = { current: [], conditions: [], queue: [], holds: [], tasks: [] };
+  const empty = {
+    current: [],
+    conditions: [],
+    queue: [],
+    holds: [],
+    tasks: [],
+  };
   return {
     name,
     requests: [],
@@ -39,7 +45,14 @@ const eligible = suggests('Eligible');
 const current = { current: [{ origin: 'app', freight: 'v2', since: AT }] };
 const unhealthy = {
   ...current,
-  conditions: [{ type: 'Healthy', status: 'False', message: 'HTTP 503', lastTransitionAt: AT }],
+  conditions: [
+    {
+      type: 'Healthy',
+      status: 'False',
+      message: 'HTTP 503',
+      lastTransitionAt: AT,
+    },
+  ],
 };
 const reporting = (state: object) => ({
   ...current,
@@ -112,7 +125,12 @@ describe('explainStage', () => {
   });
 
   it('describes a failed deployment as the card does', () => {
-    const run = { freight: 'v2', state: 'Failed', deploy: 'Failed', finishedAt: AT };
+    const run = {
+      freight: 'v2',
+      state: 'Failed',
+      deploy: 'Failed',
+      finishedAt: AT,
+    };
     expect(explain({ ...eligible, ...unhealthy, run }).summary).toBe(
       '2.0.0 failed to deploy to prod.',
     );
@@ -214,6 +232,7 @@ describe('explainStage', () => {
 
   it('mentions that the promotion of the version was aborted', () => {
     const lastPromotion = {
+      id: 'p2',
       freight: ['v2'],
       phase: 'Aborted',
       startedAt: AT,
@@ -227,6 +246,7 @@ describe('explainStage', () => {
 
   it('advises the rollback after a promotion was aborted partway, as the card does', () => {
     const lastPromotion = {
+      id: 'p2',
       freight: ['v2'],
       phase: 'Aborted',
       startedAt: AT,
@@ -240,7 +260,12 @@ describe('explainStage', () => {
   });
 
   it('suspects an override if the promoted version has never run', () => {
-    const state = { phase: 'Succeeded', freight: 'v1', expected: 'v2', receivedAt: AT };
+    const state = {
+      phase: 'Succeeded',
+      freight: 'v1',
+      expected: 'v2',
+      receivedAt: AT,
+    };
     const run = { freight: 'v2', state: 'Progressing', deploy: 'Progressing' };
     const drifted = { ...eligible, ...reporting(state) };
 

@@ -181,7 +181,7 @@ function explainVersion(subject: Subject): Outcome {
   }
   if (hasEntered) {
     const verb = stage.controlFlow ? 'has passed' : 'is released in';
-    const note = findingsOf(stage, board).find(it => it.kind === 'verified');
+    const note = findingsOf(stage, board).find(it => it.tone === 'success');
     const text = `${version} ${verb} ${stage.name}`;
     const summary = withCause(text, note?.cause.message);
     return { status: 'Released', summary, causes: [] };
@@ -276,8 +276,12 @@ function otherCauses(
     .flatMap(
       ({ origin }) =>
         board.stages
-          .flatMap(it => findingsOf(it, board))
-          .find(it => it.kind !== 'paused' && it.cause.origin === origin) ?? [],
+          .map(it =>
+            findingsOf(it, board).filter(
+              ({ kind, cause }) => kind !== 'paused' && cause.origin === origin,
+            ),
+          )
+          .find(found => found.length > 0) ?? [],
     );
   return [
     ...upstream,

@@ -42,10 +42,20 @@ const suggests = (freight: string, ...requirements: Requirement[]) => ({
   suggestion: { freight, requirements } as Decision,
 });
 
-const health = { type: 'Healthy', status: 'False', message: 'HTTP 503', lastTransitionAt: AT };
+const health = {
+  type: 'Healthy',
+  status: 'False',
+  message: 'HTTP 503',
+  lastTransitionAt: AT,
+};
 const deploying = {
   current: [{ freight: 'v2', since: AT }],
-  run: { freight: 'v2', startedAt: AT, state: 'Progressing', message: 'Deploying.' },
+  run: {
+    freight: 'v2',
+    startedAt: AT,
+    state: 'Progressing',
+    message: 'Deploying.',
+  },
 };
 const unhealthy = { ...deploying, conditions: [health as Condition] };
 const failure = (what: string) => ({
@@ -97,7 +107,10 @@ describe('rootCauses', () => {
       },
       'blocked | qa | Soak.',
     ],
-    [{ holds: [{ origin: 'app', by: 'policy:safe' }] }, 'paused | qa | It was paused after an automatic rollback. Users who may promote can resume it'],
+    [
+      { holds: [{ origin: 'app', by: 'policy:safe' }] },
+      'paused | qa | an automatic rollback paused it. Users who may promote can resume it',
+    ],
     [suggests('v2'), 'notPromoted | qa'],
     [suggests('v1', approval), 'notPromoted | qa'],
     [

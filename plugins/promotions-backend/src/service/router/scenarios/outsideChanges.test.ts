@@ -66,9 +66,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       {
         recipients: { entityRef: ['component:default/podinfo'] },
         payload: {
-          title: 'podinfo: dev was changed outside Promotions.',
+          title: 'podinfo: dev no longer matches 1.0.0.',
           description: expect.stringContaining(
-            `${CHANGE} Automation is paused.`,
+            `${CHANGE} Automation is paused in dev`,
           ),
         },
       },
@@ -117,15 +117,15 @@ describeEachDatabase('a change outside Promotions', databases => {
       promotion: { freight: [next.id] },
     });
     const [{ payload }] = await notifications();
-    expect(payload.description).toContain('Automation is not paused');
+    expect(payload.description).toContain('the next promotion overwrite it');
   });
 
-  it('is reported once for all targets, and pauses automatic rollback', async () => {
+  it('is reported once for all targets', async () => {
     const { change, notifications } = await setUp({ autoRollback: true });
     await change('eu');
     await change('us');
     const [first, ...others] = await notifications();
-    expect(first.payload.description).toContain('Automation is paused');
+    expect(first.payload.description).toContain('Sam changed dev/eu');
     expect(others).toEqual([]);
   });
 
