@@ -16,6 +16,7 @@ export {
   unhealthyResources,
 } from './controllers/argocdResources';
 export * from './controllers/argocdState';
+export { condenseError } from './controllers/condenseError';
 export {
   fluxAliases,
   type FluxReading,

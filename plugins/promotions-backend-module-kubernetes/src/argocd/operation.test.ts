@@ -1,4 +1,8 @@
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import {
+  argoCdFacts,
+  argoCdState,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import assert from 'node:assert';
 import { Application, REFRESH } from './application';
 import { SyncContext } from './context';
@@ -39,10 +43,11 @@ function step(config: Partial<SyncContext['config']> = {}, more = {}) {
 }
 
 const syncs = (sync: object) => ({ patch: { operation: { sync } } });
-const fails = (text: string) => ({
-  status: 'Failed',
-  message: expect.stringContaining(text),
-});
+const fails = (text: string) =>
+  expect.objectContaining({
+    status: 'Failed',
+    message: expect.stringContaining(text),
+  });
 const own = {
   initiatedBy: { username: `promotions/${step().idempotencyKey}` },
 };
@@ -258,16 +263,6 @@ describe('the promoted revision', () => {
       missing,
     ],
     [
-      'has pinned the source to a tag',
-      app({ source: { ...source, targetRevision: 'v1.2.0' } }, at(OLD)),
-      syncs({}),
-    ],
-    [
-      'has pinned the source to a commit',
-      app({ source: { ...source, targetRevision: OLD } }, at(OLD)),
-      syncs({}),
-    ],
-    [
       'is for another repository',
       app({ source: { repoURL: 'https://git.example.com/other' } }, at(OLD)),
       syncs({}),
@@ -364,6 +359,104 @@ describe('the health check', () => {
       revisions: [],
       sources: [{ parameters: { tag: '2' } }],
       reportAs: 'tag=2',
+    });
+  });
+});
+
+describe('a pinned Application', () => {
+  const next = (pinned: object, config = {}) =>
+    nextAction(
+      app({ source: { ...source, ...pinned } }, at(OLD)),
+      step(config, {
+        ...pushed,
+        alias: 'sync',
+        stage: { promotion: { steps: [{ id: 'sync', uses: 'argocd-sync' }] } },
+        freight: [
+          { artifacts: [{ kind: 'image', repository: 'shop', tag: '2.0.0' }] },
+        ],
+        commitsIn: async ({ commit }: { commit: string }) =>
+          commit === LATER ? [OURS] : [],
+      }),
+      EXHAUSTED,
+    );
+
+  it.each([OLD, 'v1.2.0'])('waits, and names the pin %s', async pin => {
+    expect(await next({ targetRevision: pin })).toEqual({
+      status: 'Running',
+      message: `shop is pinned to ${pin}, so Argo CD cannot sync the promoted commit ${OURS}. Set its targetRevision to main.`,
+      attempt: EXHAUSTED,
+    });
+  });
+
+  it.each([
+    ['is pinned to the version', { targetRevision: 'v2.0.0' }, {}],
+    ['is pinned to a later commit', { targetRevision: LATER }, {}],
+    ['follows a range of tags', { targetRevision: '1.*' }, {}],
+    [
+      'sets the image',
+      { targetRevision: OLD, kustomize: { images: ['shop:2.0.0'] } },
+      {},
+    ],
+    ['is exempt from the check', { targetRevision: OLD }, { revision: false }],
+  ])('is synced if it %s', async (_, pinned, config) => {
+    expect(await next(pinned, config)).toMatchObject(syncs({}));
+  });
+});
+
+describe("Argo CD's reason", () => {
+  const rejected = (dump: string) =>
+    `one or more objects failed to apply, reason: error when patching "/dev/shm/41436": Job.batch "migrate" is invalid: spec.template: Invalid value: ${dump}: field is immutable`;
+  const GO = `core.PodTemplateSpec{${'Meta:v1.ObjectMeta{Name:""}, '.repeat(
+    99,
+  )}}`;
+  const JSON_DUMP = JSON.stringify({ env: Array(99).fill({ name: 'A' }) });
+  const reason =
+    'Job.batch "migrate" is invalid: spec.template: Invalid value: {…}: field is immutable';
+  const after = (phase: string, message: string) =>
+    app({}, { operationState: { phase, message, operation: own } });
+  const next = (application: Application) =>
+    nextAction(application, step(), REFRESHED);
+
+  it.each([
+    ['Go syntax', GO],
+    ['JSON', JSON_DUMP],
+  ])('comes first, without a dump in %s', async (_, dump) => {
+    const application = after('Failed', rejected(dump));
+    expect(await next(application)).toEqual({
+      status: 'Failed',
+      message: `The sync of shop failed: ${reason}`,
+    });
+    expect(argoCdState(argoCdFacts(application)).description).toBe(
+      `failed to sync: ${reason}. It has not been reconciled by Argo CD yet.`,
+    );
+  });
+
+  it('comes first while Argo CD retries', async () => {
+    const retry = '. Retrying attempt #2 at 3:04PM.';
+    expect(
+      await next({ ...after('Running', rejected(GO) + retry), operation: own }),
+    ).toMatchObject({
+      status: 'Running',
+      message: `The sync of shop failed: ${reason}${retry}`,
+    });
+  });
+
+  it('keeps both ends of a long text', async () => {
+    expect(
+      await next(after('Failed', `start ${'x'.repeat(2000)} end`)),
+    ).toMatchObject({
+      message: expect.stringMatching(/failed: start x{1,400}…x{1,400} end$/),
+    });
+  });
+
+  it('follows the fact that nothing was synced if the manifests do not build', async () => {
+    const message =
+      'ComparisonError: Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = `kustomize build` failed';
+    expect(await next(after('Error', message))).toEqual({
+      status: 'Failed',
+      message:
+        'shop was not synced: ComparisonError: Failed to load target state: `kustomize build` failed',
+      isUntouched: true,
     });
   });
 });

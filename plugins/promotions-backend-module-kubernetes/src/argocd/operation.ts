@@ -21,6 +21,7 @@ import {
 } from './application';
 import { SyncContext } from './context';
 import { emptyMessage, inspect, needsInspection, pruningOf } from './inspect';
+import { describePin } from './pin';
 import { reminder, REMINDER_INTERVAL_MS } from './reminder';
 import { isSyncingReplaced, termination } from './termination';
 import { findReset, hasUpdates, updatedSpec } from './update';
@@ -30,6 +31,9 @@ const MAX_REFRESHES = 5;
 
 /** Delay before a request is repeated during an outage. */
 const OUTAGE_RETRY_MS = 10_000;
+
+/** Argo CD appends this to the error while it waits to retry a sync. */
+const RETRYING = /Retrying attempt #\d+/;
 
 /** Per-Application state that the step stores between polls. */
 export const attemptSchema = z.object({
@@ -44,7 +48,7 @@ export type Attempt = z.output<typeof attemptSchema>;
 
 export type Progress =
   | { status: 'Succeeded'; revisions: string[] }
-  | { status: 'Failed'; message: string }
+  | { status: 'Failed'; message: string; isUntouched?: boolean }
   | {
       status: 'Running';
       message: string;
@@ -119,6 +123,10 @@ export async function nextAction(
     if (!isRunning(state)) {
       return pending(subject);
     }
+    if (isOwn(operation, context) && RETRYING.test(state?.message ?? '')) {
+      const message = controllerText(syncFailure(application, state?.message));
+      return { status: 'Running', message, attempt };
+    }
     const { reason } = argoCdState(argoCdFacts(application));
     const waitingFor = expectedWaitOf(reason);
     const progress =
@@ -135,6 +143,10 @@ export async function nextAction(
   const postponed = ended && backOff(ended.message);
   if (postponed) {
     return postponed;
+  }
+  const pin = await describePin(application, context);
+  if (pin) {
+    return { status: 'Running', message: pin, attempt };
   }
   const spec = sources && updatedSpec(application, sources);
   if (!needsInspection(application, context)) {
@@ -174,7 +186,7 @@ export async function nextAction(
   if (blocker) {
     return blocker.action === 'refresh' && attempt.refreshes < MAX_REFRESHES
       ? refresh
-      : failed(`${metadata.name} was not synced: ${blocker.message}`);
+      : notSynced(application, blocker.message, !ended);
   }
   // The refresh also starts the automated sync. Repeating it would rerun hooks.
   if (
@@ -269,7 +281,10 @@ function outcomeOf(
 ): Progress {
   const { name } = application.metadata;
   if (phase !== 'Succeeded') {
-    return failed(`The sync of ${name} failed: ${message}`);
+    return message?.startsWith('ComparisonError') &&
+      !syncResult?.resources?.length
+      ? notSynced(application, message)
+      : failed(syncFailure(application, message));
   }
   const revisions = revisionsOf(syncResult);
   // Without pruning, an empty source syncs and the old version keeps running.
@@ -283,8 +298,23 @@ function outcomeOf(
     : { status: 'Succeeded', revisions };
 }
 
-function failed(message: string): Progress {
-  return { status: 'Failed', message: controllerText(message) };
+function syncFailure({ metadata }: Application, reason?: string): string {
+  return `The sync of ${metadata.name} failed: ${reason}`;
+}
+
+function notSynced(
+  { metadata }: Application,
+  reason: string,
+  isUntouched = true,
+): Progress {
+  return {
+    ...failed(`${metadata.name} was not synced: ${reason}`),
+    isUntouched,
+  };
+}
+
+function failed(message: string) {
+  return { status: 'Failed' as const, message: controllerText(message) };
 }
 
 function initiator({ idempotencyKey }: SyncContext): string {

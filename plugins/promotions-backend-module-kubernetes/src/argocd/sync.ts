@@ -159,7 +159,10 @@ async function syncAll(
       onUpdated();
     }
     if (progress.status === 'Failed') {
-      return { ...progress, terminal: true };
+      const { isUntouched, ...failure } = progress;
+      // An empty list records that the step has deployed nothing.
+      const left = isUntouched && applications.length === 1 && { left: [] };
+      return { ...failure, ...left, terminal: true };
     }
     if (progress.status === 'Running') {
       attempts[name] = progress.attempt;

@@ -86,7 +86,7 @@ export function expectPushed(
  * is a commit of that repository, or a step after the push lets CI deliver it.
  * Otherwise, syncing that branch would deploy nothing of the version.
  */
-function hasOtherRoute(
+export function hasOtherRoute(
   { stage, alias, freight, target }: Delivery,
   repository: string,
 ): boolean {
@@ -117,7 +117,7 @@ function namesBranch({ ref }: TrackedSource): boolean {
 }
 
 /** A push often edits the manifest that pins a source, so the source cannot contain it. */
-function isPinned({ ref = '' }: TrackedSource): boolean {
+export function isPinned({ ref = '' }: Pick<TrackedSource, 'ref'>): boolean {
   return commitOf(ref) !== undefined || VERSION.test(ref);
 }
 

@@ -6,6 +6,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { condenseError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { KubeObject, objectName, locationFields } from '../cluster';
 
@@ -65,12 +66,18 @@ export function suspectedAt(
   return { ...seenAt(location, 'Failed', []), suspects };
 }
 
+const MAX_TEXT_LENGTH = 800;
+
 /**
- * Strips credentials from the URLs that controllers quote, and truncates the
- * text.
+ * Strips credentials from the URLs that controllers quote, and shortens the
+ * text in the middle, because wrapped errors end with their cause.
  */
 export function controllerText(text = ''): string {
-  return text.replace(/:\/\/[^\s/]*@/g, '://').slice(0, 800);
+  const safe = condenseError(text.replace(/:\/\/[^\s/]*@/g, '://'));
+  const half = MAX_TEXT_LENGTH / 2;
+  return safe.length > MAX_TEXT_LENGTH
+    ? `${safe.slice(0, half - 1)}…${safe.slice(-half)}`
+    : safe;
 }
 
 /** The value of `promotions.<key>`, also in the form that Flux sends with events. */

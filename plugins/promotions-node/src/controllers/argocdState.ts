@@ -1,11 +1,13 @@
 import {
   ROLLOUT_PAUSED,
+  sentence,
   SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 import { describeResources, unhealthyResources } from './argocdResources';
+import { condenseError } from './condenseError';
 import { isOutage } from './outage';
 import { workloadsOf } from './argocdWorkloads';
 
@@ -72,7 +74,9 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
   if (failure) {
     return {
       ...health,
-      description: `${health.description} ${failure.message}`,
+      description: `${sentence(condenseError(failure.message))} It ${
+        health.description
+      }`,
       deployment: deploymentOf(
         facts,
         failure.isOutage ? 'Started' : 'Failed',
@@ -230,7 +234,10 @@ function phaseOf({ status, reason }: Health) {
     : 'Started';
 }
 
-/** Explains why the newest revision was not deployed. */
+/**
+ * Explains why the newest revision was not deployed. The message continues
+ * "Application shop …".
+ */
 function failureOf(facts: ArgoCdFacts, operation?: string) {
   const { currentOperation: hydration, lastSuccessfulOperation: hydrated } =
     facts.hydrator ?? {};
@@ -241,7 +248,7 @@ function failureOf(facts: ArgoCdFacts, operation?: string) {
   ) {
     return {
       revisions: [hydration.drySHA],
-      message: `Hydration failed: ${hydration.message}`,
+      message: `failed to hydrate: ${hydration.message}`,
       isOutage: isOutage(hydration.message ?? ''),
     };
   }
@@ -253,12 +260,15 @@ function failureOf(facts: ArgoCdFacts, operation?: string) {
       message?.startsWith(`Skipping sync attempt to [${compared.join(' ')}]`),
   );
   if (refusal) {
-    return { revisions: compared, message: refusal.message };
+    return {
+      revisions: compared,
+      message: `was not synced: ${refusal.message}`,
+    };
   }
   return operation === 'Failed'
     ? {
         revisions: syncedRevisions(facts),
-        message: `The sync failed: ${facts.message ?? facts.phase}`,
+        message: `failed to sync: ${facts.message ?? facts.phase}`,
         isOutage: isSyncOutage(facts),
       }
     : undefined;
