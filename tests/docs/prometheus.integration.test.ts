@@ -185,13 +185,16 @@ it('verifies a healthy version, and fails on errors, NaN and an empty result', a
     message: '5 of 5 measurements.',
   });
   healthy.values.forEach(value => expect(Number(value)).toBeCloseTo(0.99));
-  const failed = {
+  const failed = (value: string) => ({
     state: 'Failed',
-    message: expect.stringContaining('2 of 5 measurements, 2 failed'),
-  };
-  expect(broken).toEqual({ ...failed, values: ['0.5', '0.5'] });
-  expect(idle).toEqual({ ...failed, values: ['NaN', 'NaN'] });
-  expect(absent).toEqual({ ...failed, values: ['no data', 'no data'] });
+    message: `2 of 5 measurements, 2 failed (limit: 1). The server responded that the value is ${value}. Expected: the value is at least 0.95.`,
+  });
+  expect(broken).toEqual({ ...failed('0.5'), values: ['0.5', '0.5'] });
+  expect(idle).toEqual({ ...failed('NaN'), values: ['NaN', 'NaN'] });
+  expect(absent).toEqual({
+    ...failed('missing'),
+    values: ['no data', 'no data'],
+  });
   expect(imported).toMatchObject([
     { state: 'Succeeded', message: '2 of 2 measurements.' },
     { state: 'Failed', values: ['0.5'] },

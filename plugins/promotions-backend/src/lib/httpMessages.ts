@@ -4,6 +4,7 @@ import {
   comparisonsOf,
   formatList,
   pathsOf,
+  thresholdsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { responseVariables, SECRET_NAME } from './httpResponse';
@@ -30,6 +31,16 @@ const VERBS: Record<Comparison['operator'], string> = {
   '>': 'is greater than',
   '>=': 'is at least',
 };
+
+const HOLDS: Record<Comparison['operator'], (a: number, b: number) => boolean> =
+  {
+    '==': (a, b) => a === b,
+    '!=': (a, b) => a !== b,
+    '<': (a, b) => a < b,
+    '<=': (a, b) => a <= b,
+    '>': (a, b) => a > b,
+    '>=': (a, b) => a >= b,
+  };
 
 /** Example: `returned 503 (Service Unavailable) instead of 2xx`. */
 export function describeUnexpectedStatus(
@@ -59,11 +70,32 @@ export function describeResponse(
   }`;
 }
 
+/** Explains a false expression: what the server responded, and what was expected. */
+export function describeMismatch(
+  expression: string,
+  response: OutboundResponse,
+  { waits = false } = {},
+): string {
+  const threshold = describeThreshold(expression, response, false);
+  return threshold
+    ? `responded that ${threshold.actual}. ${
+        waits ? 'Waiting until' : 'Expected:'
+      } ${threshold.limit}`
+    : `${describeResponse(expression, response)}. ${describeExpectation(
+        expression,
+        { waits },
+      )}`;
+}
+
 /** Like {@link describeResponse}, but names a flag without its value: `reported "failed"`. */
 export function describeFailure(
   expression: string,
   response: OutboundResponse,
 ): string {
+  const threshold = describeThreshold(expression, response, true);
+  if (threshold) {
+    return `responded that ${threshold.actual}, and the step fails if ${threshold.limit}`;
+  }
   const parsed = responseVariables(response).response;
   const flag = pathsOf(expression, 'response').find(
     path => path.reduce(memberOf, parsed) === true,
@@ -112,6 +144,42 @@ export function describeExpectation(
   return `${waits ? 'Waiting for' : 'Expected:'} another ${
     names.length > 0 ? `value of ${formatList(names, 'or')}` : 'response'
   }`;
+}
+
+/**
+ * Describes a number that the expression compares with a limit, as for a
+ * Prometheus query. Example: `"rate" is 0.5` and `"rate" is at least 0.95`.
+ *
+ * @param isTrue - The result of the expression. Only limits with the same result explain it.
+ */
+function describeThreshold(
+  expression: string,
+  response: OutboundResponse,
+  isTrue: boolean,
+): { actual: string; limit: string } | undefined {
+  const parsed = responseVariables(response).response;
+  for (const { path, operator, value } of thresholdsOf(
+    expression,
+    'response',
+  )) {
+    const field = path.reduce(memberOf, parsed);
+    // Prometheus writes infinity as `+Inf`.
+    const measured = Number(String(field).replace(/Inf$/, 'Infinity'));
+    const name = path.some(key => /^\d+$/.test(key))
+      ? 'the value'
+      : nameOf(path);
+    if (
+      name &&
+      HOLDS[operator](measured, value) === isTrue &&
+      !SECRET_NAME.test(path.join())
+    ) {
+      return {
+        actual: `${name} is ${field === undefined ? 'missing' : measured}`,
+        limit: `${name} ${VERBS[operator]} ${value}`,
+      };
+    }
+  }
+  return undefined;
 }
 
 /** `freight.version is "2.0.0"`, or undefined if the expression reads no such value. */

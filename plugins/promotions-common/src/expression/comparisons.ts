@@ -1,5 +1,5 @@
 import { Expr, parseExpression } from './syntax';
-import { pathOf } from './uses';
+import { keyOf, pathOf } from './uses';
 
 /** A comparison of a variable's field with a constant, such as `a.b < 3`. */
 export interface Comparison {
@@ -24,6 +24,45 @@ export function comparisonsOf(
   const parts = conjuncts(parseExpression(expression).root);
   const found = parts.flatMap(part => comparisonOf(part, variable) ?? []);
   return found.length === parts.length ? found : undefined;
+}
+
+/** A comparison of a field that is converted to a number with a limit. */
+export interface Threshold extends Comparison {
+  value: number;
+}
+
+const OPPOSITES = {
+  '==': '!=',
+  '!=': '==',
+  '<': '>=',
+  '<=': '>',
+  '>': '<=',
+  '>=': '<',
+} as const;
+
+/**
+ * Finds the parts such as `double(a.b[0]) < 3` that must all hold, and ignores
+ * the others. Indexes are part of the paths.
+ *
+ * @throws ExpressionError if it cannot be parsed
+ */
+export function thresholdsOf(
+  expression: string,
+  variable: string,
+): Threshold[] {
+  return conjuncts(parseExpression(expression).root).flatMap(part => {
+    const negated = operandsOf(part, '!_')?.[0];
+    return OPERATORS.flatMap(operator => {
+      const [left, right] = operandsOf(negated ?? part, `_${operator}_`) ?? [];
+      const [field] =
+        (left && (operandsOf(left, 'double') ?? operandsOf(left, 'int'))) ?? [];
+      const path = field && pathOf(field, variable, keyOf);
+      const value = path && constantOf(right);
+      return path && typeof value === 'number'
+        ? { path, operator: negated ? OPPOSITES[operator] : operator, value }
+        : [];
+    });
+  });
 }
 
 function conjuncts(node: Expr): Expr[] {

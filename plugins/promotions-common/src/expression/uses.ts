@@ -168,7 +168,7 @@ function appendField(
 }
 
 /** Returns a string or integer literal as text. */
-function keyOf(node: Expr): string | undefined {
+export function keyOf(node: Expr): string | undefined {
   const kind = node.exprKind;
   return kind.case === 'constExpr' &&
     kind.value.constantKind.case === 'int64Value'

@@ -208,6 +208,46 @@ describe('http', () => {
     expect(message).toBe(`The server responded ${expected}`);
   });
 
+  describe('with a Prometheus query', () => {
+    const RESULT = 'response.body.data.result';
+    const VALUE = `double(${RESULT}[0].value[1])`;
+    const sample = (...values: string[]) =>
+      json({ data: { result: values.map(it => ({ value: [1.7e9, it] })) } });
+
+    it.each([
+      [`${VALUE} >= 0.95`, ['0.5'], '0.5', 'at least 0.95'],
+      [`${VALUE} >= 0.95`, ['NaN'], 'NaN', 'at least 0.95'],
+      [`${VALUE} >= 0.95`, [], 'missing', 'at least 0.95'],
+      [`${VALUE} > 0.0 && ${VALUE} < 2.0`, ['+Inf'], 'Infinity', 'less than 2'],
+      [`!(${VALUE} > 0.1)`, ['0.3'], '0.3', 'at most 0.1'],
+    ])(
+      'names the value and the limit of %s for %j',
+      async (check, values, actual, limit) => {
+        const successExpression = `size(${RESULT}) > 0 && ${check}`;
+        const { message } = await run({ successExpression }, sample(...values));
+        expect(message).toBe(
+          `The server responded that the value is ${actual}. Expected: the value is ${limit}.`,
+        );
+      },
+    );
+
+    it('names both for a failure expression', async () => {
+      const { message } = await run(
+        { failureExpression: `${VALUE} > 0.1` },
+        sample('0.3'),
+      );
+      expect(message).toBe(
+        'The server responded that the value is 0.3, and the step fails if the value is greater than 0.1.',
+      );
+    });
+
+    it('does not blame a limit that is met', async () => {
+      const successExpression = `size(${RESULT}) == 1 && ${VALUE} >= 0.95`;
+      const { message } = await run({ successExpression }, sample('1', '1'));
+      expect(message).not.toContain('0.95');
+    });
+  });
+
   describe('while polling', () => {
     const config = {
       successExpression: "response.body.state == 'done'",

@@ -20,8 +20,7 @@ import {
 import {
   describeUnexpectedStatus,
   describeFailure,
-  describeResponse,
-  describeExpectation,
+  describeMismatch,
 } from '../../../lib/httpMessages';
 import { secretSafeFetch } from '../../../lib/secretSafeFetch';
 import { messageOf } from '../../../lib/messageOf';
@@ -249,9 +248,8 @@ function resultOf(options: HttpConfig, response: OutboundResponse): HttpResult {
     };
   }
   const waits = failureExpression !== undefined;
-  const responseSummary = describeResponse(successExpression, response);
-  const expected = describeExpectation(successExpression, { waits });
-  const message = `The server ${responseSummary}. ${expected}.`;
+  const summary = describeMismatch(successExpression, response, { waits });
+  const message = `The server ${summary}.`;
   return waits
     ? { status: 'Running', message, retryAfterMs: options.every }
     : failed(message);
