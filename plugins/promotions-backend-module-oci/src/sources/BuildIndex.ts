@@ -36,7 +36,8 @@ export interface Progress {
   /** The newest builds so far, while some tags are still unread. */
   waiting?: TaggedBuild[];
   /** Tags that were read and do not qualify, oldest first. */
-  skipped?: LeftOut[];
+  /** `kind` is set when selecting by time, since version 1.2. */
+  skipped?: Array<LeftOut & { kind?: 'unusable' | 'undated' | 'earlier' }>;
   /** Explains an image without a later build time, until one has it. */
   undated?: string;
 }

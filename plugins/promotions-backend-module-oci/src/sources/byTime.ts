@@ -18,11 +18,12 @@ const UNFINISHED_MS = 6 * 60 * 60_000;
 
 const MAX_SKIPPED = 200;
 
-const UNDATED =
-  'The image has no build time, or a placeholder such as 1970, so `select: newest-build` cannot order it. Set the label org.opencontainers.image.created, or change `select`.';
-
-const EARLIER =
-  'Its image was built before the newest one, as after a revert with a build cache, and `select: newest-build` never goes back. Rebuild the image, or create the version and promote it manually.';
+const WHY_UNORDERED = {
+  undated:
+    'The image has no build time, or a placeholder such as 1970, so `select: newest-build` cannot order it. Set the label org.opencontainers.image.created, or change `select`.',
+  earlier:
+    'Its image was built before the newest one, as after a revert with a build cache, and `select: newest-build` never goes back. Rebuild the image, or create the version and promote it manually.',
+};
 
 /**
  * Selects by build time, which only the image metadata contains. Each tag is
@@ -54,13 +55,16 @@ export async function selectByTime(
   async function read(tag: string) {
     const build = await buildIndex.build(tag, newest);
     const skipReason = skipReasonOf(build, selection);
+    const unordered = whyUnordered(build, newest);
+    const kind = skipReason ? 'unusable' : unordered;
     const reason = skipReason
       ? `The tag ${skipReason}`
-      : whyUnordered(build, newest);
-    const isKnown = skipped.get(tag)?.reason === reason;
+      : unordered && WHY_UNORDERED[unordered];
+    const stored = skipped.get(tag);
+    const isKnown = stored && (stored.kind ?? kind) === kind;
     skipped.delete(tag);
     if (reason) {
-      skipped.set(tag, { name: tag, reason });
+      skipped.set(tag, { name: tag, reason, kind });
     } else if (build) {
       found.push({ ...build, tag });
     }
@@ -122,7 +126,7 @@ export async function selectByTime(
   let undated = unread.flatMap(tag => notes.get(tag) ?? []).at(-1);
   if (
     builds.length === 0 &&
-    progress.skipped.some(it => it.reason === UNDATED || it.reason === EARLIER)
+    progress.skipped.some(({ kind }) => kind !== 'unusable')
   ) {
     undated ??= input.undated;
   }
@@ -135,13 +139,16 @@ export async function selectByTime(
   };
 }
 
-function whyUnordered(build?: Build, newest?: Build): string | undefined {
+function whyUnordered(
+  build?: Build,
+  newest?: Build,
+): keyof typeof WHY_UNORDERED | undefined {
   if (!build?.createdAt) {
-    return UNDATED;
+    return 'undated';
   }
   return build.digest !== newest?.digest &&
     build.createdAt < (newest?.createdAt ?? '')
-    ? EARLIER
+    ? 'earlier'
     : undefined;
 }
 
