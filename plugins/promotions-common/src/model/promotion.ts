@@ -230,6 +230,11 @@ export const promotionFields = {
     .describe(
       'For an unsuccessful promotion, whether its steps had already changed the desired state of the stage. Absent if they had not.',
     ),
+  unchanged: flag
+    .optional()
+    .describe(
+      'Set if its freight was already current and its steps changed nothing, so that `outcome` shows an earlier verification.',
+    ),
   ...progressFields,
   decision: decisionSchema.describe(
     'The decision that allowed the promotion. For a pending request, the decision at its creation.',

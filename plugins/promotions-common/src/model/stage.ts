@@ -136,7 +136,7 @@ export const stageRunFields = {
   round: z
     .number()
     .describe(
-      'Starts at 1, and increases with each rerun of the verification or promotion tasks.',
+      'Starts at 1, and increases with each redeployment, and each rerun of the verification or promotion tasks.',
     ),
   message: text.describe('What it is waiting for, or why it failed.'),
   startedAt: timestamp,
@@ -148,6 +148,19 @@ export const stageRunFields = {
     .optional()
     .describe(
       'When the verification of this round started. Its timeout is measured from here.',
+    ),
+  redeployment: z
+    .object({
+      promotionId: text,
+      startedAt: timestamp.describe('When its steps started.'),
+      at: timestamp.describe('When its steps ended.'),
+      expectsReport: flag.describe(
+        'Whether the run waits for targets that already had the version to report again.',
+      ),
+    })
+    .optional()
+    .describe(
+      'The later promotion of the same freight that restarted the run.',
     ),
   abortedBy: text.optional().describe('Who aborted the run.'),
   environment: text

@@ -1,49 +1,100 @@
 import { runningOn } from '../execution/lifecycle/targetReports';
 import { currentSets } from '../versions/sets';
-import { isRunOver, rerunOf } from '../execution/lifecycle';
+import { hasPassed, isRunOver, rerunOf } from '../execution/lifecycle';
 import { lostTargets } from '../execution/lifecycle/deploy';
 import {
   CurrentFreight,
+  ENGINE_ACTOR,
   PipelineSnapshot,
   Promotion,
   StageRun,
 } from '../model';
-import { withRuns } from './state';
+import { withRuns, withTaskUpdates } from './state';
 import { isRunOf } from './context';
+import { endUnfinished } from './tasks';
 
 /**
- * Applies a successful promotion of freight that was already current. If the
- * targets have since deployed something else, the finished run proves nothing
- * about this promotion, so it starts a new round at the deploy phase.
+ * Applies a successful promotion to the freight that was already current. An
+ * earlier run proves nothing about it if its steps changed something, or if the
+ * targets have since deployed something else. That run then restarts at the
+ * deploy phase.
+ *
+ * @param snapshot - The state before any other member enters the stage.
  */
 export function withRedeployment<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
+  steps: {
+    /** Whether they changed the stage, or may have. */
+    hasChanged: boolean;
+    /** Whether they have followed the deployment themselves. */
+    hasSynced: boolean;
+  },
   now: Date,
-): S {
-  const { pipeline, current, runs, targets } = snapshot;
+): { next: S; unchanged: boolean } {
+  const { pipeline, current, runs, targets, tasks } = snapshot;
   const stage = pipeline.stages.find(({ name }) => name === promotion.stage);
   if (!stage) {
-    return snapshot;
+    return { next: snapshot, unchanged: false };
   }
+  const sets = currentSets(current, stage);
+  // Otherwise, the run of the new members verifies the change.
+  const isRepeat = promotion.freight.every(id =>
+    sets.flat().some(({ freight }) => freight === id),
+  );
+  const isRedeployed = isRepeat && steps.hasChanged;
   // A deployment that has only started, or has failed, is no repair.
-  const needsRepair = ({ freight, origin }: CurrentFreight) =>
-    promotion.freight.includes(freight) &&
+  const isLost = ({ freight, origin }: CurrentFreight) =>
     lostTargets(stage, targets, state => runningOn(state, origin) === freight)
       .length > 0;
-  const replaced = currentSets(current, stage)
-    .filter(set => set.some(needsRepair))
+  const entries = sets
+    .filter(set =>
+      set.some(
+        it =>
+          promotion.freight.includes(it.freight) &&
+          (isRedeployed || isLost(it)),
+      ),
+    )
     .flat();
+  const at = now.toISOString();
+  const redeployment = {
+    promotionId: promotion.id,
+    startedAt: promotion.startedAt ?? at,
+    at,
+    expectsReport: isRedeployed && !steps.hasSynced,
+  };
   const restarted = runs
-    .filter(run => isRunOver(run) && replaced.some(it => isRunOf(run, it)))
-    .map((run): StageRun => {
-      const { verifyingSince: _, ...next } = rerunOf(run, 'verification', now);
-      return {
-        ...next,
-        deploy: 'Pending',
-        message: 'Waiting for the targets.',
-        environment: promotion.environment,
-      };
-    });
-  return withRuns(snapshot, restarted);
+    .filter(run => entries.some(entry => isRunOf(run, entry)))
+    .filter(run => isRedeployed || isRunOver(run))
+    .map(run => ({
+      ...restart(run, promotion, now),
+      ...(isRepeat && { redeployment }),
+    }));
+  const outdated = endUnfinished(
+    tasks.filter(task => restarted.some(({ id }) => id === task.runId)),
+    {
+      state: 'Deprecated',
+      message: 'The version was deployed again.',
+      by: ENGINE_ACTOR,
+      now,
+    },
+  );
+  return {
+    next: withTaskUpdates(withRuns(snapshot, restarted), outdated),
+    unchanged: isRepeat && !isRedeployed && restarted.length === 0,
+  };
+}
+
+/** A run that is still deploying has no result to replace, and keeps its round. */
+function restart(run: StageRun, promotion: Promotion, now: Date): StageRun {
+  if (run.state === 'Progressing' && !hasPassed(run.deploy)) {
+    return run;
+  }
+  const { verifyingSince: _, ...next } = rerunOf(run, 'verification', now);
+  return {
+    ...next,
+    deploy: 'Pending',
+    message: 'Waiting for the targets.',
+    environment: promotion.environment,
+  };
 }

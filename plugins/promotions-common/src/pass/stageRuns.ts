@@ -7,8 +7,10 @@ import { isReplacedOutside } from '../rules/desired';
 import { freightVersion, versionIn } from '../versions';
 import { currentSets, timelineMembers } from '../versions/sets';
 import {
+  hasPassed,
   isUnfinished,
   isVerifiedIn,
+  promotionOfRun,
   TASK_PHASES,
   tasksOf,
 } from '../execution/lifecycle';
@@ -163,7 +165,17 @@ function startRun(
   entry: CurrentFreight,
   id: string,
 ): StageRun {
-  const { pipeline, promotions } = context.snapshot;
+  const { pipeline, promotions, runs } = context.snapshot;
+  // A version that a redeployment has restored starts a new stay.
+  const { redeployment } =
+    runs.find(
+      run =>
+        run.redeployment &&
+        run.stage === entry.stage &&
+        run.freight === entry.freight &&
+        run.promotionId === entry.promotionId &&
+        !hasPassed(run.deploy),
+    ) ?? {};
   const { environment } =
     (entry.promotionId === undefined
       ? pipeline.stages.find(({ name }) => name === entry.stage)
@@ -180,6 +192,7 @@ function startRun(
     round: 1,
     message: '',
     startedAt: entry.since,
+    ...(redeployment && { redeployment }),
     ...(environment !== undefined && { environment }),
   };
 }
@@ -254,7 +267,7 @@ function superseded(
  */
 function verify(
   { snapshot, now }: PassContext,
-  { stage, freight: id, promotionId }: CurrentFreight,
+  { stage, freight: id }: CurrentFreight,
   { run, verifiedAt }: RunProgress,
   changes: PassChanges,
 ) {
@@ -287,7 +300,7 @@ function verify(
     actor: ENGINE_ACTOR,
     stage,
     freight: id,
-    promotionId,
+    promotionId: promotionOfRun(run),
     message: `${freightVersion(freight)} was verified in ${stage}${
       again ? ' again' : ''
     }.`,
@@ -308,7 +321,7 @@ function timelineEntries(
     actor: ENGINE_ACTOR,
     stage: run.stage,
     freight: run.freight,
-    promotionId: run.promotionId,
+    promotionId: promotionOfRun(run),
     data: { run: run.id, round: run.round, ...timelineMembers(members) },
   };
   const version = versionIn(snapshot, run.freight);

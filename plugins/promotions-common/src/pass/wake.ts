@@ -1,6 +1,7 @@
 import { isApprover, resolveApprovers } from '../rules/decision';
 import {
   isUnfinished,
+  reportDeadline,
   tasksOf,
   verificationEndsAt,
 } from '../execution/lifecycle';
@@ -70,6 +71,7 @@ export function nextWake(
     ...checkDueTimes(context, watched),
     ...peopleInstants(context, watched),
     ...timeouts(context),
+    ...reportDeadlines(context),
     ...gracePeriodEnds(context),
     ...historyInstants(context),
     ...observedInstants(context, watched),
@@ -107,6 +109,13 @@ function historyInstants({ snapshot, now }: PassContext): string[] {
   return historyLookups(snapshot).length > 0
     ? [new Date(now.getTime() + HISTORY_RETRY_MS).toISOString()]
     : [];
+}
+
+/** A run can still be deploying after its deadline. */
+function reportDeadlines({ snapshot, now }: PassContext): string[] {
+  return snapshot.runs
+    .flatMap(run => reportDeadline(run) ?? [])
+    .filter(at => compareInstants(at, now.toISOString()) > 0);
 }
 
 /** When running verifications time out. */

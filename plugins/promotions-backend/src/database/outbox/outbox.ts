@@ -1,5 +1,6 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
+  promotionOfRun,
   Wait,
   TypedTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -46,7 +47,7 @@ interface Outgoing {
   entries: TypedTimelineEntry[];
   /** Waits that the change started. */
   begun?: Wait[];
-  /** Runs that succeeded for the first time. */
+  /** Runs that succeeded for the first time since their promotion. */
   released?: StageRun[];
   /** Notifications that are not on the timeline. */
   alerts?: Alert[];
@@ -131,9 +132,9 @@ function approvalRequests(startedWaits: Wait[], now: Date): Alert[] {
  * one.
  */
 function releaseSuccesses(runs: StageRun[], now: Date): Alert[] {
-  return [...new Map(runs.map(run => [run.promotionId, run])).values()]
-    .filter(({ promotionId }) => promotionId !== undefined)
-    .map(({ stage, freight, promotionId, message }) => ({
+  return [...new Map(runs.map(run => [promotionOfRun(run), run]))]
+    .filter(([promotionId]) => promotionId !== undefined)
+    .map(([promotionId, { stage, freight, message }]) => ({
       at: now.toISOString(),
       kind: 'release.succeeded',
       actor: 'promotions',

@@ -163,7 +163,7 @@ async function writeChanges(
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
     after?.state === 'Succeeded' &&
     before?.state !== 'Succeeded' &&
-    !after.firstSucceededAt
+    (!after.firstSucceededAt || after.redeployment)
       ? after
       : [],
   );

@@ -20,6 +20,7 @@ export const runs = new Table<StageRun>({
     finishedAt: instant('finished_at'),
     firstSucceededAt: instant('first_succeeded_at'),
     verifyingSince: instant('verifying_since'),
+    redeployment: json('redeployment'),
     abortedBy: text('aborted_by'),
     environment: text('environment'),
     progress: json('progress'),

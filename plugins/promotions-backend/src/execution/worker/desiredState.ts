@@ -7,8 +7,8 @@ import { writesOf } from '@promotions/backstage-plugin-promotions-common/engine'
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * Determines whether an unsuccessful promotion has already changed the stage's
- * desired state.
+ * Determines whether the steps of a promotion have changed the stage's desired
+ * state.
  */
 export function desiredStateAfter(
   steps: StepRecord[],

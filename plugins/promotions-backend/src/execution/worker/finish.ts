@@ -87,14 +87,11 @@ export async function finish(session: WorkSession): Promise<SessionResult> {
     message,
     cause,
     healthChecks: healthChecksOf(session),
-    desiredState:
-      phase === 'Succeeded'
-        ? undefined
-        : desiredStateAfter(
-            session.steps,
-            session.plan.stage.promotion.steps,
-            uses => host.runner(uses),
-          ),
+    desiredState: desiredStateAfter(
+      session.steps,
+      session.plan.stage.promotion.steps,
+      uses => host.runner(uses),
+    ),
   });
   if (end.phase !== 'Running') {
     try {

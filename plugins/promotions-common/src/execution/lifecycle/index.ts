@@ -2,6 +2,7 @@ export * from './deploy';
 export * from './expectedWait';
 export * from './health';
 export * from './phase';
+export * from './redeploy';
 export * from './release';
 export * from './rerun';
 export * from './run';

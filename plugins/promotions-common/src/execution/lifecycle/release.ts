@@ -7,9 +7,10 @@ import {
   TaskPhase,
 } from '../../model';
 import { supersededBy } from '../steps/superseding';
-import { personName } from '../../lib/sentences';
+import { instantName, personName } from '../../lib/sentences';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { hasPassed } from './phase';
+import { promotionOfRun } from './redeploy';
 
 const PHASES = ['deploy', 'verification', 'promotionTasks'] as const;
 
@@ -110,7 +111,7 @@ function severity(run: StageRun): number {
 export function releaseOutcome(options: {
   promotion: Pick<
     Promotion,
-    'phase' | 'message' | 'abortRequestedBy' | 'problem'
+    'phase' | 'message' | 'abortRequestedBy' | 'problem' | 'unchanged'
   >;
   /** The run that decides the outcome. See `releaseRun`. */
   run?: StageRun;
@@ -129,15 +130,26 @@ export function releaseOutcome(options: {
       promotion,
     );
   }
+  if (rollback) {
+    const message = rollback.reason ?? rollbackMessage(run, rollback.by);
+    return { ...outcome('RolledBack', message), runId: run.id };
+  }
+  const result = withProblem(outcome(stateOf(run), messageOf(run)), run);
   return {
-    ...(rollback
-      ? outcome(
-          'RolledBack',
-          rollback.reason ?? rollbackMessage(run, rollback.by),
-        )
-      : withProblem(outcome(stateOf(run), messageOf(run)), run)),
+    ...result,
+    ...(promotion.unchanged && {
+      message: `${describeEarlierRun(run)} ${result.message ?? ''}`.trim(),
+    }),
     runId: run.id,
   };
+}
+
+function describeEarlierRun(run: StageRun): string {
+  const id = promotionOfRun(run);
+  const phase = hasPassed(run.deploy) ? 'verification' : 'deployment';
+  const owner = id ? `of promotion ${id}` : 'that ran without a promotion';
+  const at = run.finishedAt ?? run.redeployment?.at ?? run.startedAt;
+  return `Nothing changed. Showing the ${phase} ${owner} (${instantName(at)}).`;
 }
 
 /** A replica of 1.0.0 ends a release without clearing its problem. */

@@ -83,13 +83,15 @@ export function canRerun(options: {
  * @public
  */
 export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
-  const { finishedAt, abortedBy: _aborted, ...rest } = run;
+  const { finishedAt, abortedBy: _aborted, redeployment, ...rest } = run;
   const firstSucceededAt =
     run.firstSucceededAt ??
     (run.state === 'Succeeded' ? finishedAt : undefined);
   const next: StageRun = {
     ...rest,
     ...(firstSucceededAt && { firstSucceededAt }),
+    // A redeployment ends with its first success.
+    ...(redeployment && run.state !== 'Succeeded' && { redeployment }),
     state: 'Progressing',
     round: run.round + 1,
     promotionTasks: 'Pending',

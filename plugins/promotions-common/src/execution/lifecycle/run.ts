@@ -10,7 +10,8 @@ import {
   TaskDefinition,
   TaskPhase,
 } from '../../model';
-import { evaluateDeploy, whyReplaced } from './deploy';
+import { whyReplaced } from './deploy';
+import { evaluateRunDeploy } from './redeploy';
 import { aggregateRun, hasPassed, PhaseOutcome } from './phase';
 import {
   assessTasks,
@@ -82,11 +83,7 @@ export function evaluateRun(options: {
   if (hasPassed(run.deploy)) {
     phases.push({ name: 'deploy', state: run.deploy });
   } else {
-    const deploy = evaluateDeploy({
-      ...options,
-      freight: run.freight,
-      since: run.startedAt,
-    });
+    const deploy = evaluateRunDeploy(run, options, now);
     // A controller that undoes a failed deployment has not begun a new one.
     const isUndone =
       run.deploy === 'Failed' &&

@@ -32,6 +32,7 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'decision'
       | 'planDigest'
       | 'desiredState'
+      | 'unchanged'
       | 'rollback'
     >
   > & {

@@ -29,6 +29,7 @@ import { endedEntry, EndPhase } from './endedEntry';
  *
  * @param healthChecks - conditions to watch after success, while the freight is
  * in the stage
+ * @param desiredState - whether the steps changed the stage; absent if not
  * @param written - the desired states that the steps have just pushed
  * @throws LeaseLostError if the worker has lost its lease
  */
@@ -57,18 +58,30 @@ export async function finishPromotion(
     // ran.
     const latest = snapshot.promotions.find(p => p.id === id);
     // Only the engine knows why it stopped the promotion.
-    const message =
-      phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR
-        ? latest.message
-        : reason;
+    const isStopped =
+      phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR;
+    const message = isStopped ? latest.message : reason;
     const pushed = withWrittenStates(snapshot, id, written);
-    const after = withPromotionUpdates(pushed, [
+    const repeated =
+      phase === 'Succeeded'
+        ? withRedeployment(
+            pushed,
+            latest ?? promotion,
+            {
+              hasChanged: desiredState !== undefined,
+              hasSynced: healthChecks.some(({ blocking }) => blocking),
+            },
+            now,
+          )
+        : undefined;
+    const after = withPromotionUpdates(repeated?.next ?? pushed, [
       {
         id,
         phase,
         finishedAt: at,
-        desiredState,
-        cause: message === reason ? cause : undefined,
+        desiredState: phase === 'Succeeded' ? undefined : desiredState,
+        unchanged: repeated?.unchanged || undefined,
+        cause: isStopped ? undefined : cause,
         // It may have succeeded before it could be superseded.
         message: message ?? (latest?.message ? '' : undefined),
       },
@@ -80,13 +93,7 @@ export async function finishPromotion(
       message,
     });
     const entered =
-      phase === 'Succeeded'
-        ? withRedeployment(
-            enter(after, promotion, at, healthChecks),
-            promotion,
-            now,
-          )
-        : after;
+      phase === 'Succeeded' ? enter(after, promotion, at, healthChecks) : after;
     const members = snapshot.freight.filter(
       item =>
         promotion.freight.includes(item.id) &&
