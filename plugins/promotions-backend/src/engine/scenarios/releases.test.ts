@@ -77,7 +77,12 @@ describeEachDatabase('a release', databases => {
 
     const again = await release(setup, bad, '2.0.0', 'Failed');
     expect(await setup.engine.getPromotion(again)).toMatchObject({
-      outcome: { state: 'Failed', message: 'Deployment failed in dev.' },
+      outcome: {
+        state: 'Failed',
+        message: expect.stringMatching(
+          /^Nothing changed\. Showing the deployment of promotion .+ Deployment failed in dev\.$/,
+        ),
+      },
       run: { freight: bad },
     });
     expect((await boardOf(setup))?.lastPromotion).toMatchObject({

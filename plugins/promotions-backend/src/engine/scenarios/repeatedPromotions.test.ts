@@ -148,7 +148,8 @@ describeEachDatabase('promoting the current version again', databases => {
     const check = {
       type: 'Healthy',
       uses: 'http',
-      with: {},
+      config: {},
+      timeout: 1_000,
       every: 1_000,
       ttl: 60_000,
       blocking: true,
@@ -192,6 +193,21 @@ describeEachDatabase('promoting the current version again', databases => {
     await dev.report('1.0.0', 'dev');
     await verify();
     expect(await state(again)).toBe('Succeeded');
+  });
+
+  it('follows the new run after a rollback on the target', async () => {
+    const { dev, promote, verify, release, state, announced } = await start();
+    await dev.release('0.9.0', 'dev');
+    await verify();
+    await release();
+    await dev.report('0.9.0', 'dev');
+    await dev.wait(600);
+    expect((await dev.status('1.0.0')).rolledBackFrom).toHaveProperty('dev');
+    const again = await promote('Unknown');
+    await dev.report('1.0.0', 'dev');
+    await verify();
+    expect(await state(again)).toBe('Succeeded');
+    expect((await announced()).slice(2)).toEqual([again.id]);
   });
 
   it('verifies a set once', async () => {
