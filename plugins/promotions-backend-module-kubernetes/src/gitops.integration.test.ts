@@ -161,6 +161,16 @@ describe('argocd-sync', () => {
       status: 'Failed',
       message: 'The sync of shop failed: terminated',
     });
+
+    const message =
+      'ComparisonError: Failed to load target state: no such file';
+    await app.status({ operationState: { phase: 'Error', message } });
+    expect(await run()).toEqual({
+      status: 'Failed',
+      message: `shop was not synced: ${message}`,
+      left: [],
+      terminal: true,
+    });
   });
 
   it.each([

@@ -25,8 +25,8 @@ export function withRedeployment<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
   steps: {
-    /** Whether they changed the stage, or may have. */
-    hasChanged: boolean;
+    /** Whether they changed the stage. Absent if they did not. */
+    change: Promotion['desiredState'];
     /** Whether they have followed the deployment themselves. */
     hasSynced: boolean;
   },
@@ -42,7 +42,7 @@ export function withRedeployment<S extends PipelineSnapshot>(
   const isRepeat = promotion.freight.every(id =>
     sets.flat().some(({ freight }) => freight === id),
   );
-  const isRedeployed = isRepeat && steps.hasChanged;
+  const isRedeployed = isRepeat && steps.change !== undefined;
   // A deployment that has only started, or has failed, is no repair.
   const isLost = ({ freight, origin }: CurrentFreight) =>
     lostTargets(stage, targets, state => runningOn(state, origin) === freight)
@@ -63,11 +63,18 @@ export function withRedeployment<S extends PipelineSnapshot>(
     at,
     expectsReport: isRedeployed && !steps.hasSynced,
   };
+  // A run that is still deploying has no result to replace. A failed deployment
+  // stands unless there is evidence of a new one, so that its rollback is not delayed.
+  const isNewDeployment = steps.change === 'Changed' || steps.hasSynced;
+  const keepsRound = (run: StageRun) =>
+    !isRunOver(run) &&
+    !hasPassed(run.deploy) &&
+    !(run.state === 'Failed' && isNewDeployment);
   const restarted = runs
     .filter(run => entries.some(entry => isRunOf(run, entry)))
     .filter(run => isRedeployed || isRunOver(run))
     .map(run => ({
-      ...restart(run, promotion, now),
+      ...(keepsRound(run) ? run : restart(run, promotion, now)),
       ...(isRepeat && { redeployment }),
     }));
   const outdated = endUnfinished(
@@ -85,11 +92,7 @@ export function withRedeployment<S extends PipelineSnapshot>(
   };
 }
 
-/** A run that is still deploying has no result to replace, and keeps its round. */
 function restart(run: StageRun, promotion: Promotion, now: Date): StageRun {
-  if (run.state === 'Progressing' && !hasPassed(run.deploy)) {
-    return run;
-  }
   const { verifyingSince: _, ...next } = rerunOf(run, 'verification', now);
   return {
     ...next,

@@ -175,10 +175,21 @@ describeEachDatabase('promoting the current version again', databases => {
     const { dev, promote, state } = await start();
     await promote('Changed');
     await dev.report('1.0.0', 'dev', 'Failed');
-    const again = await promote('Unknown');
+    const again = await promote('Changed');
     expect(await state(again)).toBe('Deploying');
     await dev.wait(300);
     expect(await state(again)).toBe('Failed');
+  });
+
+  it('keeps a failed deployment until a report if the effect is unknown', async () => {
+    const { dev, promote, verify, state, announced } = await start();
+    await promote('Changed');
+    await dev.report('1.0.0', 'dev', 'Failed');
+    const again = await promote('Unknown');
+    expect(await state(again)).toBe('Failed');
+    await dev.report('1.0.0', 'dev');
+    await verify();
+    expect(await announced()).toEqual([again.id]);
   });
 
   it('cancels tasks that test the earlier deployment', async () => {

@@ -68,7 +68,7 @@ export async function finishPromotion(
             pushed,
             latest ?? promotion,
             {
-              hasChanged: desiredState !== undefined,
+              change: desiredState,
               hasSynced: healthChecks.some(({ blocking }) => blocking),
             },
             now,
