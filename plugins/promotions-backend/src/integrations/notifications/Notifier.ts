@@ -2,6 +2,7 @@ import {
   freightVersion,
   PipelineName,
 } from '@promotions/backstage-plugin-promotions-common';
+import { promotionOfRun } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
@@ -97,7 +98,7 @@ export class Notifier {
     const run = promotion && followed?.get(promotion.id)?.run;
     // The success of an earlier promotion's run was already reported.
     const isReported =
-      run?.state === 'Succeeded' && run.promotionId !== promotionId;
+      run?.state === 'Succeeded' && promotionOfRun(run) !== promotionId;
     const approval =
       entryKind === 'approval.asked' && stage && freight
         ? await findPendingApproval(id, stage, freight)

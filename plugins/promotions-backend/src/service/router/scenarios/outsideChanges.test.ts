@@ -90,8 +90,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       desired: [{ version: 'hotfix', change: { author: 'Sam' } }],
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
       next: {
-        summary: `2.0.0 is ready for dev. ${CHANGE} Automation is paused in dev after a change outside Promotions. You can resume it.`,
+        summary: `2.0.0 is ready for dev. dev no longer matches 1.0.0: ${CHANGE}`,
       },
+      findings: [{ kind: 'changedOutside' }, { kind: 'paused' }],
     });
     await api.freight('hotfix');
     const keep = { stage: 'dev', freight: 'hotfix', dryRun: true };
