@@ -50,7 +50,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   drifted: afterDrift,
   outage: ['fixOutage'],
   healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
-  originFailing: ['fixOrigin'],
+  originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
   aborting: ['wait'],
   waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
   rollingBack: ['waitForRollback'],

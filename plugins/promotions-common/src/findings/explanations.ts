@@ -78,7 +78,7 @@ const EXPLANATIONS: Explanation[] = [
   },
   {
     by: ['outage'],
-    explains: ['healthUnknown'],
+    explains: ['healthUnknown', 'originFailing'],
     when: (outage, { cause }) => cause.system === outage.cause.system,
   },
   {

@@ -1,3 +1,4 @@
+import { promotionOfRun } from '../execution/lifecycle';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps/phase';
 import { Condition, Promotion, StageRun } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -32,29 +33,28 @@ export function stallOf(problem: Release['problem']): Release['problem'] {
 
 /** Returns the releases of the current freight, newest first. */
 export function currentReleases({ runs, lastSuccess }: StageFacts): Release[] {
-  const idOf = ({ promotionId, id }: StageRun) => promotionId ?? id;
+  const idOf = (run: StageRun) => promotionOfRun(run) ?? run.id;
   return runs
     .filter(run => runs.find(it => idOf(it) === idOf(run)) === run)
     .map(run => {
-      const { id, promotionId, round, problem } = run;
-      const members = runs.filter(it => idOf(it) === idOf(run));
-      // A repeated promotion starts a new round of an earlier promotion's run.
-      const promotion = lastSuccess?.freight.includes(run.freight)
-        ? lastSuccess
-        : undefined;
-      const isRerun = round > 1 && run.verifyingSince !== undefined;
+      const promotionId = promotionOfRun(run);
+      const promotion =
+        lastSuccess?.id === promotionId ? lastSuccess : undefined;
+      const isRerun = run.round > 1 && !run.redeployment;
       return {
         subject: {
-          freight: members.map(({ freight }) => freight),
+          freight: runs
+            .filter(it => idOf(it) === idOf(run))
+            .map(({ freight }) => freight),
           promotionId,
-          runId: id,
+          runId: run.id,
         },
-        key: `${idOf(run)}/${round}`,
+        key: `${idOf(run)}/${run.round}`,
         since:
           (isRerun ? run.verifyingSince : promotion?.startedAt) ??
           run.startedAt,
         isRollback: isRollbackPromotion(promotion),
-        problem,
+        problem: run.problem,
         run,
       };
     });

@@ -2,11 +2,13 @@ import {
   freightVersion,
   PipelineName,
 } from '@promotions/backstage-plugin-promotions-common';
+import { promotionOfRun } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
+import { sendToAll } from './sendToAll';
 import { OutboxMessage } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
@@ -71,17 +73,10 @@ export class Notifier {
     const context =
       remaining.some(({ follows }) => follows) &&
       (await placeOf(pipelineId, entry.stage));
-    const sending = remaining
-      .filter(
-        audience => !audience.follows || (context && audience.follows(context)),
-      )
-      .map(async audience => {
-        await audience.send(message);
-        reached.add(audience.id);
-      });
-    // Wait until `reached` is complete before throwing the first failure.
-    await Promise.allSettled(sending);
-    await Promise.all(sending);
+    const following = remaining.filter(
+      audience => !audience.follows || (context && audience.follows(context)),
+    );
+    await sendToAll(following, message, reached);
   }
 
   async #loadSubject(
@@ -103,7 +98,7 @@ export class Notifier {
     const run = promotion && followed?.get(promotion.id)?.run;
     // The success of an earlier promotion's run was already reported.
     const isReported =
-      run?.state === 'Succeeded' && run.promotionId !== promotionId;
+      run?.state === 'Succeeded' && promotionOfRun(run) !== promotionId;
     const approval =
       entryKind === 'approval.asked' && stage && freight
         ? await findPendingApproval(id, stage, freight)

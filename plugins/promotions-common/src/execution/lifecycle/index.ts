@@ -3,6 +3,7 @@ export * from './expectedWait';
 export * from './health';
 export * from './isRunOf';
 export * from './phase';
+export * from './redeploy';
 export * from './release';
 export * from './rerun';
 export * from './run';

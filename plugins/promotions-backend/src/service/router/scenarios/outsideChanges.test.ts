@@ -66,9 +66,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       {
         recipients: { entityRef: ['component:default/podinfo'] },
         payload: {
-          title: 'podinfo: dev was changed outside Promotions.',
+          title: 'podinfo: dev no longer matches 1.0.0.',
           description: expect.stringContaining(
-            `${CHANGE} Automation is paused.`,
+            `${CHANGE} Automation is paused in dev`,
           ),
         },
       },
@@ -90,8 +90,9 @@ describeEachDatabase('a change outside Promotions', databases => {
       desired: [{ version: 'hotfix', change: { author: 'Sam' } }],
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
       next: {
-        summary: `2.0.0 is ready for dev. ${CHANGE} Automation is paused in dev after a change outside Promotions. You can resume it.`,
+        summary: `2.0.0 is ready for dev. dev no longer matches 1.0.0: ${CHANGE}`,
       },
+      findings: [{ kind: 'changedOutside' }, { kind: 'paused' }],
     });
     await api.freight('hotfix');
     const keep = { stage: 'dev', freight: 'hotfix', dryRun: true };
@@ -117,15 +118,15 @@ describeEachDatabase('a change outside Promotions', databases => {
       promotion: { freight: [next.id] },
     });
     const [{ payload }] = await notifications();
-    expect(payload.description).toContain('Automation is not paused');
+    expect(payload.description).toContain('the next promotion overwrite it');
   });
 
-  it('is reported once for all targets, and pauses automatic rollback', async () => {
+  it('is reported once for all targets', async () => {
     const { change, notifications } = await setUp({ autoRollback: true });
     await change('eu');
     await change('us');
     const [first, ...others] = await notifications();
-    expect(first.payload.description).toContain('Automation is paused');
+    expect(first.payload.description).toContain('Sam changed dev/eu');
     expect(others).toEqual([]);
   });
 
