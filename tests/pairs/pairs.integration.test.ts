@@ -61,6 +61,7 @@ describeSqlite('pairs of things that happen to a stage', databases => {
             world.notifications.length === 0,
           `somebody was notified\n${world.notifications[0]?.finding.summary}`,
         );
+        if (process.env.DUMP && isFinal) require("fs").appendFileSync("/tmp/pairs.trace", JSON.stringify([first, second, findings.map(f => (f.detailOf ? "(" : "") + f.kind + (f.needs === "nobody" ? "" : "!")), findings[0].actions.map(a => a.kind + " " + (world.versionOf(a) ?? "")[0]), world.notifications.map(n => n.finding.kind + ":" + n.finding.actions[0]?.kind), world.truth.running]) + "\n"); // DEBUG
         await referee.checkAdvice(world, findings);
       }
       expect(takeViolations()).toEqual([]);

@@ -7,6 +7,9 @@ import { applicationMetadata, Target, Workload } from './Target';
 
 const SENDER = { name: 'argocd', secret: 'the-secret-of-argo-cd' };
 
+/** The stage whose health counts. */
+const MONITORED: StageName = 'prod';
+
 interface Sync {
   revision: string;
   finishedAt: string;
@@ -37,7 +40,7 @@ export class SimulatedTarget implements Target {
     return {
       stage: (name: StageName) => ({
         targets: [{ name }],
-        healthy: ['Healthy'],
+        ...(name === MONITORED && { healthy: ['Healthy'] }),
       }),
       senders: [
         { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
@@ -56,7 +59,6 @@ export class SimulatedTarget implements Target {
   /** Makes the stage's pods fail for good. */
   crash(stage: StageName): void {
     this.#downSince.set(stage, new Date().toISOString());
-    this.#reportedHead = undefined;
   }
 
   async sync(stage: StageName): Promise<void> {
@@ -65,11 +67,10 @@ export class SimulatedTarget implements Target {
 
   async reconcile(backend: RunningBackend): Promise<void> {
     const head = await this.gitOps.head();
-    if (head === this.#reportedHead) {
-      return;
-    }
+    // A release waits for a health report that follows its promotion.
+    const stages = head === this.#reportedHead ? [MONITORED] : STAGES;
     this.#reportedHead = head;
-    for (const stage of STAGES) {
+    for (const stage of stages) {
       await this.#syncTo(stage, head);
       const event = this.#notification(stage, head);
       const status = await sendEvent(backend.url, SENDER, event);

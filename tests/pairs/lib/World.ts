@@ -314,9 +314,7 @@ export class World {
     if (phase === 'Succeeded') {
       const version = this.versionOf(promotion);
       const isRollback = version < truth.released! && version !== truth.running;
-      if (version !== truth.released || version !== truth.running) {
-        problems.rollout = ['deploying', 'rollingBack', 'verifying'];
-      }
+      problems.rollout = ['deploying', 'rollingBack', 'verifying'];
       truth.released = version;
       delete problems.partlyDeployed;
       delete problems.failedRun;
@@ -333,10 +331,9 @@ export class World {
     } else if (phase === 'Failed') {
       problems.failedPromotion = ['promotionFailed', 'rollbackFailed'];
     }
-    if (phase !== 'Succeeded' || !problems.rollout) {
+    if (phase !== 'Succeeded') {
       this.#endRelease();
     }
-    const isPartway = hasPushed && phase !== 'Succeeded';
     await this.write(({ engine }) =>
       engine.finishPromotion(
         promotion,
@@ -344,7 +341,7 @@ export class World {
         phase,
         phase === 'Failed' ? 'A step failed.' : undefined,
         [],
-        isPartway ? 'Changed' : undefined,
+        hasPushed ? 'Changed' : undefined,
       ),
     );
     return true;
@@ -370,7 +367,7 @@ export class World {
     }
     await this.deploy(git.version, fails ? 'Failed' : 'Succeeded');
     if (this.backend.snapshot.runs.every(it => it.state !== 'Progressing')) {
-      // Repeating a promotion that has deployed nothing new starts no run.
+      // A change by hand can end the run without its tasks.
       this.#endRollout();
     }
     return true;

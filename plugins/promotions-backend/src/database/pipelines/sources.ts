@@ -122,13 +122,8 @@ export async function readSources(
     );
   });
   const found = byPipeline(await readFreight(tx, named));
-  const originNotes = await readOriginNotes(
-    tx,
-    new Map(sources.map(it => [it.id, it.pipeline ?? { origins: [] }])),
-  );
   return sources.map(source => ({
     ...source,
-    originNotes: originNotes.get(source.id) ?? [],
     freight: found(source.id).map(row => ({
       ...freight.fromRow(row),
       newer: Number(row.newer),
