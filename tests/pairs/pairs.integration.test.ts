@@ -43,7 +43,6 @@ describeSqlite('pairs of things that happen to a stage', databases => {
       const all = [...referee.violations].map(
         ([name, cases]) => `${name} (${cases.length}): ${cases[0]}`,
       );
-      if (process.env.DUMP) for (const [n, c] of referee.violations) for (const x of c) require('fs').appendFileSync(process.env.DUMP, JSON.stringify([n, isFinal, x]) + '\n'); // DEBUG
       referee.violations.clear();
       return all;
     }
@@ -52,7 +51,6 @@ describeSqlite('pairs of things that happen to a stage', databases => {
       const afterFirst = await start.copy();
       await happen(afterFirst, first);
       for (const second of NAMES) {
-        if (process.env.ONLY && !require('fs').readFileSync(process.env.ONLY, 'utf8').includes(`${first}, then ${second}`)) continue; // DEBUG
         const world = await afterFirst.copy();
         await happen(world, first, second);
         const findings = await wait(world, first, second);
@@ -61,7 +59,6 @@ describeSqlite('pairs of things that happen to a stage', databases => {
             world.notifications.length === 0,
           `somebody was notified\n${world.notifications[0]?.finding.summary}`,
         );
-        if (process.env.DUMP && isFinal) require("fs").appendFileSync("/tmp/pairs.trace", JSON.stringify([first, second, findings.map(f => (f.detailOf ? "(" : "") + f.kind + (f.needs === "nobody" ? "" : "!")), findings[0].actions.map(a => a.kind + " " + (world.versionOf(a) ?? "")[0]), world.notifications.map(n => n.finding.kind + ":" + n.finding.actions[0]?.kind), world.truth.running]) + "\n"); // DEBUG
         await referee.checkAdvice(world, findings);
       }
       expect(takeViolations()).toEqual([]);
@@ -89,6 +86,3 @@ describeSqlite('pairs of things that happen to a stage', databases => {
     });
   });
 });
-const S = new (require('node:inspector/promises').Session)(); // DEBUG
-beforeAll(async () => { if (process.env.PROF) { S.connect(); await S.post('Profiler.enable'); await S.post('Profiler.start'); } }); // DEBUG
-afterAll(async () => { if (process.env.PROF) require('fs').writeFileSync('/tmp/pairs-prof/p', JSON.stringify((await S.post('Profiler.stop')).profile)); }); // DEBUG

@@ -3,7 +3,7 @@ import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/en
 import { MINUTE } from './Backend';
 import { adviceName, followAdvice } from './followAdvice';
 import { Surfaces } from './Surfaces';
-import { DOWN, isRollingOut, problemsOf } from './truth';
+import { DOWN, isRollingOut, problemsOf, visibleFaults } from './truth';
 import { Notification, World } from './World';
 
 const ALERT_DELAY_MS = 5 * MINUTE;
@@ -13,8 +13,6 @@ const MAX_ACTIONS = 8;
 export class Referee {
   /** The situations in which each violation occurred. */
   readonly violations = new Map<string, string[]>();
-  /** The kinds of all findings that were seen. */
-  readonly kinds = new Set<string>();
   /** Slow checks run once for situations that look the same. */
   readonly #checked = new Set<string>();
   #situation = '';
@@ -85,7 +83,6 @@ export class Referee {
     const findings = board.stages[0].findings!;
     const [first] = findings;
     const kinds = findings.map(({ kind }) => kind);
-    kinds.forEach(kind => this.kinds.add(kind));
     for (const [name, shownAs] of Object.entries(problemsOf(world.truth))) {
       const finding = findings.find(it => shownAs.some(k => k === it.kind));
       this.expect(finding !== undefined, `${name} is missing\n${kinds}`);
@@ -95,6 +92,11 @@ export class Referee {
         `${name} is neither red nor orange\n${kinds}`,
       );
     }
+    this.expect(
+      !visibleFaults(world.truth).includes('badCommit') ||
+        findings.some(it => it.actions[0]?.kind === 'revertCommit'),
+      'no advice names the commit that broke the stage',
+    );
     this.#checkOutage(world);
     const [inFleet] = (await world.backend.fleetStage()).findings!;
     this.expect(

@@ -10,7 +10,12 @@ import {
   OTHER_CHANGE,
 } from '../execution/lifecycle';
 import { currentIds, Draft } from './Draft';
-import { Advice, isRequested, possibleAction } from './possibleActions';
+import {
+  Advice,
+  isRequested,
+  possibleAction,
+  wayBack,
+} from './possibleActions';
 import { awaitedPullRequests, openReleases, stallOf } from './releases';
 import { StageFacts } from './stageFacts';
 
@@ -34,7 +39,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   verificationFailed: afterFailedTasks('verifyAgain'),
   tasksFailed: afterFailedTasks('rerunTasks'),
   promotionFailed: ['retry'],
-  rollbackRefused: ['investigate'],
+  rollbackRefused: (_, facts) => otherCause(facts) ?? ['investigate'],
   mergeConflict: ['resolveConflict', 'abort'],
   rollbackStalled: (finding, facts) => [checkOf(finding, facts), 'abort'],
   stalled: (finding, facts) => [
@@ -116,6 +121,10 @@ export function adviceFor(
   facts: StageFacts,
   all: Draft[],
 ): Advice[] {
+  // No release undoes the commit that a health check blames.
+  if (finding.cause.conditions && finding.cause.commits) {
+    return [possibleAction('revertCommit', finding, facts)!];
+  }
   const remedy =
     ENDED_BY_RELEASE.includes(finding.kind) && remedyFor(finding, facts, all);
   const subject = remedy || finding;
@@ -188,14 +197,16 @@ function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
-  if (hasDrift(facts) && !isCommitBlamed(facts)) {
+  if (hasDrift(facts)) {
     const changedAt =
       outsideChangeIn(facts)?.change.committedAt ??
       driftedTargets(facts).at(0)?.report.receivedAt ??
       '';
     // A change that came after the failure was an attempt to end it.
     const isSuspect = compareInstants(since, changedAt) >= 0;
-    return [!isSuspect && 'investigate', 'restore', 'rollBack'];
+    // After a promotion that stopped partway, the way back is the promoted version.
+    const isPartway = currentIds(facts).includes(wayBack(facts)?.freight ?? '');
+    return [!isSuspect && 'investigate', !isPartway && 'restore', 'rollBack'];
   }
   const changes = [facts.lastSuccess, facts.lastInterrupted].flatMap(
     promotion => promotion?.startedAt ?? [],
@@ -212,9 +223,8 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
 }
 
 /** Returns the actions for a failure whose source names another cause than the version. */
-function otherCause(facts: StageFacts): Candidates | undefined {
-  const { health, runs } = facts;
-  if (isCommitBlamed(facts)) {
+function otherCause({ health, runs }: StageFacts): Candidates | undefined {
+  if (health.some(({ diagnosis }) => diagnosis?.commits)) {
     return ['revertCommit'];
   }
   // Repeating a deployment recreates nothing while the first has not succeeded.
@@ -227,10 +237,6 @@ function otherCause(facts: StageFacts): Candidates | undefined {
   return health.some(({ reason }) => reason === OTHER_CHANGE)
     ? ['investigate']
     : undefined;
-}
-
-function isCommitBlamed({ health }: StageFacts): boolean {
-  return health.some(({ diagnosis }) => diagnosis?.commits);
 }
 
 /** A version that a rollback returned to has worked before. */
