@@ -193,3 +193,4 @@ nav:
           - contributing/decisions/0017-desired-state.md
           - contributing/decisions/0018-partial-snapshots.md
           - contributing/decisions/0019-repeated-reports.md
+          - contributing/decisions/0020-findings.md

@@ -81,9 +81,16 @@ export const ROLLBACKS: Case[] = [
   {
     name: 'an owner rolls back',
     given: releaseTwo,
-    when: shop => shop.promote('1.0.0', { by: 'olga', reason: 'Login fails.' }),
+    when: async shop => {
+      await shop.promote('1.0.0', { by: 'olga', reason: 'Login fails.' });
+      await shop.deploy('1.0.0');
+    },
     sends: [
       rolledBack(['omar'], 'prod was rolled back to 1.0.0.', 'Login fails.'),
+      {
+        ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),
+        kind: 'promotion-ended',
+      },
     ],
   },
   {
@@ -115,8 +122,17 @@ export const ROLLBACKS: Case[] = [
       await shop.as('olga').retryPromotion((await shop.promotion()).id);
       await shop.untilAsked('rita');
     },
-    when: shop => shop.approveStep('rita', 'go'),
-    sends: [rolledBack(['omar'], 'prod was rolled back to 1.0.0.')],
+    when: async shop => {
+      await shop.approveStep('rita', 'go');
+      await shop.deploy('1.0.0');
+    },
+    sends: [
+      rolledBack(['omar'], 'prod was rolled back to 1.0.0.'),
+      {
+        ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),
+        kind: 'promotion-ended',
+      },
+    ],
   },
   {
     name: 'a policy rolls back',

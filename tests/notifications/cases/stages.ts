@@ -105,7 +105,7 @@ export const STAGES: Case[] = [
       {
         kind: 'stage-unhealthy',
         to: ['ada', ...OWNERS, ...GROUPS.release],
-        title: 'prod is unhealthy after the release of 1.0.0.',
+        title: 'prod is unhealthy.',
         link: 'promotion',
         says: 'HTTP 503',
       },
@@ -142,8 +142,8 @@ export const STAGES: Case[] = [
     sends: [
       toOwners(
         'changed-outside',
-        'prod was changed outside Promotions.',
-        'Automation is not paused',
+        'prod no longer matches 1.0.0.',
+        'Promote 1.0.0 to prod to restore it.',
       ),
     ],
   },
@@ -159,8 +159,8 @@ export const STAGES: Case[] = [
     sends: [
       toOwners(
         'changed-outside',
-        'prod was changed outside Promotions.',
-        'Automation is paused.',
+        'prod no longer matches 1.0.0.',
+        'Automation is paused in prod',
       ),
     ],
   },

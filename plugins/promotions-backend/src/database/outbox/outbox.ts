@@ -51,6 +51,8 @@ interface Outgoing {
   /** Runs that succeeded for the first time since their promotion. */
   released?: StageRun[];
   findings?: FindingNotification[];
+  /** Other notifications that are not on the timeline. */
+  alerts?: Alert[];
   /**
    * Low priority: sends no signal to the frontend, and waits for a minute unless
    * the pipeline has other entries. Other pipelines' entries go first.
@@ -77,6 +79,7 @@ function rowsOf(
     begun: startedWaits = [],
     released = [],
     findings = [],
+    alerts = [],
     isQuiet = false,
   }: Outgoing,
   now: Date,
@@ -104,6 +107,7 @@ function rowsOf(
       ...approvalRequests(startedWaits, now),
       ...releaseSuccesses(released, now),
       ...findings.map(finding => findingAlert(finding, now)),
+      ...alerts,
     ].map(alert => row('notification', { ...alert, id: newId(now) })),
     ...(isQuiet ? [] : [row('signal')]),
   ];

@@ -1,8 +1,11 @@
+import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  boardStages,
   createTestEngine,
   linearPipeline,
+  TestEngineOptions,
   until,
 } from '@promotions/testkit/engine';
 import { changeOutside } from '../../engine/__testUtils__/changeOutside';
@@ -18,11 +21,11 @@ const OWNERS = ['component:default/podinfo'];
 
 describeEachDatabase('trouble in a stage', databases => {
   /** `dev` has verified 1.0.0 and then 2.0.0. Alone, it is the final stage. */
-  async function setUp(stages = 1) {
+  async function setUp(stages = 1, options: TestEngineOptions = {}) {
     const pipeline = linearPipeline();
     pipeline.stages = pipeline.stages.slice(0, stages);
     pipeline.stages[0].healthy = ['Healthy'];
-    const setup = await createTestEngine(databases, { pipeline });
+    const setup = await createTestEngine(databases, { pipeline, ...options });
     const { engine, id, knex } = setup;
     let events = 0;
     const report = async (version: string) => {
@@ -34,6 +37,27 @@ describeEachDatabase('trouble in a stage', databases => {
       setup.advanceSeconds(1);
       const condition = { status, message: 'HTTP 503' };
       await engine.reportCondition(id, 'dev', 'Healthy', condition, ADA);
+      await setup.settle();
+    };
+    /** Stores what a probe reports while pods crash. */
+    const crash = () =>
+      changePipeline(setup.access, id, (snapshot, now) => ({
+        next: withConditions(snapshot, [
+          {
+            stage: 'dev',
+            type: 'Healthy',
+            source: 'probe:argocd',
+            status: 'Unknown',
+            message: 'Progressing',
+            diagnosis: { health: 'notReady' },
+            observedAt: now.toISOString(),
+            lastTransitionAt: now.toISOString(),
+          },
+        ]),
+        result: undefined,
+      }));
+    const wait = async (seconds: number) => {
+      setup.advanceSeconds(seconds);
       await setup.settle();
     };
     const promote = (freight: string) =>
@@ -60,7 +84,7 @@ describeEachDatabase('trouble in a stage', databases => {
       const row = await knex('deployments').where({ version: '2.0.0' }).first();
       return Math.round(Number(row.restore_ms) / 1000 / MINUTE);
     };
-    const actions = { report, health, promote, complete };
+    const actions = { report, health, crash, wait, promote, complete };
     return { ...setup, ...actions, first, deliver, restoreMinutes };
   }
 
@@ -80,6 +104,64 @@ describeEachDatabase('trouble in a stage', databases => {
     await health('Unknown');
     await health('False');
     expect(await deliver('stage-unhealthy')).toEqual([]);
+    await health('True');
+    await health('False');
+    expect(await deliver('stage-unhealthy')).toHaveLength(1);
+  });
+
+  it('notifies once when pods have not been ready for five minutes', async () => {
+    const { crash, wait, health, deliver } = await setUp();
+    await crash();
+    await wait(5 * MINUTE - 1);
+    expect(await deliver('stage-unhealthy')).toEqual([]);
+    await wait(1);
+    expect(await deliver('stage-unhealthy')).toMatchObject([
+      {
+        recipients: { entityRef: OWNERS },
+        payload: {
+          title: 'podinfo: dev is not ready.',
+          description: 'Progressing. Roll back dev to 1.0.0.',
+          severity: 'high',
+        },
+      },
+    ]);
+    await health('False');
+    await wait(DAY);
+    expect(await deliver('stage-unhealthy')).toEqual([]);
+  });
+
+  it('does not count the time in which the backend was down', async () => {
+    const { crash, wait, deliver, access, advanceSeconds } = await setUp();
+    await crash();
+    advanceSeconds(60 * MINUTE);
+    access.configured.upSince = access.now().toISOString();
+    await wait(5 * MINUTE - 1);
+    expect(await deliver('stage-unhealthy')).toEqual([]);
+    await wait(1);
+    expect(await deliver('stage-unhealthy')).toHaveLength(1);
+  });
+
+  it('does not notify of problems from before an upgrade', async () => {
+    const startTime = new Date(Date.now() - DAY * 1000).toISOString();
+    const setup = await setUp(1, { startTime });
+    const { knex, crash, wait, report, health, deliver } = setup;
+    await health('Unknown');
+    await report('9.9.9');
+    await downTo(knex, '20270105000010_findings.js');
+    await knex('incidents').delete();
+    await knex('outbox').delete();
+    await migrate(knex);
+
+    setup.advanceSeconds(DAY + MINUTE);
+    await crash();
+    await wait(10 * MINUTE);
+    expect((await boardStages(setup))[0].findings).toMatchObject([
+      { kind: 'notReady', tone: 'danger' },
+      { kind: 'drifted' },
+    ]);
+    const notifications = knex('outbox').where({ kind: 'notification' });
+    expect(await notifications).toEqual([]);
+
     await health('True');
     await health('False');
     expect(await deliver('stage-unhealthy')).toHaveLength(1);
