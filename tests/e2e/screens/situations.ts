@@ -9,8 +9,8 @@ import {
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  FindingKind,
   isOpen,
-  SituationName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { failingStage, promoteAndFail } from '../failingStage';
 import { createIncident } from '../incident';
@@ -21,6 +21,11 @@ const TAB = tabOf('lookbook');
 /** With more cards, the tab switches to their compact form. */
 const CARDS_PER_PAGE = 12;
 const CARDS_PER_ROW = 3;
+const FAILING = {
+  origin: 'chart',
+  failed: true,
+  message: 'The repository was not found.',
+};
 
 const incident = scene(async demo => {
   const { pipeline, next } = await createIncident(
@@ -31,22 +36,17 @@ const incident = scene(async demo => {
   await promoteAndFail(demo, pipeline, next, 'preview');
 });
 
+type Combination = 'personsCommit' | 'deleted' | 'changedAndUnhealthy';
+
 /**
  * Simulates the situations, as changes to the incident's real stages. To fit
- * two pages, it omits those that differ from another only in their words.
+ * three pages, it omits those that differ from another only in their words.
  */
 function situationsOf(
   prod: BoardStage,
   failed: Promotion,
   [next, bad, good]: string[],
-): Record<
-  | Exclude<
-      SituationName,
-      'running' | 'rollbackStalled' | 'finishing' | 'empty'
-    >
-  | 'rollbackRefused',
-  Partial<BoardStage>
-> {
+): Partial<Record<FindingKind | Combination, Partial<BoardStage>>> {
   const { name: stage, conditions: unhealthy } = prod;
   const at = prod.current[0].since;
   const condition = (fields: Partial<Condition>): Condition => ({
@@ -123,9 +123,44 @@ function situationsOf(
     since: at,
     message:
       'No progress for over 15m. Waiting for eu to report the deployment.',
-    advice:
-      'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+    check: 'checkTargets',
   } as const;
+  const earlier = new Date(Date.now() - 20 * 60_000).toISOString();
+  const lost = (
+    message: string,
+    diagnosis: Condition['diagnosis'],
+    status = 'Unknown',
+  ) => ({
+    conditions: [
+      condition({
+        status,
+        message,
+        diagnosis,
+        lastTransitionAt: earlier,
+        healthyUntil: earlier,
+        downSince: diagnosis?.health && earlier,
+      }),
+    ],
+  });
+  const pullRequest = (fields: Partial<Condition>) => ({
+    promotion: running,
+    conditions: [
+      condition({
+        type: 'PullRequestOpen',
+        status: 'True',
+        source: 'promotion:git-wait-for-pr',
+        observedAt: failed.finishedAt,
+        url: 'https://git.example.com/acme/deploy/pull/7',
+        ...fields,
+      }),
+    ],
+  });
+  const hold = {
+    stage,
+    origin: prod.current[0].origin,
+    by: 'user:default/sam',
+    at,
+  };
   const automatic = { type: 'RolledBack', freight: bad };
   return {
     unhealthy: { conditions: unhealthy },
@@ -154,7 +189,11 @@ function situationsOf(
     rollbackRefused: {
       conditions: [
         ...unhealthy,
-        condition({ ...automatic, reason: 'NotPossible' }),
+        condition({
+          ...automatic,
+          reason: 'NotPossible',
+          message: 'The rollback needs an approval.',
+        }),
       ],
     },
     changedOutside: inGit({ change }),
@@ -173,6 +212,7 @@ function situationsOf(
       freight: undefined,
     }),
     rolledBack: {
+      holds: [{ ...hold, by: 'policy:safe' }],
       conditions: [condition({ ...automatic, status: 'True', freight: next })],
       lastPromotion: {
         ...prod.lastPromotion!,
@@ -207,15 +247,20 @@ function situationsOf(
       ],
     },
     rollingBack: { promotion: { ...running, ...rollback } },
-    waitingForMerge: {
-      promotion: running,
+    waitingForMerge: pullRequest({}),
+    notHealthyYet: {
+      ...run({
+        state: 'Progressing',
+        deploy: 'Progressing',
+        verification: 'Pending',
+        message: '0 of 1 targets ready (1 required).',
+      }),
       conditions: [
+        ...unhealthy,
         condition({
-          type: 'PullRequestOpen',
-          status: 'True',
-          source: 'promotion:git-wait-for-pr',
-          observedAt: failed.finishedAt,
-          url: 'https://git.example.com/acme/deploy/pull/7',
+          ...automatic,
+          status: 'Unknown',
+          message: 'The grace period ends in 2 minutes.',
         }),
       ],
     },
@@ -245,6 +290,42 @@ function situationsOf(
     aborting: {
       promotion: { ...running, abortRequestedBy: 'user:default/ada' },
     },
+    notReady: lost('0 of 3 pods are ready.', { health: 'notReady' }),
+    noResponse: lost('The connection was refused.', { health: 'noResponse' }),
+    healthUnknown: lost('Application lookbook-prod was not found.', undefined),
+    outage: lost('Its API returned HTTP 401.', { outage: 'Cluster eu' }),
+    personsCommit: lost(
+      'Deployment lookbook is degraded.',
+      { commits: [change.commit] },
+      'False',
+    ),
+    deleted: lost(
+      'Deployment lookbook is missing.',
+      { missing: true },
+      'False',
+    ),
+    changedAndUnhealthy: {
+      ...inGit({ change }),
+      conditions: unhealthy,
+      holds: [{ ...hold, cause: 'outsideChange' }],
+    },
+    mergeConflict: pullRequest({
+      reason: 'Conflict',
+      message: 'It conflicts with main.',
+    }),
+    notDeployed: {
+      ...partway(failed),
+      ...inGit({ freight: failed.freight }),
+      ...target({ phase: 'Succeeded' }),
+    },
+    originFailing: {
+      requests: prod.requests.map(it => ({
+        ...it,
+        origin: FAILING.origin,
+        sources: { ...it.sources, direct: true },
+      })),
+      holds: [{ ...hold, reason: 'Until the fair is over' }],
+    },
   };
 }
 
@@ -264,8 +345,9 @@ function gallery(page: number, isFrozen: boolean) {
     );
     const base: BoardStage = {
       ...prod,
-      // The page derives it from the simulated facts.
+      // The page derives them from the simulated facts.
       actual: undefined,
+      findings: undefined,
       conditions: prod.conditions
         .filter(({ type }) => type === 'Healthy')
         .map(condition => ({ ...condition, status: 'True', message: '' })),
@@ -289,14 +371,14 @@ function gallery(page: number, isFrozen: boolean) {
       name,
       upstreams: index % CARDS_PER_ROW > 0 ? [situations[index - 1][0]] : [],
     }));
-    return { ...board, stages };
+    return { ...board, stages, originNotes: page === 2 ? [FAILING] : [] };
   });
 }
 
 /** Every situation of a stage, alone and during a freeze, and the ways out. */
 export const situationScreens: Screen[] = [
   ...[false, true].flatMap(isFrozen =>
-    ['text=Continues at', '[data-stage=passesOn]', '[data-stage=aborting]'].map(
+    ['text=Continues at', '[data-stage=passesOn]', '[data-stage=outage]'].map(
       (ready, page) => ({
         name: `situations ${page + 1}${isFrozen ? ' during a freeze' : ''}`,
         path: incident(TAB),

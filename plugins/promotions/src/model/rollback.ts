@@ -1,13 +1,10 @@
 import {
   BoardStage,
   compareFreight,
-  Condition,
   Freight,
   FreightWithStatus,
-  Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  isPresentRollback,
   isRollbackPromotion,
   moveOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -21,51 +18,11 @@ export {
   rolledBackBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-export interface RollbackOutcome {
-  kind: 'gracePeriod' | 'done' | 'refused';
-  /** ID of the failed freight. */
-  from: string | undefined;
-  /** Describes the rollback, or why it was refused. */
-  message: string | undefined;
-  at: string;
-}
-
-export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
-  return conditions
-    .filter(isPresentRollback)
-    .map(({ status, freight, message, lastTransitionAt }) => ({
-      kind: rollbackKind(status),
-      from: freight,
-      message,
-      at: lastTransitionAt,
-    }));
-}
-
-/** Returns the rollback that brought the current version, if there is one. */
-export function lastRollback({
-  lastPromotion: last,
-  current,
-}: BoardStage): Promotion | undefined {
-  return last?.phase === 'Succeeded' &&
-    isRollbackPromotion(last) &&
-    current.some(({ freight }) => last.freight.includes(freight))
-    ? last
-    : undefined;
-}
-
 /** Returns the pending request that Roll back would repeat. */
 export function requestedRollback({ queue, rollback, obsolete }: BoardStage) {
   return queue
     .filter(it => isRollbackPromotion(it) && !obsolete?.includes(it.id))
     .find(it => rollback && isDecisionFor(rollback, it.freight));
-}
-
-/** Maps the status of an active `RolledBack` condition. */
-export function rollbackKind(status: string): RollbackOutcome['kind'] {
-  if (status === 'Unknown') {
-    return 'gracePeriod';
-  }
-  return status === 'True' ? 'done' : 'refused';
 }
 
 export function rolledBackIn({ status }: FreightWithStatus): string[] {

@@ -9,13 +9,15 @@ import {
   Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findingsOf,
   goodStatus,
   isFailing,
   isPresentRollback,
+  isRollback,
   StageTone,
+  targetHealth,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FreezeState } from './freezeState';
-import { isRollback, rollbackKind } from './rollback';
 
 /**
  * Visual category of a status. Each has its own icon. Red and green are reserved
@@ -24,26 +26,12 @@ import { isRollback, rollbackKind } from './rollback';
  */
 export type Tone = StageTone | 'met';
 
-/** Whether a status needs the user's attention. */
-export function isProblemTone(tone: Tone): boolean {
-  return tone === 'danger' || tone === 'warning';
-}
-
-/** A refused automatic rollback requires manual action. */
-export const ROLLBACK_TONES = {
-  gracePeriod: 'warning',
-  done: 'warning',
-  refused: 'danger',
-} as const;
-
 function conditionTone(
   condition: Pick<Condition, 'type' | 'status' | 'reason'>,
 ): Tone {
   const good = goodStatus(condition);
   if (isRollback(condition)) {
-    return isPresentRollback(condition)
-      ? ROLLBACK_TONES[rollbackKind(condition.status)]
-      : 'neutral';
+    return isPresentRollback(condition) ? 'warning' : 'neutral';
   }
   if (good === undefined) {
     return 'info';
@@ -60,17 +48,31 @@ function conditionTone(
   }
 }
 
-/** Returns the freight that a condition is about, unless it is current. */
+export function isHealthCheck(
+  { healthy = ['Healthy'] }: Pick<BoardStage, 'healthy'>,
+  { type }: Pick<Condition, 'type'>,
+): boolean {
+  return healthy.includes(type);
+}
+
+/**
+ * Returns the freight that a condition is about, unless it is current. Health
+ * belongs to the target, whichever version it runs.
+ */
 export function otherFreightOf(
-  { current }: Pick<BoardStage, 'current'>,
-  { freight }: Pick<Condition, 'freight'>,
+  stage: Pick<BoardStage, 'current' | 'healthy'>,
+  condition: Pick<Condition, 'type' | 'freight'>,
 ): string | undefined {
-  return current.some(entry => entry.freight === freight) ? undefined : freight;
+  const { freight } = condition;
+  return isHealthCheck(stage, condition) ||
+    stage.current.some(entry => entry.freight === freight)
+    ? undefined
+    : freight;
 }
 
 /** A result about another version, or a failure in an empty stage, is neutral. */
 export function stageConditionTone(
-  stage: Pick<BoardStage, 'current'>,
+  stage: Pick<BoardStage, 'current' | 'healthy'>,
   condition: Pick<Condition, 'type' | 'status' | 'reason' | 'freight'>,
 ): Tone {
   if (goodStatus(condition) === 'True' && otherFreightOf(stage, condition)) {
@@ -78,6 +80,21 @@ export function stageConditionTone(
   }
   const tone = conditionTone(condition);
   return tone === 'danger' && stage.current.length === 0 ? 'neutral' : tone;
+}
+
+/** Returns how a current condition is shown: like the finding that names it, if any. */
+export function conditionResult(stage: BoardStage, condition: Condition) {
+  const { type, target } = condition;
+  const finding = findingsOf(stage).find(({ cause }) =>
+    cause.conditions?.some(it => it.type === type && it.target === target),
+  );
+  const status =
+    isHealthCheck(stage, condition) && targetHealth(condition) === 'healthy'
+      ? 'True'
+      : condition.status;
+  const tone: Tone =
+    finding?.tone ?? stageConditionTone(stage, { ...condition, status });
+  return { condition, finding, status, tone };
 }
 
 export function taskTone(state: TaskState): Tone {

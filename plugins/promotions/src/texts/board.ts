@@ -1,13 +1,26 @@
 import {
-  SituationName,
-  SITUATIONS,
+  FindingKind,
+  FINDINGS,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 function columnOf<Column extends 'label' | 'sentence'>(column: Column) {
   return Object.fromEntries(
-    Object.entries(SITUATIONS).map(([name, row]) => [name, row[column]]),
-  ) as { [Name in SituationName]: (typeof SITUATIONS)[Name][Column] };
+    Object.entries(FINDINGS).map(([name, row]) => [name, row[column]]),
+  ) as { [Name in FindingKind]: (typeof FINDINGS)[Name][Column] };
 }
+
+// These labels were released under `stageCard.blocker`.
+const {
+  syncWindow,
+  waiting,
+  paused,
+  allPaused,
+  manual,
+  setup,
+  originFailing: origin,
+  originWaiting: _sameAsOrigin,
+  ...labels
+} = columnOf('label');
 
 /** Messages for the tab header, freight strip and stage cards. */
 export const boardTexts = {
@@ -266,7 +279,7 @@ export const boardTexts = {
       Unknown: 'Desired state may have changed to {{freight}}',
     },
   },
-  stageStatus: columnOf('label'),
+  stageStatus: labels,
   stageSentence: columnOf('sentence'),
   task: {
     Pending: 'pending',
@@ -292,6 +305,7 @@ export const boardTexts = {
     verifyAgainIn: 'Verify again in {{stage}}',
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',
+    resumeIn: 'Resume automation in {{stage}}',
     merge: 'View pull request',
     mayOverride: 'You can override this.',
     needsOverride: 'You can request an override.',
@@ -325,22 +339,15 @@ export const boardTexts = {
     promoteNothingTo: 'Promote to {{stage}}',
   },
   stageCard: {
-    blocker: {
-      syncWindow: 'Waiting for the sync window',
-      waiting: 'Waiting',
-      paused: 'Automation paused',
-      allPaused: 'All automation paused',
-      manual: 'Manual promotion required',
-      origin: 'No new versions can arrive',
-      setup: 'Setup incomplete',
-    },
+    blocker: { syncWindow, waiting, paused, allPaused, manual, origin, setup },
+    findings: 'Other findings',
     menuOf: 'Actions for {{stage}}',
     verifyAgain: 'Verify again',
     pause: 'Pause automation',
     resume: 'Resume automation',
     actionFailed: 'Action failed',
     needsApproval: 'Needs your approval',
-    // The next two are unused, but apps may translate them.
+    // The next three are unused, but apps may translate them.
     review: 'Review',
     reviewOf: 'Review {{freight}} for {{stage}}: the plan has changed',
     atRisk: '{{status}}, unhealthy',

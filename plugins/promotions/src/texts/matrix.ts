@@ -6,6 +6,7 @@ export const matrixTexts = {
     find: 'Search components',
     state: 'Status',
     states: {
+      needsAttention: 'Needs attention',
       waiting: 'Needs approval',
       frozen: 'Frozen',
       behind: 'Behind',
@@ -62,7 +63,6 @@ export const matrixTexts = {
   fleetAttention: {
     title: 'Needs attention',
     none: 'Nothing needs attention',
-    failed: 'Failed',
     farBehind: 'Far behind',
     mine: 'My components',
     noneOfMine: 'None of your components needs attention',
@@ -76,6 +76,7 @@ export const matrixTexts = {
     viewAll: 'View all',
     viewAllOf: 'View all: {{title}}',
     // Unused, but apps may translate them.
+    failed: 'Failed',
     unhealthy: 'Unhealthy',
     frozen: 'Frozen',
     myFailures: 'My failing stages',

@@ -10,6 +10,7 @@ export function ConfirmButton(props: {
   /** Accessible name, if the label alone is ambiguous. */
   ariaLabel?: string;
   size?: 'small' | 'medium';
+  variant?: 'primary' | 'secondary';
   title: string;
   help: string;
   keep: string;
@@ -31,7 +32,7 @@ export function ConfirmButton(props: {
     <DialogTrigger isOpen={open} onOpenChange={setOpen}>
       <Button
         size={props.size}
-        variant="secondary"
+        variant={props.variant ?? 'secondary'}
         aria-label={props.ariaLabel}
       >
         {props.label}

@@ -1,25 +1,17 @@
 import HistoryIcon from '@material-ui/icons/History';
-import {
-  behindOf,
-  SITUATIONS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { Polled } from '../../data/usePolling';
 import { StateQuery, useStagesInState } from './useStagesInState';
 import { useTexts } from '../../texts/useTexts';
-import { FAILED_STATES } from '../MatrixPage/query';
-import { actualOf, versionsOf } from '../MatrixPage/rows';
 import { ActionError, Loading, Section, StatusBadge } from '../../ui';
 import { ApprovalGroup } from './ApprovalGroup';
 import { FreezeLines } from './FreezeLines';
 import { StageGroup } from './StageGroup';
+import { FindingGroups } from './FindingGroups';
 import styles from './FleetAttention.module.css';
 
-const FAILED: StateQuery = { state: FAILED_STATES };
-const UNHEALTHY: StateQuery = { state: ['unhealthy'] };
-const STALLED: StateQuery = { state: ['stalled'] };
-const DRIFTED: StateQuery = { state: ['drifted'] };
-const ROLLED_BACK: StateQuery = { state: ['rolledBack'] };
+const ATTENTION: StateQuery = { state: ['needsAttention'] };
 const INVALID: StateQuery = { state: ['invalidDocument'] };
 const FROZEN: StateQuery = { state: ['frozen'] };
 const FAR_BEHIND: StateQuery = { state: ['farBehind'] };
@@ -27,23 +19,11 @@ const FAR_BEHIND: StateQuery = { state: ['farBehind'] };
 /** Lists what needs a person in the whole fleet, regardless of the filters. */
 export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
   const t = useTexts();
-  const failed = useStagesInState(FAILED);
-  const unhealthy = useStagesInState(UNHEALTHY);
-  const stalled = useStagesInState(STALLED);
-  const drifted = useStagesInState(DRIFTED);
-  const rolledBack = useStagesInState(ROLLED_BACK);
+  const attention = useStagesInState(ATTENTION);
   const invalid = useStagesInState(INVALID);
   const frozen = useStagesInState(FROZEN);
   const farBehind = useStagesInState(FAR_BEHIND);
-  const stages = [
-    failed,
-    unhealthy,
-    stalled,
-    drifted,
-    rolledBack,
-    invalid,
-    farBehind,
-  ];
+  const stages = [attention, invalid, farBehind];
   const all = [...stages, inbox];
   const error = [...all, frozen].find(list => list.error)?.error;
   const isEmpty = all.every(({ data }) => !data?.items.length);
@@ -60,60 +40,7 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
         </StatusBadge>
       )}
       <div className={styles.groups}>
-        <StageGroup
-          title={t('fleetAttention.failed')}
-          tone="danger"
-          query={FAILED}
-          stages={failed.data}
-        />
-        <StageGroup
-          title={t('stageStatus.unhealthy')}
-          tone="danger"
-          query={UNHEALTHY}
-          stages={unhealthy.data}
-          detailOf={actualOf}
-        />
-        <StageGroup
-          title={t('stageStatus.stalled')}
-          tone={SITUATIONS.stalled.tone}
-          query={STALLED}
-          stages={stalled.data}
-          detailOf={stage =>
-            versionsOf(stage.incoming) || versionsOf(stage.current)
-          }
-        />
-        {(['changedOutside', 'drifted'] as const).map(name => (
-          <StageGroup
-            key={name}
-            title={t(`stageStatus.${name}`)}
-            tone={SITUATIONS[name].tone}
-            query={DRIFTED}
-            detailOf={actualOf}
-            stages={
-              drifted.data && {
-                ...drifted.data,
-                items: drifted.data.items.filter(
-                  ({ stage }) =>
-                    (stage?.inGit ? 'changedOutside' : 'drifted') === name,
-                ),
-              }
-            }
-          />
-        ))}
-        <StageGroup
-          title={t('stageStatus.rolledBack')}
-          tone={SITUATIONS.rolledBack.tone}
-          query={ROLLED_BACK}
-          stages={rolledBack.data}
-          detailOf={stage =>
-            stage.rolledBackFrom
-              ? t('fleetAttention.rolledBackFrom', {
-                  from: stage.rolledBackFrom,
-                  freight: actualOf(stage),
-                })
-              : actualOf(stage)
-          }
-        />
+        {attention.data && <FindingGroups stages={attention.data} />}
         <StageGroup
           title={t('matrix.states.invalidDocument')}
           tone="danger"

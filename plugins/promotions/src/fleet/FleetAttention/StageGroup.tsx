@@ -1,16 +1,13 @@
 import { ReactNode } from 'react';
 import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { MatrixStage } from '@promotions/backstage-plugin-promotions-common';
-import {
-  matrixSituation,
-  situationBadge,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { StagesInState, StateQuery } from './useStagesInState';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { MATRIX_HASH } from '../MatrixPage/query';
-import { fullNameOf, hasProblem } from '../MatrixPage/rows';
+import { fullNameOf } from '../MatrixPage/rows';
 import { Tone } from '../../model/tones';
 import { rootRouteRef } from '../../routes';
 import { ToneIcon } from '../../ui';
@@ -25,16 +22,16 @@ export function StageGroup(props: {
   icon?: ReactNode;
   query: StateQuery;
   stages: StagesInState | undefined;
-  /** Defaults to the state of the stage. */
-  detailOf?(stage: MatrixStage): ReactNode;
+  /** Defaults to the label of the finding. */
+  detailOf?(stage: MatrixStage, finding?: MatrixFinding): ReactNode;
   empty?: string;
 }) {
   const t = useTexts();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const root = useRouteRef(rootRouteRef);
   const hrefOf = usePipelineHref();
   const { query, stages, tone } = props;
-  const { detailOf = stage => label(problemOf(stage)) } = props;
+  const { detailOf = (_, finding) => finding && label(finding) } = props;
   const search = `${query.mine ? 'mine=true&' : ''}state=${query.state}`;
   return stages ? (
     <Group
@@ -44,12 +41,16 @@ export function StageGroup(props: {
       more={stages.more}
       href={root && `${root()}?${search}${MATRIX_HASH}`}
       empty={props.empty}
-      items={stages.items.map(({ row, stage }) => (
+      items={stages.items.map(({ row, stage, finding }, index) => (
         <Item
-          key={`${row.pipelineId} ${stage?.name}`}
+          key={`${row.pipelineId} ${stage?.name} ${index}`}
           component={fullNameOf(row)}
           stage={stage?.name}
-          detail={stage ? detailOf(stage) : t('matrix.states.invalidDocument')}
+          detail={
+            stage
+              ? detailOf(stage, finding)
+              : t('matrix.states.invalidDocument')
+          }
           href={hrefOf(
             { id: row.pipelineId, entityRef: row.entityRef },
             stage && { stage: stage.name },
@@ -58,11 +59,4 @@ export function StageGroup(props: {
       ))}
     />
   ) : null;
-}
-
-/** A stage that a user rolled back is otherwise in a good state. */
-function problemOf(stage: MatrixStage) {
-  return stage.rolledBack && !hasProblem(stage)
-    ? situationBadge('rolledBack')
-    : matrixSituation(stage);
 }

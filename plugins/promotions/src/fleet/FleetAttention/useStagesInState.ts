@@ -3,9 +3,11 @@ import {
   MatrixQuery,
   MatrixRow,
   MatrixStage,
-  STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  attentionIn,
+  byUrgency,
+  MatrixFinding,
   MatrixState,
   matrixStatesOf,
   pipelineStatesOf,
@@ -15,14 +17,18 @@ import { Polled, usePolling } from '../../data/usePolling';
 
 const POLL_INTERVAL_MS = 15_000;
 /** Bounds the cost of a poll, also while thousands of pipelines match. */
-const MAX_PIPELINES = 50;
+const MAX_PIPELINES = 200;
 
 export type StateQuery = Required<Pick<MatrixQuery, 'state'>> &
   Pick<MatrixQuery, 'mine'>;
 
 export interface StagesInState {
-  /** `stage` is absent if the pipeline matches as a whole. */
-  items: Array<{ row: MatrixRow; stage?: MatrixStage }>;
+  /** `stage` is absent if the pipeline matches as a whole. `finding` is set by `perFinding`. */
+  items: Array<{
+    row: MatrixRow;
+    stage?: MatrixStage;
+    finding?: MatrixFinding;
+  }>;
   /** Whether more stages match. */
   more: boolean;
   /** Whether the backend is still indexing, so that stages may be missing. */
@@ -39,15 +45,13 @@ export function useStagesInState(query: StateQuery): Polled<StagesInState> {
     load: async () => {
       const page = await api.getMatrix({ ...query, limit: MAX_PIPELINES });
       return {
-        items: page.items
-          .flatMap(row => [
-            ...row.cells
-              .flatMap(cell => cell.stages)
-              .filter(stage => matches(matrixStatesOf(stage)))
-              .map(stage => ({ row, stage })),
-            ...(matches(pipelineStatesOf(row)) ? [{ row }] : []),
-          ])
-          .sort(bySeverity),
+        items: page.items.flatMap(row => [
+          ...row.cells
+            .flatMap(cell => cell.stages)
+            .filter(stage => matches(matrixStatesOf(stage)))
+            .map(stage => ({ row, stage })),
+          ...(matches(pipelineStatesOf(row)) ? [{ row }] : []),
+        ]),
         more: page.nextCursor !== undefined,
         catchingUp: page.catchingUp ?? false,
       };
@@ -56,11 +60,11 @@ export function useStagesInState(query: StateQuery): Polled<StagesInState> {
   });
 }
 
-type Item = StagesInState['items'][number];
-
-/** Lists show only their first items. Whole pipelines come last. */
-function bySeverity(a: Item, b: Item): number {
-  const rank = ({ stage }: Item) =>
-    stage ? STAGE_STATUSES.indexOf(stage.state) : STAGE_STATUSES.length;
-  return rank(a) - rank(b);
+/** Lists each finding on which somebody must act, most urgent first. */
+export function perFinding({ items }: StagesInState) {
+  return items
+    .flatMap(({ row, stage }) =>
+      stage ? attentionIn(stage).map(finding => ({ row, stage, finding })) : [],
+    )
+    .sort((a, b) => byUrgency(a.finding, b.finding));
 }

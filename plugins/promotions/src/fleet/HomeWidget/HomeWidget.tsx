@@ -1,23 +1,18 @@
 import { Flex } from '@backstage/ui';
 import { useInbox } from '../../promotion/ApprovalsPage/useInbox';
 import {
+  perFinding,
+  StagesInState,
   StateQuery,
   useStagesInState,
 } from '../FleetAttention/useStagesInState';
 import { useTexts } from '../../texts/useTexts';
-import { FAILED_STATES } from '../MatrixPage/query';
 import { ActionError, Loading, StaleAlert } from '../../ui';
 import { ApprovalGroup, StageGroup } from '../FleetAttention';
 
 const MY_TROUBLE: StateQuery = {
   mine: true,
-  state: [
-    'unhealthy',
-    ...FAILED_STATES,
-    'drifted',
-    'rolledBack',
-    'invalidDocument',
-  ],
+  state: ['needsAttention', 'invalidDocument'],
 };
 
 /** The user's pending approvals, and the trouble in components they own. */
@@ -26,6 +21,9 @@ export function HomeWidget() {
   const inbox = useInbox();
   const trouble = useStagesInState(MY_TROUBLE);
   const { data } = trouble;
+  const items: StagesInState['items'] = data
+    ? [...perFinding(data), ...data.items.filter(it => !it.stage)]
+    : [];
   const isIndexing = data?.catchingUp && data.items.length === 0;
   return (
     <Flex direction="column" gap="4">
@@ -37,9 +35,9 @@ export function HomeWidget() {
       <ApprovalGroup inbox={inbox} empty={t('inbox.empty')} />
       <StageGroup
         title={t('fleetAttention.mine')}
-        tone="danger"
+        tone={items[0]?.finding?.tone ?? 'danger'}
         query={MY_TROUBLE}
-        stages={isIndexing ? undefined : data}
+        stages={data && !isIndexing ? { ...data, items } : undefined}
         empty={t('fleetAttention.noneOfMine')}
       />
       {(inbox.loading || trouble.loading || isIndexing) && (

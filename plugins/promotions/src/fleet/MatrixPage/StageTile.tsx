@@ -6,16 +6,14 @@ import {
   MatrixColumn,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  behindOf,
-  matrixSituation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { TabState } from '../../navigation/useTabState';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { shortValue } from '../../model/heldVersions';
 import {
   actualOf,
+  firstFinding,
   hasProblem,
   leadingStage,
   stagesLike,
@@ -43,10 +41,10 @@ export function StageTile(props: {
   hrefOf(state: TabState): string | undefined;
 }) {
   const t = useTexts();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const { cell, foldedName } = props;
   const stage = leadingStage(cell);
-  const status = matrixSituation(stage);
+  const status = firstFinding(stage);
   const { tone } = status;
   const awaitingApproval = hasProblem(stage) ? undefined : stage.waiting.at(0);
   const promotedAndRunning = stage.actual ? [] : stage.current;
@@ -67,7 +65,7 @@ export function StageTile(props: {
     [
       foldedName?.(each) ?? each.name,
       ...versionLinesOf(t, each),
-      label(matrixSituation(each)),
+      label(firstFinding(each)),
       each.freeze && t('matrix.frozenBy', { name: each.freeze.title }),
       pendingVersionsText(t, [each]),
     ]

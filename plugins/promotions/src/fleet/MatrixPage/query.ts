@@ -2,11 +2,11 @@ import {
   MatrixQuery,
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
-import { SITUATIONS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FILTER_KEYS, filterIn, listIn } from '../../model/fleetFilter';
 
 /** Filter values that apply in addition to the status of a stage. */
 export const DERIVED_STATES = [
+  'needsAttention',
   'waiting',
   'frozen',
   'behind',
@@ -16,13 +16,6 @@ export const DERIVED_STATES = [
   'stalled',
 ] as const;
 export const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
-/** States in which a release has failed or stopped partway. */
-export const FAILED_STATES: Array<(typeof STATES)[number]> = [
-  ...STAGE_STATUSES.filter(
-    state => SITUATIONS[state].tone === 'danger' && state !== 'unhealthy',
-  ),
-  'abortedPartway',
-];
 /** URL fragment that scrolls to the matrix. */
 export const MATRIX_HASH = '#matrix';
 export const ORDERS = ['name', 'owner', 'system'] as const;

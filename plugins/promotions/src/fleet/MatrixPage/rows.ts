@@ -6,12 +6,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   behindOf,
+  byUrgency,
   CsvRows,
-  matrixSituation,
+  isProblemTone,
+  matrixFindings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../../model/fleetFilter';
 import { lastSegment } from '../../model/pipelineTitle';
-import { isProblemTone } from '../../model/tones';
 
 /**
  * A line of the grid: a pipeline, or the heading of the group that starts with
@@ -58,12 +59,14 @@ export function fullNameOf(row: MatrixRow): string {
   return pipeline ? `${component} (${pipeline})` : component;
 }
 
+export const firstFinding = (stage: MatrixStage) => matrixFindings(stage)[0];
+
 export function hasProblem(stage: MatrixStage): boolean {
-  return isProblemTone(matrixSituation(stage).tone);
+  return isProblemTone(firstFinding(stage).tone);
 }
 
 /**
- * Returns the stage that represents a cell: one with a problem, else one
+ * Returns the stage that represents a cell: the most urgent problem, else one
  * awaiting approval, else the furthest behind.
  */
 export function leadingStage(cell: MatrixCell): MatrixStage {
@@ -71,7 +74,10 @@ export function leadingStage(cell: MatrixCell): MatrixStage {
     .filter(({ state }) => state === cell.state)
     .sort((a, b) => behindOf(b) - behindOf(a));
   return (
-    [worst, ...cell.stages].find(hasProblem) ??
+    [worst, ...cell.stages]
+      .filter(hasProblem)
+      .sort((a, b) => byUrgency(firstFinding(a), firstFinding(b)))
+      .at(0) ??
     cell.stages.find(stage => stage.waiting.length > 0) ??
     worst
   );
@@ -87,7 +93,7 @@ export function stagesLike(
       other.state === stage.state &&
       actualOf(other) === actualOf(stage) &&
       other.inGit === stage.inGit &&
-      hasProblem(other) === hasProblem(stage) &&
+      firstFinding(other).kind === firstFinding(stage).kind &&
       versionsOf(other.current) === versionsOf(stage.current),
   );
 }

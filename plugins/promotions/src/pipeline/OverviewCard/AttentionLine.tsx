@@ -5,12 +5,12 @@ import {
   Freight,
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageSituation } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useSituationText } from '../../ui/useSituationText';
+import { adviceOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { Attention, findAttention } from '../board/attention';
 import { approvalsRouteRef } from '../../routes';
-import { StatusBadge, useVersion } from '../../ui';
+import { Hint, Sentence, StatusBadge, useVersion } from '../../ui';
 import styles from './OverviewCard.module.css';
 
 const TONES = {
@@ -34,21 +34,24 @@ export function AttentionLine(props: {
   const attention = findAttention(props.board, props.inbox);
   const version = useVersion();
   const nameOf = (id: string) => version(props.freightById.get(id), id);
-  const stage = props.board.stages.find(
-    ({ name }) => attention.kind === 'problem' && name === attention.stage,
-  );
-  const situation = stage && stageSituation(stage, nameOf);
-  const textOf = useSituationText({ name: stage?.name ?? '' }, nameOf);
+  const problem = attention.kind === 'problem' ? attention : undefined;
+  const sentenceOf = useFindingSentence({ name: problem?.stage ?? '' }, nameOf);
   const other = useAttentionText(attention, props.freightById, props.inbox);
-  const text = situation ? textOf(situation) : other;
+  const text = problem ? sentenceOf(problem.finding) : other;
+  const advice = problem && adviceOf(problem.finding);
 
   return (
     <div className={styles.attention}>
-      <StatusBadge tone={situation?.tone ?? TONES[attention.kind]} plain>
+      <StatusBadge tone={problem?.finding.tone ?? TONES[attention.kind]} plain>
         <span className={styles.needs} title={text}>
           {text}
         </span>
       </StatusBadge>
+      {advice && (
+        <Hint>
+          <Sentence text={advice} />
+        </Hint>
+      )}
       {attention.kind === 'approve' && (
         <Link href={approvalsRoute?.()} variant="body-small">
           {t('card.openApprovals')}

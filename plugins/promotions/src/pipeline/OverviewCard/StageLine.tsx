@@ -4,24 +4,20 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  promotionSituation,
-  runningSituation,
-  stageSituation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { memberIds } from '../../model/freightSets';
 import { groupStagesByState } from '../board/groups';
 import { layoutStages } from '../board/layers';
 import { nextOffer } from '../board/nextOffer';
-import { lastRollback, rolledBackBy } from '../../model/rollback';
 import { queuedVerdict } from '../board/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../../ui';
 import { DoNotShip } from '../StageGraph/DoNotShip';
 import { NextVerdict } from '../StageGraph/NextVerdict';
 import { Verdict } from '../../promotion/Decision/Verdict';
+import { useCardLabel } from '../StageGraph/Findings';
 import styles from './OverviewCard.module.css';
 
 /** Shows the stages in a row, in promotion order. */
@@ -32,7 +28,7 @@ export function StageLine(props: {
 }) {
   const t = useTexts();
   const version = useVersion();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const { board, freightById } = props;
   const byName = new Map(board.stages.map(stage => [stage.name, stage]));
   const ordered = layoutStages(board.stages)
@@ -47,7 +43,7 @@ export function StageLine(props: {
     actual && heldText(actual, id => namesOf([id]));
   const tiles = groupStagesByState(
     ordered,
-    stage => `${label(stageSituation(stage))} ${actualName(stage)}`,
+    stage => `${label(findingsOf(stage)[0])} ${actualName(stage)}`,
   );
   return (
     <ol
@@ -55,14 +51,8 @@ export function StageLine(props: {
       aria-label={t('card.line', { pipeline: board.pipeline.name })}
     >
       {tiles.map(([stage, ...others]) => {
-        const state = runningSituation(stage);
         const running = stage.actual?.freight ?? [];
-        const isAboutOther =
-          ['deploying', 'deployFailed'].includes(state.name) &&
-          state.freight.some(id => !running.includes(id));
         const { next } = nextOffer({ stage, freightById });
-        const promotion = promotionSituation(stage);
-        const rollback = lastRollback(stage);
         const [queued] = stage.queue;
         const upcoming = queued
           ? {
@@ -100,10 +90,7 @@ export function StageLine(props: {
                 {actualName(stage)}
               </span>
             )}
-            <StatusBadge tone={state.tone} plain>
-              {label(state)}
-              {isAboutOther && `: ${namesOf(state.freight)}`}
-            </StatusBadge>
+            <FindingBadges stage={stage} nameOf={id => namesOf([id])} />
             {running.map(freight => (
               <DoNotShip
                 key={freight}
@@ -113,18 +100,6 @@ export function StageLine(props: {
                 isCompact
               />
             ))}
-            {rollback && (
-              <StatusBadge tone="warning" plain>
-                {t('rolledBack.done', {
-                  freight: namesOf(rolledBackBy(rollback)),
-                })}
-              </StatusBadge>
-            )}
-            {promotion && (
-              <StatusBadge tone={promotion.tone} plain>
-                {label(promotion)}: {namesOf(promotion.freight)}
-              </StatusBadge>
-            )}
             {upcoming && (
               <span className={styles.next}>
                 {t('stageCard.next')}
@@ -150,4 +125,31 @@ export function StageLine(props: {
       })}
     </ol>
   );
+}
+
+/** The first finding, and the others apart from details and ordinary waiting. */
+function FindingBadges(props: {
+  stage: BoardStage;
+  nameOf(freight: string): string;
+}) {
+  const { stage, nameOf } = props;
+  const label = useCardLabel(props);
+  return findingsOf(stage)
+    .filter(
+      (it, index) =>
+        index === 0 ||
+        (!it.detailOf && (it.tone !== 'waiting' || it.needs === 'owners')),
+    )
+    .map((finding, index) => {
+      const { tone, freight, promotionId, runId } = finding;
+      const isAboutOther =
+        (promotionId ?? runId) !== undefined &&
+        freight.some(id => !stage.actual?.freight.includes(id));
+      return (
+        <StatusBadge key={index} tone={tone} plain>
+          {label(finding)}
+          {isAboutOther && `: ${freight.map(nameOf).join(', ')}`}
+        </StatusBadge>
+      );
+    });
 }

@@ -17,6 +17,11 @@ const VIEWS: Record<RootCause['kind'], StageView> = {
   inProgress: 'now',
 };
 
+/** The link has the status, but _In progress_ does not say what is going on. */
+function messageOf({ kind, finding }: RootCause): string {
+  return finding.cause.message ?? (kind === 'inProgress' ? finding.title : '');
+}
+
 /** Lists the stages where a version is stuck. Each opens that stage's panel. */
 export function RootCauses(props: {
   pipelineId: string;
@@ -28,7 +33,8 @@ export function RootCauses(props: {
   const track = useActionAnalytics();
   const [, change] = useTabState();
   const { pipelineId, causes, limit = causes.length } = props;
-  const open = ({ stage, kind, condition }: RootCause) => {
+  const open = ({ stage, kind, finding }: RootCause) => {
+    const condition = finding.cause.conditions?.at(0);
     change({ stage, view: VIEWS[kind], condition: condition?.type });
     track('follow-why-not', { pipelineId, stage });
   };
@@ -42,9 +48,9 @@ export function RootCauses(props: {
           {cause.via.length > 0 && (
             <> {t('rootCause.via', { stages: cause.via.join(', ') })}</>
           )}
-          {cause.message && (
-            <span className={styles.message} title={cause.message}>
-              <Sentence text={cause.message} />
+          {messageOf(cause) && (
+            <span className={styles.message} title={messageOf(cause)}>
+              <Sentence text={messageOf(cause)} />
             </span>
           )}
         </li>

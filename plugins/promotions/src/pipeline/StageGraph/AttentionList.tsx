@@ -2,11 +2,10 @@ import { useState } from 'react';
 import { Button } from '@backstage/ui';
 import ArrowDownwardIcon from '@material-ui/icons/ArrowDownward';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { stageSituation } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { CurrentUser } from '../../model/approvals';
-import { stagesWithProblems } from '../board/attention';
+import { urgentFindings } from '../board/attention';
 import { awaitsApprovalBy } from './cardApprovals';
 import { StatusBadge } from '../../ui';
 import styles from './AttentionList.module.css';
@@ -20,14 +19,15 @@ export function AttentionList(props: {
   onSelect(stage: string): void;
 }) {
   const t = useTexts();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const [all, setAll] = useState(false);
   const { stages, me } = props;
   const items = [
-    ...stagesWithProblems(stages).map(stage => {
-      const state = stageSituation(stage);
-      return { stage: stage.name, tone: state.tone, status: label(state) };
-    }),
+    ...urgentFindings(stages).map(({ stage, finding }) => ({
+      stage,
+      tone: finding.tone,
+      status: label(finding),
+    })),
     ...stages
       .filter(stage => me && awaitsApprovalBy(stage, me))
       .map(({ name }) => ({

@@ -1,9 +1,12 @@
+import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { StageCheck } from '../board/stageChecks';
 import { otherFreightOf } from '../../model/tones';
-import { Since, StatusBadge } from '../../ui';
+import { RelativeTime, Since, StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
+import { useCardLabel } from './Findings';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import styles from './StageCard.module.css';
 
 interface ConditionListProps {
@@ -17,17 +20,35 @@ interface ConditionListProps {
 export function ConditionList(props: ConditionListProps) {
   const t = useTexts();
   const short = useShortList(2);
+  const kindLabel = useFindingLabel();
+  const findingLabel = useCardLabel(props);
+  const labelOf = (check: StageCheck) => {
+    // The label of a finding would not tell custom health checks apart.
+    if (
+      check.finding &&
+      (check.kind !== 'condition' || check.type === 'Healthy')
+    ) {
+      return findingLabel(check.finding);
+    }
+    return check.kind === 'task' || check.kind === 'condition'
+      ? resultLabel(t, check, props)
+      : kindLabel({ kind: check.status });
+  };
   return (
     <ul className={styles.checks} aria-label={t('graph.conditions')}>
       {props.checks.map(check => {
-        const { type, tone, share, message } = check;
-        const label = labelOf(t, check, props);
+        const { type, tone, share, message, finding } = check;
+        const label = labelOf(check);
         const isFine = tone === 'success' || tone === 'neutral';
         const failing =
           check.kind === 'condition' &&
           !isFine &&
-          check.condition.status === 'False' &&
+          (finding || check.status === 'False') &&
           check;
+        const since =
+          finding && isProblemTone(tone)
+            ? finding.since
+            : failing && failing.condition.lastTransitionAt;
         return (
           <li key={check.kind === 'task' ? check.task.id : `${type} ${label}`}>
             <button
@@ -46,14 +67,19 @@ export function ConditionList(props: ConditionListProps) {
                   : label}
               </StatusBadge>
             </button>
-            {failing && (
+            {since && (
               <span className={styles.secondary}>
                 {share &&
+                  failing &&
                   failing.targets.length > 0 &&
                   t('stageCard.onTargets', {
                     names: short(failing.targets),
                   })}{' '}
-                <Since at={failing.condition.lastTransitionAt} />
+                {check.kind === 'condition' ? (
+                  <Since at={since} />
+                ) : (
+                  <RelativeTime at={since} />
+                )}
               </span>
             )}
           </li>
@@ -63,21 +89,18 @@ export function ConditionList(props: ConditionListProps) {
   );
 }
 
-function labelOf(
+function resultLabel(
   t: Texts,
-  check: StageCheck,
+  check: StageCheck & { kind: 'task' | 'condition' },
   { stage, nameOf }: ConditionListProps,
 ): string {
-  if (check.kind === 'phase' || check.kind === 'outside') {
-    return t(`stageStatus.${check.status}`);
-  }
   if (check.kind === 'task') {
     const { state, title, name } = check.task;
     return state === 'Succeeded'
       ? title ?? name
       : t('stageCard.task', { name: title ?? name, state: t(`task.${state}`) });
   }
-  const condition = conditionLabel(t, check.condition);
+  const condition = conditionLabel(t, check);
   const other = otherFreightOf(stage, check.condition);
   return other
     ? t('graph.conditionAbout', { condition, freight: nameOf(other) })

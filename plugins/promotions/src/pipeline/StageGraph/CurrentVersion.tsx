@@ -1,46 +1,37 @@
 import {
+  findingsOf,
   hasDrift,
-  runningSituation,
+  isProblemTone,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useSituationText } from '../../ui/useSituationText';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
-import { rollbackOutcomes } from '../../model/rollback';
 import { stageChecks } from '../board/stageChecks';
 import { StatusBadge } from '../../ui';
 import { ActualVersions } from './ActualVersions';
 import { ConditionCounts } from './ConditionCounts';
 import { ConditionList } from './ConditionList';
 import { DoNotShip } from './DoNotShip';
-import { LastRollback } from './LastRollback';
 import { LogLink } from './LogLink';
-import { Message } from './Message';
 import { CardPartProps } from './props';
-import { RollbackBadge } from './RollbackBadge';
 import { VersionNote } from './VersionNote';
-import { isProblemTone } from '../../model/tones';
+import { cardFindings } from '../board/cardFindings';
+import { FindingLines, FindingMessage } from './Findings';
 import styles from './StageCard.module.css';
 
 /** The upper half of a card: the actual versions and their conditions. */
 export function CurrentVersion(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, nameOf, onOpen, isCompact } = props;
-  const label = useStatusLabel();
-  const textOf = useSituationText(stage, nameOf);
-  const state = runningSituation(stage, nameOf);
-  const { name: status, tone } = state;
+  const label = useFindingLabel();
+  const { lead, current, upper } = cardFindings(stage);
   const checks = stageChecks(stage);
-  const { run, actual } = stage;
+  const { actual } = stage;
   const promoted = stage.current
     .map(({ freight }) => freight)
     .filter(id => !stage.overwritten?.includes(id));
-  // These have a richer form of their sentence.
-  const isExplained =
-    status === 'rolledBack' ||
-    status === 'changedOutside' ||
-    (status === 'drifted' &&
-      promoted.some(id => !actual?.freight.includes(id)));
-  const hasSentence = isProblemTone(tone) || (tone === 'info' && !isCompact);
+  const logged = findingsOf(stage).find(
+    it => it.runId && isProblemTone(it.tone),
+  );
   const runningOrArriving = new Set([
     ...(actual?.freight ?? []),
     ...(hasDrift(stage) ? [] : promoted),
@@ -49,14 +40,14 @@ export function CurrentVersion(props: CardPartProps) {
     <div className={styles.part} data-testid="current-version">
       <ActualVersions {...props} />
       <VersionNote {...props} />
-      {status === 'passesOn' && (
+      {stage.controlFlow && (
         <p className={styles.secondary} title={t('graph.controlFlowHelp')}>
           {t('stageStatus.passesOn')}
         </p>
       )}
       {isCompact && checks.length > 0 && (
         <div className={styles.inline}>
-          <StatusBadge tone={tone}>{label(state)}</StatusBadge>
+          <StatusBadge tone={current.tone}>{label(current)}</StatusBadge>
           <button
             type="button"
             className={styles.plainButton}
@@ -73,26 +64,21 @@ export function CurrentVersion(props: CardPartProps) {
           checks={checks}
           nameOf={nameOf}
           onOpen={({ kind, type }) =>
-            kind === 'outside'
+            kind === 'finding'
               ? onOpen(stage.name, 'now')
               : onOpen(stage.name, 'conditions', type)
           }
         />
       )}
-      {hasSentence && !isExplained && (
-        <Message text={textOf(state)} tone={tone} />
-      )}
-      {state.advice && !isCompact && <Message text={state.advice} />}
-      {run?.promotionId && (run.state === 'Failed' || run.problem) && (
+      {lead && <FindingMessage {...props} finding={lead} />}
+      {logged?.promotionId && (
         <LogLink
-          promotionId={run.promotionId}
-          freight={nameOf(run.freight)}
+          promotionId={logged.promotionId}
+          freight={logged.freight.map(nameOf).join(', ')}
           stage={stage.name}
         />
       )}
-      {!hasDrift(stage) && (
-        <LastRollback stage={stage} nameOf={nameOf} isCompact={isCompact} />
-      )}
+      <FindingLines {...props} findings={upper} />
       {[...runningOrArriving].map(freight => (
         <DoNotShip
           key={freight}
@@ -104,16 +90,6 @@ export function CurrentVersion(props: CardPartProps) {
           )}
         />
       ))}
-      {rollbackOutcomes(stage.conditions)
-        .filter(({ kind }) => kind !== 'done')
-        .map(outcome => (
-          <RollbackBadge
-            key={outcome.from}
-            stage={stage}
-            outcome={outcome}
-            nameOf={nameOf}
-          />
-        ))}
     </div>
   );
 }

@@ -4,9 +4,9 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageSituation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StageDecisions } from '../board/useDecisions';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { shortValue } from '../../model/heldVersions';
 import { countBy } from './countBy';
@@ -35,7 +35,7 @@ export function GroupCard(props: {
 }) {
   const t = useTexts();
   const version = useVersion();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const id = useId();
   const { stages, freightById } = props;
   const [first] = stages;
@@ -43,7 +43,7 @@ export function GroupCard(props: {
   const all = ids.map(freight => freightById.get(freight));
   const values = stages.flatMap(({ actual }) => actual?.value ?? []);
   const waiting = stages.flatMap(({ queue }) => queue).length;
-  const states = stages.map(stage => stageSituation(stage));
+  const states = stages.map(stage => findingsOf(stage)[0]);
   const tones = new Map(states.map(state => [label(state), state.tone]));
   return (
     <Box

@@ -1,10 +1,17 @@
 import { ReactNode } from 'react';
+import {
+  adviceOf,
+  findingsOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds, membersWithWarnings } from '../../model/freightSets';
 import { moveOf } from '../../model/rollback';
 import { NextOffer } from '../board/nextOffer';
 import { awaitedBy } from './rootCauses';
-import { ActionButton, ActionButtonProps } from './ActionButton';
+import {
+  ActionButton,
+  ActionButtonProps,
+} from '../../promotion/FindingActions';
 import { Contacts } from './Contacts';
 import { MembersNotToShip } from './DoNotShip';
 import { NextVerdict } from './NextVerdict';
@@ -42,12 +49,16 @@ export function NextVersion(
   const isOlder = move !== 'forward';
   const kind = actionOf(state, move, hasFailed);
   const label = selected ? 'stageCard.selected' : 'stageCard.next';
+  const hasOtherAction =
+    !selected && adviceOf(findingsOf(stage)[0]) !== undefined;
   const button = kind && (
     <ActionButton
       kind={kind}
       freight={freight}
       stage={stage.name}
-      isSecondary={isSecondary || hasFailed || hasWarnings || isOlder}
+      isSecondary={
+        isSecondary || hasOtherAction || hasFailed || hasWarnings || isOlder
+      }
       onPress={() => props.onDraft(promotionDraft(stage, decision.freight))}
     />
   );

@@ -1,15 +1,15 @@
 import LinearProgress from '@material-ui/core/LinearProgress';
-import { promotionSituation } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromotion } from '../../promotion/PromotionPage/usePromotion';
-import { useSituationText } from '../../ui/useSituationText';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stepProgress } from '../../promotion/Steps/stepProgress';
 import { RelativeTime, StatusBadge } from '../../ui';
 import { LogLink } from './LogLink';
-import { Message } from './Message';
 import { CardPartProps } from './props';
 import { VersionHeading } from './VersionHeading';
+import { hasKind, promotionOf } from '../../model/findings';
+import { cardFindings } from '../board/cardFindings';
+import { FindingMessage } from './Findings';
 import cardStyles from './StageCard.module.css';
 import styles from './PromotionStatus.module.css';
 
@@ -18,19 +18,19 @@ export function PromotionStatus(
   props: Pick<CardPartProps, 'stage' | 'live' | 'nameOf' | 'isCompact'>,
 ) {
   const t = useTexts();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const { stage, nameOf, isCompact } = props;
-  const textOf = useSituationText(stage, nameOf);
-  const situation = promotionSituation(stage);
-  const promotion = stage.promotion ?? stage.lastPromotion;
-  const { name, tone, freight = [] } = situation ?? {};
+  const finding = cardFindings(stage).promotion;
+  const promotion = finding && promotionOf(stage, finding);
+  const { tone, freight = [] } = finding ?? {};
   const isWorking =
-    name === 'promoting' || name === 'rollingBack' || name === 'aborting';
+    finding !== undefined &&
+    hasKind(finding, 'promoting', 'rollingBack', 'aborting');
   const { data } = usePromotion(
     promotion?.id ?? '',
     !isCompact && (isWorking || (tone === 'danger' && !stage.promotion)),
   );
-  if (!situation || !promotion) {
+  if (!finding || !promotion) {
     return null;
   }
   const { steps = [], passedOver = [] } = data?.id === promotion.id ? data : {};
@@ -46,7 +46,7 @@ export function PromotionStatus(
   return (
     <div className={cardStyles.part} data-testid="promotion-status">
       <VersionHeading {...props} ids={freight}>
-        <StatusBadge tone={situation.tone}>{label(situation)}</StatusBadge>
+        <StatusBadge tone={finding.tone}>{label(finding)}</StatusBadge>
       </VersionHeading>
       {isWorking && !isCompact && (
         <LinearProgress
@@ -56,8 +56,7 @@ export function PromotionStatus(
           value={progress && (100 * progress.done) / progress.count}
         />
       )}
-      {!isWorking && <Message text={textOf(situation)} tone={tone} />}
-      {situation.advice && !isCompact && <Message text={situation.advice} />}
+      {!isWorking && <FindingMessage {...props} finding={finding} />}
       <div className={cardStyles.inline}>
         {step && (
           <span className={cardStyles.secondary}>

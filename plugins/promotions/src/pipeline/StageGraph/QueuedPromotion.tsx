@@ -15,7 +15,7 @@ import { MembersNotToShip } from './DoNotShip';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
-import { OverrideAdvice } from './SituationActions';
+import { OverrideAdvice } from './CardActions';
 import { Verdict } from '../../promotion/Decision/Verdict';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';

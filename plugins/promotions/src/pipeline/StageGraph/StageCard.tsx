@@ -1,9 +1,4 @@
 import { Box } from '@backstage/ui';
-import {
-  interruptedPromotion,
-  runningSituation,
-  stageSituation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, EnvironmentMark, useVersionIn } from '../../ui';
@@ -11,6 +6,7 @@ import { CurrentVersion } from './CurrentVersion';
 import { StageCardProps } from './props';
 import { StageMenu } from './StageMenu';
 import { Upcoming } from './Upcoming';
+import { cardFindings } from '../board/cardFindings';
 import graphStyles from './StageGraph.module.css';
 import styles from './StageCard.module.css';
 
@@ -21,11 +17,6 @@ export function StageCard(props: StageCardProps) {
   const menuAction = useAction();
   const part = { ...props, nameOf: useVersionIn(stage, live.freightById) };
   const runsIt = stage.actual?.freight.some(id => id === selected);
-  // A promotion that has changed nothing says nothing about health.
-  const situationOf =
-    interruptedPromotion(stage) || stage.promotion?.problem
-      ? stageSituation
-      : runningSituation;
 
   return (
     <Box
@@ -36,7 +27,7 @@ export function StageCard(props: StageCardProps) {
       data-stage={stage.name}
       data-testid={`stage-${stage.name}`}
       data-runs-it={runsIt || undefined}
-      data-health={situationOf(stage).tone}
+      data-health={cardFindings(stage).health.tone}
     >
       <div className={styles.head}>
         <h3 aria-label={stage.name} className={styles.name}>

@@ -1,10 +1,11 @@
-import { stageActions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDecisions } from '../board/useDecisions';
 import { useTexts } from '../../texts/useTexts';
-import { isDecisionFor } from '../../model/freightSets';
+import { isDecisionFor, memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
-import { Blockers } from './Blockers';
+import { buttonActions } from '../../model/findings';
+import { cardFindings } from '../board/cardFindings';
+import { FindingLines } from './Findings';
 import { DoNotShip } from './DoNotShip';
 import { Message } from './Message';
 import { NextVersion } from './NextVersion';
@@ -12,7 +13,7 @@ import { PromotionStatus } from './PromotionStatus';
 import { CardPartProps } from './props';
 import { QueuedPromotion } from './QueuedPromotion';
 import { RequirementChecklist } from './RequirementChecklist';
-import { SituationActions } from './SituationActions';
+import { CardActions } from './CardActions';
 import { StageFlags } from './StageFlags';
 import styles from './StageCard.module.css';
 
@@ -28,10 +29,8 @@ export function Upcoming(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, selected, decisions, nameOf } = props;
   const { freightById } = live;
-  const actions = stageActions(stage);
   const { next, note } = nextOffer({
     stage,
-    actions,
     freightById,
     selection: selected
       ? {
@@ -46,13 +45,21 @@ export function Upcoming(props: CardPartProps) {
   // A selected version would compete with the actions for another one.
   const isAboutSelection = selected !== undefined && next !== undefined;
   const isRollbackListed =
-    !isAboutSelection && actions.some(({ kind }) => kind === 'rollBack');
+    !isAboutSelection &&
+    buttonActions(stage).some(({ kind }) => kind === 'rollBack');
   const isNextListed = next !== undefined && !next.isSecondary;
   const listed = [
     queuedDecision,
     isNextListed && next.decision,
     isRollbackListed && stage.rollback,
   ];
+  const checklists = [...(stage.asks ?? []), isNextListed && next.decision];
+  // A checklist shows the missing approval.
+  const lines = cardFindings(stage).lower.filter(
+    ({ kind, freight }) =>
+      kind !== 'needsApproval' ||
+      !checklists.some(it => it && memberIds(it).includes(freight[0])),
+  );
   const flags = (
     <StageFlags
       stage={stage}
@@ -67,7 +74,7 @@ export function Upcoming(props: CardPartProps) {
   return (
     <div className={styles.upcoming} data-testid="upcoming">
       {(stage.promotion || !isAboutSelection) && <PromotionStatus {...props} />}
-      <Blockers {...props} />
+      <FindingLines {...props} findings={lines} />
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}
@@ -76,9 +83,8 @@ export function Upcoming(props: CardPartProps) {
         />
       ))}
       {!isAboutSelection && (
-        <SituationActions
+        <CardActions
           {...props}
-          actions={actions}
           isRequestListed={queued && queued === requestedRollback(stage)}
         />
       )}

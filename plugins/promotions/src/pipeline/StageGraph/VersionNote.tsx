@@ -1,6 +1,6 @@
 import {
+  findingsOf,
   outsideChangeIn,
-  runningSituation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { heldText, includesHeld } from '../../model/heldVersions';
@@ -20,7 +20,8 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
     .join(', ');
   // A target can report a version before its promotion has ended.
   const isMissing = freight && (outside || !promotion);
-  const isExpected = outside || runningSituation(stage).name === 'drifted';
+  const isExpected =
+    outside || findingsOf(stage).some(it => it.kind === 'drifted');
   const sentences = [
     current.length === 0 && !stage.controlFlow && t('facts.nothingPromoted'),
     actual?.unconfirmed && t('facts.unconfirmed'),

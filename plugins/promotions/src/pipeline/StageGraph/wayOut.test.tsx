@@ -10,10 +10,7 @@ import {
   BoardStage,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  needsOverride,
-  stageActions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { needsOverride } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
@@ -29,7 +26,7 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
 import { promoteState } from '../board/promoteState';
 import { LiveBoard } from '../board/useBoard';
-import { SituationActions } from './SituationActions';
+import { CardActions } from './CardActions';
 
 const changedTo = (held: { freight: string[]; value?: string }) => ({
   desired: [
@@ -96,12 +93,11 @@ function Actions({ board }: { board: ReturnType<typeof guardedBoard> }) {
   const freightById = new Map(board.freight.map(it => [it.id, it]));
   return (
     <>
-      <SituationActions
+      <CardActions
         isCompact
         board={board}
         stage={stage}
         live={{ freight: board.freight } as LiveBoard}
-        actions={stageActions(stage)}
         nameOf={id => id}
         onDraft={setDraft}
         onChanged={() => {}}

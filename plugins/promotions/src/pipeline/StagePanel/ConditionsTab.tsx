@@ -6,7 +6,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
-import { otherFreightOf, stageConditionTone } from '../../model/tones';
+import { conditionResult, otherFreightOf } from '../../model/tones';
 import {
   Hint,
   RelativeTime,
@@ -89,7 +89,7 @@ function ConditionRow(props: {
     <li className={styles.item}>
       <div className={styles.itemHead}>
         <span className={styles.itemTitle}>{type}</span>
-        <StatusBadge tone={stageConditionTone(stage, condition)}>
+        <StatusBadge tone={conditionResult(stage, condition).tone}>
           {status}
         </StatusBadge>
       </div>

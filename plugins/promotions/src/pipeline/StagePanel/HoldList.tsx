@@ -8,7 +8,7 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, Actor, RelativeTime, StatusBadge } from '../../ui';
-import { mayLift } from '../board/automationActions';
+import { mayLift } from '../../model/automationActions';
 import styles from './StagePanel.module.css';
 
 interface HoldListProps {

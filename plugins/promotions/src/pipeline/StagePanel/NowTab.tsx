@@ -1,24 +1,23 @@
-import {
-  runningSituation,
-  stageActions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { useSituationText } from '../../ui/useSituationText';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
-import { Section, Sentence, useVersionIn } from '../../ui';
+import { Hint, Section, Sentence, useVersionIn } from '../../ui';
 import { ConditionList } from '../StageGraph/ConditionList';
 import { PromotionStatus } from '../StageGraph/PromotionStatus';
 import type { StageCardProps } from '../StageGraph/props';
-import { SituationActions } from '../StageGraph/SituationActions';
+import { CardActions } from '../StageGraph/CardActions';
 import { AutomationLines } from './AutomationLines';
 import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
-import { RollbackLines } from './RollbackLines';
 import { TargetList } from './TargetList';
 import { VersionFacts } from './VersionFacts';
+import { adviceBesideButtons } from '../../model/findings';
+import { cardFindings } from '../board/cardFindings';
+import { FindingLines } from '../StageGraph/Findings';
 import styles from './Now.module.css';
 
-/** Shows the situation and the actions of the card, and the facts behind them. */
+/** Shows the findings and the actions of the card, and the facts behind them. */
 export function NowTab(
   props: Pick<
     StageCardProps,
@@ -31,22 +30,34 @@ export function NowTab(
   const { stage } = props;
   const { freightById } = props.live;
   const nameOf = useVersionIn(stage, freightById);
-  const textOf = useSituationText(stage, nameOf);
-  const situation = runningSituation(stage, nameOf);
+  const sentenceOf = useFindingSentence(stage, nameOf);
+  const { lead, current, promotion, upper, lower } = cardFindings(stage);
+  const advice = lead && adviceBesideButtons(lead);
+  const isPromotionFirst = promotion === findingsOf(stage)[0];
   const checks = stageChecks(stage);
   const part = { ...props, nameOf, isCompact: false };
   return (
     <>
-      <p className={styles.situation}>
-        <Sentence text={textOf(situation)} />
-      </p>
+      {isPromotionFirst ? (
+        <PromotionStatus {...part} />
+      ) : (
+        <p className={styles.situation}>
+          <Sentence text={sentenceOf(current)} />
+        </p>
+      )}
+      {advice && (
+        <Hint>
+          <Sentence text={advice} />
+        </Hint>
+      )}
       {checks.length > 0 && (
         <ConditionList {...part} checks={checks} onOpen={props.onConditions} />
       )}
-      <PromotionStatus {...part} />
-      <SituationActions {...part} actions={stageActions(stage)} />
+      <FindingLines {...part} findings={upper} isExpanded />
+      {!isPromotionFirst && <PromotionStatus {...part} />}
+      <FindingLines {...part} findings={lower} isExpanded />
+      <CardActions {...part} />
       <QueueLines stage={stage} nameOf={nameOf} />
-      <RollbackLines stage={stage} freightById={freightById} />
       <VersionFacts stage={stage} freightById={freightById} />
       {stage.targets.length > 0 && (
         <Section title={t('graph.targets')} level="h3">

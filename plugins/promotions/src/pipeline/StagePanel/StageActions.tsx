@@ -11,7 +11,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useTexts } from '../../texts/useTexts';
-import { automationActions } from '../board/automationActions';
+import { automationActions } from '../../model/automationActions';
 import { canBreakGlass, overrideOptions } from '../../model/overrides';
 import { Hint, ReasonForm, Section } from '../../ui';
 import { Member } from './EachMember';

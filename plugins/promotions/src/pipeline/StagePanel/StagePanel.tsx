@@ -19,10 +19,10 @@ import {
   jointDecision,
   memberDecisions,
   memberName,
-  stageSituation,
+  findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../board/useBoard';
-import { useStatusLabel } from '../../ui/useStatusLabel';
+import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge, useVersion } from '../../ui';
 import { promotionDraft, PromotionDraft } from '../../promotion/PromoteDialog';
@@ -99,7 +99,7 @@ function PanelBody(
   props: StagePanelProps & { stage: BoardStage; titleId: string },
 ) {
   const t = useTexts();
-  const label = useStatusLabel();
+  const label = useFindingLabel();
   const version = useVersion();
   const { board, live, stage, onChanged } = props;
   const [returned, setReturned] = useState<Record<string, Decision>>({});
@@ -121,7 +121,7 @@ function PanelBody(
     // Keeps the order stable as decisions change.
     .sort((a, b) => a.name.localeCompare(b.name));
   const tabProps = { pipelineId: board.pipeline.id, stage, members, onChanged };
-  const state = stageSituation(stage);
+  const state = findingsOf(stage)[0];
   const view =
     VIEWS.find(
       name => name === (VIEW_ALIASES[props.view ?? ''] ?? props.view),

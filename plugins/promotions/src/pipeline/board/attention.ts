@@ -4,17 +4,18 @@ import {
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  SITUATIONS,
-  stageSituation,
+  byUrgency,
+  findingsOf,
+  KnownFinding,
+  needsAttention,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isProblemTone } from '../../model/tones';
+import { manualOffer } from './nextOffer';
 
 /** The most urgent item that needs attention, in order of priority. */
 export type Attention =
   | { kind: 'broken'; errors: number }
-  | { kind: 'problem'; stage: string }
-  | { kind: 'approve'; stage: string; freight: string }
-  | { kind: 'promote'; stage: string; freight: string }
+  | { kind: 'problem'; stage: string; finding: KnownFinding }
+  | { kind: 'approve' | 'promote'; stage: string; freight: string }
   | { kind: 'none' };
 
 /**
@@ -22,54 +23,44 @@ export type Attention =
  * approvals across all pipelines.
  */
 export function findAttention(
-  board: Board,
+  { pipeline, stages }: Board,
   inbox: InboxItem[] = [],
 ): Attention {
-  const { document } = board.pipeline;
-  if (document.state === 'Broken') {
-    return { kind: 'broken', errors: document.errors.length };
+  if (pipeline.document.state === 'Broken') {
+    return { kind: 'broken', errors: pipeline.document.errors.length };
   }
-  const approval = (stage: BoardStage): Attention | undefined => {
-    const item = inbox.find(
-      ({ pipeline, stage: name }) =>
-        pipeline.id === board.pipeline.id && name === stage.name,
-    );
-    return (
-      item && { kind: 'approve', stage: item.stage, freight: item.freight.id }
-    );
-  };
-  const [worst] = stagesWithProblems(board.stages);
-  if (worst) {
-    return { kind: 'problem', stage: worst.name };
-  }
-  const found =
-    board.stages.map(approval).find(Boolean) ??
-    board.stages.map(awaitingManualPromotion).find(Boolean);
-  return found ?? { kind: 'none' };
+  const items: Attention[] = [
+    ...urgentFindings(stages).map(it => ({ kind: 'problem' as const, ...it })),
+    ...stages.flatMap(({ name: stage }) =>
+      inbox
+        .filter(it => it.pipeline.id === pipeline.id && it.stage === stage)
+        .map(it => ({
+          kind: 'approve' as const,
+          stage,
+          freight: it.freight.id,
+        })),
+    ),
+    ...stages.flatMap(stage => {
+      const freight = manualOffer(stage);
+      return freight
+        ? { kind: 'promote' as const, stage: stage.name, freight }
+        : [];
+    }),
+  ];
+  return items[0] ?? { kind: 'none' };
 }
 
-/** Returns the stages that have a problem, most urgent first. */
-export function stagesWithProblems(stages: BoardStage[]): BoardStage[] {
-  const all = stages.map(stage => ({ stage, ...stageSituation(stage) }));
-  return Object.keys(SITUATIONS)
-    .flatMap(row => all.filter(({ name }) => name === row))
-    .filter(({ tone }) => isProblemTone(tone))
-    .map(({ stage }) => stage);
-}
-
-function awaitingManualPromotion(stage: BoardStage): Attention | undefined {
-  const { suggestion } = stage;
-  const busy = stage.promotion !== undefined || stage.queue.length > 0;
-  if (
-    stage.controlFlow ||
-    busy ||
-    (stage.autoPromotion.enabled &&
-      !stage.autoPromotion.manualReason &&
-      stage.holds.length === 0) ||
-    suggestion?.verdict !== 'Eligible' ||
-    stage.current.some(current => current.freight === suggestion.freight)
-  ) {
-    return undefined;
-  }
-  return { kind: 'promote', stage: stage.name, freight: suggestion.freight };
+/**
+ * Returns each stage's first finding that needs attention, most urgent first.
+ * Approvals are listed separately, for their approvers.
+ */
+export function urgentFindings(stages: BoardStage[]) {
+  return stages
+    .flatMap(stage =>
+      findingsOf(stage)
+        .filter(it => needsAttention(it) && it.needs !== 'approvers')
+        .slice(0, 1)
+        .map(finding => ({ stage: stage.name, finding })),
+    )
+    .sort((a, b) => byUrgency(a.finding, b.finding));
 }

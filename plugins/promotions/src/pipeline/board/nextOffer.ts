@@ -3,13 +3,10 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  StageAction,
-  failedPromotion,
-  stageActions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from '../../model/artifactChanges';
 import { PromoteState, promoteState } from './promoteState';
+import { buttonActions, hasKind } from '../../model/findings';
 
 /** The version that a card offers to promote. */
 export interface NextOffer {
@@ -25,18 +22,12 @@ export function nextOffer(options: {
   freightById: ReadonlyMap<string, FreightWithStatus>;
   /** Present if the user has selected a version. */
   selection?: { decision: Decision | undefined; checking: boolean };
-  /** Optional. Defaults to `stageActions(stage)`. */
-  actions?: StageAction[];
 }): {
   next?: NextOffer;
   note?: 'upToDate' | 'nothing' | 'checking' | 'current';
 } {
-  const {
-    stage,
-    freightById,
-    selection,
-    actions = stageActions(stage),
-  } = options;
+  const { stage, freightById, selection } = options;
+  const actions = buttonActions(stage).filter(it => it.button !== 'resume');
   const decision = selection ? selection.decision : stage.suggestion;
   const freight = decision && freightById.get(decision.freight);
   const current = stage.current.find(
@@ -48,7 +39,17 @@ export function nextOffer(options: {
     checking: selection?.checking,
   });
   const { kind } = state;
-  const failed = failedPromotion(stage)?.freight ?? [];
+  const failed = findingsOf(stage)
+    .filter(it =>
+      hasKind(
+        it,
+        'promotionFailed',
+        'failedPartway',
+        'notDeployed',
+        'rollbackFailed',
+      ),
+    )
+    .flatMap(it => it.freight);
 
   const isBusy = Boolean(actions[0] ?? stage.promotion ?? stage.queue[0]);
   if (kind === 'checking' || kind === 'current' || kind === 'nothing') {
@@ -78,4 +79,17 @@ export function nextOffer(options: {
   return isRunning || (isBusy && !isWayForward)
     ? {}
     : { next: { decision, state, isSecondary: isBusy } };
+}
+
+/** Returns the ID of the freight that is ready, and that no policy will promote. */
+export function manualOffer(stage: BoardStage): string | undefined {
+  const { suggestion: decision, autoPromotion, promotion, queue } = stage;
+  const { kind } = promoteState({ stage, decision });
+  const isManual =
+    !autoPromotion.enabled ||
+    findingsOf(stage).some(it => hasKind(it, 'manual', 'paused'));
+  const isReady = kind === 'eligible' || kind === 'forbidden';
+  return isManual && isReady && !promotion && queue.length === 0
+    ? decision?.freight
+    : undefined;
 }

@@ -8,19 +8,22 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   driftedTargets,
-  outsideChangeIn,
-  runningSituation,
-  SITUATIONS,
+  FindingKind,
+  findingsOf,
+  hasPassed,
+  isRollback,
+  KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { includesHeld } from '../../model/heldVersions';
-import { isRollback } from '../../model/rollback';
 import { runPhases } from '../../promotion/StageRun/stageRun';
 import {
+  conditionResult,
+  isHealthCheck,
   otherFreightOf,
-  stageConditionTone,
   taskTone,
   Tone,
 } from '../../model/tones';
+import { hasKind } from '../../model/findings';
+import { cardFindings } from './cardFindings';
 
 /** A condition of the running version, as its stage's card shows it. */
 export type StageCheck = {
@@ -28,31 +31,20 @@ export type StageCheck = {
   type: string;
   tone: Tone;
   message?: string;
+  /** The finding that gives it its label and tone. */
+  finding?: KnownFinding;
   /** The targets that have this result, if the check counts targets. */
   share?: { done: number; total: number };
 } & (
   | {
       kind: 'condition';
       condition: Condition;
+      status: string;
       /** The targets that have this result. */
       targets: string[];
     }
   | { kind: 'task'; task: StageTask }
-  | { kind: 'outside'; status: 'changedOutside' | 'changeIneffective' }
-  | {
-      kind: 'phase';
-      status:
-        | 'deploying'
-        | 'running'
-        | 'deployFailed'
-        | 'verifying'
-        | 'verified'
-        | 'verificationFailed'
-        | 'tasksFailed'
-        | 'stalled'
-        | 'rollbackStalled'
-        | 'drifted';
-    }
+  | { kind: 'phase' | 'finding'; status: FindingKind }
 );
 
 /** Most severe first. */
@@ -76,76 +68,86 @@ const DERIVED_TYPES = new Set([
   'PullRequestOpen',
 ]);
 
-const STALLED = { kind: 'phase', type: 'Deployed', tone: 'warning' } as const;
+const UNHEALTHY: FindingKind[] = [
+  'unhealthy',
+  'unhealthyRollout',
+  'notHealthyYet',
+  'noResponse',
+  'notReady',
+  'healthUnknown',
+];
 
 /** Returns health, deployment, verification and custom conditions, in order. */
 export function stageChecks(stage: BoardStage): StageCheck[] {
-  if (stage.controlFlow || stage.current.length === 0) {
-    return [];
-  }
-  const reported = reportedChecks(stage);
-  const outside = outsideChangeIn(stage);
-  if (outside) {
-    // A passing check says nothing about a version that is only in git.
-    const isRunning =
-      stage.actual?.source === 'running' &&
-      !stage.actual.targets &&
-      includesHeld(stage.actual, outside);
-    const status = outside.change.ineffective
-      ? 'changeIneffective'
-      : 'changedOutside';
-    return [
-      ...reported.filter(({ tone }) => isRunning || tone !== 'success'),
-      {
-        kind: 'outside',
-        type: 'Drifted',
-        status,
-        tone: SITUATIONS[status].tone,
-      },
-    ];
-  }
-  const { run, actual } = stage;
-  const { name } = runningSituation(stage);
-  const isUndone =
-    name === 'drifted' && !actual?.freight.some(id => id === run?.freight);
-  const isHealth = ({ type }: StageCheck) =>
-    (stage.healthy ?? ['Healthy']).includes(type);
-  return [
-    ...(name === 'stalled' || name === 'rollbackStalled'
-      ? [{ ...STALLED, status: name }]
-      : []),
-    ...reported.filter(isHealth),
-    ...(run && !isUndone ? runChecks(stage, run) : []),
-    // Targets run another version until a rollout reaches them.
-    ...(run?.deploy === 'Progressing' && name !== 'drifted'
-      ? []
-      : driftChecks(stage)),
-    ...reported.filter(check => !isHealth(check)),
+  const { run, actual, controlFlow, current } = stage;
+  const findings = findingsOf(stage);
+  const has = (...kinds: FindingKind[]) =>
+    findings.some(it => hasKind(it, ...kinds));
+  const hasVersion = !controlFlow && current.length > 0;
+  const reported = hasVersion ? reportedChecks(stage) : [];
+  // The run is about a version that has left.
+  const isReplaced =
+    has('changedOutside', 'changeIneffective') ||
+    (has('drifted') && !actual?.freight.some(id => id === run?.freight));
+  const ofRun = (
+    hasVersion && run && !isReplaced ? runChecks(stage, run) : []
+  ).map(
+    (check): StageCheck =>
+      check.tone === 'success' && has(...UNHEALTHY)
+        ? { ...check, tone: 'neutral' }
+        : check,
+  );
+  const checks = [
+    ...reported.filter(check => isHealthCheck(stage, check)),
+    ...ofRun,
+    ...reported.filter(check => !isHealthCheck(stage, check)),
   ];
+  const { lead } = cardFindings(stage);
+  return lead && !checks.some(({ finding }) => finding === lead)
+    ? [findingCheck(stage, lead), ...checks]
+    : checks;
+}
+
+function findingCheck(stage: BoardStage, finding: KnownFinding) {
+  const { kind: status, tone } = finding;
+  const total = stage.targets.length;
+  const share =
+    status === 'drifted' && total > 1
+      ? { done: driftedTargets(stage).length, total }
+      : undefined;
+  return {
+    kind: 'finding',
+    type: status,
+    status,
+    tone,
+    finding,
+    share,
+  } as const;
 }
 
 /** One check per condition type, with the worst result of all targets. */
 function reportedChecks(stage: BoardStage): StageCheck[] {
   const all = stage.conditions
     .filter(each => !DERIVED_TYPES.has(each.type) && !isRollback(each))
-    .map(condition => ({ condition, tone: toneOf(stage, condition) }));
+    .map(condition => conditionResult(stage, condition));
   return [...new Set(all.map(({ condition }) => condition.type))].map(type => {
     const results = all
       .filter(({ condition }) => condition.type === type)
       .sort((a, b) => severity(a.tone) - severity(b.tone));
-    const [{ condition, tone }] = results;
+    const [worst] = results;
+    const { condition } = worst;
     const alike = results.filter(
       other =>
-        other.condition.status === condition.status &&
+        other.status === worst.status &&
+        other.finding === worst.finding &&
         otherFreightOf(stage, other.condition) ===
           otherFreightOf(stage, condition),
     );
     return {
       kind: 'condition',
       type,
-      condition,
+      ...worst,
       targets: alike.flatMap(other => other.condition.target ?? []),
-      tone,
       message: condition.message ?? condition.reason,
       share:
         results.length > 1
@@ -155,24 +157,6 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
   });
 }
 
-/** A version that is still being deployed may yet become healthy. */
-function toneOf(stage: BoardStage, condition: Condition): Tone {
-  const tone = stageConditionTone(stage, condition);
-  const { deploy, problem } = stage.run ?? {};
-  return tone === 'danger' &&
-    deploy === 'Progressing' &&
-    problem?.kind !== 'unhealthy'
-    ? 'warning'
-    : tone;
-}
-
-const TASKS_FAILED: StageCheck = {
-  kind: 'phase',
-  type: 'PromotionTasks',
-  status: 'tasksFailed',
-  tone: 'danger',
-};
-
 function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   const tasks = runPhases(run, stage.tasks).flatMap(phase => phase.tasks);
   const inPhase = (phase: TaskPhase, type: string) =>
@@ -181,54 +165,50 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
       .map(task => taskCheck(type, task))
       // The phase has the one red badge, and the sentence names the task.
       .filter(({ tone }) => tone !== 'danger' || run[phase] !== 'Failed');
+  // A phase that runs or has failed is shown as its finding.
+  const phase = (type: string, ...kinds: FindingKind[]): StageCheck[] =>
+    findingsOf(stage)
+      .filter(it => it.runId === run.id && hasKind(it, ...kinds))
+      .map(it => ({ ...findingCheck(stage, it), kind: 'phase', type }));
+  const passed = (type: string, status: FindingKind) =>
+    ({ kind: 'phase', type, status, tone: 'success' } as const);
+  const share = deployedShare(stage, run);
+  const deployed: StageCheck[] =
+    share && hasPassed(run.deploy)
+      ? [
+          {
+            ...passed('Deployed', 'running'),
+            // With too few targets, they have moved on to another version.
+            ...(share.done < stage.requiredTargets && { tone: 'neutral' }),
+            share,
+          },
+        ]
+      : [];
   return [
-    ...deployChecks(stage, run),
+    ...phase('Deployed', 'deploying', 'rollingBack').map(it => ({
+      ...it,
+      share,
+    })),
+    ...phase('Deployed', 'deployFailed'),
+    ...deployed,
     ...inPhase('verification', 'Verified'),
-    ...verificationChecks(stage, run),
+    ...phase('Verified', 'verifying', 'verificationFailed'),
+    ...(['Succeeded', 'Warning'].includes(run.verification)
+      ? [passed('Verified', 'verified')]
+      : []),
     ...inPhase('promotionTasks', 'PromotionTasks'),
-    ...(run.promotionTasks === 'Failed' ? [TASKS_FAILED] : []),
+    ...phase('PromotionTasks', 'finishing', 'tasksFailed'),
   ];
 }
 
-function deployChecks(stage: BoardStage, run: StageRun): StageCheck[] {
-  const total = stage.targets.length;
-  const done = stage.targets.filter(({ state }) => {
+function deployedShare({ targets }: BoardStage, run: StageRun) {
+  const done = targets.filter(({ state }) => {
     const reports: TargetReport[] = state?.reports ?? (state ? [state] : []);
     return reports.some(
       ({ freight, phase }) => freight === run.freight && phase === 'Succeeded',
     );
   }).length;
-  const base = { kind: 'phase', type: 'Deployed' } as const;
-  if (run.deploy === 'Failed') {
-    return [{ ...base, status: 'deployFailed', tone: 'danger' }];
-  }
-  const share = total > 0 ? { done, total } : undefined;
-  if (run.deploy === 'Progressing') {
-    // The problem has its own badge.
-    const tone = run.problem ? 'neutral' : runningSituation(stage).tone;
-    return [{ ...base, status: 'deploying', tone, share }];
-  }
-  // With too few targets, they have moved on to another version.
-  const tone = done >= stage.requiredTargets ? 'success' : 'neutral';
-  return share ? [{ ...base, status: 'running', tone, share }] : [];
-}
-
-function verificationChecks(stage: BoardStage, run: StageRun): StageCheck[] {
-  const base = { kind: 'phase', type: 'Verified' } as const;
-  switch (run.verification) {
-    case 'Succeeded':
-    case 'Warning':
-      return [{ ...base, status: 'verified', tone: 'success' }];
-    case 'Failed':
-      return [{ ...base, status: 'verificationFailed', tone: 'danger' }];
-    case 'Progressing':
-      // The tasks show their own progress.
-      return stage.tasks.length > 0
-        ? []
-        : [{ ...base, status: 'verifying', tone: 'info' }];
-    default:
-      return [];
-  }
+  return targets.length > 0 ? { done, total: targets.length } : undefined;
 }
 
 function taskCheck(type: string, task: StageTask): StageCheck {
@@ -244,20 +224,4 @@ function taskCheck(type: string, task: StageTask): StageCheck {
         }
       : undefined;
   return { kind: 'task', type, task, tone, message, ...(share && { share }) };
-}
-
-function driftChecks(stage: BoardStage): StageCheck[] {
-  const done = driftedTargets(stage).length;
-  const total = stage.targets.length;
-  return done === 0
-    ? []
-    : [
-        {
-          kind: 'phase',
-          type: 'Drifted',
-          status: 'drifted',
-          tone: 'warning',
-          share: total > 1 ? { done, total } : undefined,
-        },
-      ];
 }

@@ -9,7 +9,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { mergeFreight } from './mergeFreight';
 import { usePolling } from '../../data/usePolling';
-import { withActualVersions } from '../../data/withActualVersions';
+import { completeBoard } from '../../data/completeBoard';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 3000;
@@ -57,7 +57,7 @@ export function useBoard(
     load: () =>
       api
         .getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT })
-        .then(withActualVersions),
+        .then(completeBoard),
     interval: board =>
       board?.stages.some(isActive) ? ACTIVE_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
     same: sameBoard,

@@ -4,7 +4,7 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  interruptedPromotion,
+  findingsOf,
   replacedVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useChanges } from '../Changes/useChanges';
@@ -13,6 +13,7 @@ import { artifactChanges, isOlder } from '../../model/artifactChanges';
 import { shortValue } from '../../model/heldVersions';
 import { ChangesTable, Commits } from '../Changes';
 import { Fold, FreightName, RelativeTime, useVersion } from '../../ui';
+import { hasKind } from '../../model/findings';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
@@ -40,7 +41,11 @@ export function FreightChanges(props: {
   // A rollback also takes out a version that never reached the targets.
   const takenOut = othersIn([
     ...stage.current.map(entry => entry.freight),
-    ...(interruptedPromotion(stage)?.freight ?? []),
+    ...findingsOf(stage)
+      .filter(it =>
+        hasKind(it, 'failedPartway', 'abortedPartway', 'notDeployed'),
+      )
+      .flatMap(it => it.freight),
   ]).at(0);
   const nameOf = (item: Freight) =>
     version(

@@ -4,7 +4,6 @@ import {
   memberDecisions,
   outsideChangeIn,
   replacedVersion,
-  stageActions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
@@ -20,6 +19,7 @@ import { DecisionPart } from './DecisionPart';
 import { StepsPreview } from './StepsPreview';
 import { FreightChanges } from './FreightChanges';
 import { DraftDialogProps } from './props';
+import { buttonActions } from '../../model/findings';
 import styles from './PromoteDialog.module.css';
 
 export interface PromoteDialogProps extends DraftDialogProps {
@@ -80,7 +80,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     request,
     rollback,
     keep,
-    restore: stageActions(stage).some(
+    restore: buttonActions(stage).some(
       it => it.kind === 'restore' && it.freight.includes(freight.id),
     ),
   });

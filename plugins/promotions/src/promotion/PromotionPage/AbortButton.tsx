@@ -9,6 +9,7 @@ export function AbortButton(props: {
   promotionId: string;
   isRollback: boolean;
   size?: 'small';
+  variant?: 'primary' | 'secondary';
   onAborted(): void;
 }) {
   const t = useTexts();
@@ -18,6 +19,7 @@ export function AbortButton(props: {
   return (
     <ConfirmButton
       size={props.size}
+      variant={props.variant}
       label={t('run.abort')}
       title={t(`${labels}.abortTitle`)}
       help={t('run.abortHelp')}

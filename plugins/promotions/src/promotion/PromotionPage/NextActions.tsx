@@ -1,17 +1,12 @@
 import { Fragment, useState } from 'react';
 import { useNavigate } from 'react-router-dom';
-import { Button, ButtonLink } from '@backstage/ui';
+import { ButtonLink } from '@backstage/ui';
 import {
   BoardStage,
+  Finding,
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  StageAction,
-  stageActions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { useActionDraft } from '../PromoteDialog/useActionDraft';
-import { usePermittedActions } from '../PromoteDialog/usePermittedActions';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
 import { CurrentStage } from './useCurrentStage';
@@ -20,6 +15,8 @@ import { useVersionIn } from '../../ui';
 import { DraftDialog, PromotionDraft } from '../PromoteDialog';
 import { RetryButton } from '../Retry';
 import { RunActions } from '../StageRun';
+import { ButtonAction, buttonActions } from '../../model/findings';
+import { FindingButton, usePermittedActions } from '../FindingActions';
 import styles from './PromotionPage.module.css';
 
 export interface NextActionsProps {
@@ -27,21 +24,10 @@ export interface NextActionsProps {
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: CurrentStage;
+  /** The stage's first finding, if the page shows it. */
+  finding?: Finding;
   onChanged(): void;
 }
-
-/** The actions that open a dialog, with the texts of their buttons. */
-const DRAFTS = {
-  rollBack: 'action.rollback',
-  keep: 'action.keep',
-  restore: 'action.restore',
-  promoteAgain: 'action.again',
-} as const;
-
-type DraftAction = StageAction & { kind: keyof typeof DRAFTS };
-
-const isDraft = (action: StageAction): action is DraftAction =>
-  action.kind in DRAFTS;
 
 /** Recovery actions for a release, with the primary action of its stage's card. */
 export function NextActions(props: NextActionsProps) {
@@ -53,17 +39,24 @@ export function NextActions(props: NextActionsProps) {
     stage: promotion.stage,
   });
   const isInStage =
-    stage?.lastPromotion?.id === promotion.id ||
+    [stage?.promotion, stage?.lastPromotion].some(
+      it => it?.id === promotion.id,
+    ) ||
     stage?.current.some(({ freight }) => promotion.freight.includes(freight));
-  const offered = usePermittedActions(
+  const { permitted, primary } = usePermittedActions(
     promotion.pipeline.id,
     stage,
-    stage && isInStage ? stageActions(stage) : [],
+    stage && isInStage ? buttonActions(stage) : [],
   );
-  const actions = offered.permitted;
-  const primary = offered.primary?.kind;
-  const isRetryPrimary = primary
-    ? primary === 'retry'
+  // The page has these buttons for its own release, whether advised or not.
+  const isOwn = ({ button, promotionId, runId }: ButtonAction) =>
+    button === 'retry' || button === 'abort'
+      ? promotionId === promotion.id
+      : (button === 'verifyAgain' || button === 'rerunTasks') &&
+        runId === promotion.run?.id;
+  const own = primary && isOwn(primary) ? primary.kind : undefined;
+  const isRetryPrimary = props.finding
+    ? own === 'retry'
     : promotion.phase !== 'Aborted';
   const buttons = [
     <Fragment key="repeat">
@@ -73,22 +66,22 @@ export function NextActions(props: NextActionsProps) {
         variant={isRetryPrimary ? 'primary' : 'secondary'}
       />
       {props.run && (
-        <RunActions run={props.run} primary={primary} onChanged={onChanged} />
+        <RunActions run={props.run} primary={own} onChanged={onChanged} />
       )}
     </Fragment>,
     stage && (
-      <DraftButtons
-        key="drafts"
+      <StageButtons
+        key="stage"
         {...props}
         stage={stage}
-        actions={actions}
-        primary={offered.primary}
+        actions={permitted.filter(it => !isOwn(it))}
+        primary={primary}
       />
     ),
   ];
   return (
     <div className={styles.actions}>
-      {primary && primary in DRAFTS ? buttons.reverse() : buttons}
+      {primary && !own ? buttons.reverse() : buttons}
       {stageHref && (
         <ButtonLink size="small" variant="secondary" href={stageHref}>
           {t('release.openStage', { stage: promotion.stage })}
@@ -98,35 +91,35 @@ export function NextActions(props: NextActionsProps) {
   );
 }
 
-function DraftButtons(
+function StageButtons(
   props: NextActionsProps & {
     stage: BoardStage;
-    actions: StageAction[];
-    primary?: StageAction;
+    actions: ButtonAction[];
+    primary?: ButtonAction;
   },
 ) {
-  const t = useTexts();
   const navigate = useNavigate();
   const runHref = useRunHref();
   const { stage, actions } = props;
   const { freightById } = props.now;
   const nameOf = useVersionIn(stage, freightById);
-  const draftOf = useActionDraft(stage, nameOf);
   const [draft, setDraft] = useState<PromotionDraft>();
   const freight = draft && freightById.get(draft.freight);
   return (
     <>
-      {actions.filter(isDraft).map(action => (
-        <Button
-          key={action.kind}
-          size="small"
-          variant={action === props.primary ? 'primary' : 'secondary'}
-          onPress={() => setDraft(draftOf(action))}
-        >
-          {t(DRAFTS[action.kind], {
-            freight: action.freight.map(nameOf).join(', '),
-          })}
-        </Button>
+      {actions.map(action => (
+        <FindingButton
+          key={`${action.button} ${action.freight}`}
+          omitsStage
+          pipelineId={props.promotion.pipeline.id}
+          stage={stage}
+          action={action}
+          isPrimary={action === props.primary}
+          knownFreight={[...freightById.values()]}
+          nameOf={nameOf}
+          onDraft={setDraft}
+          onChanged={props.onChanged}
+        />
       ))}
       {draft && freight && (
         <DraftDialog

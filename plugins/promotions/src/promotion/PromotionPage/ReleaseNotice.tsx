@@ -1,12 +1,6 @@
 import { Alert } from '@backstage/ui';
-import {
-  PromotionDetails,
-  StageRunDetails,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
-  failureCause,
-  stageActions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
+import { failureCause } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
 import {
@@ -17,24 +11,39 @@ import {
 } from '../../model/release';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
 import { Sentence, useVersion } from '../../ui';
-import { NextActions } from './NextActions';
-import { StageNotice } from './StageNotice';
+import { NextActions, NextActionsProps } from './NextActions';
+import { findingOnPage, FindingText, StageNotice } from './StageNotice';
 import styles from './PromotionPage.module.css';
 
-/**
- * Shows what a release is waiting for, or its failure and the recovery actions.
- */
-export function ReleaseNotice(props: {
-  promotion: PromotionDetails;
-  /** The stage run that the promotion started, with its permissions. */
-  run: StageRunDetails | undefined;
-  now: CurrentStage;
-  isRollback: boolean;
-  onChanged(): void;
-}) {
-  const t = useTexts();
+type Props = NextActionsProps & { isRollback: boolean };
+
+/** Shows the stage's first finding and how the release stands, with one set of actions. */
+export function ReleaseNotice(props: Omit<Props, 'finding'>) {
   const { promotion } = props;
   const { stage } = props.now;
+  const { finding, isOwn } = findingOnPage(promotion, stage);
+  const { state } = releaseOf(promotion, promotion.run).outcome;
+  const hasEndedBadly = state !== 'Succeeded' && !isInProgress(state);
+  if (!stage || !finding || (isOwn && hasEndedBadly)) {
+    return <Outcome {...props} finding={finding} hasActions />;
+  }
+  return (
+    <>
+      <StageNotice {...props} stage={stage} finding={finding} />
+      {hasEndedBadly && <Outcome {...props} />}
+    </>
+  );
+}
+
+/** Shows what a release is waiting for, or why it ended. */
+function Outcome(props: Props & { hasActions?: boolean }) {
+  const t = useTexts();
+  const { promotion, finding } = props;
+  const { stage } = props.now;
+  const actions = props.hasActions && <NextActions {...props} />;
+  const findingText = stage && finding && (
+    <FindingText {...props} stage={stage} finding={finding} />
+  );
   const { state, message, problem } = releaseOf(
     promotion,
     promotion.run,
@@ -61,19 +70,11 @@ export function ReleaseNotice(props: {
             <p>
               <Sentence text={[message, advice].filter(Boolean).join(' ')} />
             </p>
-            <NextActions {...props} />
+            {actions}
           </div>
         }
       />
     );
-  }
-  // The stage can break after the release, or before that counts as its problem.
-  if (
-    (state === 'Succeeded' || isInProgress(state)) &&
-    stage?.lastPromotion?.id === promotion.id &&
-    stageActions(stage).some(({ kind }) => kind === 'rollBack')
-  ) {
-    return <StageNotice {...props} stage={stage} />;
   }
   if (state === 'Succeeded') {
     return null;
@@ -97,12 +98,13 @@ export function ReleaseNotice(props: {
         title={t(`release.ended.${state}`, { stage: promotion.stage })}
         description={
           <div className={styles.failure}>
-            {details && (
+            {findingText}
+            {!finding && details && (
               <p>
                 <Sentence text={details} />
               </p>
             )}
-            {state === 'Aborted' && <NextActions {...props} />}
+            {(finding || state === 'Aborted') && actions}
           </div>
         }
       />
@@ -110,12 +112,10 @@ export function ReleaseNotice(props: {
   }
   const { failedPhaseName, parts: own } = releaseFailure(promotion);
   const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
-  // Show a single failed step once, under its name in the list.
-  const isStepMessage =
-    parts.length === 1 &&
-    parts[0].cause !== undefined &&
-    parts[0].cause === failureCause(promotion);
-  const summary = isStepMessage ? undefined : message;
+  // The summary of a single failed part has its message.
+  const isSingle = parts.length === 1;
+  const stepSummary = parts.length > 1 ? undefined : failureCause(promotion);
+  const summary = failedPhaseName === 'steps' ? stepSummary : message;
   return (
     <Alert
       icon
@@ -128,7 +128,8 @@ export function ReleaseNotice(props: {
       )}
       description={
         <div className={styles.failure}>
-          {summary && (
+          {findingText}
+          {!finding && summary && (
             <p>
               <Sentence text={summary} />
             </p>
@@ -136,23 +137,19 @@ export function ReleaseNotice(props: {
           {parts.length > 0 && (
             <ul className={styles.parts} aria-label={t('release.failedParts')}>
               {parts.map(part => (
-                <Part key={part.href} part={part} parentMessage={summary} />
+                <Part key={part.href} part={part} hasMessage={!isSingle} />
               ))}
             </ul>
           )}
           {desiredState && <p>{desiredState}</p>}
-          <NextActions {...props} />
+          {actions}
         </div>
       }
     />
   );
 }
 
-function Part(props: {
-  part: FailedPart;
-  /** The message shown above, which is not repeated. */
-  parentMessage: string | undefined;
-}) {
+function Part(props: { part: FailedPart; hasMessage: boolean }) {
   const { name, href, message } = props.part;
   return (
     <li>
@@ -163,7 +160,7 @@ function Part(props: {
       >
         {name}
       </a>
-      {message && !props.parentMessage?.includes(message) && (
+      {message && props.hasMessage && (
         <>
           {': '}
           <Sentence text={message} />

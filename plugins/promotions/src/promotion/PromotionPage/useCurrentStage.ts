@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
-import { withActualVersions } from '../../data/withActualVersions';
+import { completeBoard } from '../../data/completeBoard';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 10_000;
@@ -29,7 +29,7 @@ export function useCurrentStage(
   const { data: board, refresh } = usePolling({
     key: pipelineId,
     load: () =>
-      api.getBoard(pipelineId, { freightLimit: 1 }).then(withActualVersions),
+      api.getBoard(pipelineId, { freightLimit: 1 }).then(completeBoard),
     interval: POLL_INTERVAL_MS,
   });
   useSignalledRefresh(pipelineId, refresh);

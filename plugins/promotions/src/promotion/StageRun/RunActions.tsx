@@ -4,7 +4,7 @@ import {
   StageRunDetails,
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import { StageActionKind } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ActionKind } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -21,7 +21,7 @@ const RERUNS = {
 export function RunActions(props: {
   run: StageRunDetails;
   /** The primary action of the stage. */
-  primary?: StageActionKind;
+  primary?: ActionKind;
   onChanged(): void;
 }) {
   const t = useTexts();

@@ -1,8 +1,5 @@
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
-import {
-  failedPhase,
-  stepCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { failedPhase } from '@promotions/backstage-plugin-promotions-common/engine';
 import { taskMessage } from '../StageRun/stageRun';
 import { stepName } from './stepProgress';
 
@@ -11,8 +8,6 @@ export interface FailedPart {
   /** Link to the details: an anchor or an external URL. */
   href: string;
   message?: string;
-  /** For a step, its part of the promotion's `cause`. */
-  cause?: string;
 }
 
 /** The failed phase of a release, with its failed steps or tasks. */
@@ -47,7 +42,6 @@ export function releaseFailure({
           name: stepName(step),
           href: `#${stepAnchor(step.id)}`,
           message: step.message,
-          cause: step.message && stepCause(step),
         })),
     };
   }

@@ -16,12 +16,10 @@ export function automationActions(stage: BoardStage) {
   const { permissions, holds, autoPromotion, requests } = stage;
   const isAutomatic = autoPromotion.enabled || autoPromotion.paused;
   const origins = isAutomatic ? mainOrigins(requests) : [];
-  const holdOf = (origin: string) => holds.find(it => it.origin === origin);
   return {
-    pause: origins.filter(origin => permissions.hold && !holdOf(origin)),
-    resume: origins.filter(origin => {
-      const hold = holdOf(origin);
-      return hold && mayLift(stage, hold);
-    }),
+    pause: origins.filter(
+      origin => permissions.hold && !holds.some(it => it.origin === origin),
+    ),
+    resume: holds.filter(it => mayLift(stage, it)).map(it => it.origin),
   };
 }

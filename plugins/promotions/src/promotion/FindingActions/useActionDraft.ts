@@ -3,14 +3,14 @@ import {
   BoardStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findingsOf,
+  isProblemTone,
+  KnownAction,
   needsOverride,
-  StageAction,
-  stageSituation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import type { PromotionDraft } from '.';
+import type { PromotionDraft } from '../PromoteDialog';
 import { snapshotOf } from '../../model/stageSnapshot';
-import { useSituationText } from '../../ui/useSituationText';
-import { isProblemTone } from '../../model/tones';
+import { useFindingSentence } from '../../ui/useFindingTexts';
 
 /**
  * Prepares the dialog of an action. The problem that it fixes is the suggested
@@ -20,13 +20,15 @@ export function useActionDraft(
   stage: BoardStage,
   nameOf: (freight: string) => string,
 ) {
-  const textOf = useSituationText(stage, nameOf);
+  const sentenceOf = useFindingSentence(stage, nameOf);
   return ({
     kind,
     freight: [freight, ...others],
-  }: StageAction): PromotionDraft => {
-    const situation = stageSituation(stage, nameOf);
-    const isProblem = isProblemTone(situation.tone);
+  }: Pick<KnownAction, 'kind' | 'freight'>): PromotionDraft => {
+    const problems = findingsOf(stage).filter(it => isProblemTone(it.tone));
+    const problem =
+      problems.find(({ actions }) => actions.some(it => it.kind === kind)) ??
+      problems.at(0);
     const decision = kind === 'rollBack' ? stage.rollback : undefined;
     const { promote, override } = stage.permissions;
     return {
@@ -35,9 +37,7 @@ export function useActionDraft(
       with: others.length > 0 ? others : undefined,
       isRollback: kind === 'rollBack',
       breakGlass: decision && override && (!promote || needsOverride(decision)),
-      reason: isProblem
-        ? textOf(situation).slice(0, apiLimits.reason)
-        : undefined,
+      reason: problem && sentenceOf(problem).slice(0, apiLimits.reason),
       ...snapshotOf(stage),
     };
   };

@@ -5,7 +5,8 @@ export interface ActionButtonProps {
   kind: keyof typeof ARIA_LABEL_KEYS;
   /** Display name of the freight. */
   freight: string;
-  stage: string;
+  /** For the accessible name. Optional on a page about one stage. */
+  stage?: string;
   /** Whether another action is preferred. */
   isSecondary?: boolean;
   onPress(): void;
@@ -21,21 +22,26 @@ const ARIA_LABEL_KEYS = {
   again: 'againIn',
   verifyAgain: 'verifyAgainIn',
   rerunTasks: 'rerunTasksIn',
+  resume: 'resumeIn',
 } as const;
 
-/** A button on a stage card, whose accessible name includes the stage. */
+/** A button that acts on a stage. */
 export function ActionButton(props: ActionButtonProps) {
   const t = useTexts();
   const { kind, freight, stage } = props;
   return (
     <button
       type="button"
-      aria-label={t(`action.${ARIA_LABEL_KEYS[kind]}`, { freight, stage })}
+      aria-label={
+        stage && t(`action.${ARIA_LABEL_KEYS[kind]}`, { freight, stage })
+      }
       className={styles.button}
       data-variant={props.isSecondary ? 'secondary' : 'primary'}
       onClick={props.onPress}
     >
-      {t(`action.${kind}`, { freight })}
+      {kind === 'resume'
+        ? t('stageCard.resume')
+        : t(`action.${kind}`, { freight })}
     </button>
   );
 }

@@ -1,0 +1,87 @@
+import {
+  BoardStage,
+  Finding,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  ActionKind,
+  adviceOf,
+  FindingKind,
+  findingsOf,
+  KnownAction,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** The button of each action that has one. */
+const BUTTONS = {
+  rollBack: 'rollback',
+  keep: 'keep',
+  restore: 'restore',
+  redeploy: 'again',
+  promoteAgain: 'again',
+  verifyAgain: 'verifyAgain',
+  rerunTasks: 'rerunTasks',
+  retry: 'retry',
+  abort: 'abort',
+  merge: 'merge',
+  resolveConflict: 'merge',
+  resume: 'resume',
+} as const satisfies Partial<Record<ActionKind, string>>;
+
+export type ButtonAction = KnownAction & {
+  button: (typeof BUTTONS)[keyof typeof BUTTONS];
+  /** Whether it is the first action of the first finding. */
+  isFirst: boolean;
+};
+
+/** Returns the buttons of all findings of a stage, each once, best first. */
+export function buttonActions(stage: BoardStage): ButtonAction[] {
+  const findings = findingsOf(stage);
+  const all = findings
+    .flatMap(({ actions }) => actions)
+    .filter(({ kind }) => Object.hasOwn(BUTTONS, kind))
+    .map(action => ({
+      ...action,
+      button: BUTTONS[action.kind as keyof typeof BUTTONS],
+      isFirst: action === findings[0].actions[0],
+    }));
+  // Restore and Promote again start the same promotion.
+  const effectOf = ({ button, freight }: ButtonAction) =>
+    `${button === 'restore' ? 'again' : button} ${freight}`;
+  return all.filter(
+    it => it === all.find(other => effectOf(other) === effectOf(it)),
+  );
+}
+
+/** Returns the text of a finding's first action, unless a button says as much. */
+export function adviceBesideButtons(finding: Finding): string | undefined {
+  const kind = finding.actions.at(0)?.kind ?? '';
+  return !Object.hasOwn(BUTTONS, kind) ||
+    ['redeploy', 'resolveConflict'].includes(kind)
+    ? adviceOf(finding)
+    : undefined;
+}
+
+export function hasKind(finding: { kind: string }, ...kinds: FindingKind[]) {
+  return kinds.some(kind => kind === finding.kind);
+}
+
+/** Whether the version and its conditions already say what the finding says. */
+export function isAtRest(finding: Finding): boolean {
+  return hasKind(
+    finding,
+    'running',
+    'verified',
+    'notPromoted',
+    'empty',
+    'passesOn',
+  );
+}
+
+/** Returns the promotion on the board whose steps a finding is about. */
+export function promotionOf(stage: BoardStage, finding: Finding) {
+  const { promotionId, runId, cause } = finding;
+  return runId || cause.conditions
+    ? undefined
+    : [stage.promotion, stage.lastPromotion].find(
+        it => it && it.id === promotionId && it.phase !== 'Succeeded',
+      );
+}

@@ -1,0 +1,127 @@
+import {
+  BoardStage,
+  Decision,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  isOpen,
+  isRollbackPromotion,
+  needsOverride,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../../texts/useTexts';
+import { jointRequirements } from '../../model/freightSets';
+import { canBreakGlass } from '../../model/overrides';
+import { StatusBadge } from '../../ui';
+import { Contacts } from './Contacts';
+import { CardPartProps } from './props';
+import { RequirementProgress, RequirementTitle } from './RequirementLabels';
+import { ButtonAction, buttonActions } from '../../model/findings';
+import {
+  FindingButton,
+  usePermittedActions,
+} from '../../promotion/FindingActions';
+import styles from './StageCard.module.css';
+
+type Props = Pick<
+  CardPartProps,
+  'board' | 'stage' | 'live' | 'nameOf' | 'onDraft' | 'onChanged'
+> & { isCompact?: boolean };
+
+/** The buttons of a stage's findings, or who can use them. */
+export function CardActions(
+  props: Props & {
+    /** Whether the pending rollback is listed below, with its requirements. */
+    isRequestListed?: boolean;
+  },
+) {
+  const t = useTexts();
+  const { board, stage, isCompact, isRequestListed } = props;
+  const { rollback } = stage;
+  const actions = buttonActions(stage);
+  const { permitted, primary, deadEnd } = usePermittedActions(
+    board.pipeline.id,
+    stage,
+    actions,
+  );
+  const obstacle =
+    deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
+  const blocked = !(isRequestListed && obstacle === rollback) && obstacle;
+  // A pause says itself who can resume it.
+  const isPromotion = ({ button }: ButtonAction) => button !== 'resume';
+  const isForbidden =
+    actions.some(isPromotion) &&
+    !permitted.some(isPromotion) &&
+    !isRequestListed;
+  return permitted.length > 0 || isForbidden ? (
+    <div className={styles.part} data-testid="situation-actions">
+      <div className={styles.actions}>
+        {permitted.map(action => (
+          <FindingButton
+            key={`${action.button} ${action.freight} ${action.promotionId}`}
+            {...props}
+            pipelineId={board.pipeline.id}
+            action={action}
+            isPrimary={action === primary}
+            knownFreight={props.live.freight}
+            isLazy={isCompact}
+          />
+        ))}
+      </div>
+      {blocked && <Obstacle {...props} decision={blocked} />}
+      {isForbidden && !isRollingBack(stage) && (
+        <p className={styles.secondary}>
+          {t('action.needsPermission', { stage: stage.name })}
+          <Contacts who={stage.contacts?.promote} plain={isCompact} />
+        </p>
+      )}
+    </div>
+  ) : null;
+}
+
+function isRollingBack({ promotion, queue }: BoardStage): boolean {
+  return [promotion, ...queue].some(isRollbackPromotion);
+}
+
+/** Names the requirement that blocks an action, and how to override it. */
+function Obstacle(props: Props & { decision: Decision }) {
+  const { decision } = props;
+  const open = jointRequirements(decision).filter(isOpen);
+  const requirement = open.find(({ kind }) => kind !== 'approval') ?? open[0];
+  return requirement ? (
+    <p className={styles.secondary}>
+      <StatusBadge tone="waiting" plain>
+        <RequirementTitle decision={decision} requirement={requirement} />{' '}
+        <RequirementProgress decision={decision} requirement={requirement} />
+      </StatusBadge>
+      <OverrideAdvice {...props} />
+    </p>
+  ) : null;
+}
+
+/** Says who can override the requirements of a decision. */
+export function OverrideAdvice(props: Props & { decision: Decision }) {
+  const t = useTexts();
+  const { stage, decision } = props;
+  const advice = overrideAdvice(stage, decision);
+  return advice ? (
+    <span className={styles.block}>
+      {t(`action.${advice}`)}
+      {advice === 'overrideRequested' && (
+        <Contacts who={stage.contacts?.override} plain={props.isCompact} />
+      )}
+    </span>
+  ) : null;
+}
+
+function overrideAdvice(stage: BoardStage, decision: Decision) {
+  const { promote, override } = stage.permissions;
+  if (override && canBreakGlass(decision)) {
+    return 'mayOverride';
+  }
+  if (!needsOverride(decision)) {
+    return undefined;
+  }
+  if (isRollingBack(stage)) {
+    return 'overrideRequested';
+  }
+  return promote ? 'needsOverride' : undefined;
+}

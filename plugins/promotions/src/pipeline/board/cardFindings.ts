@@ -1,0 +1,48 @@
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  findingsOf,
+  isProblemTone,
+  KnownFinding,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasKind, isAtRest, promotionOf } from '../../model/findings';
+
+/** Distributes the findings of a stage over the parts of its card. */
+export function cardFindings(stage: BoardStage) {
+  const all = findingsOf(stage);
+  const [first] = all;
+  const promotion = all.find(it => promotionOf(stage, it));
+  const lead = first === promotion || isAtRest(first) ? undefined : first;
+  const upper: KnownFinding[] = [];
+  const lower: KnownFinding[] = [];
+  let lines = lead ? upper : lower;
+  for (const finding of all.slice(1)) {
+    // A detail stays with its explanation.
+    if (!finding.detailOf) {
+      const isUpcoming = finding === promotion || finding.tone === 'waiting';
+      lines = lead && !isUpcoming ? upper : lower;
+    }
+    const isListedRequest =
+      hasKind(finding, 'queued', 'needsApproval', 'rollbackRequested') &&
+      finding.promotionId !== undefined;
+    if (finding !== promotion && !isAtRest(finding) && !isListedRequest) {
+      lines.push(finding);
+    }
+  }
+  // A promotion that has changed nothing says nothing about health.
+  const health = all.find(
+    it =>
+      !promotionOf(stage, it) ||
+      (isProblemTone(it.tone) && it.kind !== 'promotionFailed'),
+  );
+  return {
+    /** The first finding, if it belongs to the upper half. */
+    lead,
+    /** The finding of the running or failed promotion, in the lower half. */
+    promotion,
+    upper,
+    lower,
+    health: health ?? first,
+    /** The most urgent finding of the upper half. */
+    current: all.find(it => !promotionOf(stage, it)) ?? first,
+  };
+}

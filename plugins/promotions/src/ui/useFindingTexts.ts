@@ -1,0 +1,58 @@
+import {
+  BoardStage,
+  Finding,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  FindingKind,
+  FINDINGS,
+  withCause,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../texts/useTexts';
+
+/** A later backend can send other kinds, which have no translation. */
+const isKnown = (kind: string): kind is FindingKind =>
+  Object.hasOwn(FINDINGS, kind);
+
+/** Translates the label of a finding. */
+export function useFindingLabel() {
+  const t = useTexts();
+  return ({ kind, label }: { kind: string; label?: string }): string => {
+    if (!isKnown(kind)) {
+      return label ?? t('graph.attention');
+    }
+    switch (kind) {
+      case 'originFailing':
+      case 'originWaiting':
+        return t('stageCard.blocker.origin');
+      case 'syncWindow':
+      case 'waiting':
+      case 'paused':
+      case 'allPaused':
+      case 'manual':
+      case 'setup':
+        return t(`stageCard.blocker.${kind}`);
+      default:
+        return t(`stageStatus.${kind}`);
+    }
+  };
+}
+
+/** Translates the sentence of a finding, and adds its cause. */
+export function useFindingSentence(
+  stage: Pick<BoardStage, 'name'>,
+  nameOf: (freight: string) => string,
+) {
+  const t = useTexts();
+  return ({ kind, freight, cause, summary }: Finding): string =>
+    isKnown(kind)
+      ? withCause(
+          t(`stageSentence.${kind}`, {
+            stage: stage.name,
+            freight: freight.map(nameOf).join(', '),
+            origin: cause.origin ?? '',
+            system: cause.system ?? '',
+          }),
+          cause.message,
+        )
+      : summary;
+}
