@@ -3,6 +3,7 @@ import {
   BoardStage,
   Condition,
   Decision,
+  MatrixPage,
   Promotion,
   StageRun,
   StageTask,
@@ -10,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingKind,
+  FINDINGS,
   isOpen,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { failingStage, promoteAndFail } from '../failingStage';
@@ -375,6 +377,26 @@ function gallery(page: number, isFrozen: boolean) {
   });
 }
 
+const IN_FLEET: FindingKind[] = [
+  'notReady',
+  'verificationFailed',
+  'mergeConflict',
+  'stalled',
+  'outage',
+  'waitingForMerge',
+];
+
+/** Gives the last stage of each row one of these findings. */
+const fleet = simulate<MatrixPage>(/\/matrix$/, page => {
+  page.items
+    .flatMap(({ cells }) => cells.at(-1)?.stages.at(0) ?? [])
+    .forEach((stage, index) => {
+      const kind = IN_FLEET[index % IN_FLEET.length];
+      stage.findings = [{ kind, tone: FINDINGS[kind].tone, needs: 'owners' }];
+    });
+  return page;
+});
+
 /** Every situation of a stage, alone and during a freeze, and the ways out. */
 export const situationScreens: Screen[] = [
   ...[false, true].flatMap(isFrozen =>
@@ -388,6 +410,18 @@ export const situationScreens: Screen[] = [
       }),
     ),
   ),
+  {
+    name: 'situations overview card',
+    path: incident('/catalog/default/component/lookbook'),
+    mockApi: gallery(2, false),
+    ready: 'text=Not responding',
+  },
+  {
+    name: 'situations fleet',
+    path: incident('/promotions'),
+    mockApi: fleet,
+    ready: 'role=group[name=/^Not ready/]',
+  },
   {
     name: 'situations panel',
     path: incident(`${TAB}?stage=failedPartway&view=now`),

@@ -46,12 +46,12 @@ describe('timeline entry', () => {
     expect(decisionLabelKey({ kind: 'promotion.created' })).toBe('stood');
   });
 
-  it('returns the reason unless the message ends with it', () => {
+  it('returns the reason unless messages of that kind include it', () => {
     const reason = 'Release of the week';
     expect(reasonOf(entry({ data: { reason } }))).toBe(reason);
-    expect(
-      reasonOf(entry({ data: { reason }, message: `It goes. ${reason}` })),
-    ).toBe(undefined);
+    expect(reasonOf(entry({ kind: 'gate.overridden', data: { reason } }))).toBe(
+      undefined,
+    );
     expect(
       reasonOf(entry({ data: { reason: 'prod' }, message: 'Sent to prod.' })),
     ).toBe('prod');

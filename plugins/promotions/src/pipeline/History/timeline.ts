@@ -55,12 +55,11 @@ export function decisionLabelKey({
   }
 }
 
-/** Returns the user's reason or comment, unless the stored message ends with it. */
-export function reasonOf({
-  data,
-  message,
-}: TypedTimelineEntry): string | undefined {
-  const reason = data && 'reason' in data ? data.reason : undefined;
-  const text = data && 'comment' in data ? data.comment : reason;
-  return text && !message.endsWith(text) ? text : undefined;
+/** Returns the user's reason, unless messages of the entry's kind include it. */
+export function reasonOf(entry: TypedTimelineEntry): string | undefined {
+  const { kind, data } = entry;
+  const isInMessage =
+    kind === 'gate.overridden' ||
+    (kind === 'hold.set' && data?.cause === 'outsideChange');
+  return data && 'reason' in data && !isInMessage ? data.reason : undefined;
 }
