@@ -62,7 +62,10 @@ describe.each([
       rowWith('cart', makeMatrixStage('live', { state: 'unhealthy' })),
       makeRow('docs'),
       makeRow('feed', { broken: true }),
-      rowWith('mail', makeMatrixStage('live', { rolledBack: true })),
+      rowWith(
+        'mail',
+        makeMatrixStage('live', { state: 'promoting', situation: 'stalled' }),
+      ),
       rowWith('pay', makeMatrixStage('live', { state: 'drifted' })),
       rowWith('shop', makeMatrixStage('live', { state: 'deployFailed' })),
     ]);
@@ -77,7 +80,7 @@ describe.each([
       [
         'cart live Unhealthy',
         'shop live Deployment failed',
-        'pay live Drifted',
+        'mail live Stalled',
       ],
     );
     expect(failures.getByText('cart').closest('a')).toHaveAttribute(

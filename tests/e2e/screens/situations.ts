@@ -56,6 +56,7 @@ function situationsOf(
     observedAt: failed.createdAt,
     ...fields,
   });
+  const healthy = condition({ status: 'True', downSince: undefined });
   const run = (fields: Partial<StageRun>) => ({
     run: { ...prod.run!, ...fields },
   });
@@ -63,6 +64,7 @@ function situationsOf(
     tasks: [
       {
         id: title,
+        runId: prod.run!.id,
         phase,
         title,
         state,
@@ -147,6 +149,7 @@ function situationsOf(
   const pullRequest = (fields: Partial<Condition>) => ({
     promotion: running,
     conditions: [
+      healthy,
       condition({
         type: 'PullRequestOpen',
         status: 'True',
@@ -215,7 +218,10 @@ function situationsOf(
     }),
     rolledBack: {
       holds: [{ ...hold, by: 'policy:safe' }],
-      conditions: [condition({ ...automatic, status: 'True', freight: next })],
+      conditions: [
+        healthy,
+        condition({ ...automatic, status: 'True', freight: next }),
+      ],
       lastPromotion: {
         ...prod.lastPromotion!,
         trigger: 'policy',
@@ -352,7 +358,12 @@ function gallery(page: number, isFrozen: boolean) {
       findings: undefined,
       conditions: prod.conditions
         .filter(({ type }) => type === 'Healthy')
-        .map(condition => ({ ...condition, status: 'True', message: '' })),
+        .map(condition => ({
+          ...condition,
+          status: 'True',
+          message: '',
+          downSince: undefined,
+        })),
       ...(!isFrozen && {
         freezes: [],
         rollback: withoutFreeze(prod.rollback),
@@ -400,7 +411,7 @@ const fleet = simulate<MatrixPage>(/\/matrix$/, page => {
 /** Every situation of a stage, alone and during a freeze, and the ways out. */
 export const situationScreens: Screen[] = [
   ...[false, true].flatMap(isFrozen =>
-    ['text=Continues at', '[data-stage=passesOn]', '[data-stage=outage]'].map(
+    ['text=Continues at', '[data-stage=verified]', '[data-stage=outage]'].map(
       (ready, page) => ({
         name: `situations ${page + 1}${isFrozen ? ' during a freeze' : ''}`,
         path: incident(TAB),

@@ -43,9 +43,11 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
       button: BUTTONS[action.kind as keyof typeof BUTTONS],
       isFirst: action === findings[0].actions[0],
     }));
-  // Restore and Promote again start the same promotion.
+  // Several buttons can promote the same version.
   const effectOf = ({ button, freight }: ButtonAction) =>
-    `${button === 'restore' ? 'again' : button} ${freight}`;
+    ['rollback', 'keep', 'restore', 'again', 'retry'].includes(button)
+      ? `promote ${freight}`
+      : `${button} ${freight}`;
   return all.filter(
     it => it === all.find(other => effectOf(other) === effectOf(it)),
   );

@@ -42,17 +42,29 @@ describe('FleetAttention', () => {
         rowWith(
           'yb',
           makeMatrixStage('live', {
+            state: 'rolledBack',
             rolledBack: true,
             rolledBackFrom: '1.1.0',
           }),
         ),
         rowWith('xa', makeMatrixStage('live', { situation: 'stalled' })),
+        rowWith(
+          'xb',
+          makeMatrixStage('live', {
+            state: 'promoting',
+            incoming: [{ freight: 'f2', version: '2.0.0' }],
+            findings: [
+              { kind: 'waitingForMerge', tone: 'waiting', needs: 'owners' },
+            ],
+          }),
+        ),
         rowWith('z', makeMatrixStage('live', {}, 5)),
         rowWith('zz', makeMatrixStage('live', {}, 4)),
       ]),
     );
     for (const [title, row, detail, state] of [
-      ['Failed', 'w', 'Promotion failed', 'deployFailed,'],
+      ['Promotion failed', 'w', 'Still on 1.0.0', 'promotionFailed'],
+      ['Waiting for merge', 'xb', '2.0.0', 'needsAttention'],
       ['Unhealthy', 'x', '1.0.0', 'unhealthy'],
       ['Changed outside Promotions', 'ya', '1.0.0', 'drifted'],
       ['Stalled', 'xa', '1.0.0', 'stalled'],
@@ -72,12 +84,16 @@ describe('FleetAttention', () => {
       );
     }
     expect(screen.queryByText(NONE)).toBeNull();
+    const section = within(
+      screen.getByRole('region', { name: 'Needs attention' }),
+    );
+    expect(section.getAllByRole('group')[0]).toHaveTextContent(/^Unhealthy/);
   });
 
   it('lists a stage that an aborted promotion may have changed', async () => {
     const stage = makeMatrixStage('live', { situation: 'abortedPartway' });
     open(new FakeMatrix([rowWith('cart', stage)]));
-    expect((await group('Failed 1')).getByText('Aborted')).toBeVisible();
+    expect((await group('Aborted 1')).getByText('cart')).toBeVisible();
   });
 
   it('lists a pipeline with an invalid document, even without stages', async () => {
@@ -104,7 +120,7 @@ describe('FleetAttention', () => {
   it('caps a long list, and leads to the filtered matrix', async () => {
     const unhealthy = makeMatrixStage('live', { state: 'unhealthy' });
     open(new FakeMatrix(manyRows(5000).map(it => rowWith(it.name, unhealthy))));
-    const list = await group('Unhealthy 50+');
+    const list = await group('Unhealthy 200+');
     expect(list.getAllByRole('listitem')).toHaveLength(3);
     await userEvent.click(list.getByText('View all'));
     expect(document.activeElement).toHaveTextContent(

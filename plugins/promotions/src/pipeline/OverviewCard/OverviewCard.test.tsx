@@ -129,7 +129,7 @@ describe('OverviewCard', () => {
     renderOnEntity(<OverviewCard />, api);
     const prod = await screen.findByRole('link', { name: 'prod' });
     expect(prod.closest('li')).toHaveTextContent(
-      'prod6.5.1VerifiedPromotion failed: 6.6.0',
+      'prod6.5.1Promotion failed: 6.6.0Verified',
     );
   });
 
@@ -212,7 +212,7 @@ describe('OverviewCard', () => {
     );
     const board = makeBoard(stages, straightBoard().freight);
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(board));
-    expect(await screen.findByText('Deploying, unhealthy')).toBeVisible();
+    expect(await screen.findByText('Not healthy yet')).toBeVisible();
   });
 
   it('shows document errors', async () => {
@@ -230,7 +230,7 @@ describe('OverviewCard', () => {
     expect(
       await screen.findByRole('heading', { name: 'Diamond' }),
     ).toBeVisible();
-    expect(await screen.findByText('Deploying, unhealthy')).toBeVisible();
+    expect(await screen.findByText('Not healthy yet')).toBeVisible();
     expect(screen.getByRole('link', { name: 'Open staging-b' })).toBeVisible();
   });
 

@@ -129,7 +129,7 @@ describe('PromotionsTab', () => {
     const prod = within(await stage('prod'));
     expect(prod.getByText('Promotion failed')).toBeVisible();
     expect(prod.getByText(/failed: .*the branch is protected/)).toBeVisible();
-    expect(prod.getByText('Drifted 1/2')).toBeVisible();
+    expect(prod.getByText('Drifted')).toBeVisible();
 
     const checks = within(await stage('checks'));
     expect(checks.getByText('Pass-through')).toBeVisible();

@@ -1,4 +1,7 @@
-import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  FindingKind,
+  isProblemTone,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { StageCheck } from '../board/stageChecks';
@@ -7,7 +10,17 @@ import { RelativeTime, Since, StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
 import { useCardLabel } from './Findings';
 import { useFindingLabel } from '../../ui/useFindingTexts';
+import { hasKind } from '../../model/findings';
 import styles from './StageCard.module.css';
+
+/** Findings that are a state with a duration, rather than an event. */
+const LASTING: FindingKind[] = [
+  'stalled',
+  'rollbackStalled',
+  'drifted',
+  'outage',
+  'originFailing',
+];
 
 interface ConditionListProps {
   stage: BoardStage;
@@ -47,7 +60,7 @@ export function ConditionList(props: ConditionListProps) {
           check;
         const since =
           finding && isProblemTone(tone)
-            ? finding.since
+            ? !finding.detailOf && finding.since
             : failing && failing.condition.lastTransitionAt;
         return (
           <li key={check.kind === 'task' ? check.task.id : `${type} ${label}`}>
@@ -75,10 +88,11 @@ export function ConditionList(props: ConditionListProps) {
                   t('stageCard.onTargets', {
                     names: short(failing.targets),
                   })}{' '}
-                {check.kind === 'condition' ? (
+                {check.kind === 'condition' ||
+                (finding && hasKind(finding, ...LASTING)) ? (
                   <Since at={since} />
                 ) : (
-                  <RelativeTime at={since} />
+                  <RelativeTime at={since} narrow />
                 )}
               </span>
             )}

@@ -38,7 +38,7 @@ export function FindingMessage(props: Props & { finding: Finding }) {
       {(!isCompact || isProblemTone(finding.tone)) && (
         <Message text={sentenceOf(finding)} tone={finding.tone} />
       )}
-      {advice && <Message text={advice} />}
+      {advice && <Message text={advice} isAdvice />}
     </>
   );
 }
@@ -52,13 +52,19 @@ export function FindingLines(
   },
 ) {
   const t = useTexts();
-  const { stage, findings, isCompact, isExpanded } = props;
+  const { stage, isCompact, isExpanded } = props;
   const labelOf = useCardLabel(props);
   const sentenceOf = useFindingSentence(stage, props.nameOf);
+  const checks = isCompact ? [] : stageChecks(stage);
+  // The label of these would repeat their badge among the conditions.
+  const hasBadge = (finding: Finding) =>
+    checks.some(it => it.finding === finding);
+  const hasText = ({ detailOf }: Finding) =>
+    isExpanded || !(isCompact || detailOf);
+  const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
   if (findings.length === 0) {
     return null;
   }
-  const labeled = isCompact ? [] : stageChecks(stage).map(it => it.finding);
   return (
     <ul
       className={styles.findings}
@@ -70,17 +76,17 @@ export function FindingLines(
         const sentence = sentenceOf(finding);
         const advice = !detailOf && adviceBesideButtons(finding);
         const full = advice ? `${sentence} ${advice}` : sentence;
-        // Its badge is among the conditions, so the label would be a repetition.
-        const hasBadge = labeled.some(it => it === finding);
         const needsSubject =
-          hasBadge || cause.system || (freight.length > 0 && !cause.message);
+          hasBadge(finding) ||
+          cause.system ||
+          (freight.length > 0 && !cause.message);
         const text = needsSubject ? sentence : cause.message;
         return (
           <li key={index} title={full} data-detail={Boolean(detailOf)}>
             <ToneIcon tone={tone} />
             <span className={styles.findingText}>
-              {!hasBadge && <strong>{labelOf(finding)}</strong>}{' '}
-              {!isCompact && (
+              {!hasBadge(finding) && <strong>{labelOf(finding)}</strong>}{' '}
+              {hasText(finding) && (
                 <span>
                   <Sentence text={isExpanded ? full : text ?? ''} />
                 </span>

@@ -3,9 +3,19 @@ import { Sentence } from '../../ui';
 import styles from './StageCard.module.css';
 
 /** A backend message, cut off after a few lines. The tooltip has all of it. */
-export function Message({ text, tone }: { text: string; tone?: Tone }) {
+export function Message(props: {
+  text: string;
+  tone?: Tone;
+  isAdvice?: boolean;
+}) {
+  const { text, tone, isAdvice } = props;
   return (
-    <p className={styles.message} title={text} data-tone={tone}>
+    <p
+      className={styles.message}
+      title={text}
+      data-tone={tone}
+      data-advice={isAdvice}
+    >
       <Sentence text={text} />
     </p>
   );

@@ -92,12 +92,12 @@ describe('running version', () => {
     await card(new FakePromotionsApi(diamondBoard()));
     const staging = screen.getByRole('article', { name: 'staging-b' });
     expect(staging).toHaveAttribute('data-health', 'warning');
-    expect(staging).toHaveTextContent(/Unhealthy.*ECONNREFUSED/);
+    expect(staging).toHaveTextContent(/Not healthy yet.*ECONNREFUSED/);
     await userEvent.click(
-      within(staging).getByRole('button', { name: 'Unhealthy' }),
+      within(staging).getByRole('button', { name: 'Not healthy yet' }),
     );
     expect(await screen.findByRole('dialog')).toHaveTextContent(
-      /ing, unhealthy/,
+      /^Stage staging-bNot healthy yet/,
     );
   });
 
@@ -129,9 +129,7 @@ describe('running version', () => {
     );
     expect(prod.getByText(text)).toBeVisible();
     expect(prod.getByText('Automation paused')).toBeVisible();
-    expect(prod.getByText(/Smoke test failed/)).toHaveTextContent(
-      'Reason: Smoke test failed.',
-    );
+    expect(prod.getByText('Smoke test failed.')).toBeVisible();
   });
 
   it('does not show the color of the environment', async () => {
@@ -559,7 +557,7 @@ it('counts conditions in a large pipeline, without a request per card', async ()
   const decisions = jest.spyOn(api, 'getDecisions');
   const prod = await card(api);
   expect(prod.getByText('1 failing')).toBeVisible();
-  expect(prod.getByText('2 passing')).toBeVisible();
+  expect(prod.getByText('2 other')).toBeVisible();
   expect(promotions).not.toHaveBeenCalled();
   expect(decisions).not.toHaveBeenCalled();
 });

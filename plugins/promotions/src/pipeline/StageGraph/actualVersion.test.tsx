@@ -77,7 +77,7 @@ describe('a stage that was changed outside Promotions', () => {
   it('leads with what runs, and offers to keep it or to restore the promoted version', async () => {
     const { prod, upper, buttons } = await card({ ...reverted, ...runs(OLD) });
     expect(upper).toHaveTextContent(
-      /^6.5.0.*runningExpected 6.5.1. Set by Sam in 4e1c0aa7HealthyChanged outside Promotions$/,
+      /^6.5.0.*runningExpected 6.5.1. Set by Sam in 4e1c0aa7HealthyChanged outside Promotions.*prod no longer matches 6.5.1/,
     );
     expect(prod.getByRole('link', { name: '4e1c0aa7' })).toHaveAttribute(
       'href',
@@ -142,14 +142,15 @@ describe('a stage that was changed outside Promotions', () => {
     ).toHaveTextContent('6.5.0');
   });
 
-  it('does not call a value healthy that is only in git', async () => {
+  it('shows the health of the target, but no checks of the replaced version', async () => {
     const { upper } = await card({
       ...reverted,
       ...runs(PROMOTED),
       desired: desired({ value: 'hotfix', change: changeOf(PROMOTED) }),
     });
     expect(upper).toHaveTextContent(/^6.5.1.*Git has hotfix. Set by Sam/);
-    expect(upper).not.toHaveTextContent(/Healthy|Deployed|Verified/);
+    expect(upper).toHaveTextContent('Healthy');
+    expect(upper).not.toHaveTextContent(/Deployed|Verified/);
   });
 
   it('says that the digest still selects the version, and offers the rollback', async () => {
@@ -169,7 +170,7 @@ describe('a stage that was changed outside Promotions', () => {
     const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
     const { upper, buttons } = await card({ ...reverted, conditions });
     expect(upper).toHaveTextContent('Unhealthy');
-    expect(buttons).toEqual(['Restore 6.5.1']);
+    expect(buttons).toEqual(['Restore 6.5.1', 'Keep 6.5.0']);
   });
 
   it('is quiet if the change only undid a failed promotion', async () => {

@@ -227,6 +227,9 @@ describe('a user who may only promote', () => {
       }),
     );
     await userEvent.click(prod.getByLabelText('Actions for prod'));
-    expect(screen.queryAllByText('Resume automation')).toHaveLength(count);
+    expect(
+      screen.queryAllByRole('menuitem', { name: 'Resume automation' }),
+    ).toHaveLength(count);
+    expect(prod.queryAllByText('Resume automation')).toHaveLength(count);
   });
 });

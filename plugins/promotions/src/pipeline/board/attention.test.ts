@@ -32,7 +32,7 @@ describe('findAttention', () => {
           [],
         ),
       ),
-    ).toEqual({ kind: 'problem', stage: 'dev' });
+    ).toMatchObject({ kind: 'problem', stage: 'dev' });
   });
 
   it('reports a failed deployment', () => {
@@ -42,7 +42,7 @@ describe('findAttention', () => {
     });
     expect(
       findAttention(makeBoard([makeStage('dev', 'calm-fox', { run })], [])),
-    ).toEqual({ kind: 'problem', stage: 'dev' });
+    ).toMatchObject({ kind: 'problem', stage: 'dev' });
   });
 
   it('reports an unhealthy stage', () => {

@@ -1,10 +1,18 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  FindingKind,
   findingsOf,
   isProblemTone,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hasKind, isAtRest, promotionOf } from '../../model/findings';
+
+const PROMOTION_STATES: FindingKind[] = [
+  'promoting',
+  'queued',
+  'needsApproval',
+  'rollbackRequested',
+];
 
 /** Distributes the findings of a stage over the parts of its card. */
 export function cardFindings(stage: BoardStage) {
@@ -21,10 +29,13 @@ export function cardFindings(stage: BoardStage) {
       const isUpcoming = finding === promotion || finding.tone === 'waiting';
       lines = lead && !isUpcoming ? upper : lower;
     }
-    const isListedRequest =
-      hasKind(finding, 'queued', 'needsApproval', 'rollbackRequested') &&
-      finding.promotionId !== undefined;
-    if (finding !== promotion && !isAtRest(finding) && !isListedRequest) {
+    // The lower half has its own parts for promotions and requests.
+    const hasOwnPart =
+      finding === promotion ||
+      (hasKind(finding, ...PROMOTION_STATES) &&
+        finding.promotionId &&
+        !finding.runId);
+    if (!hasOwnPart && !isAtRest(finding)) {
       lines.push(finding);
     }
   }

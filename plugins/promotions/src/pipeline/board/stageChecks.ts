@@ -104,7 +104,7 @@ export function stageChecks(stage: BoardStage): StageCheck[] {
   ];
   const { lead } = cardFindings(stage);
   return lead && !checks.some(({ finding }) => finding === lead)
-    ? [findingCheck(stage, lead), ...checks]
+    ? [...checks, findingCheck(stage, lead)]
     : checks;
 }
 

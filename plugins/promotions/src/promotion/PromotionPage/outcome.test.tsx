@@ -86,12 +86,17 @@ async function findFailure(title: string) {
 
 describe('release outcome', () => {
   it.each([
-    ['unhealthy', 'Unhealthy', 'staging is unhealthy', 'danger'],
-    ['stalled', 'Stalled', 'Stalled in staging', 'warning'],
+    ['unhealthy', 'Unhealthy', 'staging is unhealthy: Why.', 'danger'],
+    [
+      'stalled',
+      'Stalled',
+      'The release of 6.5.1 in staging is stalled: Why.',
+      'warning',
+    ],
   ] as const)(
     'is %s with its cause and the way back',
     async (kind, label, title, status) => {
-      const problem = { kind, since: ago(1), message: 'Why.', advice: 'How.' };
+      const problem = { kind, since: ago(1), message: 'Why.' };
       const run = makeRunDetails({
         id: 'run-of-staging',
         stage: 'staging',
@@ -103,7 +108,9 @@ describe('release outcome', () => {
       open({ run }, { ...withRollback, run });
       const { alert, inside } = await findFailure(title);
       expect(alert).toHaveAttribute('data-status', status);
-      expect(alert).toHaveTextContent('Why. How.');
+      expect(/Check the rollout/.test(alert.textContent!)).toBe(
+        kind === 'stalled',
+      );
       expect(screen.getByText(label)).toBeVisible();
       expect(
         await inside.findByRole('button', { name: 'Roll back to 6.5.0' }),
@@ -153,34 +160,44 @@ describe('release outcome', () => {
     ).toContain('Verifying');
   });
 
-  it.each<[string, Partial<BoardStage>, string[]]>([
+  it.each<[string, Partial<BoardStage>, string, string[]]>([
     [
       'failed verification',
       { rerunnable: ['verification'] },
+      'Verification failed in staging',
       ['Verify again', 'Roll back to 6.5.0'],
     ],
     [
       'failed verification of an unhealthy version',
       {
         rerunnable: ['verification'],
-        conditions: [makeCondition('staging', 'Healthy', { status: 'False' })],
+        conditions: [
+          makeCondition('staging', 'Healthy', {
+            status: 'False',
+            message: 'HTTP 503',
+          }),
+        ],
       },
+      'staging is unhealthy: HTTP 503.',
       ['Roll back to 6.5.0', 'Verify again'],
     ],
-  ])("has the card's primary action after a %s", async (_, stage, names) => {
-    open(afterBadRun, { ...withRollback, ...stage });
-    const { inside } = await findFailure('Verification failed in staging');
-    await inside.findByRole('button', { name: 'Roll back to 6.5.0' });
-    await inside.findByRole('button', { name: 'Verify again' });
-    expect(
-      inside
-        .getAllByRole('button')
-        .map(it => [it.textContent, it.dataset.variant]),
-    ).toEqual([
-      [names[0], 'primary'],
-      [names[1], 'secondary'],
-    ]);
-  });
+  ])(
+    "has the card's primary action after a %s",
+    async (_, stage, title, names) => {
+      open(afterBadRun, { ...withRollback, ...stage });
+      const { inside } = await findFailure(title);
+      await inside.findByRole('button', { name: 'Roll back to 6.5.0' });
+      await inside.findByRole('button', { name: 'Verify again' });
+      expect(
+        inside
+          .getAllByRole('button')
+          .map(it => [it.textContent, it.dataset.variant]),
+      ).toEqual([
+        [names[0], 'primary'],
+        [names[1], 'secondary'],
+      ]);
+    },
+  );
 
   it('offers the rollback if the stage breaks after the release', async () => {
     const health = { status: 'False', message: 'HTTP 503' };
