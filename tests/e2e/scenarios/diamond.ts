@@ -46,7 +46,7 @@ export const diamond: Scenario[] = [
         .waitFor();
       await rita
         .stage('staging-b')
-        .getByRole('button', { name: 'Unhealthy' })
+        .getByRole('button', { name: /^(Not healthy yet|Unhealthy)$/ })
         .waitFor();
 
       // "Why not" leads to the health check of staging-b.

@@ -76,11 +76,12 @@ export function FindingLines(
         const sentence = sentenceOf(finding);
         const advice = !detailOf && adviceBesideButtons(finding);
         const full = advice ? `${sentence} ${advice}` : sentence;
-        const needsSubject =
-          hasBadge(finding) ||
-          cause.system ||
-          (freight.length > 0 && !cause.message);
-        const text = needsSubject ? sentence : cause.message;
+        const hasOnlySubject =
+          !cause.message && tone !== 'neutral' && freight.length > 0;
+        const text =
+          hasBadge(finding) || cause.system || hasOnlySubject
+            ? sentence
+            : cause.message;
         return (
           <li key={index} title={full} data-detail={Boolean(detailOf)}>
             <ToneIcon tone={tone} />

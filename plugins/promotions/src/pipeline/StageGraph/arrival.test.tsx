@@ -142,18 +142,28 @@ describe('failed deployment', () => {
 
 it('names the version of a condition that is not about the current one', async () => {
   const conditions = [
-    makeCondition('prod', 'Healthy', { status: 'False', freight: NEW }),
+    makeCondition('prod', 'Healthy'),
+    makeCondition('prod', 'Scan', { status: 'False', freight: NEW }),
   ];
   const panel = await openPanel(apiWith({ conditions }), 'prod', {
     view: 'Status',
   });
   const chip = panel.getByRole('button', {
-    name: /^Unhealthy \(for 6.6.0\)/,
+    name: /^Scan failing \(for 6.6.0\)/,
   });
   expect(chip.firstChild).toHaveAttribute('data-tone', 'neutral');
   expect(panel.getByText('6.5.1 is verified in prod.')).toBeVisible();
   await userEvent.click(chip);
   expect(await panel.findByText(/^Reported for 6.6.0, not/)).toBeVisible();
+});
+
+it('is unhealthy whichever version the failing health check is about', async () => {
+  const conditions = [
+    makeCondition('prod', 'Healthy', { status: 'False', freight: NEW }),
+  ];
+  const prod = await card(apiWith({ conditions }));
+  const chip = prod.getByRole('button', { name: 'Unhealthy' });
+  expect(chip.firstChild).toHaveAttribute('data-tone', 'danger');
 });
 
 describe('automatic rollback', () => {
@@ -165,18 +175,8 @@ describe('automatic rollback', () => {
     });
 
   it.each([
-    [
-      'GracePeriod',
-      'Unknown',
-      'Rollback from 6.5.1 if the failure persists',
-      'warning',
-    ],
-    [
-      'NotPossible',
-      'False',
-      'Action required: 6.5.1 was not rolled back',
-      'danger',
-    ],
+    ['GracePeriod', 'Unknown', 'Rollback pending', 'warning'],
+    ['NotPossible', 'False', 'Not rolled back', 'danger'],
   ])('shows %s on the card', async (reason, status, text, tone) => {
     const prod = await card(withStatus({ reason, status }));
     expect(prod.getByText(text).closest('[data-tone]')).toHaveAttribute(
@@ -202,7 +202,7 @@ describe('automatic rollback', () => {
       }),
     );
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /Rolled back automatically from 6.6.0Action required: 6.5.1 failed after the rollback$/,
+      /prod could not be rolled back from 6.5.1.*Rolled back automatically from 6.6.0$/,
     );
   });
 

@@ -68,6 +68,12 @@ describe('NowTab', () => {
     const why =
       'prod is rolled back from 6.6.0 to 6.5.1. 6.6.0 failed in prod.';
     const prod = await now({
+      lastPromotion: makePromotion('prod', 'quiet-heron', {
+        phase: 'Succeeded',
+        trigger: 'policy',
+        rollbackOf: 'id-of-calm-fox',
+        reason: '6.6.0 failed in prod.',
+      }),
       conditions: [
         makeCondition('prod', 'RolledBack', {
           reason: 'Promoted',
@@ -85,10 +91,12 @@ describe('NowTab', () => {
         },
       ],
     });
-    expect(prod.getByText(/^Rolled back from 6.6.0/)).toBeVisible();
-    // Shown once and not as a chip, although the hold has the same reason.
-    expect(prod.getByText(why)).toBeVisible();
-    expect(prod.getByText(/^Automation paused/)).toBeVisible();
+    expect(
+      prod.getByText('Rolled back automatically from 6.6.0'),
+    ).toBeVisible();
+    // Shown once, although the hold has the same reason.
+    expect(prod.getByText(/6.6.0 failed in prod/)).toBeVisible();
+    expect(prod.getByText('Automation paused')).toBeVisible();
     expect(prod.queryByText(/RolledBack/)).not.toBeInTheDocument();
   });
 
@@ -109,12 +117,10 @@ describe('NowTab', () => {
         }),
       ],
     });
-    expect(
-      prod.getByText(/^Action required: 6.6.0 was not rolled back/),
-    ).toBeVisible();
+    expect(prod.getByText('Not rolled back')).toBeVisible();
     expect(
       prod.getByText(
-        'It is not rolled back: no other freight was verified there.',
+        /from 6.6.0: It is not rolled back: no other freight was verified/,
       ),
     ).toBeVisible();
     expect(prod.queryByText(/6.5.1, /)).not.toBeInTheDocument();
@@ -218,6 +224,6 @@ describe('NowTab', () => {
       ],
     });
     expect(prod.getByText('1 requirement overridden')).toBeVisible();
-    expect(prod.getByText('Until the fair is over.')).toBeVisible();
+    expect(prod.getByText(/by bob \(Until the fair is over\)/)).toBeVisible();
   });
 });

@@ -80,7 +80,7 @@ describe('GroupCard', () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
     const group = within(await screen.findByRole('article', { name: GROUP }));
     expect(group.getByText('1 Deploying')).toBeVisible();
-    expect(group.getByText('1 Deploying, unhealthy')).toBeVisible();
+    expect(group.getByText('1 Not healthy yet')).toBeVisible();
   });
 
   it('expands and collapses by keyboard without losing the focus', async () => {

@@ -25,7 +25,7 @@ const STALLED = {
   kind: 'stalled',
   since: ago(1),
   message: 'Waiting for eu to report the deployment.',
-  advice: 'Check the deployment tool.',
+  check: 'checkTargets',
 } as const;
 
 /** prod runs 6.5.1. */
@@ -60,7 +60,7 @@ describe('the card of a release in progress', () => {
     expect(card).toHaveAttribute('data-health', 'warning');
     expect(within(card).getByText('Stalled')).toBeVisible();
     expect(card).toHaveTextContent(
-      `6.5.1 in prod is stalled: ${STALLED.message}${STALLED.advice}`,
+      `6.5.1 in prod is stalled: ${STALLED.message}Check that the deployment tool has synced`,
     );
   });
 
@@ -88,7 +88,7 @@ describe('the card of a release in progress', () => {
       promotion: makePromotion('prod', 'calm-fox', { phase: 'Running' }),
       waitingSteps: [{ waitingFor: 'window', message }],
     });
-    expect(card).toHaveTextContent(`Waiting for the sync window${message}`);
+    expect(card).toHaveTextContent(`Waiting for the sync window ${message}`);
   });
 });
 

@@ -27,7 +27,7 @@ it('names a setup problem that blocks the stage', async () => {
   });
   const prod = await card(makeDecision('prod', 'calm-fox', [setup]));
 
-  expect(prod).toHaveTextContent(`Setup incomplete${MESSAGE}`);
+  expect(prod).toHaveTextContent(`Setup incomplete ${MESSAGE}`);
   expect(prod).not.toHaveTextContent('Ready');
 });
 
@@ -35,7 +35,7 @@ it('warns of another one on the card and in the dialog', async () => {
   const prod = await card(
     makeDecision('prod', 'calm-fox', [], { setupWarning: MESSAGE }),
   );
-  expect(prod).toHaveTextContent(`Setup incomplete${MESSAGE}`);
+  expect(prod).toHaveTextContent(`Setup incomplete ${MESSAGE}`);
 
   await userEvent.click(within(prod).getByText('Promote 6.6.0'));
   await screen.findByText('Promote anyway');

@@ -61,14 +61,14 @@ describe('findAttention', () => {
     });
   });
 
-  it('ignores a failure while a newer promotion runs', () => {
+  it('reports a failure, and advises to wait, while a newer promotion runs', () => {
     const run = makeRun('dev', 'brave-otter', { state: 'Failed' });
     const promotion = makePromotion('dev', 'calm-fox');
     expect(
       findAttention(
         makeBoard([makeStage('dev', 'brave-otter', { run, promotion })], []),
       ),
-    ).toEqual({ kind: 'none' });
+    ).toMatchObject({ finding: { actions: [{ kind: 'wait' }] } });
   });
 
   it('reports an automatic rollback, not a failing condition', () => {

@@ -112,10 +112,11 @@ function Outcome(props: Props & { hasActions?: boolean }) {
   }
   const { failedPhaseName, parts: own } = releaseFailure(promotion);
   const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
-  // The summary of a single failed part has its message.
+  // The message of a release with one failed part is about that part.
   const isSingle = parts.length === 1;
-  const stepSummary = parts.length > 1 ? undefined : failureCause(promotion);
-  const summary = failedPhaseName === 'steps' ? stepSummary : message;
+  const isStepList = failedPhaseName === 'steps' && parts.length > 0;
+  const single = isStepList && !finding ? failureCause(promotion) : undefined;
+  const summary = isStepList ? undefined : message;
   return (
     <Alert
       icon
@@ -137,7 +138,11 @@ function Outcome(props: Props & { hasActions?: boolean }) {
           {parts.length > 0 && (
             <ul className={styles.parts} aria-label={t('release.failedParts')}>
               {parts.map(part => (
-                <Part key={part.href} part={part} hasMessage={!isSingle} />
+                <Part
+                  key={part.href}
+                  part={part}
+                  message={isSingle ? single : part.message}
+                />
               ))}
             </ul>
           )}
@@ -149,8 +154,8 @@ function Outcome(props: Props & { hasActions?: boolean }) {
   );
 }
 
-function Part(props: { part: FailedPart; hasMessage: boolean }) {
-  const { name, href, message } = props.part;
+function Part({ part, message }: { part: FailedPart; message?: string }) {
+  const { name, href } = part;
   return (
     <li>
       {/* A router link would not scroll to an anchor. */}
@@ -160,7 +165,7 @@ function Part(props: { part: FailedPart; hasMessage: boolean }) {
       >
         {name}
       </a>
-      {message && props.hasMessage && (
+      {message && (
         <>
           {': '}
           <Sentence text={message} />
