@@ -1,0 +1,101 @@
+import { Finding } from '@promotions/backstage-plugin-promotions-common';
+import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
+import { adviceBesideButtons } from '../../model/findings';
+import { rolledBackBy } from '../../model/rollback';
+import { useTexts } from '../../texts/useTexts';
+import { Sentence, ToneIcon } from '../../ui';
+import { useFindingLabel, useFindingSentence } from '../../ui/useFindingTexts';
+import { stageChecks } from '../board/stageChecks';
+import { Message } from './Message';
+import { CardPartProps } from './props';
+import styles from './StageCard.module.css';
+
+type Props = Pick<CardPartProps, 'stage' | 'nameOf' | 'isCompact'>;
+
+/** Like `useFindingLabel`, but a rollback names the versions that it replaced. */
+export function useCardLabel({ stage, nameOf }: Omit<Props, 'isCompact'>) {
+  const t = useTexts();
+  const label = useFindingLabel();
+  const last = stage.lastPromotion;
+  return (finding: Finding): string =>
+    finding.kind === 'rolledBack' && last && last.id === finding.promotionId
+      ? t(
+          last.trigger === 'policy'
+            ? 'stageCard.rolledBackAutomatically'
+            : 'rolledBack.done',
+          { freight: rolledBackBy(last).map(nameOf).join(', ') },
+        )
+      : label(finding);
+}
+
+/** The sentence of a finding, and its first action unless a button has it. */
+export function FindingMessage(props: Props & { finding: Finding }) {
+  const { stage, finding, isCompact } = props;
+  const sentenceOf = useFindingSentence(stage, props.nameOf);
+  const advice = !isCompact && adviceBesideButtons(finding);
+  return (
+    <>
+      {(!isCompact || isProblemTone(finding.tone)) && (
+        <Message text={sentenceOf(finding)} tone={finding.tone} />
+      )}
+      {advice && <Message text={advice} isAdvice />}
+    </>
+  );
+}
+
+/** Lists further findings, each with its cause. The tooltip has the full text. */
+export function FindingLines(
+  props: Props & {
+    findings: Finding[];
+    /** Whether to show the full texts, with their advice. */
+    isExpanded?: boolean;
+  },
+) {
+  const t = useTexts();
+  const { stage, isCompact, isExpanded } = props;
+  const labelOf = useCardLabel(props);
+  const sentenceOf = useFindingSentence(stage, props.nameOf);
+  const checks = isCompact ? [] : stageChecks(stage);
+  // The label of these would repeat their badge among the conditions.
+  const hasBadge = (finding: Finding) =>
+    checks.some(it => it.finding === finding);
+  const hasText = ({ detailOf }: Finding) =>
+    isExpanded || !(isCompact || detailOf);
+  const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
+  if (findings.length === 0) {
+    return null;
+  }
+  return (
+    <ul
+      className={styles.findings}
+      aria-label={t('stageCard.findings')}
+      data-expanded={isExpanded}
+    >
+      {findings.map((finding, index) => {
+        const { tone, cause, detailOf, freight } = finding;
+        const sentence = sentenceOf(finding);
+        const advice = !detailOf && adviceBesideButtons(finding);
+        const full = advice ? `${sentence} ${advice}` : sentence;
+        const hasOnlySubject =
+          !cause.message && tone !== 'neutral' && freight.length > 0;
+        const text =
+          hasBadge(finding) || cause.system || hasOnlySubject
+            ? sentence
+            : cause.message;
+        return (
+          <li key={index} title={full} data-detail={Boolean(detailOf)}>
+            <ToneIcon tone={tone} />
+            <span className={styles.findingText}>
+              {!hasBadge(finding) && <strong>{labelOf(finding)}</strong>}{' '}
+              {hasText(finding) && (
+                <span>
+                  <Sentence text={isExpanded ? full : text ?? ''} />
+                </span>
+              )}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
