@@ -80,10 +80,7 @@ it.concurrent('follows production through reverts and pull requests', () =>
           label: CHANGED,
           says: /changed prod to 1.0.0/,
         },
-        notified: [
-          ...toTeam('changed-outside', /prod to 1.0.0/),
-          /^developer promotion-ended: (?!.*not rolled back).*closed/,
-        ],
+        notified: toTeam('changed-outside', /prod to 1.0.0/),
       },
     );
 
@@ -145,7 +142,7 @@ it.concurrent('follows production through reverts and pull requests', () =>
         notified: toTeam('changed-outside', says),
       },
     );
-    await journey.step('The pods crash', () => world.target.crash('prod'), {
+    await journey.step('The pods crash', () => world.target.crash(), {
       prod: { runs: '1.1.1', label: 'Unhealthy' },
       notified: toTeam('stage-unhealthy', /prod is unhealthy/),
     });

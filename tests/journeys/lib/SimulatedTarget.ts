@@ -3,11 +3,12 @@ import { sendEvent } from '@promotions/testkit/http';
 import { isDeepStrictEqual } from 'node:util';
 import { GitOps } from './GitOps';
 import { StageName, STAGES } from './manifests';
+import { USERS } from './startRecipe';
 import { applicationMetadata, Target, Workload } from './Target';
 
 const SENDER = { name: 'argocd', secret: 'the-secret-of-argo-cd' };
 
-/** The stage whose health counts. */
+/** The stage whose health a monitor reports. */
 const MONITORED: StageName = 'prod';
 
 interface Sync {
@@ -22,8 +23,8 @@ interface Sync {
  */
 export class SimulatedTarget implements Target {
   readonly #lastSyncs = new Map<StageName, Sync>();
-  readonly #downSince = new Map<StageName, string>();
   #reportedHead?: string;
+  #hasCrashed = false;
 
   private constructor(
     private readonly component: string,
@@ -38,10 +39,7 @@ export class SimulatedTarget implements Target {
 
   get connection() {
     return {
-      stage: (name: StageName) => ({
-        targets: [{ name }],
-        ...(name === MONITORED && { healthy: ['Healthy'] }),
-      }),
+      stage: (name: StageName) => ({ targets: [{ name }], ...(name === MONITORED && { healthy: ['Healthy'] }) }),
       senders: [
         { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
       ],
@@ -53,12 +51,12 @@ export class SimulatedTarget implements Target {
   }
 
   isDown(stage: StageName): boolean {
-    return this.#downSince.has(stage);
+    return stage === MONITORED && this.#hasCrashed;
   }
 
-  /** Makes the stage's pods fail for good. */
-  crash(stage: StageName): void {
-    this.#downSince.set(stage, new Date().toISOString());
+  /** Makes the pods of prod fail for good. */
+  crash(): void {
+    this.#hasCrashed = true;
   }
 
   async sync(stage: StageName): Promise<void> {
@@ -66,11 +64,17 @@ export class SimulatedTarget implements Target {
   }
 
   async reconcile(backend: RunningBackend): Promise<void> {
+    await backend
+      .as(USERS.owner)
+      .reportCondition(this.component, MONITORED, 'Healthy', {
+        status: this.#hasCrashed ? 'False' : 'True',
+      });
     const head = await this.gitOps.head();
-    // A release waits for a health report that follows its promotion.
-    const stages = head === this.#reportedHead ? [MONITORED] : STAGES;
+    if (head === this.#reportedHead) {
+      return;
+    }
     this.#reportedHead = head;
-    for (const stage of stages) {
+    for (const stage of STAGES) {
       await this.#syncTo(stage, head);
       const event = this.#notification(stage, head);
       const status = await sendEvent(backend.url, SENDER, event);
@@ -107,8 +111,8 @@ export class SimulatedTarget implements Target {
       sync: 'Synced',
       comparedRevisions: [head],
       reconciledAt: at,
-      health: this.isDown(stage) ? 'Degraded' : 'Healthy',
-      healthSince: this.#downSince.get(stage) ?? finishedAt,
+      health: 'Healthy',
+      healthSince: finishedAt,
       images: workload.replicas > 0 ? images : [],
     };
   }

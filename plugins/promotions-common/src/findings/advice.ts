@@ -16,7 +16,7 @@ import {
   possibleAction,
   wayBack,
 } from './possibleActions';
-import { awaitedPullRequests, openReleases, stallOf } from './releases';
+import { awaitedPullRequests, openReleases, Release, stallOf } from './releases';
 import { StageFacts } from './stageFacts';
 
 type Candidates = Array<ActionKind | false | undefined>;
@@ -154,19 +154,12 @@ const PROGRESS: FindingKind[] = [
 
 /** Returns the finding of the release that is on its way to end the problem. */
 function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
-  const held = [
-    ...currentIds(facts),
-    ...(outsideChangeIn(facts)?.freight ?? []),
-  ];
   const release = openReleases(facts).find(it =>
     it.run
       ? it.subject.runId !== problem.runId &&
         it.run.deploy === 'Progressing' &&
         compareInstants(it.since, problem.since ?? it.since) >= 0
-      : // The pull request of the next version can stay open for days.
-        awaitedPullRequests(facts, it).length === 0 ||
-        it.isRollback ||
-        it.subject.freight.every(id => held.includes(id)),
+      : isOnItsWay(it, facts),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
     promotionId: requestedRollback(facts)?.id,
@@ -177,6 +170,23 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       it.promotionId === promotionId &&
       it.runId === runId &&
       PROGRESS.includes(it.kind),
+  );
+}
+
+function isOnItsWay(promotion: Release, facts: StageFacts): boolean {
+  const { since, isRollback, subject } = promotion;
+  const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
+  // It fails once it has checked whether git has its change anyway.
+  const isClosed = facts.conditions.some(
+    ({ type, reason, observedAt }) =>
+      type === 'PullRequestOpen' && reason === 'Closed' && observedAt > since,
+  );
+  // The pull request of the next version can stay open for days.
+  const isNextVersion =
+    !isRollback && !subject.freight.every(id => held.includes(id));
+  return (
+    !isClosed &&
+    !(isNextVersion && awaitedPullRequests(facts, promotion).length > 0)
   );
 }
 
