@@ -40,7 +40,7 @@ export const STAGES: Case[] = [
     stage: { verification: { tasks: [SMOKE] } },
     given: shop => shop.promote('1.0.0'),
     when: shop => shop.deploy('1.0.0'),
-    sends: [failed('1.0.0 is not verified in prod.', 'It smokes.')],
+    sends: [failed('1.0.0 is not verified in prod.', '(It smokes)')],
   },
   {
     name: 'a blocking promotion task fails',
@@ -48,7 +48,7 @@ export const STAGES: Case[] = [
     given: shop => shop.promote('1.0.0'),
     when: shop => shop.deploy('1.0.0'),
     sends: [
-      failed('The release of 1.0.0 in prod is incomplete.', 'It smokes.'),
+      failed('The release of 1.0.0 in prod is incomplete.', '(It smokes)'),
     ],
   },
   {

@@ -51,7 +51,15 @@ export async function readSources(
   const rows = await tx<PipelineRow>('pipelines')
     .where(keyIn(tx, 'id', ids))
     .orderBy('id')
-    .select('id', 'entity_ref', 'revision', 'state', 'document', 'entity');
+    .select(
+      'id',
+      'entity_ref',
+      'revision',
+      'state',
+      'document',
+      'entity',
+      'updated_at',
+    );
   const stays = byPipeline(await of('stays').whereRaw('is_current'));
   const conditions = byPipeline(await of('conditions'));
   const targets = byPipeline(await of('target_states'));
@@ -88,6 +96,7 @@ export async function readSources(
     id,
     entityRef: row.entity_ref,
     revision: row.revision,
+    updatedAt: new Date(Number(row.updated_at)),
     state: row.state,
     pipeline: documents.get(id),
     originNotes: originNotes.get(id),

@@ -198,7 +198,9 @@ describeEachDatabase('a release in progress', databases => {
       });
       await finish('dev');
       await pass(MINUTE);
-      expect(await card()).toMatchObject({ actions: ['rollBack', 'investigate'] });
+      expect(await card()).toMatchObject({
+        actions: ['rollBack', 'investigate'],
+      });
       expect(await notifications()).toHaveLength(1);
     });
 
@@ -368,7 +370,7 @@ describeEachDatabase('a release in progress', databases => {
       await pass(15 * MINUTE);
       expect((await card()).why).toMatchObject({
         summary: expect.stringMatching(/^2.0.1 is ready.* 2.0.0 .* is stalled/),
-        action: expect.stringMatching(/^Abort the promotion of 2.0.0/),
+        action: expect.stringMatching(/^Ask an administrator to check/),
       });
     });
 
@@ -406,7 +408,7 @@ describeEachDatabase('a release in progress', databases => {
       }
       expect((await card()).why.causes).toMatchObject([
         { kind: 'inProgress' },
-        { kind: 'syncWindow', summary: 'Waiting for a window.' },
+        { kind: 'syncWindow', message: 'Waiting for a window' },
       ]);
       await waitFor('Syncing');
       await pass(14 * MINUTE);

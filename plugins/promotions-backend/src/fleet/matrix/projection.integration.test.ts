@@ -2,7 +2,10 @@ import {
   Board,
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf, stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  stageState,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeEachDatabase,
   describePostgres,
@@ -76,6 +79,9 @@ function stagesOn({ stages, freight }: Board) {
   return stages.map(stage => ({
     name: stage.name,
     state: stageState(findingsOf(stage))[0],
+    findings: expect.arrayContaining([
+      expect.objectContaining({ kind: findingsOf(stage)[0].kind }),
+    ]),
     incoming: (stage.promotion?.freight ?? []).map(id => ({ freight: id })),
     current: stage.current.map(({ freight: id, since }) => ({
       since,
@@ -213,15 +219,16 @@ describeEachDatabase('matrix rows', databases => {
     expect((await choices()).environments).toEqual([]);
   });
 
-  it("list a user's rollback until the next promotion", async () => {
-    const { id, promote, names, matrix } = await setUp(
-      await databases.create(),
-    );
+  it("list a user's rollback from when it runs until the next promotion", async () => {
+    const api = await setUp(await databases.create());
+    const { id, promote, names, matrix } = api;
     const troubled = () => names('state=rolledBack,invalidDocument');
     await promote(id, 'prod', '1.0');
     await promote(id, 'prod', '2.0');
     expect(await troubled()).toEqual([]);
     await promote(id, 'prod', '1.0');
+    expect(await troubled()).toEqual([]);
+    await deploy(api, 1, { revision: '1.0' });
     expect(await troubled()).toHaveLength(1);
     const [{ cells }] = (await matrix()).items;
     expect(cells.at(-1)?.stages).toMatchObject([{ rolledBackFrom: '2.0' }]);
@@ -287,7 +294,7 @@ describeEachDatabase('matrix rows', databases => {
     await api.matrix();
     const { basis } = await api.knex('fleet_rows').first();
     await slow.save(
-      [project(old, { environments: NO_ENVIRONMENTS, freezes: [], now: () => new Date() })],
+      [project(old, { environments: NO_ENVIRONMENTS, freezes: [] })],
       { core: basis.slice(0, 16), freezes: basis.slice(16) },
     );
     expect(await api.names('state=promoting')).toHaveLength(1);

@@ -48,7 +48,6 @@ export class Fleet {
     private readonly configured: Pick<RowRules, 'releases'> & {
       freezes: readonly Freeze[];
     },
-    private readonly now = () => new Date(),
   ) {
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
@@ -158,7 +157,7 @@ export class Fleet {
       ruleWithCurrentNames(environments, freeze),
     );
     const { releases } = this.configured;
-    return { environments, freezes, releases, now: this.now };
+    return { environments, freezes, releases };
   }
 
   async #rebuild(ids: string[]) {

@@ -38,14 +38,12 @@ export interface RowRules {
   environments: Environments;
   freezes: Freeze[];
   releases?: FactSource['releaseDefaults'];
-  /** A pass changes the revision when time alone changes a finding. */
-  now(): Date;
 }
 
 /** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
   source: RowSource,
-  { environments, freezes, releases, now }: RowRules,
+  { environments, freezes, releases }: RowRules,
 ): Projected {
   const { id, revision, entityRef, entity, pipeline: document } = source;
   if (source.state === 'Archived') {
@@ -79,7 +77,6 @@ export function project(
           releaseDefaults: releases,
         },
         stage,
-        now(),
       ),
       freezes: rulesOf(stage).freezes.map(freeze => freeze.id),
     })),
@@ -112,7 +109,6 @@ export function project(
 function projectStage(
   source: RowSource & FactSource,
   stage: Stage,
-  now: Date,
 ): FleetStage {
   const { name, labels, environment } = stage;
   const named = (ids: string[]) =>
@@ -121,7 +117,8 @@ function projectStage(
       .sort((a, b) => a.newer - b.newer)
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const facts = stageFacts(source, stage);
-  const findings = draftFindings(facts, now);
+  // A pass changes the pipeline when time alone changes a finding.
+  const findings = draftFindings(facts, source.updatedAt);
   const fields = matrixFields(findings);
   const { promotion, lastSuccess, overwritten, awaitingApproval } = facts;
   const current = facts.current.filter(
