@@ -169,6 +169,7 @@ describeEachDatabase('matrix rows', databases => {
     await api.promote(api.id, 'prod', '1.0');
     expect(await api.names('state=unhealthy')).toEqual([]);
     await api.promote(api.id, 'dev', '1.0');
+    api.pass(1_000);
     await report(api, 'False');
     const { items } = await api.matrix('state=unhealthy');
     const [dev, prod] = items.flatMap(stagesOf);
