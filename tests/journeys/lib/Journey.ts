@@ -101,10 +101,13 @@ export class Journey<T extends Target = Target> {
       () => world.cli('promote', 'prod', version, '--request'),
       { notified: [new RegExp(`^approver approval-wanted: .*${version}`)] },
     );
+    const { label } = this.#expected.prod;
+    const isAtRest = ['Verified', 'Not promoted'].includes(label);
     await this.step(`The approver approves ${version}`, () => world.approve(), {
       prod: {
         ...this.#expected.prod,
-        label: 'Waiting for merge',
+        // A problem of the stage stays first until the pull request is merged.
+        label: isAtRest ? 'Waiting for merge' : label,
         says: undefined,
         wayBack: undefined,
       },

@@ -39,7 +39,10 @@ export class SimulatedTarget implements Target {
 
   get connection() {
     return {
-      stage: (name: StageName) => ({ targets: [{ name }], ...(name === MONITORED && { healthy: ['Healthy'] }) }),
+      stage: (name: StageName) => ({
+        targets: [{ name }],
+        ...(name === MONITORED && { healthy: ['Healthy'] }),
+      }),
       senders: [
         { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
       ],

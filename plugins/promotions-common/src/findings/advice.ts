@@ -16,7 +16,12 @@ import {
   possibleAction,
   wayBack,
 } from './possibleActions';
-import { awaitedPullRequests, openReleases, Release, stallOf } from './releases';
+import {
+  awaitedPullRequests,
+  openReleases,
+  Release,
+  stallOf,
+} from './releases';
 import { StageFacts } from './stageFacts';
 
 type Candidates = Array<ActionKind | false | undefined>;
@@ -158,8 +163,8 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
     it.run
       ? it.subject.runId !== problem.runId &&
         it.run.deploy === 'Progressing' &&
-        compareInstants(it.since, problem.since ?? it.since) >= 0
-      : isOnItsWay(it, facts),
+        isAfter(it, problem)
+      : isOnItsWay(it, problem, facts),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
     promotionId: requestedRollback(facts)?.id,
@@ -173,7 +178,11 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
   );
 }
 
-function isOnItsWay(promotion: Release, facts: StageFacts): boolean {
+function isAfter({ since }: Release, problem: Draft): boolean {
+  return compareInstants(since, problem.since ?? since) >= 0;
+}
+
+function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   const { since, isRollback, subject } = promotion;
   const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
   // It fails once it has checked whether git has its change anyway.
@@ -181,12 +190,14 @@ function isOnItsWay(promotion: Release, facts: StageFacts): boolean {
     ({ type, reason, observedAt }) =>
       type === 'PullRequestOpen' && reason === 'Closed' && observedAt > since,
   );
-  // The pull request of the next version can stay open for days.
-  const isNextVersion =
-    !isRollback && !subject.freight.every(id => held.includes(id));
+  // A pull request can stay open for days. A red stage waits only for a way back.
+  const isWorthWaitingFor =
+    isRollback ||
+    subject.freight.every(id => held.includes(id)) ||
+    (problem.tone !== 'danger' && isAfter(promotion, problem));
   return (
     !isClosed &&
-    !(isNextVersion && awaitedPullRequests(facts, promotion).length > 0)
+    (isWorthWaitingFor || awaitedPullRequests(facts, promotion).length === 0)
   );
 }
 
