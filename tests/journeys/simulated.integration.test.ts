@@ -136,6 +136,11 @@ it.concurrent('follows production through reverts and pull requests', () =>
         const { digest } = service.buildOf('1.1.1')!;
         await git.editImage('prod', { newTag: '1.1.1', digest }, head);
         await git.merge('squash');
+        // The target reports only after the promotion has seen the merge.
+        await until(async () => {
+          const { stages } = await client.getBoard(pipelineId);
+          return stages.every(({ promotion }) => !promotion);
+        });
       },
       {
         prod: { runs: '1.1.1', label: CHANGED, says },

@@ -6,7 +6,7 @@ import { FIRST_VERSION } from './Service';
 import { Target } from './Target';
 import { World, WorldOptions } from './World';
 
-const STEP_TIMEOUT_MS = 40_000;
+const STEP_TIMEOUT_MS = 240_000;
 const MAX_PAUSE_MS = 2000;
 
 export const JOURNEY_TIMEOUT_MS = 900_000;

@@ -174,12 +174,11 @@ export class Backend {
   }
 
   async fleetStage() {
-    const { configured, now } = this.access;
+    const { configured } = this.access;
     const { listed } = project(await this.readRow(), {
       environments: new Environments([]),
       freezes: [...configured.freezes],
       releases: configured.releases,
-      now,
     });
     return listed!.pipeline.stages[0];
   }

@@ -25,14 +25,21 @@ export class MemoryStore {
   constructor(
     private snapshot: StoredSnapshot,
     private readonly work = new Map<string, Omit<NewPromotion, 'promotion'>>(),
+    private updatedAt = new Date(0),
   ) {}
 
   copy(): MemoryStore {
-    return new MemoryStore(this.snapshot, new Map(this.work));
+    return new MemoryStore(this.snapshot, new Map(this.work), this.updatedAt);
   }
 
-  async applyChanges(_id: string, _revision: number, changes: PipelineChanges) {
+  async applyChanges(
+    _id: string,
+    _revision: number,
+    changes: PipelineChanges,
+    now: Date,
+  ) {
     this.#changes = changes;
+    this.updatedAt = now;
   }
 
   /** Completes `applyChanges`. Only this hook receives the whole snapshot. */
@@ -75,6 +82,7 @@ export class MemoryStore {
       ...this.snapshot,
       id,
       state: summary.state,
+      updatedAt: this.updatedAt,
       freight: freight.map((item, newer) => ({ ...item, newer })),
     };
     return Object.fromEntries(fields.map(it => [it, all[it]])) as RowSource;

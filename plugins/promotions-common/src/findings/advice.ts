@@ -182,22 +182,14 @@ function isAfter({ since }: Release, problem: Draft): boolean {
   return compareInstants(since, problem.since ?? since) >= 0;
 }
 
+/** A pull request can stay open for days, so a red stage waits only for a way back. */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
-  const { since, isRollback, subject } = promotion;
   const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
-  // It fails once it has checked whether git has its change anyway.
-  const isClosed = facts.conditions.some(
-    ({ type, reason, observedAt }) =>
-      type === 'PullRequestOpen' && reason === 'Closed' && observedAt > since,
-  );
-  // A pull request can stay open for days. A red stage waits only for a way back.
-  const isWorthWaitingFor =
-    isRollback ||
-    subject.freight.every(id => held.includes(id)) ||
-    (problem.tone !== 'danger' && isAfter(promotion, problem));
   return (
-    !isClosed &&
-    (isWorthWaitingFor || awaitedPullRequests(facts, promotion).length === 0)
+    awaitedPullRequests(facts, promotion).length === 0 ||
+    promotion.isRollback ||
+    promotion.subject.freight.every(id => held.includes(id)) ||
+    (problem.tone !== 'danger' && isAfter(promotion, problem))
   );
 }
 

@@ -74,6 +74,13 @@ export function nextIncidents(options: IncidentOptions) {
       dueTimes.push(observedUntil);
       continue;
     }
+    // The end of the promotion decides which version the change has replaced.
+    if (
+      released(finding).notification === 'changed-outside' &&
+      isPastPullRequest(facts)
+    ) {
+      continue;
+    }
     // After its release, the health of an earlier stage is only shown.
     const isShownOnly =
       released(finding).notification === 'stage-unhealthy' &&
@@ -135,6 +142,16 @@ function occurrenceOf(
     default:
       return { key: `${kind}/${promotionId ?? cause.origin ?? freight[0]}` };
   }
+}
+
+/** Whether the running promotion's pull request has been merged or closed. */
+function isPastPullRequest({ promotion, conditions }: StageFacts): boolean {
+  return conditions.some(
+    ({ type, status, observedAt }) =>
+      type === 'PullRequestOpen' &&
+      status === 'False' &&
+      observedAt > (promotion?.startedAt ?? observedAt),
+  );
 }
 
 function releasesOf(facts: StageFacts) {

@@ -22,7 +22,6 @@ export async function checkFindings(simulation: Simulation) {
     environments: NO_ENVIRONMENTS,
     freezes: [],
     releases: backend.access.configured.releases,
-    now: backend.access.now,
   }).listed!.pipeline;
   for (const { name, findings = [] } of await boardStages(backend)) {
     const site = simulation.site(name);
