@@ -38,7 +38,7 @@ const incident = scene(async demo => {
   await promoteAndFail(demo, pipeline, next, 'preview');
 });
 
-type Combination = 'personsCommit' | 'deleted' | 'changedAndUnhealthy';
+type Combination = 'byCommit' | 'deleted' | 'twoProblems';
 
 /**
  * Simulates the situations, as changes to the incident's real stages. To fit
@@ -302,7 +302,7 @@ function situationsOf(
     noResponse: lost('The connection was refused.', { health: 'noResponse' }),
     healthUnknown: lost('Application lookbook-prod was not found.', undefined),
     outage: lost('Its API returned HTTP 401.', { outage: 'Cluster eu' }),
-    personsCommit: lost(
+    byCommit: lost(
       'Deployment lookbook is degraded.',
       { commits: [change.commit] },
       'False',
@@ -312,7 +312,7 @@ function situationsOf(
       { missing: true },
       'False',
     ),
-    changedAndUnhealthy: {
+    twoProblems: {
       ...inGit({ change }),
       conditions: unhealthy,
       holds: [{ ...hold, cause: 'outsideChange' }],
@@ -397,10 +397,15 @@ const IN_FLEET: FindingKind[] = [
   'waitingForMerge',
 ];
 
-/** Gives the last stage of each row one of these findings. */
+/** Gives the last stage of each row that has a version one of these findings. */
 const fleet = simulate<MatrixPage>(/\/matrix$/, page => {
   page.items
-    .flatMap(({ cells }) => cells.at(-1)?.stages.at(0) ?? [])
+    .flatMap(
+      ({ cells }) =>
+        cells
+          .flatMap(cell => cell.stages)
+          .findLast(it => it.current.length > 0) ?? [],
+    )
     .forEach((stage, index) => {
       const kind = IN_FLEET[index % IN_FLEET.length];
       stage.findings = [{ kind, tone: FINDINGS[kind].tone, needs: 'owners' }];

@@ -1,8 +1,8 @@
+import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  FindingKind,
-  isProblemTone,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+  BoardStage,
+  Finding,
+} from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { StageCheck } from '../board/stageChecks';
 import { otherFreightOf } from '../../model/tones';
@@ -12,15 +12,6 @@ import { useCardLabel } from './Findings';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { hasKind } from '../../model/findings';
 import styles from './StageCard.module.css';
-
-/** Findings that are a state with a duration, rather than an event. */
-const LASTING: FindingKind[] = [
-  'stalled',
-  'rollbackStalled',
-  'drifted',
-  'outage',
-  'originFailing',
-];
 
 interface ConditionListProps {
   stage: BoardStage;
@@ -58,10 +49,6 @@ export function ConditionList(props: ConditionListProps) {
           !isFine &&
           (finding || check.status === 'False') &&
           check;
-        const since =
-          finding && isProblemTone(tone)
-            ? !finding.detailOf && finding.since
-            : failing && failing.condition.lastTransitionAt;
         return (
           <li key={check.kind === 'task' ? check.task.id : `${type} ${label}`}>
             <button
@@ -80,26 +67,42 @@ export function ConditionList(props: ConditionListProps) {
                   : label}
               </StatusBadge>
             </button>
-            {since && (
-              <span className={styles.secondary}>
-                {share &&
-                  failing &&
-                  failing.targets.length > 0 &&
-                  t('stageCard.onTargets', {
-                    names: short(failing.targets),
-                  })}{' '}
-                {check.kind === 'condition' ||
-                (finding && hasKind(finding, ...LASTING)) ? (
-                  <Since at={since} />
-                ) : (
-                  <RelativeTime at={since} narrow />
-                )}
-              </span>
-            )}
+            <span className={styles.secondary}>
+              {share &&
+                failing &&
+                failing.targets.length > 0 &&
+                `${t('stageCard.onTargets', {
+                  names: short(failing.targets),
+                })} `}
+              {finding ? (
+                <Age finding={finding} />
+              ) : (
+                failing && <Since at={failing.condition.lastTransitionAt} />
+              )}
+            </span>
           </li>
         );
       })}
     </ul>
+  );
+}
+
+/** How long a problem has lasted, or when it happened. A stall's cause has its duration. */
+function Age({ finding }: { finding: Finding }) {
+  const { since, tone, cause, detailOf } = finding;
+  if (
+    !since ||
+    detailOf ||
+    !isProblemTone(tone) ||
+    hasKind(finding, 'stalled', 'rollbackStalled')
+  ) {
+    return null;
+  }
+  return cause.conditions ||
+    hasKind(finding, 'drifted', 'outage', 'originFailing') ? (
+    <Since at={since} />
+  ) : (
+    <RelativeTime at={since} narrow />
   );
 }
 

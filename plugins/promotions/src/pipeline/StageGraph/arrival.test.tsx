@@ -157,11 +157,12 @@ it('names the version of a condition that is not about the current one', async (
   expect(await panel.findByText(/^Reported for 6.6.0, not/)).toBeVisible();
 });
 
-it('is unhealthy whichever version the failing health check is about', async () => {
+it('is unhealthy whichever version the target runs', async () => {
   const conditions = [
     makeCondition('prod', 'Healthy', { status: 'False', freight: NEW }),
   ];
-  const prod = await card(apiWith({ conditions }));
+  const targets = makeStage('prod', 'calm-fox').targets;
+  const prod = await card(apiWith({ conditions, targets }));
   const chip = prod.getByRole('button', { name: 'Unhealthy' });
   expect(chip.firstChild).toHaveAttribute('data-tone', 'danger');
 });

@@ -117,7 +117,7 @@ describe('NowTab', () => {
         }),
       ],
     });
-    expect(prod.getByText('Not rolled back')).toBeVisible();
+    expect(prod.getByRole('button', { name: 'Not rolled back' })).toBeVisible();
     expect(
       prod.getByText(
         /from 6.6.0: It is not rolled back: no other freight was verified/,
@@ -224,6 +224,6 @@ describe('NowTab', () => {
       ],
     });
     expect(prod.getByText('1 requirement overridden')).toBeVisible();
-    expect(prod.getByText(/by bob \(Until the fair is over\)/)).toBeVisible();
+    expect(prod.getByText(/bob.*Until the fair is over/)).toBeVisible();
   });
 });

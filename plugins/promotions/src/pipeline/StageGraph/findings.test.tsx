@@ -193,7 +193,7 @@ describe('the card of a verified stage', () => {
 });
 
 describe('the card, the overview card and the promotion page', () => {
-  it.each<[string, Partial<BoardStage>, string, string, string?]>([
+  it.each<[string, Partial<BoardStage>, string, string, string | null]>([
     [
       'crashed pods',
       crashed,
@@ -213,6 +213,7 @@ describe('the card, the overview card and the promotion page', () => {
       personsCommit,
       'prod is unhealthy: HTTP 503.',
       'Revert commit 4e1c0aa7',
+      null,
     ],
     [
       'a deleted Deployment',
@@ -226,6 +227,7 @@ describe('the card, the overview card and the promotion page', () => {
       outage,
       'Cluster eu cannot be read: HTTP 401.',
       'Check the connection and the credentials.',
+      null,
     ],
     [
       'an open pull request',

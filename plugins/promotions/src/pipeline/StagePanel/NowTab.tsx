@@ -2,7 +2,7 @@ import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engin
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
-import { Hint, Section, Sentence, useVersionIn } from '../../ui';
+import { Section, Sentence, useVersionIn } from '../../ui';
 import { ConditionList } from '../StageGraph/ConditionList';
 import { PromotionStatus } from '../StageGraph/PromotionStatus';
 import type { StageCardProps } from '../StageGraph/props';
@@ -12,9 +12,10 @@ import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
 import { TargetList } from './TargetList';
 import { VersionFacts } from './VersionFacts';
-import { adviceBesideButtons } from '../../model/findings';
+import { adviceBesideButtons, isAtRest } from '../../model/findings';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines } from '../StageGraph/Findings';
+import { Message } from '../StageGraph/Message';
 import styles from './Now.module.css';
 
 /** Shows the findings and the actions of the card, and the facts behind them. */
@@ -36,27 +37,27 @@ export function NowTab(
   const isPromotionFirst = promotion === findingsOf(stage)[0];
   const checks = stageChecks(stage);
   const part = { ...props, nameOf, isCompact: false };
-  return (
+  const running = (
     <>
-      {isPromotionFirst ? (
-        <PromotionStatus {...part} />
-      ) : (
+      {(lead || isAtRest(current)) && (
         <p className={styles.situation}>
           <Sentence text={sentenceOf(current)} />
         </p>
       )}
-      {advice && (
-        <Hint>
-          <Sentence text={advice} />
-        </Hint>
-      )}
+      {advice && <Message text={advice} isAdvice />}
       {checks.length > 0 && (
         <ConditionList {...part} checks={checks} onOpen={props.onConditions} />
       )}
       <FindingLines {...part} findings={upper} isExpanded />
-      {!isPromotionFirst && <PromotionStatus {...part} />}
+    </>
+  );
+  return (
+    <>
+      {!isPromotionFirst && running}
+      <PromotionStatus {...part} />
       <FindingLines {...part} findings={lower} isExpanded />
       <CardActions {...part} />
+      {isPromotionFirst && running}
       <QueueLines stage={stage} nameOf={nameOf} />
       <VersionFacts stage={stage} freightById={freightById} />
       {stage.targets.length > 0 && (
