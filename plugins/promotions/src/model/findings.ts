@@ -1,6 +1,7 @@
 import {
   BoardStage,
   Finding,
+  PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   ActionKind,
@@ -8,6 +9,7 @@ import {
   FindingKind,
   findingsOf,
   KnownAction,
+  needsAttention,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The button of each action that has one. */
@@ -86,4 +88,23 @@ export function promotionOf(stage: BoardStage, finding: Finding) {
     : [stage.promotion, stage.lastPromotion].find(
         it => it && it.id === promotionId && it.phase !== 'Succeeded',
       );
+}
+
+/** Returns the stage's first finding, if it needs attention and concerns the promotion. */
+export function findingAbout(
+  { id, run, freight }: PromotionDetails,
+  stage: BoardStage | undefined,
+): { finding?: Finding; isOwn?: boolean } {
+  const finding = stage && findingsOf(stage)[0];
+  if (!finding || !needsAttention(finding)) {
+    return {};
+  }
+  const isOwn = finding.runId
+    ? finding.runId === run?.id
+    : finding.promotionId === id;
+  const isLatest = (stage.promotion ?? stage.lastPromotion)?.id === id;
+  const isAboutItsVersion = stage.current.some(
+    it => freight.includes(it.freight) && finding.freight.includes(it.freight),
+  );
+  return isOwn || isLatest || isAboutItsVersion ? { finding, isOwn } : {};
 }

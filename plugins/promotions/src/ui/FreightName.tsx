@@ -47,10 +47,12 @@ export function useVersion() {
  * stage refers to.
  */
 export function useVersionIn(
-  stage: BoardStage,
+  stage: BoardStage | undefined,
   freightById: ReadonlyMap<string, Freight>,
 ) {
   const version = useVersion();
-  const beside = mentionedFreight(stage).map(id => freightById.get(id));
+  const beside = (stage ? mentionedFreight(stage) : []).map(id =>
+    freightById.get(id),
+  );
   return (id: string) => version(freightById.get(id), id, beside);
 }

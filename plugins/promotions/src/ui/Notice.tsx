@@ -3,7 +3,7 @@ import styles from './Notice.module.css';
 
 /** Highlighted message about a stage. */
 export function Notice(props: {
-  tone: 'info' | 'warning' | 'danger';
+  tone: 'info' | 'warning';
   children: ReactNode;
 }) {
   return (

@@ -8,18 +8,11 @@ import {
 import { adviceOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
-import { Attention, findAttention } from '../board/attention';
+import { findAttention } from '../board/attention';
 import { approvalsRouteRef } from '../../routes';
 import { Hint, Sentence, StatusBadge, useVersion } from '../../ui';
+import { Tone } from '../../model/tones';
 import styles from './OverviewCard.module.css';
-
-const TONES = {
-  broken: 'danger',
-  problem: 'danger',
-  approve: 'waiting',
-  promote: 'waiting',
-  none: 'success',
-} as const;
 
 /** Shows the most urgent item that needs attention. */
 export function AttentionLine(props: {
@@ -33,16 +26,38 @@ export function AttentionLine(props: {
   const approvalsRoute = useRouteRef(approvalsRouteRef);
   const attention = findAttention(props.board, props.inbox);
   const version = useVersion();
-  const nameOf = (id: string) => version(props.freightById.get(id), id);
-  const problem = attention.kind === 'problem' ? attention : undefined;
-  const sentenceOf = useFindingSentence({ name: problem?.stage ?? '' }, nameOf);
-  const other = useAttentionText(attention, props.freightById, props.inbox);
-  const text = problem ? sentenceOf(problem.finding) : other;
-  const advice = problem && adviceOf(problem.finding);
+  const nameOf = (id: string) =>
+    version(
+      props.freightById.get(id) ??
+        props.inbox.find(it => it.freight.id === id)?.freight,
+      id,
+    );
+  const stage = 'stage' in attention ? attention.stage : '';
+  const sentenceOf = useFindingSentence({ name: stage }, nameOf);
+  const describe = (): [Tone, text: string, advice?: string] => {
+    switch (attention.kind) {
+      case 'problem': {
+        const { finding } = attention;
+        return [finding.tone, sentenceOf(finding), adviceOf(finding)];
+      }
+      case 'broken':
+        return ['danger', t('card.needs.broken', { count: attention.errors })];
+      case 'none':
+        return ['success', t('card.needs.none')];
+      default: {
+        const freight = nameOf(attention.freight);
+        return [
+          'waiting',
+          t(`card.needs.${attention.kind}`, { stage, freight }),
+        ];
+      }
+    }
+  };
+  const [tone, text, advice] = describe();
 
   return (
     <div className={styles.attention}>
-      <StatusBadge tone={problem?.finding.tone ?? TONES[attention.kind]} plain>
+      <StatusBadge tone={tone} plain>
         <span className={styles.needs} title={text}>
           {text}
         </span>
@@ -64,33 +79,4 @@ export function AttentionLine(props: {
       )}
     </div>
   );
-}
-
-function useAttentionText(
-  attention: Attention,
-  freightById: ReadonlyMap<string, Freight>,
-  inbox: InboxItem[],
-): string {
-  const t = useTexts();
-  const version = useVersion();
-  switch (attention.kind) {
-    case 'broken':
-      return t('card.needs.broken', { count: attention.errors });
-    case 'approve': {
-      const inboxItem = inbox.find(
-        ({ freight }) => freight.id === attention.freight,
-      );
-      return t('card.needs.approve', {
-        stage: attention.stage,
-        freight: version(inboxItem?.freight, attention.freight),
-      });
-    }
-    case 'promote':
-      return t('card.needs.promote', {
-        stage: attention.stage,
-        freight: version(freightById.get(attention.freight), attention.freight),
-      });
-    default:
-      return t('card.needs.none');
-  }
 }

@@ -1,9 +1,7 @@
-import { Fragment, useState } from 'react';
+import { useState } from 'react';
 import { useNavigate } from 'react-router-dom';
 import { ButtonLink } from '@backstage/ui';
 import {
-  BoardStage,
-  Finding,
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -24,17 +22,20 @@ export interface NextActionsProps {
   /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: CurrentStage;
-  /** The stage's first finding, if the page shows it. */
-  finding?: Finding;
   onChanged(): void;
 }
 
 /** Recovery actions for a release, with the primary action of its stage's card. */
-export function NextActions(props: NextActionsProps) {
+export function NextActions(props: NextActionsProps & { hasFinding: boolean }) {
   const t = useTexts();
   const pipelineHref = usePipelineHref();
   const { promotion, onChanged } = props;
-  const { stage } = props.now;
+  const { stage, freightById } = props.now;
+  const navigate = useNavigate();
+  const runHref = useRunHref();
+  const nameOf = useVersionIn(stage, freightById);
+  const [draft, setDraft] = useState<PromotionDraft>();
+  const freight = draft && freightById.get(draft.freight);
   const stageHref = pipelineHref(promotion.pipeline, {
     stage: promotion.stage,
   });
@@ -55,11 +56,31 @@ export function NextActions(props: NextActionsProps) {
       : (button === 'verifyAgain' || button === 'rerunTasks') &&
         runId === promotion.run?.id;
   const own = primary && isOwn(primary) ? primary.kind : undefined;
-  const isRetryPrimary = props.finding
+  const isRetryPrimary = props.hasFinding
     ? own === 'retry'
     : promotion.phase !== 'Aborted';
-  const buttons = [
-    <Fragment key="repeat">
+  const others =
+    stage &&
+    permitted
+      .filter(it => !isOwn(it))
+      .map(action => (
+        <FindingButton
+          key={`${action.button} ${action.freight}`}
+          omitsStage
+          pipelineId={promotion.pipeline.id}
+          stage={stage}
+          action={action}
+          isPrimary={action === primary}
+          knownFreight={[...freightById.values()]}
+          nameOf={nameOf}
+          onDraft={setDraft}
+          onChanged={onChanged}
+        />
+      ));
+  const areOthersFirst = primary && !own;
+  return (
+    <div className={styles.actions}>
+      {areOthersFirst && others}
       <RetryButton
         promotion={promotion}
         knownFreight={promotion.freightDetails}
@@ -68,62 +89,15 @@ export function NextActions(props: NextActionsProps) {
       {props.run && (
         <RunActions run={props.run} primary={own} onChanged={onChanged} />
       )}
-    </Fragment>,
-    stage && (
-      <StageButtons
-        key="stage"
-        {...props}
-        stage={stage}
-        actions={permitted.filter(it => !isOwn(it))}
-        primary={primary}
-      />
-    ),
-  ];
-  return (
-    <div className={styles.actions}>
-      {primary && !own ? buttons.reverse() : buttons}
+      {!areOthersFirst && others}
       {stageHref && (
         <ButtonLink size="small" variant="secondary" href={stageHref}>
           {t('release.openStage', { stage: promotion.stage })}
         </ButtonLink>
       )}
-    </div>
-  );
-}
-
-function StageButtons(
-  props: NextActionsProps & {
-    stage: BoardStage;
-    actions: ButtonAction[];
-    primary?: ButtonAction;
-  },
-) {
-  const navigate = useNavigate();
-  const runHref = useRunHref();
-  const { stage, actions } = props;
-  const { freightById } = props.now;
-  const nameOf = useVersionIn(stage, freightById);
-  const [draft, setDraft] = useState<PromotionDraft>();
-  const freight = draft && freightById.get(draft.freight);
-  return (
-    <>
-      {actions.map(action => (
-        <FindingButton
-          key={`${action.button} ${action.freight}`}
-          omitsStage
-          pipelineId={props.promotion.pipeline.id}
-          stage={stage}
-          action={action}
-          isPrimary={action === props.primary}
-          knownFreight={[...freightById.values()]}
-          nameOf={nameOf}
-          onDraft={setDraft}
-          onChanged={props.onChanged}
-        />
-      ))}
-      {draft && freight && (
+      {stage && draft && freight && (
         <DraftDialog
-          pipelineId={props.promotion.pipeline.id}
+          pipelineId={promotion.pipeline.id}
           stage={stage}
           freight={freight}
           freightById={freightById}
@@ -136,10 +110,10 @@ function StageButtons(
             if (href) {
               navigate(href);
             }
-            props.onChanged();
+            onChanged();
           }}
         />
       )}
-    </>
+    </div>
   );
 }

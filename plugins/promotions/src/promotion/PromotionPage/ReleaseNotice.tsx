@@ -1,161 +1,138 @@
+import { ReactNode } from 'react';
 import { Alert } from '@backstage/ui';
-import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { failureCause } from '@promotions/backstage-plugin-promotions-common/engine';
-import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
+import { adviceBesideButtons, findingAbout } from '../../model/findings';
 import {
   isInProgress,
   releaseOf,
   releaseTone,
   reportsOf,
 } from '../../model/release';
+import { Tone } from '../../model/tones';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
-import { Sentence, useVersion } from '../../ui';
+import { Sentence, useVersionIn } from '../../ui';
+import { useFindingSentence } from '../../ui/useFindingTexts';
 import { NextActions, NextActionsProps } from './NextActions';
-import { findingOnPage, FindingText, StageNotice } from './StageNotice';
 import styles from './PromotionPage.module.css';
 
-type Props = NextActionsProps & { isRollback: boolean };
-
 /** Shows the stage's first finding and how the release stands, with one set of actions. */
-export function ReleaseNotice(props: Omit<Props, 'finding'>) {
-  const { promotion } = props;
-  const { stage } = props.now;
-  const { finding, isOwn } = findingOnPage(promotion, stage);
-  const { state } = releaseOf(promotion, promotion.run).outcome;
-  const hasEndedBadly = state !== 'Succeeded' && !isInProgress(state);
-  if (!stage || !finding || (isOwn && hasEndedBadly)) {
-    return <Outcome {...props} finding={finding} hasActions />;
-  }
-  return (
-    <>
-      <StageNotice {...props} stage={stage} finding={finding} />
-      {hasEndedBadly && <Outcome {...props} />}
-    </>
-  );
-}
-
-/** Shows what a release is waiting for, or why it ended. */
-function Outcome(props: Props & { hasActions?: boolean }) {
+export function ReleaseNotice(
+  props: NextActionsProps & { isRollback: boolean },
+) {
   const t = useTexts();
-  const { promotion, finding } = props;
-  const { stage } = props.now;
-  const actions = props.hasActions && <NextActions {...props} />;
-  const findingText = stage && finding && (
-    <FindingText {...props} stage={stage} finding={finding} />
-  );
+  const { promotion, now } = props;
+  const { stage } = promotion;
   const { state, message, problem } = releaseOf(
     promotion,
     promotion.run,
   ).outcome;
-  const version = useVersion();
-  const tone = releaseTone(state);
+  const nameOf = useVersionIn(
+    now.stage,
+    new Map([
+      ...promotion.freightDetails.map(it => [it.id, it] as const),
+      ...now.freightById,
+    ]),
+  );
+  const sentenceOf = useFindingSentence({ name: stage }, nameOf);
+  const { finding, isOwn } = findingAbout(promotion, now.stage);
+  const advice = finding && adviceBesideButtons(finding);
+  const actions = <NextActions {...props} hasFinding={Boolean(finding)} />;
+  const stageNotice = finding && (
+    <Notice tone={finding.tone} title={sentenceOf(finding)} texts={[advice]}>
+      {actions}
+    </Notice>
+  );
+  if (state === 'Succeeded' || isInProgress(state)) {
+    return (
+      stageNotice ??
+      (state !== 'Succeeded' && message && (
+        <Notice
+          tone={releaseTone(problem ?? state)}
+          title={problem ? t(`release.problem.${problem}`, { stage }) : message}
+          texts={[problem && message]}
+        />
+      ))
+    );
+  }
+
+  const { failedPhaseName: phase, parts: own } = releaseFailure(promotion);
+  const failed = phase === 'deploy' ? failedTargets(props) : own;
+  const parts = state === 'Failed' ? failed : [];
+  const isStepList = phase === 'steps' && parts.length > 0;
+  // The message of a release with one failed part is about that part.
+  const onlyMessage =
+    isStepList && !isOwn ? failureCause(promotion) : undefined;
+  const failure =
+    props.isRollback && phase === 'steps'
+      ? 'run.rollback.failed'
+      : (`release.failed.${phase}` as const);
   const desiredState =
     promotion.desiredState &&
     t(`release.desiredState.${promotion.desiredState}`, {
-      freight: promotion.freightDetails
-        .map(item => version(item, item.id))
-        .join(', '),
+      freight: promotion.freight.map(nameOf).join(', '),
     });
-  const details = [message, desiredState].filter(Boolean).join(' ');
-  if (problem) {
-    const advice = (promotion.run ?? promotion).problem?.advice;
-    return (
-      <Alert
-        icon
-        status={problem === 'unhealthy' ? 'danger' : 'warning'}
-        title={t(`release.problem.${problem}`, { stage: promotion.stage })}
-        description={
-          <div className={styles.failure}>
-            <p>
-              <Sentence text={[message, advice].filter(Boolean).join(' ')} />
-            </p>
-            {actions}
-          </div>
-        }
-      />
-    );
-  }
-  if (state === 'Succeeded') {
-    return null;
-  }
-  if (isInProgress(state)) {
-    return message ? (
-      <Alert
-        role="status"
-        icon
-        status="info"
-        title={<Sentence text={message} />}
-      />
-    ) : null;
-  }
-  if (state !== 'Failed') {
-    return (
-      <Alert
-        role="status"
-        icon
-        status={tone === 'warning' ? 'warning' : 'info'}
-        title={t(`release.ended.${state}`, { stage: promotion.stage })}
-        description={
-          <div className={styles.failure}>
-            {findingText}
-            {!finding && details && (
-              <p>
-                <Sentence text={details} />
-              </p>
-            )}
-            {(finding || state === 'Aborted') && actions}
-          </div>
-        }
-      />
-    );
-  }
-  const { failedPhaseName, parts: own } = releaseFailure(promotion);
-  const parts = failedPhaseName === 'deploy' ? failedTargets(props) : own;
-  // The message of a release with one failed part is about that part.
-  const isSingle = parts.length === 1;
-  const isStepList = failedPhaseName === 'steps' && parts.length > 0;
-  const single = isStepList && !finding ? failureCause(promotion) : undefined;
-  const summary = isStepList ? undefined : message;
+  const summary =
+    finding && isOwn ? [sentenceOf(finding), advice] : [!isStepList && message];
+  return (
+    <>
+      {!isOwn && stageNotice}
+      <Notice
+        tone={releaseTone(state)}
+        title={t(state === 'Failed' ? failure : `release.ended.${state}`, {
+          stage,
+        })}
+        texts={[...summary, desiredState]}
+      >
+        {parts.length > 0 && (
+          <ul className={styles.parts} aria-label={t('release.failedParts')}>
+            {parts.map(part => (
+              <Part
+                key={part.href}
+                {...part}
+                message={parts.length > 1 ? part.message : onlyMessage}
+              />
+            ))}
+          </ul>
+        )}
+        {(finding ? isOwn : state === 'Failed' || state === 'Aborted') &&
+          actions}
+      </Notice>
+    </>
+  );
+}
+
+function Notice(props: {
+  tone: Tone;
+  title: string;
+  texts: Array<string | false | undefined>;
+  children?: ReactNode;
+}) {
+  const { tone, children } = props;
+  const text = props.texts.filter(Boolean).join(' ');
   return (
     <Alert
       icon
-      status="danger"
-      title={t(
-        props.isRollback && failedPhaseName === 'steps'
-          ? 'run.rollback.failed'
-          : `release.failed.${failedPhaseName}`,
-        { stage: promotion.stage },
-      )}
+      role={tone === 'danger' ? undefined : 'status'}
+      status={tone === 'danger' || tone === 'warning' ? tone : 'info'}
+      title={<Sentence text={props.title} />}
       description={
-        <div className={styles.failure}>
-          {findingText}
-          {!finding && summary && (
-            <p>
-              <Sentence text={summary} />
-            </p>
-          )}
-          {parts.length > 0 && (
-            <ul className={styles.parts} aria-label={t('release.failedParts')}>
-              {parts.map(part => (
-                <Part
-                  key={part.href}
-                  part={part}
-                  message={isSingle ? single : part.message}
-                />
-              ))}
-            </ul>
-          )}
-          {desiredState && <p>{desiredState}</p>}
-          {actions}
-        </div>
+        (text || children) && (
+          <div className={styles.failure}>
+            {text && (
+              <p>
+                <Sentence text={text} />
+              </p>
+            )}
+            {children}
+          </div>
+        )
       }
     />
   );
 }
 
-function Part({ part, message }: { part: FailedPart; message?: string }) {
-  const { name, href } = part;
+function Part({ name, href, message }: FailedPart) {
   return (
     <li>
       {/* A router link would not scroll to an anchor. */}
@@ -165,21 +142,13 @@ function Part({ part, message }: { part: FailedPart; message?: string }) {
       >
         {name}
       </a>
-      {message && (
-        <>
-          {': '}
-          <Sentence text={message} />
-        </>
-      )}
+      {message && <Sentence text={`: ${message}`} />}
     </li>
   );
 }
 
-function failedTargets(props: {
-  promotion: PromotionDetails;
-  now: CurrentStage;
-}): FailedPart[] {
-  return reportsOf(props.promotion, props.now.stage).flatMap(
+function failedTargets({ promotion, now }: NextActionsProps): FailedPart[] {
+  return reportsOf(promotion, now.stage).flatMap(
     ({ name, phase, url, message }) =>
       phase === 'Failed' && url ? { name, href: url, message } : [],
   );
