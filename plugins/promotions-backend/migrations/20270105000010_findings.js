@@ -31,7 +31,10 @@ exports.up = async function up(knex) {
   });
   await knex.raw(`
     update conditions
-    set down_since = last_transition_at, healthy_until = (
+    set down_since = case
+      when status = 'False' or reason in ('Progressing', 'ProbeFailed')
+      then last_transition_at
+    end, healthy_until = (
       select max(at) from condition_transitions as earlier
       where earlier.pipeline_id = conditions.pipeline_id
         and earlier.stage = conditions.stage

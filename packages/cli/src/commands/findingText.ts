@@ -9,3 +9,10 @@ export function findingText(finding: Finding): string {
     .filter(Boolean)
     .join(' ');
 }
+
+const AT_REST = ['verified', 'running', 'notPromoted', 'empty', 'passesOn'];
+
+/** Whether a finding says more than what the stage runs, or that a release is under way. */
+export function isNoteworthy({ kind, tone, detailOf }: Finding): boolean {
+  return !AT_REST.includes(kind) && !(detailOf && tone === 'info');
+}

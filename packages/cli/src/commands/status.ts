@@ -14,7 +14,7 @@ import {
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
-import { findingText } from './findingText';
+import { findingText, isNoteworthy } from './findingText';
 import {
   boardFreight,
   CommonOptions,
@@ -125,7 +125,7 @@ function otherFindings(stages: StageSummary[]): string[] {
     const shown = isInTable ? causes.at(0) : undefined;
     return [
       ...others
-        .filter(it => it.tone !== 'success' && it.kind !== 'allPaused')
+        .filter(it => isNoteworthy(it) && it.kind !== 'allPaused')
         .filter(it => shown?.stage !== name || shown.finding !== it.kind)
         .map(findingText),
       ...causes

@@ -1,6 +1,7 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
   adviceOf,
+  ExplainedCause,
   explainStage,
   findingsOf,
   namedFacts,
@@ -8,7 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
-import { findingText } from './findingText';
+import { findingText, isNoteworthy } from './findingText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
 
 export function run(
@@ -54,17 +55,23 @@ function format({
   stage,
   explanation: { summary, action, causes },
 }: Pick<StageView, 'board' | 'stage' | 'explanation'>): string {
-  const [first] = findingsOf(stage, board);
-  const index = causes.findIndex(
-    it => it.stage === stage.name && it.finding === first.kind,
-  );
-  const isLeading = index === 0 && action === adviceOf(first);
-  const isSeparate = needsAttention(first) && !isLeading;
-  const others = causes.filter((_, n) => n > 0 && !(isSeparate && n === index));
+  const findings = findingsOf(stage, board);
+  const findingOf = (cause?: ExplainedCause) =>
+    findings.find(
+      it => cause?.stage === stage.name && it.kind === cause.finding,
+    );
+  const [first] = findings;
+  const main = findingOf(causes.at(0));
+  const isInSummary = first === main && action === adviceOf(first);
+  const lead = needsAttention(first) && !isInSummary ? first : undefined;
+  const others = [
+    ...causes.slice(1).filter(cause => !findingOf(cause)),
+    ...findings.filter(it => it !== main && it !== lead && isNoteworthy(it)),
+  ];
   return [
-    ...(isSeparate ? [findingText(first)] : []),
+    ...(lead ? [findingText(lead)] : []),
     summary,
-    ...others.map(cause => `  Also: ${cause.summary}`),
+    ...others.map(it => `  Also: ${it.summary}`),
     ...(action ? [`  Next: ${action}`] : []),
   ].join('\n');
 }

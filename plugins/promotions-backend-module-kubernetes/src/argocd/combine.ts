@@ -34,16 +34,16 @@ export function combine(matches: Match[]): ConditionReport {
 
 /** One `Unknown` match must not hide that another is down. */
 function withWorstHealth(worst: ConditionReport, all: ConditionReport[]) {
-  const [sickest = worst] = WORST_HEALTH_FIRST.flatMap(health =>
+  const [leastHealthy = worst] = WORST_HEALTH_FIRST.flatMap(health =>
     [worst, ...all].filter(report => targetHealth(report) === health),
   );
-  return sickest === worst
+  return leastHealthy === worst
     ? worst
     : {
         ...worst,
-        message: `${worst.message} ${sickest.message}`,
-        diagnosis: sickest.diagnosis,
-        lastChange: sickest.lastChange,
+        message: `${worst.message} ${leastHealthy.message}`,
+        diagnosis: leastHealthy.diagnosis,
+        lastChange: leastHealthy.lastChange,
       };
 }
 

@@ -297,7 +297,7 @@ describe('the diagnosis', () => {
     },
   );
 
-  it('of a selector is that of the sickest Application', async () => {
+  it('of a selector is that of the least healthy Application', async () => {
     const matches = [];
     for (const object of [
       application('Suspended'),

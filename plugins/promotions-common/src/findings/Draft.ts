@@ -8,12 +8,22 @@ export type Draft = Pick<
 > & {
   kind: FindingKind;
   detailOf?: FindingKind;
+  /** When time alone makes it need a person, in epoch milliseconds. */
+  dueAt?: number;
   /** The requirement that a version waits for. */
   requirement?: Requirement;
 };
 
 /** Looks for one class of findings, without knowing any other check. */
 export type Check = (facts: StageFacts, now: number) => Draft[];
+
+/** The kinds that say that a target is down. */
+export const DOWN: FindingKind[] = [
+  'unhealthy',
+  'unhealthyRollout',
+  'noResponse',
+  'notReady',
+];
 
 export function draft(
   kind: FindingKind,

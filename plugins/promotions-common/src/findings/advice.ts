@@ -53,7 +53,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
     finding.runId !== undefined && 'rollBack',
   ],
   notHealthyYet: ({ runId }) => ['wait', runId !== undefined && 'rollBack'],
-  rollbackDue: [],
+  rollbackDue: ['investigate'],
   abortedPartway: ['rollBack', 'retry'],
   changeIneffective: ['rollBack', 'restore'],
   changedOutside: ['keep', 'restore'],

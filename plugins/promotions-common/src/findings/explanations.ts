@@ -1,6 +1,6 @@
 import { compareInstants } from '../lib/time/instant';
 import { FindingKind } from '../model';
-import { Draft } from './Draft';
+import { DOWN, Draft } from './Draft';
 
 interface Explanation {
   by: FindingKind[];
@@ -8,7 +8,6 @@ interface Explanation {
   when?(explainer: Draft, detail: Draft): boolean;
 }
 
-const DOWN: FindingKind[] = ['unhealthy', 'noResponse', 'notReady'];
 const RUNNING: FindingKind[] = ['promoting', 'rollingBack', 'aborting'];
 const PROGRESS: FindingKind[] = [
   ...RUNNING,
@@ -119,4 +118,13 @@ export function withDetails(findings: Draft[]): Draft[] {
     ...all.filter(it => parents.get(it) === finding).flatMap(withItsDetails),
   ];
   return all.filter(it => !parents.has(it)).flatMap(withItsDetails);
+}
+
+/** Returns the details that directly follow a finding in its list. */
+export function detailsOf(finding: Draft, all: Draft[]): Draft[] {
+  const rest = all.slice(all.indexOf(finding) + 1);
+  const end = rest.findIndex(({ detailOf }) => !detailOf);
+  return rest
+    .slice(0, end < 0 ? undefined : end)
+    .filter(({ detailOf }) => detailOf === finding.kind);
 }

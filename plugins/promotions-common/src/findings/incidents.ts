@@ -1,22 +1,16 @@
 import { compareInstants, toInstant, toMillis } from '../lib/time/instant';
 import { FindingKind, Incident } from '../model';
+import { targetHealth } from '../model/targetHealth';
 import { driftedTargets } from '../rules/desired';
-import { healthDueTimes, MIN_ALERT_DELAY_MS } from './checks/health';
-import { sourceDueTimes } from './checks/sources';
-import { Draft } from './Draft';
-import { released } from './released';
-import { currentReleases, openReleases, releaseOf } from './releases';
+import { MIN_ALERT_DELAY_MS } from './checks/health';
+import { DOWN, Draft } from './Draft';
+import { detailsOf } from './explanations';
+import { released } from './projections';
+import { currentReleases, Release, releaseOf } from './releases';
 import { StageFacts } from './stageFacts';
 
-/** The key of a stage's outage, whichever findings describe it. */
-const OUTAGE = 'unhealthy';
-
-const DOWN: FindingKind[] = [
-  'unhealthy',
-  'unhealthyRollout',
-  'noResponse',
-  'notReady',
-];
+/** The key of the period in which a stage is down. The delivery metrics read it. */
+const DOWNTIME = 'unhealthy';
 
 /** Kinds that need a person only after a delay, which a restart begins anew. */
 const DELAYED: FindingKind[] = [
@@ -48,7 +42,7 @@ export function nextIncidents(options: IncidentOptions) {
   const at = now.toISOString();
   const open = new Map(
     options.incidents
-      .filter(it => !it.endedAt && continues(it, facts, findings))
+      .filter(it => !it.endedAt && continues(it, options))
       .map(it => [it.key, it]),
   );
   const record = (key: string, finding: Draft, release?: string) => {
@@ -58,16 +52,15 @@ export function nextIncidents(options: IncidentOptions) {
     }
   };
   const observedUntil = upSince ? toMillis(upSince) + MIN_ALERT_DELAY_MS : 0;
-  const dueTimes = [
-    ...healthDueTimes(facts, now.getTime()),
-    ...sourceDueTimes(facts, now.getTime()),
-  ];
+  const dueTimes = findings.flatMap(({ dueAt }) => dueAt ?? []);
   const notify: Draft[] = [];
   for (const finding of findings.filter(isNotifiable)) {
-    const { key, release } = occurrenceOf(finding, facts);
+    const { key, release } = occurrenceOf(finding, options);
     const isOld =
       upgradedAt !== undefined &&
-      compareInstants(finding.since ?? upgradedAt, upgradedAt) <= 0;
+      [finding.since, releaseBehind(finding, facts)?.since].every(
+        since => compareInstants(since ?? upgradedAt, upgradedAt) <= 0,
+      );
     const isEarly =
       DELAYED.includes(finding.kind) && observedUntil > now.getTime();
     if (isEarly && !isOld && !open.has(key)) {
@@ -80,18 +73,18 @@ export function nextIncidents(options: IncidentOptions) {
       !isFinal &&
       (finding.promotionId ?? finding.runId) === undefined;
     const isCovered = findings.some(
-      it => it.kind === finding.detailOf && it.needs !== 'nobody',
+      it => it.needs !== 'nobody' && detailsOf(it, findings).includes(finding),
     );
     if (!open.has(key) && !isOld && !isShownOnly && !isCovered) {
       notify.push(finding);
     }
     record(key, finding, release);
     if (DOWN.includes(finding.kind)) {
-      record(OUTAGE, finding);
+      record(DOWNTIME, finding);
     }
   }
   const ended = options.incidents
-    .filter(({ key }) => key === OUTAGE && !open.has(key))
+    .filter(({ key }) => key === DOWNTIME && !open.has(key))
     .map(it => (it.endedAt ? it : { ...it, endedAt: at }));
   return {
     incidents: [...open.values(), ...ended],
@@ -111,50 +104,74 @@ function isNotifiable(finding: Draft): boolean {
 /** Findings with the same key are the same problem to the person who is notified. */
 function occurrenceOf(
   finding: Draft,
-  facts: StageFacts,
+  { facts, isFinal }: IncidentOptions,
 ): Pick<Incident, 'key' | 'release'> {
-  const { kind, promotionId, runId, freight, cause } = finding;
-  const release = releasesOf(facts).find(
-    ({ subject }) =>
-      subject.promotionId === promotionId && subject.runId === runId,
-  )?.key;
+  const { kind, promotionId, freight, cause } = finding;
+  const release = releaseBehind(finding, facts);
   const perRelease = (name: string) =>
-    release ? { key: `${name}/${release}`, release } : { key: name };
+    release
+      ? { key: `${name}/${release.key}`, release: release.key }
+      : { key: name };
+  if (DOWN.includes(kind)) {
+    // A fix that does not help is news, but a rerun of its checks is not.
+    return isFinal && release?.isRerun
+      ? { key: DOWNTIME }
+      : perRelease(DOWNTIME);
+  }
   switch (released(finding).notification) {
-    case 'stage-unhealthy':
-      return DOWN.includes(kind) ? perRelease(OUTAGE) : { key: kind };
     case 'stage-stalled':
       return perRelease('stalled');
     case 'stage-failed':
-      return perRelease('failed');
+      return { key: `${kind}/${release?.key}` };
     case 'promotion-ended':
       return { key: `ended/${promotionId}` };
-    case 'drift':
     case 'changed-outside':
+      return { key: `${kind}/${cause.commits}` };
+    case 'stage-unhealthy':
+    case 'drift':
       return { key: kind };
     default:
       return { key: `${kind}/${promotionId ?? cause.origin ?? freight[0]}` };
   }
 }
 
-function releasesOf(facts: StageFacts) {
-  return [
-    ...openReleases(facts),
-    ...currentReleases(facts),
-    ...facts.queue.map(releaseOf),
-  ];
+function releasesOf(facts: StageFacts): Release[] {
+  const { promotion, queue } = facts;
+  const promotions = [...(promotion ? [promotion] : []), ...queue];
+  return [...promotions.map(releaseOf), ...currentReleases(facts)];
+}
+
+function releaseBehind({ promotionId, runId }: Draft, facts: StageFacts) {
+  return releasesOf(facts).find(
+    ({ subject }) =>
+      subject.promotionId === promotionId && subject.runId === runId,
+  );
 }
 
 /** An incident can outlast its finding, which `Unknown` or a rollout can hide. */
-function continues(incident: Incident, facts: StageFacts, findings: Draft[]) {
+function continues(incident: Incident, options: IncidentOptions): boolean {
   const { key, release } = incident;
+  const { facts, findings } = options;
   if (release) {
     return releasesOf(facts).some(it => it.key === release);
   }
+  if (key === DOWNTIME) {
+    return isStillDown(incident, facts);
+  }
   return (
-    (key === OUTAGE && facts.health.some(({ downSince }) => downSince)) ||
     key === `ended/${facts.lastInterrupted?.id}` ||
     (key === 'drifted' && driftedTargets(facts).length > 0) ||
-    findings.some(it => occurrenceOf(it, facts).key === key)
+    findings.some(it => occurrenceOf(it, options).key === key)
+  );
+}
+
+/** A target that fails long after another has become `Unknown` is a new problem. */
+function isStillDown({ startedAt }: Incident, { health }: StageFacts): boolean {
+  const failed = health.filter(it => targetHealth(it) !== 'healthy');
+  const down = failed.filter(it => targetHealth(it) !== 'unknown');
+  return (down.length > 0 ? down : failed).some(
+    ({ downSince }) =>
+      downSince &&
+      toMillis(downSince) <= toMillis(startedAt) + MIN_ALERT_DELAY_MS,
   );
 }

@@ -1,6 +1,6 @@
 export { MIN_ALERT_DELAY_MS } from './checks/health';
 export { mentionedFreight } from './namesInStage';
 export { wayBack } from './possibleActions';
-export * from './released';
+export * from './projections';
 export { type FactSource, type StageFacts, stageFacts } from './stageFacts';
 export { byUrgency, draftFindings, stageFindings } from './stageFindings';

@@ -11,6 +11,8 @@ export interface Release extends Pick<StageRun, 'problem'> {
   key: string;
   since: string;
   isRollback: boolean;
+  /** Whether only its tasks run again. */
+  isRerun?: boolean;
   /** The run that owns the tasks. Absent until the steps have ended. */
   run?: StageFacts['runs'][number];
 }
@@ -54,6 +56,7 @@ export function currentReleases({ runs, lastSuccess }: StageFacts): Release[] {
           (isRerun ? run.verifyingSince : promotion?.startedAt) ??
           run.startedAt,
         isRollback: isRollbackPromotion(promotion),
+        isRerun,
         problem: run.problem,
         run,
       };

@@ -4,6 +4,7 @@ import {
   healthGracePeriod,
   healthTypes,
   isRunOf,
+  TASK_PHASES,
 } from '../execution/lifecycle';
 import { comparePending } from '../execution/steps/queueOrder';
 import { own } from '../lib/own';
@@ -45,7 +46,7 @@ export interface StageFacts {
   /** The types of the health conditions, including those not yet reported. */
   healthy: string[];
   health: Condition[];
-  /** The runs of the current freight, newest first. */
+  /** The runs of the current freight, newest first. A failed one lists what can be rerun. */
   runs: Array<StageRun & { rerunnable?: TaskPhase[] }>;
   tasks: StageTask[];
   promotion?: Promotion;
@@ -103,6 +104,7 @@ export type FactSource = VersionRecords &
 /** Collects the facts of a stage, for the board, the fleet and the pass. */
 export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const { name } = stage;
+  const { pipeline } = source;
   const inStage = <T extends { stage: string }>(items: readonly T[]) =>
     items.filter(item => item.stage === name);
   const current = inStage(source.current);
@@ -139,9 +141,11 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       )
       .map(run => ({
         ...run,
-        rerunnable: (['verification', 'promotionTasks'] as const).filter(
+        rerunnable: TASK_PHASES.filter(
           phase =>
-            canRerun({ snapshot: { ...source, tasks }, run, phase }).possible,
+            run.state === 'Failed' &&
+            canRerun({ snapshot: { pipeline, current, tasks }, run, phase })
+              .possible,
         ),
       })),
     tasks,

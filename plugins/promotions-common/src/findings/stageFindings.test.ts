@@ -1,6 +1,6 @@
 import { FINDING_KINDS, FindingKind, STAGE_STATUSES } from '../model';
 import { at, down, health, prod, run, UNHEALTHY } from './__testUtils__/facts';
-import { matrixFields, stageState } from './released';
+import { matrixFields, stageState } from './projections';
 import { stageFindings } from './stageFindings';
 
 const PULL_REQUEST = 'https://git.example.com/pull/7';
@@ -199,6 +199,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   rollbackDue: [
     autoRollback('Unknown', 'In 5m.'),
     'prod may be rolled back from 2.0.0: In 5m.',
+    'investigate v2',
   ],
   abortedPartway: [
     partway(aborted),
@@ -376,7 +377,7 @@ describe('the released state', () => {
   });
 
   it.each<[StageKind, object]>([
-    ['notReady', { state: 'unhealthy', situation: 'notReady' }],
+    ['notReady', { state: 'running', situation: 'notReady' }],
     ['healthUnknown', { state: 'running', situation: 'healthUnknown' }],
     ['waitingForMerge', { state: 'promoting', situation: 'waitingForMerge' }],
     ['stalled', { state: 'deploying', situation: 'stalled' }],
@@ -408,10 +409,34 @@ describe('health', () => {
     expect(findings(facts, 70)[0].needs).toBe('owners');
   });
 
-  it('ignores pods that start during a rollout, until its deadline', () => {
-    const facts = { ...run(deploying), ...down('notReady') };
-    expect(kinds(facts, 74)).toEqual(['deploying']);
-    expect(kinds(facts, 75)).toEqual(['notReady', 'deploying']);
+  it('ignores pods that start during a rollout, until it stalls', () => {
+    const starting = down('notReady');
+    expect(kinds({ ...run(deploying), ...starting }, 600)).toEqual([
+      'deploying',
+    ]);
+    expect(kinds({ ...CASES.stalled[0], ...starting }, 75)).toEqual([
+      'stalled',
+      '>notReady',
+      '>deploying',
+    ]);
+  });
+
+  it('times each target by itself', () => {
+    const [suspended] = health({ target: 'eu', reason: 'Suspended' }).health;
+    const later = { lastTransitionAt: at(600), healthyUntil: at(600) };
+    const [denied] = health({ ...later, message: 'Denied' }).health;
+    const facts = { health: [suspended, denied] };
+    expect(findings(facts, 604)).toMatchObject([{ needs: 'nobody' }]);
+    expect(findings(facts, 605)).toMatchObject([
+      { needs: 'owners', cause: { message: 'Denied', conditions: [{}, {}] } },
+    ]);
+  });
+
+  it('is not green if no workload confirms the version', () => {
+    const targets = [{ state: { imageMatch: 'unconfirmed' } }];
+    expect(findings({ targets })).toMatchObject([
+      { kind: 'verified', tone: 'neutral' },
+    ]);
   });
 
   it('does not let a rollout hide an outage that began before it', () => {

@@ -77,7 +77,7 @@ export function completeFinding(
   facts: StageFacts,
   all: Draft[] = [],
 ): KnownFinding {
-  const { requirement, ...fields } = finding;
+  const { requirement, dueAt: _dueAt, ...fields } = finding;
   const { kind, freight, cause } = fields;
   const { label, sentence: template } = FINDINGS[kind];
   const { name: stage, overrideContacts = [] } = facts;

@@ -79,6 +79,6 @@ export interface Incident {
   /** The release for whose whole duration the incident stays open. */
   release?: string;
   startedAt: string;
-  /** Only an outage is stored after its end, for the delivery metrics. */
+  /** Only a downtime is stored after its end, for the delivery metrics. */
   endedAt?: string;
 }

@@ -1,3 +1,5 @@
+import { Draft } from '../findings/Draft';
+import { detailsOf } from '../findings/explanations';
 import { nextIncidents } from '../findings/incidents';
 import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
@@ -50,11 +52,22 @@ export function planIncidents<S extends PipelineSnapshot>(
     incidents.push(...next.incidents);
     recheckAt.push(...next.recheckAt);
     for (const finding of next.notify) {
+      // Every stage that takes an origin directly has its findings.
+      const { origin } = finding.cause;
+      if (
+        origin &&
+        notifications.some(it => it.finding.cause.origin === origin)
+      ) {
+        continue;
+      }
       const rollback = suggestRollback({ snapshot, stage, now });
-      const [own, ...details] = findings
-        .filter(it => it === finding || it.detailOf === finding.kind)
-        .map(it => completeFinding(it, { ...facts, rollback }, findings));
-      notifications.push({ stage: stage.name, finding: own, details });
+      const complete = (draft: Draft) =>
+        completeFinding(draft, { ...facts, rollback }, findings);
+      notifications.push({
+        stage: stage.name,
+        finding: complete(finding),
+        details: detailsOf(finding, findings).map(complete),
+      });
     }
   }
   return { snapshot: { ...snapshot, incidents }, notifications, recheckAt };

@@ -77,13 +77,13 @@ export async function listOutageFacts(tx: Knex): Promise<OutageFact[]> {
 /**
  * Keeps one row for each system that is out, and deletes the others.
  *
- * @returns when each outage without a notification was first seen, by system
+ * @returns when each outage was first seen and last notified, by system
  */
 export async function syncOutages(
   tx: Knex,
   systems: string[],
   now: Date,
-): Promise<Map<string, number>> {
+): Promise<Map<string, { seenAt: number; notifiedAt?: number }>> {
   const rows = await tx('outages').select<
     Array<{ name: string; seen_at: Millis; notified_at: Millis | null }>
   >('*');
@@ -99,21 +99,26 @@ export async function syncOutages(
       .ignore();
   }
   return new Map(
-    rows
-      .filter(row => row.notified_at === null && systems.includes(row.name))
-      .map(row => [row.name, Number(row.seen_at)]),
+    rows.map(({ name, seen_at: seenAt, notified_at: notifiedAt }) => [
+      name,
+      {
+        seenAt: Number(seenAt),
+        ...(notifiedAt && { notifiedAt: Number(notifiedAt) }),
+      },
+    ]),
   );
 }
 
 /** Writes the alert to the outbox, unless another replica has done so. */
 export async function saveOutageAlert(
   tx: Knex,
-  { system, pipelineId }: OutageFact,
+  { system, pipelineId, since }: OutageFact,
   alert: Alert,
   now: Date,
 ): Promise<void> {
   const claimed = await tx('outages')
-    .where({ name: system, notified_at: null })
+    .where({ name: system })
+    .whereRaw('(notified_at is null or notified_at < ?)', [since])
     .update({ notified_at: now.getTime() });
   if (claimed > 0) {
     await writeOutbox(tx, [{ pipelineId, entries: [], alerts: [alert] }], now);

@@ -7,7 +7,13 @@ import { fromJson } from '../sql/rows';
 import { toCurrent } from '../stageRuns/stays';
 import { TABLES } from '../tables';
 import { freight } from '../tables/freight';
-import { IN_FLIGHT, promotions } from '../tables/promotions';
+import {
+  ATTEMPTED,
+  IN_FLIGHT,
+  INTERRUPTED,
+  promotions,
+  SUCCEEDED,
+} from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { PipelineRow } from '../tables/pipelines';
 import { readOriginNotes } from './originNotes';
@@ -19,13 +25,6 @@ export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
 const PROMOTION_COLUMNS = promotions.columns.filter(
   name => name !== 'decision',
 );
-
-/** The finished promotions of a stage that its findings depend on. */
-const LAST_PROMOTIONS = [
-  "started_at is not null or phase <> 'Aborted'",
-  'desired_state is not null',
-  "phase = 'Succeeded'",
-];
 
 /**
  * Uses a fixed number of queries for any number of pipelines.
@@ -42,7 +41,7 @@ export async function readSources(
     of('pipeline_stages as s').select(
       tx('promotions as p')
         .whereRaw('p.pipeline_id = s.pipeline_id and p.stage = s.stage')
-        .whereRaw(`p.finished_at is not null and (${which})`)
+        .whereRaw(`p.finished_at is not null and ${which}`)
         .orderByRaw('p.finished_at desc, p.id desc')
         .limit(1)
         .select('p.id')
@@ -81,7 +80,7 @@ export async function readSources(
         'id',
         tx.union([
           of('promotions').whereRaw(IN_FLIGHT).select('id'),
-          ...LAST_PROMOTIONS.map(lastToEnd),
+          ...[ATTEMPTED, INTERRUPTED, SUCCEEDED].map(lastToEnd),
         ]),
       )
       .select(PROMOTION_COLUMNS),

@@ -3,14 +3,18 @@ import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn, tableOfKeys, hasKeyIn } from '../sql/dialect';
 import { IS_SET } from '../promotions/promotions';
 import { Selection } from '../sql/batchedReads';
-import { IN_FLIGHT, promotions } from '../tables/promotions';
+import {
+  ATTEMPTED,
+  IN_FLIGHT,
+  INTERRUPTED,
+  promotions,
+  SUCCEEDED,
+} from '../tables/promotions';
 import { Row } from '../tables/Table';
 
 export const FINISHED = "phase not in ('Pending', 'Running')";
 const FINISHED_ROLLBACK = `${FINISHED} and rollback_of is not null`;
-const SUCCEEDED = "phase = 'Succeeded'";
 const HAS_END = 'finished_at is not null';
-const INTERRUPTED = 'desired_state is not null';
 
 /** A promotion that was requested earlier can end later. */
 const LAST_TO_END = 'finished_at desc, newest.id desc';
@@ -22,7 +26,7 @@ export function selectInFlight(tx: Knex, pipelineId: string): Selection<Row> {
 
 /**
  * Selects the finished promotions that decisions need. Per stage: the latest
- * overall, and the latest automatic rollback, interrupted promotion and
+ * overall, and the latest automatic rollback, interrupted promotion, attempt and
  * success. Per stage and freight (the given freight, or all): the latest, alone
  * and in each set.
  */
@@ -74,6 +78,7 @@ export function selectFinished(
         ofEachStage(HAS_END, LAST_TO_END),
         ofEachStage(FINISHED_ROLLBACK),
         ofEachStage(INTERRUPTED),
+        ofEachStage(`${HAS_END} and ${ATTEMPTED}`, LAST_TO_END),
         ofEachStage(`${HAS_END} and ${SUCCEEDED}`, LAST_TO_END),
         ...(freight?.length === 0 ? [] : ofEachFreight),
       ]),

@@ -5,6 +5,10 @@ import { Changed, Table } from './Table';
 
 /** A literal, so that the planner can use the partial index. */
 export const IN_FLIGHT = "phase in ('Pending', 'Running')";
+export const SUCCEEDED = "phase = 'Succeeded'";
+export const INTERRUPTED = 'desired_state is not null';
+/** Excludes a request that was withdrawn before it started. */
+export const ATTEMPTED = "(started_at is not null or phase <> 'Aborted')";
 
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',

@@ -6,11 +6,18 @@ import {
   sentence,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
-import { Draft, promoter, Subject, toOwners, users, versionOf } from './Draft';
+import {
+  MessageDraft,
+  promoter,
+  Subject,
+  toOwners,
+  users,
+  versionOf,
+} from './Subject';
 import { findingKindOf } from './kinds';
 
 /** Builds the notification of a finding, with its sentence and its first action. */
-export function findingDraft(subject: Subject): Draft {
+export function findingDraft(subject: Subject): MessageDraft {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
   const { finding, details } =
     dataOf(entry, 'finding') ?? ofEarlierVersion(entry, versionOf(subject));

@@ -48,7 +48,7 @@ describeEachDatabase('trouble in a stage', databases => {
             type: 'Healthy',
             source: 'probe:argocd',
             status: 'Unknown',
-            message: 'Progressing',
+            reason: 'Progressing',
             diagnosis: { health: 'notReady' },
             observedAt: now.toISOString(),
             lastTransitionAt: now.toISOString(),
@@ -145,7 +145,7 @@ describeEachDatabase('trouble in a stage', databases => {
     const startTime = new Date(Date.now() - DAY * 1000).toISOString();
     const setup = await setUp(1, { startTime });
     const { knex, crash, wait, report, health, deliver } = setup;
-    await health('Unknown');
+    await crash();
     await report('9.9.9');
     await downTo(knex, '20270105000010_findings.js');
     await knex('incidents').delete();

@@ -5,7 +5,7 @@ import {
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { NotificationKind, notificationKind } from './kinds';
-import { Subject } from './Draft';
+import { Subject } from './Subject';
 import { messageFor } from './messages';
 import { OutboxMessage } from '../../database/types/outboxMessages';
 
@@ -140,9 +140,11 @@ describe('the owners', () => {
       { needs: 'owners', summary: 'Automation is paused.' },
       { needs: 'nobody', summary: 'It is deploying.' },
     ];
-    expect(notify(found('changedOutside', {}, details))?.payload).toMatchObject({
-      description: 'Set path. Automation is paused. Do this.',
-    });
+    expect(notify(found('changedOutside', {}, details))?.payload).toMatchObject(
+      {
+        description: 'Set path. Automation is paused. Do this.',
+      },
+    );
   });
 
   it.each<[string, Partial<TimelineEntry>, NotificationKind, string]>([
@@ -161,19 +163,24 @@ describe('the owners', () => {
     ],
     ['stage.drifted', {}, 'drift', 'prod has drifted from v1.4.2.'],
     ['stage.unhealthy', {}, 'stage-unhealthy', 'prod is unhealthy.'],
-  ])('are notified of %s that 1.1 left in the outbox', (kind, more, topic, title) => {
-    const earlier = entry(kind, more);
-    expect(notify(earlier)).toMatchObject({
-      recipients: { entityRef: ['component:default/podinfo'] },
-      payload: {
-        title: `podinfo: ${title}`,
-        description: 'It went like this.',
-        link: '/catalog/default/component/podinfo/promotions?pipeline=pipe&stage=prod',
-        topic,
-      },
-    });
-    expect(notificationKind({ ...earlier, hasFindings: true })).toBeUndefined();
-  });
+  ])(
+    'are notified of %s that 1.1 left in the outbox',
+    (kind, more, topic, title) => {
+      const earlier = entry(kind, more);
+      expect(notify(earlier)).toMatchObject({
+        recipients: { entityRef: ['component:default/podinfo'] },
+        payload: {
+          title: `podinfo: ${title}`,
+          description: 'It went like this.',
+          link: '/catalog/default/component/podinfo/promotions?pipeline=pipe&stage=prod',
+          topic,
+        },
+      });
+      expect(
+        notificationKind({ ...earlier, hasFindings: true }),
+      ).toBeUndefined();
+    },
+  );
 });
 
 it('reports a success without a declared wait only if it took a minute', () => {
@@ -228,7 +235,7 @@ describe.each<Partial<Promotion>>([
       })?.payload;
     expect(payloadOf({ phase: 'Running' })).toMatchObject({
       title: 'podinfo: An automatic rollback of prod to v1.4.2 started.',
-      description:'It went like this.',
+      description: 'It went like this.',
       topic: 'rolled-back',
     });
     expect(

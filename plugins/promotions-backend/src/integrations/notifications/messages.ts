@@ -15,7 +15,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
-import { Draft, promoter, Subject, toOwners, users, versionOf } from './Draft';
+import {
+  MessageDraft,
+  promoter,
+  Subject,
+  toOwners,
+  users,
+  versionOf,
+} from './Subject';
 import { withoutTags } from './escape';
 import { findingDraft } from './findingMessages';
 import { findingKindOf, NotificationKind } from './kinds';
@@ -39,7 +46,7 @@ import {
 const LONG_PROMOTION_MS = 60_000;
 
 const EVENT_DRAFTS: Partial<
-  Record<NotificationKind, (subject: Subject) => Draft | undefined>
+  Record<NotificationKind, (subject: Subject) => MessageDraft | undefined>
 > = {
   'approval-wanted': subject =>
     subject.entry.kind === 'promotion.planChanged'
@@ -89,7 +96,7 @@ export function messageFor(
       };
 }
 
-function approvalRequested(subject: Subject): Draft | undefined {
+function approvalRequested(subject: Subject): MessageDraft | undefined {
   const { approval, entry, pipeline, members = [] } = subject;
   if (!approval || approval.requirements.length === 0) {
     return undefined;
@@ -122,7 +129,7 @@ function approvalRequested(subject: Subject): Draft | undefined {
 }
 
 /** Also goes to the approvers, if the promotion needs them as well. */
-function overrideRequested(subject: Subject): Draft | undefined {
+function overrideRequested(subject: Subject): MessageDraft | undefined {
   const { approval, entry, pipeline } = subject;
   if (!approval?.override || !approval.promotion) {
     return undefined;
@@ -153,7 +160,7 @@ function overrideRequested(subject: Subject): Draft | undefined {
 }
 
 /** The findings of the rollback follow, such as a pull request to merge. */
-function autoRollbackRequested(subject: Subject): Draft {
+function autoRollbackRequested(subject: Subject): MessageDraft {
   const { entry, promotion } = subject;
   return {
     ...toOwners(subject),
@@ -164,7 +171,7 @@ function autoRollbackRequested(subject: Subject): Draft {
 }
 
 /** Notifies the requester, or the owners if that is not a user. */
-function planChanged(subject: Subject): Draft | undefined {
+function planChanged(subject: Subject): MessageDraft | undefined {
   const { promotion, pipeline } = subject;
   const [requester = pipeline.entityRef] = promoter(promotion);
   return promotion?.phase === 'Pending'
@@ -179,7 +186,7 @@ function planChanged(subject: Subject): Draft | undefined {
 }
 
 /** Builds a notification that a step of the pipeline requested. */
-function stepMessage(subject: Subject): Draft {
+function stepMessage(subject: Subject): MessageDraft {
   const { entry, pipeline } = subject;
   const { to, key, severity, set } = dataOf(entry, 'step.notified') ?? {};
   const version = set ?? versionOf(subject);
@@ -197,7 +204,7 @@ function stepMessage(subject: Subject): Draft {
 }
 
 /** Skips a document that is valid again, such as after a short outage. */
-function documentBroken(subject: Subject): Draft | undefined {
+function documentBroken(subject: Subject): MessageDraft | undefined {
   const { document, pipeline } = subject;
   return document?.state === 'Broken' && !isTransientFailure(document.errors)
     ? {
@@ -223,7 +230,7 @@ function requested({ requestedBy, reason }: Promotion): string {
  * Notifies the requester, or the owners if an automatic promotion was aborted.
  * Success is reported only after the stage run has also succeeded.
  */
-function promotionEnded(subject: Subject): Draft | undefined {
+function promotionEnded(subject: Subject): MessageDraft | undefined {
   const { promotion, entry, run } = subject;
   // If it may have changed the stage, it is a finding.
   if (

@@ -165,6 +165,17 @@ describeEachDatabase('OutageMonitor', databases => {
     expect([await after(1, down), await after(300, down)]).toEqual([1, 2]);
   });
 
+  it('notifies of a later outage although one origin has never recovered', async () => {
+    const { poll, probe, after } = await setUp(databases);
+    const host = 'Git host example.com';
+    await after(0, () => poll(host));
+    expect(await after(300, () => poll(host))).toBe(1);
+    expect(await after(2 * 86_400, () => poll(host))).toBe(1);
+    await after(0, () => probe(host));
+    expect(await after(300, () => probe(host))).toBe(2);
+    expect(await after(300, () => probe(host))).toBe(2);
+  });
+
   it('notifies each owning group once if there are no contacts', async () => {
     const { after, probe, alerts } = await setUp(databases, {
       pipelines: 3,

@@ -7,6 +7,9 @@ import { Audience } from '../notifications/Audience';
 import { placeOf } from '../notifications/placeOf';
 import { OUTAGE_KIND, outageNotification } from './outageNotification';
 
+/** One pipeline can fail for ever, which must not hide later outages of its host. */
+const NEW_OUTAGE_AFTER_MS = 24 * 60 * 60_000;
+
 /** Turns the stored facts about a shared system into one notification per outage. */
 export class OutageMonitor {
   /** Time before the start does not count, because nothing may have polled. */
@@ -24,14 +27,16 @@ export class OutageMonitor {
     const now = this.access.now();
     const outages = groupBy(await store.listOutageFacts(), it => it.system);
     const systems = outages.map(([{ system }]) => system);
-    const unnotified = await store.syncOutages(systems, now);
+    const stored = await store.syncOutages(systems, now);
     for (const facts of outages) {
-      const seenAt = unnotified.get(facts[0].system) ?? Infinity;
+      const { seenAt = Infinity, notifiedAt = -Infinity } =
+        stored.get(facts[0].system) ?? {};
       // A fact from before the end of the grace period may only be outdated.
       const cause = facts.find(
         ({ since, confirmedAt = now.getTime() }) =>
+          since > notifiedAt + NEW_OUTAGE_AFTER_MS &&
           confirmedAt - Math.max(since, seenAt, this.#startedAt) >=
-          MIN_ALERT_DELAY_MS,
+            MIN_ALERT_DELAY_MS,
       );
       if (cause) {
         await this.#notify([cause, ...facts.filter(it => it !== cause)], now);

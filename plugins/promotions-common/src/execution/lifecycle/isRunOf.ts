@@ -1,8 +1,8 @@
 import { CurrentFreight, StageRun } from '../../model';
 
 /**
- * Returns whether a run belongs to this stay. Promoting the same freight again
- * starts a new run.
+ * Returns whether a run belongs to this stay. Freight that returns to a stage
+ * gets a new run.
  *
  * @public
  */

@@ -6,7 +6,7 @@ import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { openReleases, Release, rollout } from '../releases';
+import { openReleases, Release, rollout, stallOf } from '../releases';
 import { StageFacts } from '../stageFacts';
 
 /** Long enough for a node drain or a scale-up. */
@@ -20,16 +20,14 @@ const LATE_REPORT = {
   message: 'The last report is about a version that no longer runs',
 };
 
-/** The conditions that have the same health, the longest-lasting first. */
+/** A health condition that is not healthy. */
 interface Loss {
-  health: Exclude<TargetHealth, 'healthy'>;
-  conditions: Condition[];
+  condition: Condition;
+  health: TargetHealth;
   since: string;
   /** The release during which it began, if that is still in progress. */
   release?: Release;
   isRollingOut: boolean;
-  /** When it needs a person. Absent if time alone does not lead to that. */
-  dueAt?: number;
 }
 
 /** Reports what is not healthy, whichever version runs and whoever put it there. */
@@ -37,52 +35,46 @@ export const checkHealth: Check = (facts, now) => {
   const blamed = openReleases(facts).find(
     ({ problem }) => problem?.kind === 'unhealthy',
   );
-  const losses = lossesOf(facts, now);
-  const failing = losses.find(({ health }) => health === 'unhealthy');
+  const all = (facts.current.length > 0 ? facts.health : [])
+    .map(condition => conditionAt(condition, now))
+    .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it))
+    .filter(condition => targetHealth(condition) !== 'healthy')
+    .flatMap(it => findingOf(facts, lossOf(facts, it), blamed, now) ?? []);
+  // The problem outlasts its condition's `False`, because `Unknown` is no recovery.
+  const isBlamed = all.some(it => it.kind === (blamed && kindDuring(blamed)));
   return [
-    ...(blamed ? [unhealthyRelease(blamed, failing)] : []),
-    ...losses
-      .filter(loss => !blamed || loss !== failing)
-      .flatMap(loss => findingOf(facts, loss, now) ?? []),
+    ...(blamed && !isBlamed ? [unhealthyRelease(blamed)] : []),
+    ...merged(all),
     ...unreported(facts),
   ];
 };
 
-/** Returns the times at which the result of `checkHealth` changes by itself. */
-export function healthDueTimes(facts: StageFacts, now: number): number[] {
-  return lossesOf(facts, now).flatMap(({ dueAt }) => dueAt ?? []);
+/** Joins the findings of one kind. The first to need a person describes them. */
+function merged(findings: Draft[]): Draft[] {
+  const dueAt = (it: Draft) => it.dueAt ?? Number.MAX_SAFE_INTEGER;
+  const keyOf = ({ kind, cause }: Draft) => `${kind} ${cause.system}`;
+  const all = [...findings].sort((a, b) => dueAt(a) - dueAt(b));
+  return [...new Set(all.map(keyOf))].map(key => {
+    const alike = all.filter(it => keyOf(it) === key);
+    const conditions = alike.flatMap(({ cause }) => cause.conditions ?? []);
+    const commits = alike.find(({ cause }) => cause.commits)?.cause.commits;
+    return { ...alike[0], cause: { ...alike[0].cause, conditions, commits } };
+  });
 }
 
-function lossesOf(facts: StageFacts, now: number): Loss[] {
-  const all = facts.health
-    .map(condition => conditionAt(condition, now))
-    .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it))
-    .filter(it => facts.current.length > 0 && targetHealth(it) !== 'healthy')
-    .sort((a, b) => compareInstants(startOf(a), startOf(b)));
-  // An outage has its own audience, so it must not hide another cause.
-  const classOf = (it: Condition) =>
-    `${targetHealth(it)} ${it.diagnosis?.outage}`;
-  return [...new Set(all.map(classOf))].map(name => {
-    const conditions = all.filter(it => classOf(it) === name);
-    const since = startOf(conditions[0]);
-    const rolling = rollout(facts);
-    const release = [
-      ...(rolling ? [rolling] : []),
-      ...openReleases(facts).filter(({ run }) => run),
-    ].find(it => compareInstants(since, it.since) > 0);
-    const loss = {
-      health: targetHealth(conditions[0]) as Loss['health'],
-      conditions,
-      since,
-      release,
-      isRollingOut: rolling !== undefined && release?.key === rolling.key,
-    };
-    const delay = delayOf(facts, loss);
-    return {
-      ...loss,
-      dueAt: delay === undefined ? undefined : toMillis(since) + delay,
-    };
-  });
+function lossOf(facts: StageFacts, condition: Condition): Loss {
+  const { lastTransitionAt, healthyUntil = '', downSince } = condition;
+  const health = targetHealth(condition);
+  const since =
+    health === 'unknown'
+      ? [lastTransitionAt, healthyUntil].sort()[1]
+      : downSince ?? lastTransitionAt;
+  const rolling = rollout(facts);
+  const release = [rolling, ...openReleases(facts).filter(it => it.run)].find(
+    it => it && compareInstants(since, it.since) > 0,
+  );
+  const isRollingOut = rolling !== undefined && release?.key === rolling.key;
+  return { condition, health, since, release, isRollingOut };
 }
 
 /** Whether it was reported about a version that had already left the stage. */
@@ -97,32 +89,23 @@ function isLate(facts: StageFacts, { freight, observedAt }: Condition) {
   );
 }
 
-function startOf(condition: Condition): string {
-  const { downSince, lastTransitionAt } = condition;
-  return targetHealth(condition) === 'unknown'
-    ? lastTransitionAt
-    : downSince ?? lastTransitionAt;
-}
-
-/** How long a loss of health must last before it needs a person. */
+/** How long a loss of health must last before it needs a person, if it ever does. */
 function delayOf(facts: StageFacts, loss: Loss): number | undefined {
-  const { health, conditions, release, isRollingOut } = loss;
-  if (health === 'unhealthy') {
-    // During a release, the pass measures the grace period and sets `problem`.
-    return release ? undefined : 0;
+  const { condition, health, release, isRollingOut } = loss;
+  if (condition.status === 'False' && release) {
+    // The pass measures the grace period, and sets the release's `problem`.
+    return undefined;
+  }
+  if (health === 'unhealthy' && !release) {
+    return 0;
   }
   if (
-    !conditions.some(({ healthyUntil }) => healthyUntil) ||
-    (health === 'unknown' && (isRollingOut || conditions.every(isExpected)))
+    !condition.healthyUntil ||
+    (health === 'unknown' && (isRollingOut || isExpected(condition)))
   ) {
     return undefined;
   }
-  // Pods are not ready in every rollout.
-  const isUsual =
-    health === 'notReady' &&
-    isRollingOut &&
-    !release?.subject.freight.some(id => facts.awaitingApproval.includes(id));
-  return isUsual
+  return health === 'notReady' && isRollingOut
     ? facts.progressDeadline
     : Math.max(MIN_ALERT_DELAY_MS, facts.gracePeriod ?? 0);
 }
@@ -137,68 +120,84 @@ function isExpected({ reason = '', source, diagnosis }: Condition): boolean {
   );
 }
 
+/** Every rollout has pods that are not ready. It stalls if that lasts. */
+function isPartOfRollout(facts: StageFacts, loss: Loss): boolean {
+  const { condition, health, release, isRollingOut } = loss;
+  if (!isRollingOut || health === 'unhealthy') {
+    return false;
+  }
+  // A release that waits for a person or a time never stalls.
+  const isMoving =
+    !stallOf(release?.problem) && facts.waitingSteps.length === 0;
+  return (
+    !condition.healthyUntil ||
+    (health === 'notReady'
+      ? isMoving
+      : condition.reason !== 'ProbeFailed' && health === 'unknown')
+  );
+}
+
 function findingOf(
   facts: StageFacts,
   loss: Loss,
+  blamed: Release | undefined,
   now: number,
 ): Draft | undefined {
-  const { health, conditions, since, release, isRollingOut, dueAt } = loss;
+  const { condition, health, since, release, isRollingOut } = loss;
+  const cause = causeOf(facts, condition);
+  if (blamed && health === 'unhealthy') {
+    return { ...unhealthyRelease(blamed), since, cause };
+  }
+  if (health === 'healthy' || isPartOfRollout(facts, loss)) {
+    return undefined;
+  }
+  const delay = delayOf(facts, loss);
+  const dueAt = delay === undefined ? undefined : toMillis(since) + delay;
   const isDue = dueAt !== undefined && dueAt <= now;
-  const wasHealthy = conditions.some(({ healthyUntil }) => healthyUntil);
-  const about = {
+  const kind = {
+    unhealthy: isRollingOut && !isDue ? 'notHealthyYet' : 'unhealthy',
+    unknown: 'healthUnknown',
+    notReady: 'notReady',
+    noResponse: 'noResponse',
+  } as const;
+  return draft(kind[health], {
     freight: currentIds(facts),
     ...release?.subject,
     since,
-    cause: causeOf(conditions, facts),
-    needs: isDue ? ('owners' as const) : ('nobody' as const),
-  };
-  if (health === 'unhealthy') {
-    return draft(isRollingOut ? 'notHealthyYet' : 'unhealthy', about);
-  }
-  const isPartOfRollout =
-    health === 'unknown'
-      ? conditions.every(({ reason }) => reason !== 'ProbeFailed')
-      : health === 'notReady';
-  if (isRollingOut && !isDue && (isPartOfRollout || !wasHealthy)) {
-    return undefined;
-  }
-  const kind = health === 'unknown' ? 'healthUnknown' : health;
-  const { message = '' } = about.cause;
-  return draft(kind, {
-    ...about,
-    tone: isDue && health !== 'unknown' ? 'danger' : 'warning',
-    ...(!wasHealthy &&
-      message && {
-        cause: {
-          ...about.cause,
-          message: `${sentence(message)} It has never been healthy.`,
-        },
-      }),
+    cause,
+    dueAt,
+    needs: isDue ? 'owners' : 'nobody',
+    ...(health !== 'unhealthy' && !isDue && { tone: 'warning' }),
   });
 }
 
-/** The problem outlasts its condition's `False`, because `Unknown` is no recovery. */
-function unhealthyRelease({ subject, problem, run }: Release, loss?: Loss) {
-  return draft(run ? 'unhealthy' : 'unhealthyRollout', {
-    ...subject,
-    since: loss?.since ?? problem?.since,
-    cause: { ...(loss && causeOf(loss.conditions)), message: problem?.message },
-    needs: 'owners',
-  });
+function kindDuring({ run }: Release) {
+  return run ? 'unhealthy' : 'unhealthyRollout';
 }
 
-function causeOf(conditions: Condition[], facts?: StageFacts): Draft['cause'] {
-  const [{ type, status, target, message, reason, diagnosis }] = conditions;
+function unhealthyRelease(release: Release): Draft {
+  const { since, message } = release.problem ?? {};
+  const fields = { ...release.subject, since, cause: { message } };
+  return draft(kindDuring(release), { ...fields, needs: 'owners' });
+}
+
+function causeOf(
+  { targets }: StageFacts,
+  condition: Condition,
+): Draft['cause'] {
+  const { type, status, target, message, reason, diagnosis } = condition;
+  const { outage: system, commits } = diagnosis ?? {};
   const text = message ?? reason ?? `${type} is ${status}`;
-  const isNamed = target !== undefined && (facts?.targets.length ?? 0) > 1;
+  const named = target && targets.length > 1 ? `${target}: ${text}` : text;
+  const isNew = status !== 'False' && !condition.healthyUntil;
   return {
     // The finding of the outage has its message.
-    ...(!diagnosis?.outage && {
-      message: isNamed ? `${target}: ${text}` : text,
+    ...(!system && {
+      message: isNew ? `${sentence(named)} It has never been healthy.` : named,
     }),
-    conditions: conditions.map(it => ({ type: it.type, target: it.target })),
-    commits: conditions.find(it => it.diagnosis?.commits)?.diagnosis?.commits,
-    system: diagnosis?.outage,
+    conditions: [{ type, target }],
+    commits,
+    system,
   };
 }
 

@@ -64,6 +64,8 @@ export function atRest(facts: StageFacts): Draft {
   return draft(run?.verification === 'Succeeded' ? 'verified' : 'running', {
     freight: currentIds(facts),
     since: run?.finishedAt,
+    // Its health says nothing about a workload.
+    ...(isUnconfirmed && { tone: 'neutral' }),
     cause: { message: notes.filter(Boolean).join('; ') || undefined },
   });
 }

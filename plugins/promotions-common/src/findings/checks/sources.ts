@@ -20,7 +20,7 @@ export const checkOutages: Check = (facts, now) => {
       draft('outage', {
         since,
         cause: { system, message, origin },
-        needs: isDue(since, now) ? 'administrators' : 'nobody',
+        ...afterDelay('administrators', since, now),
       }),
     );
 };
@@ -33,19 +33,18 @@ export const checkOrigins: Check = (facts, now) =>
       draft(failed ? 'originFailing' : 'originWaiting', {
         since,
         cause: system ? { origin, system } : { origin, message },
-        needs: failed && !system && isDue(since, now) ? 'owners' : 'nobody',
+        ...(failed && !system && afterDelay('owners', since, now)),
       }),
     );
 
-/** Returns the times at which the results of these checks change by themselves. */
-export function sourceDueTimes(facts: StageFacts, now: number): number[] {
-  return [...checkOutages(facts, now), ...checkOrigins(facts, now)].flatMap(
-    ({ since }) => (since ? toMillis(since) + MIN_ALERT_DELAY_MS : []),
-  );
-}
-
-function isDue(since: string | undefined, now: number): boolean {
-  return since === undefined || toMillis(since) + MIN_ALERT_DELAY_MS <= now;
+/** A failure that ends in time needs nobody. */
+function afterDelay(
+  needs: Draft['needs'],
+  since: string | undefined,
+  now: number,
+) {
+  const dueAt = since === undefined ? 0 : toMillis(since) + MIN_ALERT_DELAY_MS;
+  return dueAt <= now ? { dueAt, needs } : { dueAt };
 }
 
 function directNotes({ originNotes, requests }: StageFacts) {

@@ -1,4 +1,8 @@
-import { presentPhase, targetStatesOf } from '../../execution/lifecycle';
+import {
+  presentPhase,
+  promotionOfRun,
+  targetStatesOf,
+} from '../../execution/lifecycle';
 import { runningOn } from '../../execution/lifecycle/targetReports';
 import {
   PipelineSnapshot,
@@ -56,7 +60,7 @@ export function openReleases(
       return [];
     }
     const lead = leadingRun(snapshot, runs[0]);
-    const promotion = promotions.find(({ id }) => id === lead.promotionId);
+    const promotion = promotions.find(({ id }) => id === promotionOfRun(lead));
     return {
       stage,
       freight: runs.map(({ freight }) => freight),

@@ -4,7 +4,7 @@ import {
   CauseKind,
   ExplanationStatus,
   released,
-} from '../../findings/released';
+} from '../../findings/projections';
 import { withCause } from '../../lib/sentences';
 import {
   ACTIONS,
@@ -181,7 +181,9 @@ function explainVersion(subject: Subject): Outcome {
   }
   if (hasEntered) {
     const verb = stage.controlFlow ? 'has passed' : 'is released in';
-    const note = findingsOf(stage, board).find(it => it.tone === 'success');
+    const note = findingsOf(stage, board).find(
+      ({ kind }) => kind === 'verified' || kind === 'running',
+    );
     const text = `${version} ${verb} ${stage.name}`;
     const summary = withCause(text, note?.cause.message);
     return { status: 'Released', summary, causes: [] };

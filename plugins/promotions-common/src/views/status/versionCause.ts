@@ -5,7 +5,7 @@ import {
   ExplanationStatus,
   released,
   RootCauseKind,
-} from '../../findings/released';
+} from '../../findings/projections';
 import { completeFinding } from '../../findings/stageFindings';
 import { FindingKind, KnownFinding } from '../../model';
 import { isOpen } from '../../pass/gates';

@@ -65,7 +65,7 @@ interface Released {
   notification?: NotificationKind;
 }
 
-const DOWN: Released = {
+const UNHEALTHY: Released = {
   state: 'unhealthy',
   status: 'Unhealthy',
   cause: 'unhealthy',
@@ -89,10 +89,10 @@ const STALLED: Released = { ...BUSY, notification: 'stage-stalled' };
 const MERGE: Released = { ...BUSY, notification: 'approval-wanted' };
 
 const RELEASED: Record<FindingKind, Released> = {
-  unhealthy: DOWN,
-  unhealthyRollout: { ...DOWN, ...BUSY },
-  noResponse: DOWN,
-  notReady: DOWN,
+  unhealthy: UNHEALTHY,
+  unhealthyRollout: { ...UNHEALTHY, ...BUSY },
+  noResponse: UNHEALTHY,
+  notReady: UNHEALTHY,
   rollbackFailed: PROMOTION_FAILED,
   failedPartway: PROMOTION_FAILED,
   notDeployed: PROMOTION_FAILED,
@@ -156,9 +156,9 @@ export function released({ kind, runId, needs }: Projectable): Released {
   if (kind === 'rolledBack' && needs !== 'nobody') {
     return { ...row, state: 'rolledBack' };
   }
-  // A node drain must not fail a CI job that waits for the version.
+  // A node drain must not fail a script that checks the stage.
   return (kind === 'notReady' || kind === 'noResponse') && needs === 'nobody'
-    ? { ...row, status: undefined, cause: 'waiting' }
+    ? { cause: 'waiting', notification: row.notification }
     : row;
 }
 
@@ -193,7 +193,7 @@ export function stageState(
       return [state, finding.cause.message];
     }
   }
-  // Only its health is unknown.
+  // Only its health is in doubt.
   return ['running', findings[0]?.cause.message];
 }
 
@@ -203,21 +203,13 @@ export function matrixFields(
 ) {
   const [state] = stageState(findings);
   const { kind } = findings[0];
-  const has = (...kinds: FindingKind[]) =>
-    findings.some(it => kinds.includes(it.kind as FindingKind)) || undefined;
+  const isDown = findings.some(
+    it => released(it).cause === 'unhealthy' || it.kind === 'unhealthyRollout',
+  );
   return {
     state,
     situation: kind === state ? undefined : kind,
-    unhealthy:
-      state === 'unhealthy'
-        ? undefined
-        : has(
-            'unhealthy',
-            'unhealthyRollout',
-            'noResponse',
-            'notReady',
-            'notHealthyYet',
-          ),
-    rolledBack: has('rolledBack'),
+    unhealthy: (isDown && state !== 'unhealthy') || undefined,
+    rolledBack: findings.some(it => it.kind === 'rolledBack') || undefined,
   };
 }

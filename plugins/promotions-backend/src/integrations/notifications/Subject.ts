@@ -32,7 +32,7 @@ export interface Subject {
 }
 
 /** A notification before it is formatted. */
-export interface Draft {
+export interface MessageDraft {
   to: string[];
   except?: string[];
   title: string;

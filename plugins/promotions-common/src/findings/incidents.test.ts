@@ -1,0 +1,83 @@
+import { Incident } from '../model';
+import { at, down, health, prod, run, UNHEALTHY } from './__testUtils__/facts';
+import { nextIncidents } from './incidents';
+import { draftFindings } from './stageFindings';
+
+/** Evaluates each state ten hours after the one before, and lists what it notifies. */
+function notified(...states: object[]): string[] {
+  let incidents: Incident[] = [];
+  return states.map((changes, n) => {
+    const facts = prod(changes);
+    const now = new Date(at(600 * (n + 1)));
+    const findings = draftFindings(facts, now);
+    const next = nextIncidents({
+      facts,
+      findings,
+      incidents,
+      isFinal: true,
+      now,
+    });
+    incidents = next.incidents;
+    return next.notify.map(({ kind }) => kind).join();
+  });
+}
+
+describe('a finding is notified once per occurrence', () => {
+  it('and again for a second failure of the same run', () => {
+    const failed = run({ state: 'Failed', deploy: 'Failed' });
+    expect(
+      notified(
+        failed,
+        failed,
+        run({ state: 'Failed', verification: 'Failed' }),
+      ),
+    ).toEqual(['deployFailed', '', 'verificationFailed']);
+  });
+
+  it('and again for another commit by hand', () => {
+    const changedIn = (commit: string) => ({
+      desired: [{ freight: ['v1'], change: { commit, replaced: ['v2'] } }],
+    });
+    expect(notified(changedIn('a'), changedIn('a'), changedIn('b'))).toEqual([
+      'changedOutside',
+      '',
+      'changedOutside',
+    ]);
+  });
+
+  it('however the status of a target that is down changes', () => {
+    const unknown = health({ reason: 'Suspended', downSince: at(60) });
+    expect(
+      notified(
+        health(UNHEALTHY),
+        down('noResponse'),
+        unknown,
+        health(UNHEALTHY),
+      ),
+    ).toEqual(['unhealthy', '', '', '']);
+  });
+
+  it('and again if another target fails while the first is unknown', () => {
+    const [eu] = health({ reason: 'Suspended', downSince: at(60) }).health;
+    const [us] = health({ ...UNHEALTHY, downSince: at(900) }).health;
+    expect(notified(health(UNHEALTHY), { health: [eu, us] })).toEqual([
+      'unhealthy',
+      'unhealthy',
+    ]);
+  });
+
+  it('also if its verification is rerun', () => {
+    const rerun = run({
+      state: 'Progressing',
+      verification: 'Progressing',
+      round: 2,
+      verifyingSince: at(700),
+      problem: { kind: 'unhealthy', since: at(701), message: 'HTTP 503' },
+    });
+    const unhealthy = health(UNHEALTHY);
+    expect(notified(unhealthy, { ...unhealthy, ...rerun })).toEqual([
+      'unhealthy',
+      '',
+    ]);
+  });
+});
