@@ -86,7 +86,11 @@ export const ROLLBACKS: Case[] = [
       await shop.deploy('1.0.0');
     },
     sends: [
-      rolledBack(['omar'], 'prod was rolled back to 1.0.0.', 'Login fails.'),
+      rolledBack(
+        ['omar'],
+        'prod was rolled back to 1.0.0.',
+        'olga replaced 2.0.0 (Login fails)',
+      ),
       {
         ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),
         kind: 'promotion-ended',

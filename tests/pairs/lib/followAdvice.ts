@@ -109,6 +109,7 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     await world.write(backend => backend.reportPoll());
   },
   // Waiting ends what is only slow. Anything else becomes a stall.
+  watch: world => world.wait(6),
   wait: inOrder(unblock, world => world.wait(17)),
   waitForRollback: inOrder(unblock, world => world.wait(17)),
   waitForPromotion: inOrder(unblock, world => world.wait(17)),

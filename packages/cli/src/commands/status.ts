@@ -120,7 +120,7 @@ function isAtRest({ tone }: Finding): boolean {
 function otherFindings(stages: StageSummary[]): string[] {
   const lines = stages.flatMap(({ name, findings, explanation }) => {
     const [first, ...others] = findings;
-    const { status, causes } = explanation;
+    const { status, version, causes } = explanation;
     const isInTable = isAtRest(first) && status !== 'Released';
     const shown = isInTable ? causes.at(0) : undefined;
     return [
@@ -130,7 +130,7 @@ function otherFindings(stages: StageSummary[]): string[] {
         .map(findingText),
       ...causes
         .filter(cause => cause.requirement && cause !== shown)
-        .map(({ summary, action }) => `${summary} ${action}`),
+        .map(({ summary, action }) => `${version}: ${summary} ${action}`),
     ].map(text => `  ${name}: ${text}`);
   });
   return lines.length > 0 ? ['', 'Also:', ...lines] : [];

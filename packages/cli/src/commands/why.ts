@@ -62,14 +62,14 @@ function format({
     );
   const [first] = findings;
   const main = findingOf(causes.at(0));
-  const isInSummary = first === main && action === adviceOf(first);
-  const lead = needsAttention(first) && !isInSummary ? first : undefined;
+  const lead = needsAttention(first) && first !== main ? first : undefined;
+  const advice = lead && adviceOf(lead);
   const others = [
     ...causes.slice(1).filter(cause => !findingOf(cause)),
     ...findings.filter(it => it !== main && it !== lead && isNoteworthy(it)),
   ];
   return [
-    ...(lead ? [findingText(lead)] : []),
+    ...(lead ? [advice === action ? lead.summary : findingText(lead)] : []),
     summary,
     ...others.map(it => `  Also: ${it.summary}`),
     ...(action ? [`  Next: ${action}`] : []),

@@ -38,16 +38,15 @@ export const reportFields = {
     ),
 };
 
-/** An Ingress without an address, or a suspended CronJob, stays in these states. */
-const ADVICE: Partial<Record<string, string>> = {
-  Progressing:
-    'If a resource never finishes, define a health check for its kind in argocd-cm.',
+/** An application team reads these during an incident, so they give no instructions. */
+const MEANINGS: Partial<Record<string, string>> = {
+  Progressing: 'Pods or other resources are not ready.',
   Suspended:
-    'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
+    'A resource is suspended, which counts as not healthy unless its kind has a health check in argocd-cm.',
 };
 
 const PERSIST_HEALTH =
-  "To see which resource, set `controller.resource.health.persist: 'true'` in argocd-cmd-params-cm and restart the application controller.";
+  'Argo CD names the resources only with `controller.resource.health.persist`.';
 
 export type ReportConfig = ObjectLocation &
   z.output<z.ZodObject<typeof reportFields>>;
@@ -93,7 +92,7 @@ function reportOf(
   const isUnnamed =
     !state.unhealthy?.length &&
     ['Degraded', 'Progressing', 'Suspended'].includes(health);
-  const hint = [ADVICE[health], isUnnamed && PERSIST_HEALTH].filter(Boolean);
+  const hint = [MEANINGS[health], isUnnamed && PERSIST_HEALTH].filter(Boolean);
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
       ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }

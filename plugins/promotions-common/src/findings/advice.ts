@@ -31,8 +31,8 @@ type Adviser = (finding: Draft, facts: StageFacts) => Candidates;
 const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   unhealthy: afterHealthLoss,
   unhealthyRollout: ['abort'],
-  noResponse: afterHealthLoss,
-  notReady: afterHealthLoss,
+  noResponse: whileDown,
+  notReady: whileDown,
   rollbackFailed: ['rollBack', 'retry'],
   failedPartway: afterPartialPromotion,
   notDeployed: ['retry', 'rollBack'],
@@ -56,7 +56,10 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   rollbackDue: ['investigate'],
   abortedPartway: ['rollBack', 'retry'],
   changeIneffective: ['rollBack', 'restore'],
-  changedOutside: ['keep', 'restore'],
+  changedOutside: ({ since = '' }, { health }) =>
+    health.some(({ downSince = '' }) => downSince > since)
+      ? ['restore', 'keep']
+      : ['keep', 'restore'],
   drifted: afterDrift,
   outage: ['fixOutage'],
   healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
@@ -77,12 +80,11 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   aborted: [],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
-  rollbackRequested: ({ needs }, { rollback }) => [
+  // A user who may override does so by rolling back.
+  rollbackRequested: ({ needs }, { rollback }) =>
     rollback && needsOverride(rollback)
-      ? 'override'
-      : needs === 'approvers' && 'approve',
-    'waitForRollback',
-  ],
+      ? ['override', 'rollBack']
+      : [needs === 'approvers' ? 'approve' : 'waitForRollback'],
   needsApproval: ['approve'],
   queued: ['waitForPromotion'],
   setup: ['fixSetup'],
@@ -167,7 +169,7 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       : isOnItsWay(it, problem, facts),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
-    promotionId: requestedRollback(facts)?.id,
+    promotionId: facts.queue.find(isRollbackPromotion)?.id,
   };
   return all.find(
     it =>
@@ -193,18 +195,16 @@ function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   );
 }
 
-/** A request that needs an override is not on its way for a user who can grant it. */
-function requestedRollback({ queue, rollback }: StageFacts) {
-  return rollback && needsOverride(rollback)
-    ? undefined
-    : queue.find(isRollbackPromotion);
-}
-
 function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
   const [request] = queue;
   return request
     ? { kind: 'waitForPromotion', freight: request.freight }
     : { kind: 'investigate', freight };
+}
+
+function whileDown(finding: Draft, facts: StageFacts): Candidates {
+  const mayPass = finding.needs === 'nobody' && finding.dueAt !== undefined;
+  return [mayPass && 'watch', ...afterHealthLoss(finding, facts)];
 }
 
 /** A rollback is the first action only if the promoted version is the suspect. */

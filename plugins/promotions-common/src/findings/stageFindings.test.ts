@@ -60,6 +60,7 @@ const rolledBackTo2 = {
   freight: ['v2'],
   phase: 'Succeeded',
   rollbackOf: 'v3',
+  requestedBy: 'policy:safe',
   reason: 'HTTP 503.',
   startedAt: at(9),
 };
@@ -92,12 +93,14 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   noResponse: [
     down('noResponse', { message: 'Connection refused' }),
     'prod is not responding: Connection refused.',
+    'watch v2',
     'rollBack v1',
     'investigate v2',
   ],
   notReady: [
     down('notReady'),
     'prod is not ready: 0 of 3 pods.',
+    'watch v2',
     'rollBack v1',
     'investigate v2',
   ],
@@ -304,7 +307,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   rollbackRequested: [
     { queue: [{ ...rollback, startedAt: undefined }] },
-    'The rollback of prod to 1.0.0 is waiting.',
+    'A rollback of prod to 1.0.0 is requested.',
     'waitForRollback v1',
   ],
   needsApproval: [
@@ -538,7 +541,7 @@ describe('advice follows the cause', () => {
   it("names a person's commit, and does not offer a rollback", () => {
     const [{ actions }] = findings(because({ commits: ['4e1c0aa7d00d'] }));
     expect(actions.map(({ text }) => text)).toEqual([
-      'Revert commit 4e1c0aa7, which no promotion made.',
+      'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically.',
     ]);
   });
 
@@ -567,6 +570,26 @@ describe('advice follows the cause', () => {
       kind: 'unhealthy',
       actions: [{ text: `Review and merge ${PULL_REQUEST}` }],
     });
+  });
+
+  it('says that a rollback needs an override, and then who can grant it', () => {
+    const requirements = [{ kind: 'freeze', status: 'Waiting' }];
+    const frozen = { ...unhealthy, rollback: { freight: 'v1', requirements } };
+    const advice = (facts: object) => findings(facts)[0].actions[0].text;
+    expect(advice(frozen)).toBe(
+      'Roll back prod to 1.0.0, which needs an override.',
+    );
+    expect(advice({ ...frozen, ...CASES.rollbackRequested[0] })).toMatch(
+      /^Ask a user with the permission .* to override/,
+    );
+  });
+
+  it('does not advise keeping a version that has broken the stage', () => {
+    const facts = { ...reverted, ...unhealthy };
+    expect(actionsOf(facts, 'changedOutside')).toEqual([
+      'restore v2',
+      'keep v1',
+    ]);
   });
 
   it('does not offer a rollback that is already requested', () => {

@@ -7,11 +7,13 @@ import {
 } from '../lib/sentences';
 import {
   ACTIONS,
+  Decision,
   fillIn,
   FINDING_KINDS,
   FINDINGS,
   KnownFinding,
 } from '../model';
+import { needsOverride } from '../rules/decision';
 import { adviceFor } from './advice';
 import { checkManual, checkPauses, checkSetup } from './checks/automation';
 import { checkHealth } from './checks/health';
@@ -102,6 +104,7 @@ export function completeFinding(
         freight: nameOf(action.freight),
         url: action.url ?? 'its pull request',
         commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
+        obstacle: describeObstacle(facts.rollback),
         requirement: requirement?.id,
         until: requirement?.until && instantName(requirement.until),
         who:
@@ -110,6 +113,16 @@ export function completeFinding(
       }),
     })),
   };
+}
+
+/** The card lists the requirements, which can name stages that a reader may not see. */
+function describeObstacle(rollback: Decision | undefined): string | undefined {
+  if (rollback && needsOverride(rollback)) {
+    return ', which needs an override';
+  }
+  return rollback?.verdict === 'Waiting'
+    ? ', which starts once its requirements are met'
+    : undefined;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

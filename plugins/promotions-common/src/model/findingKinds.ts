@@ -199,7 +199,7 @@ export const FINDINGS = {
   rollbackRequested: kind(
     'waiting',
     'Rollback requested',
-    'The rollback of {{stage}} to {{freight}} is waiting',
+    'A rollback of {{stage}} to {{freight}} is requested',
   ),
   needsApproval: kind(
     'waiting',
@@ -258,7 +258,7 @@ export const FINDING_KINDS = Object.keys(FINDINGS) as FindingKind[];
 
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
-  rollBack: 'Roll back {{stage}} to {{freight}}.',
+  rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
   keep: 'Promote {{freight}} to {{stage}} to keep it.',
   restore: 'Promote {{freight}} to {{stage}} to restore it.',
   redeploy:
@@ -282,12 +282,12 @@ export const ACTIONS = {
   override:
     'Ask {{who}} to override the requirement on the Approvals page, or abort the rollback.',
   review: 'Review the request.',
-  revertCommit: 'Revert commit {{commits}}, which no promotion made.',
+  revertCommit:
+    'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
   removeOverride:
     'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file. Then promote {{freight}} to {{stage}} again.',
   investigate:
     'Find the cause in the logs of {{stage}} and fix it, or release a fixed version.',
-  releaseFix: 'Release a fixed version.',
   releaseFixOrRepeat:
     'Release a fixed version, or promote {{freight}} to {{stage}} again.',
   releaseFixAndResume:
@@ -328,6 +328,7 @@ export const ACTIONS = {
     'Wait until the requirement {{requirement}} of {{stage}} is met.',
   waitForStart:
     'The request starts automatically once the requirement {{requirement}} of {{stage}} is met.',
+  watch: 'Wait a few minutes. This is normal while pods are replaced or added.',
   wait: 'Wait until {{stage}} has finished.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',

@@ -3,6 +3,7 @@ import {
   FindingKind,
   FindingNotification,
   FINDINGS,
+  isRollbackPromotion,
   sentence,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
@@ -49,7 +50,9 @@ export function findingDraft(subject: Subject): MessageDraft {
       finding.actions.at(0)?.text,
     ],
     severity:
-      tone === 'danger' || kind === 'rolled-back' || kind === 'changed-outside'
+      tone === 'danger' ||
+      kind === 'changed-outside' ||
+      isRollbackPromotion(promotion)
         ? 'high'
         : 'normal',
     scope: scopes[kind] ?? owners.scope,

@@ -35,12 +35,14 @@ export const checkEndedPromotions: Check = facts => {
         Boolean(isRepeated && isUnresolved(facts, interrupted));
       const kind = kindOf(facts, promotion, isPartway);
       const isSettled = kind === 'aborted' || supersededBy(promotion);
+      // The problem that a rollback was to end is still there.
+      const needs = kind === 'rollbackFailed' ? 'owners' : 'requester';
       return kind
         ? draft(kind, {
             ...releaseOf(promotion).subject,
             since: promotion.finishedAt,
             cause: { message: failureCause(promotion) },
-            needs: isSettled ? 'nobody' : 'requester',
+            needs: isSettled ? 'nobody' : needs,
           })
         : [];
     });

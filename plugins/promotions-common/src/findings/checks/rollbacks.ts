@@ -1,7 +1,9 @@
 import { hasPassed } from '../../execution/lifecycle';
+import { parenthetical, personName } from '../../lib/sentences';
 import { isPresentRollback } from '../../model/conditionTypes';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
+import { nameInStage } from '../namesInStage';
 import { releaseOf } from '../releases';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
@@ -35,6 +37,10 @@ export const checkRolledBack: Check = facts => {
   ) {
     return [];
   }
+  const from = nameInStage(facts, facts.freight, rolledBackBy(last));
+  const byUser = `${personName(
+    last.requestedBy,
+  )} replaced ${from}${parenthetical(last.reason)}`;
   // A user knows of their own rollback, and of one after which they resumed.
   const isOpen =
     last.rollbackOf !== undefined &&
@@ -43,7 +49,7 @@ export const checkRolledBack: Check = facts => {
     draft('rolledBack', {
       ...releaseOf(last).subject,
       since: last.finishedAt,
-      cause: { message: last.reason },
+      cause: { message: last.rollbackOf === undefined ? byUser : last.reason },
       ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
     }),
   ];

@@ -35,10 +35,11 @@ export const checkPullRequests: Check = facts =>
     // A step merges such a pull request once the forge's checks have passed.
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
+    const purpose = release.isRollback ? 'It is a rollback' : undefined;
     return draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,
-      cause: { url, ...((conflict || !forPerson) && { message }) },
+      cause: { url, message: conflict || !forPerson ? message : purpose },
       needs: forPerson ? 'owners' : 'nobody',
     });
   });

@@ -118,7 +118,7 @@ describe('explainStage', () => {
     expect(explain({ ...eligible, ...current, queue, failures })).toMatchObject(
       {
         summary:
-          'The rollback of prod to 1.0.0 is waiting: Waiting for 1 approval.',
+          'A rollback of prod to 1.0.0 is requested: Waiting for 1 approval.',
         action: 'Wait for the rollback, or abort it.',
       },
     );
@@ -299,6 +299,19 @@ describe('explainStage', () => {
       { kind: 'unhealthy', stage: 'qa' },
       { kind: 'blocked', stage: 'prod', requirement: 'release' },
     ]);
+  });
+
+  it('gives the advice of the card, unless it is asked about one version', () => {
+    const rollback = { freight: 'v1', requirements: [] };
+    const fix = { freight: 'v3', verdict: 'Eligible', requirements: [] };
+    const prod = { ...unhealthy, rollback, suggestion: fix };
+    expect(explain(prod).action).toBe('Roll back prod to 1.0.0.');
+    expect(explain(prod, [], fix).action).toMatch(/^Promote/);
+
+    const back = { id: 'back', freight: ['v1'], rollback: { from: ['v2'] } };
+    expect(explain({ ...prod, queue: [back] }, [], fix).action).toMatch(
+      /^Wait for the rollback/,
+    );
   });
 
   it('does not call a failed version released while its retry is pending', () => {

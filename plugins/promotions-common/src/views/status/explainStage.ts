@@ -23,9 +23,10 @@ import {
   replacedVersion,
   unpromotedInGit,
 } from '../../rules/desired';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { compareFreight, setNameIn } from '../../versions';
 import { awaitedStages } from './awaitedStages';
-import { FindingsBoard, findingsOf } from './boardFindings';
+import { adviceOf, FindingsBoard, findingsOf } from './boardFindings';
 import { failingCondition, rootCauses } from './rootCauses';
 import { attemptIn, causeFrom, versionFinding } from './versionCause';
 
@@ -123,10 +124,16 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   // A version that is ready can be the fix for a problem of the stage.
   const isUnhindered =
     outcome.status === 'Ready' && !(next && hinders(next.finding, stage, ids));
+  const [first] = findingsOf(stage, board);
+  // Only a question about one version gets other advice than the stage's card.
+  // Even that must not be to promote it, which would supersede a rollback.
+  const isLeading =
+    isProblemTone(first.tone) &&
+    (!options.decision ||
+      [stage.promotion, ...stage.queue].some(isRollbackPromotion));
   const action =
-    next && !isUnhindered
-      ? explainCause(board, stage, next).action
-      : outcome.action;
+    (isLeading && adviceOf(first)) ||
+    (next && !isUnhindered ? actionOf(next.finding) : outcome.action);
   const aborted = findingsOf(stage, board).find(
     it => it.kind === 'aborted' && it.freight.some(id => ids.includes(id)),
   );
@@ -175,7 +182,7 @@ function explainVersion(subject: Subject): Outcome {
     return {
       status: attempt.status ?? 'Failed',
       summary: attempt.finding.summary,
-      action: explainCause(board, stage, cause).action,
+      action: actionOf(attempt.finding),
       causes: [cause, ...open],
     };
   }
@@ -250,12 +257,18 @@ function otherCauses(
   const here = { stage: stage.name, via: [] };
   const findingsIn = (name: string) =>
     board.stages.flatMap(it => (it.name === name ? findingsOf(it, board) : []));
-  // The release that the version waits for upstream can itself be waiting.
+  // A release upstream can itself be waiting, and a failed one can be down too.
+  const addsTo = ({ kind, finding: main }: Located, other: KnownFinding) =>
+    kind === 'inProgress'
+      ? other.kind === 'syncWindow' || other.kind === 'waiting'
+      : kind === 'failed' &&
+        released(other).cause === 'unhealthy' &&
+        !isSameFinding(main, other);
   const upstream = known
-    .filter(it => it.kind === 'inProgress' && it.stage !== stage.name)
+    .filter(it => it.stage !== stage.name)
     .flatMap(cause =>
       findingsIn(cause.stage)
-        .filter(({ kind }) => kind === 'syncWindow' || kind === 'waiting')
+        .filter(other => addsTo(cause, other))
         .map(finding => ({ stage: cause.stage, via: cause.via, finding })),
     );
   const hasRequirement = known.some(({ requirement }) => requirement);
@@ -307,10 +320,6 @@ function explainCause(
   }: Located,
 ): ExplainedCause {
   const { message } = finding.cause;
-  // Leaving the version upstream does not bring it any closer.
-  const action = finding.actions.find(
-    it => stage === explained.name || !['rollBack', 'keep'].includes(it.kind),
-  );
   const place = board.stages.find(({ name }) => name === stage) ?? explained;
   const condition = failingCondition(place, finding);
   return {
@@ -322,8 +331,12 @@ function explainCause(
     ...(condition && { condition }),
     ...(requirement && { requirement }),
     summary: (requirement && message) || finding.summary,
-    action: action?.text ?? ACTIONS.releaseFix,
+    action: actionOf(finding),
   };
+}
+
+function actionOf({ actions }: KnownFinding): string {
+  return actions.at(0)?.text ?? '';
 }
 
 function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
