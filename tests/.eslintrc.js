@@ -12,6 +12,7 @@ module.exports = packageConfig(__dirname, {
         'guards/**',
         'import/**',
         'journeys/**',
+        'pairs/**',
         'docs/{prometheus,recipe}.integration.test.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
