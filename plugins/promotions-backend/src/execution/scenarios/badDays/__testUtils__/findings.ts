@@ -7,7 +7,7 @@ import { readSources } from '../../../../database/pipelines/sources';
 import { project } from '../../../../fleet/scope/project';
 import { NO_ENVIRONMENTS } from '../../../../outbound/environments/Environments';
 import type { Simulation } from './Simulation';
-import { RESPONSE_TIME, Site } from './world';
+import { MAX_REPORT_DELAY, POLL_INTERVAL, RESPONSE_TIME, Site } from './world';
 
 const DOWN = ['unhealthy', 'unhealthyRollout', 'notHealthyYet'];
 
@@ -36,7 +36,12 @@ export async function checkFindings(simulation: Simulation) {
         it => it.unhealthySince(it.running?.version ?? 0) ?? [],
       ),
     );
-    if (!site.released || failingSince === Infinity) {
+    // The first poll after a deployment can be attributed to the previous version.
+    const delay =
+      simulation.setup.monitoring === 'polled'
+        ? POLL_INTERVAL + MAX_REPORT_DELAY
+        : 0;
+    if (!site.released || now - failingSince < delay) {
       continue;
     }
     simulation.note('down', name);
