@@ -33,8 +33,17 @@ export function stallOf(problem: Release['problem']): Release['problem'] {
   return problem?.kind === 'stalled' ? problem : problem?.stall;
 }
 
+/** Most checks need them, in every stage of every pass. */
+const cache = new WeakMap<StageFacts, Release[]>();
+
 /** Returns the releases of the current freight, newest first. */
-export function currentReleases({ runs, lastSuccess }: StageFacts): Release[] {
+export function currentReleases(facts: StageFacts): Release[] {
+  const releases = cache.get(facts) ?? groupRuns(facts);
+  cache.set(facts, releases);
+  return releases;
+}
+
+function groupRuns({ runs, lastSuccess }: StageFacts): Release[] {
   const idOf = (run: StageRun) => promotionOfRun(run) ?? run.id;
   return runs
     .filter(run => runs.find(it => idOf(it) === idOf(run)) === run)

@@ -237,6 +237,13 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
   async #harmlessly(situation: string, edit: () => Promise<unknown>) {
     const { referee, world } = this;
     await this.poll();
+    // Any report would end the wait of a repeated promotion that has pushed.
+    for (const stage of STAGES) {
+      const { run } = await world.shop.stage(stage);
+      if (run?.redeployment && run.deploy === 'Progressing') {
+        await this.act('deploy', stage);
+      }
+    }
     const before = await referee.state();
     await edit();
     await world.settle();
