@@ -42,8 +42,7 @@ export function NextActions(props: NextActionsProps & { hasFinding: boolean }) {
   const isInStage =
     [stage?.promotion, stage?.lastPromotion].some(
       it => it?.id === promotion.id,
-    ) ||
-    stage?.current.some(({ freight }) => promotion.freight.includes(freight));
+    ) || stage?.current.some(it => promotion.freight.includes(it.freight));
   const { permitted, primary } = usePermittedActions(
     promotion.pipeline.id,
     stage,
