@@ -164,8 +164,9 @@ describe('an MCP client', () => {
     expect(blocked.stages[2]).toMatchObject({
       next: {
         status: 'Blocked',
-        summary: '1.0.0 is blocked from prod. staging is unhealthy: HTTP 503.',
-        action: expect.stringContaining('Fix the Healthy check of staging'),
+        summary:
+          '1.0.0 is blocked from prod. staging is not healthy yet while 1.0.0 rolls out: HTTP 503.',
+        action: 'Wait until staging has finished.',
         causes: [{ kind: 'unhealthy', stage: 'staging', via: ['canary'] }],
       },
       permissions: { promote: true },
@@ -177,7 +178,7 @@ describe('an MCP client', () => {
       explanation: { status: 'Unhealthy' },
     });
     expect(refusal).toMatch(
-      /^ConflictError: .* Root cause: staging is unhealthy: HTTP 503\. Fix/,
+      /^ConflictError: .* Root cause: staging is not healthy yet .* HTTP 503\./,
     );
     expect(await wait(promotion, 0.1)).toMatchObject({ done: false });
 

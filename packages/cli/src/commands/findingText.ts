@@ -1,11 +1,15 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
 import { needsAttention } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** The summary of a finding and, unless it is ordinary waiting, its actions. */
-export function findingText(finding: Finding): string {
+/** The actions of a finding, unless it is ordinary waiting. */
+export function optionsOf(finding: Finding): string {
   const actions = needsAttention(finding) ? finding.actions : [];
-  const advice = actions.map(({ text }) => text).join(' Or: ');
-  return [finding.summary, !finding.detailOf && advice]
+  return actions.map(({ text }) => text).join(' Or: ');
+}
+
+/** The summary of a finding, followed by its actions. */
+export function findingText(finding: Finding): string {
+  return [finding.summary, !finding.detailOf && optionsOf(finding)]
     .filter(Boolean)
     .join(' ');
 }

@@ -9,7 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
-import { findingText, isNoteworthy } from './findingText';
+import { findingText, isNoteworthy, optionsOf } from './findingText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
 
 export function run(
@@ -64,6 +64,7 @@ function format({
   const main = findingOf(causes.at(0));
   const lead = needsAttention(first) && first !== main ? first : undefined;
   const advice = lead && adviceOf(lead);
+  const next = main && adviceOf(main) === action ? optionsOf(main) : action;
   const others = [
     ...causes.slice(1).filter(cause => !findingOf(cause)),
     ...findings.filter(it => it !== main && it !== lead && isNoteworthy(it)),
@@ -72,6 +73,6 @@ function format({
     ...(lead ? [advice === action ? lead.summary : findingText(lead)] : []),
     summary,
     ...others.map(it => `  Also: ${it.summary}`),
-    ...(action ? [`  Next: ${action}`] : []),
+    ...(next ? [`  Next: ${next}`] : []),
   ].join('\n');
 }

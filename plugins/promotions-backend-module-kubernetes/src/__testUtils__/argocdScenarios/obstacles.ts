@@ -17,14 +17,14 @@ export const obstacleScenarios: Scenario[] = [
         shop.namespace.patch(DEPLOYMENTS, 'web', { spec: { paused } });
       await pause(true);
       const paused = await shop.promote('2.0.0');
-      await shop.waitForCondition(/is Suspended.*Resume the resource/);
+      await shop.waitForCondition(/is Suspended.*A resource is suspended/);
       await pause(false);
       await shop.expectVerified(paused, '2.0.0');
 
       await shop.remote.commit('Add an Ingress', INGRESS);
       const progressing = await shop.promote('3.0.0');
       await shop.stepsEnded(progressing);
-      await shop.waitForCondition(/is Progressing.*define a health check/);
+      await shop.waitForCondition(/is Progressing.*are not ready/);
       await shop.expectUnverified(progressing);
       await shop.argoCd.configure({
         'resource.customizations.health.networking.k8s.io_Ingress':

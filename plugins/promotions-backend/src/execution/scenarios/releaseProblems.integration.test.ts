@@ -354,7 +354,7 @@ describeEachDatabase('a release in progress', databases => {
       await pass(MINUTE);
       expect(await card()).toMatchObject({
         label: 'Stalled',
-        why: { action: expect.stringMatching(/^The request starts/) },
+        why: { action: expect.stringMatching(/^Check that requirement/) },
       });
       expect(await notifications()).toMatchObject([
         { description: expect.stringContaining('calendar') },

@@ -26,7 +26,11 @@ function normalize(decision: unknown) {
 
 /** Removes what the actions add to a decision. */
 function withoutExplanation(decision: object) {
-  const added = { version: undefined, explanation: undefined };
+  const added = {
+    version: undefined,
+    explanation: undefined,
+    findings: undefined,
+  };
   return normalize({ ...decision, ...added, permissions: undefined });
 }
 
