@@ -175,7 +175,7 @@ describe('an MCP client', () => {
     expect(items[0]).toMatchObject({
       version: '1.0.0',
       verdict: 'Eligible',
-      explanation: { status: 'Unhealthy' },
+      explanation: { status: 'InProgress' },
     });
     expect(refusal).toMatch(
       /^ConflictError: .* Root cause: staging is not healthy yet .* HTTP 503\./,
