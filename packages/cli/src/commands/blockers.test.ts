@@ -58,7 +58,9 @@ describe('status and why', () => {
     );
 
     const status = await printed('status expired', 'No new version can arrive');
-    expect(status.match(/^dev .*No new version can arrive.*401/gm)).toHaveLength(1);
+    expect(
+      status.match(/^dev .*No new version can arrive.*401/gm),
+    ).toHaveLength(1);
     for (const line of ['why expired', 'why expired staging']) {
       expect((await cli.run(line)).stdout).toMatch(/can arrive.*401/);
     }

@@ -46,7 +46,11 @@ export const health = (changes: object) => ({
   ],
 });
 
-export const UNHEALTHY = { status: 'False', message: 'HTTP 503', downSince: at(60) };
+export const UNHEALTHY = {
+  status: 'False',
+  message: 'HTTP 503',
+  downSince: at(60),
+};
 
 export const down = (state: string, changes: object = {}) =>
   health({
