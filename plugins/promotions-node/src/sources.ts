@@ -125,7 +125,7 @@ export interface ConditionReport {
   reason?: string;
   message?: string;
   url?: string;
-  /** What the source knows about a status other than `True`. */
+  /** Details from the source about a status other than `True`. */
   diagnosis?: Condition['diagnosis'];
   /**
    * Revisions written to external systems, as in a step result. For example,

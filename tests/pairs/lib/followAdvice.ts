@@ -61,7 +61,7 @@ async function decisionFor({ backend }: World, { freight }: Action) {
     .decision;
 }
 
-/** What a user does who follows each action to the letter, and nothing more. */
+/** Performs each advised action literally, as a user would. */
 const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   rollBack: (world, action) =>
     world.promote(world.versionOf(action), { rollback: true }),

@@ -58,7 +58,7 @@ export interface Truth {
   /** Each fault, with the version that has it, or true if all have it. */
   faults: Partial<Record<Fault, string | true>>;
   obstacles: Record<string, Obstacle>;
-  /** What the worker knows of each running promotion. */
+  /** The worker's state for each running promotion. */
   work: Record<string, { fence: number; step?: number; reason?: string }>;
   /** The problems that past events have left, and the findings that can say so. */
   problems: Partial<Record<Problem, FindingKind[]>>;

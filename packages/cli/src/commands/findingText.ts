@@ -1,5 +1,8 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
-import { needsAttention } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isAtRest,
+  needsAttention,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The actions of a finding, unless it is ordinary waiting. */
 export function optionsOf(finding: Finding): string {
@@ -14,9 +17,7 @@ export function findingText(finding: Finding): string {
     .join(' ');
 }
 
-const AT_REST = ['verified', 'running', 'notPromoted', 'empty', 'passesOn'];
-
 /** Whether a finding says more than what the stage runs, or that a release is under way. */
 export function isNoteworthy({ kind, tone, detailOf }: Finding): boolean {
-  return !AT_REST.includes(kind) && !(detailOf && tone === 'info');
+  return !isAtRest({ kind }) && !(detailOf && tone === 'info');
 }

@@ -105,14 +105,14 @@ function versionColumn(board: Board, stages: StageSummary[]): string[] {
 
 /** Describes the first finding, or the next version if the stage is at rest. */
 function details({ findings: [first], explanation }: StageSummary): string {
-  if (!isAtRest(first)) {
+  if (!isSettled(first)) {
     return findingText(first);
   }
   const next = explanation.status === 'Released' ? '' : explanation.summary;
   return first.cause.message ? `${first.summary} ${next}` : next;
 }
 
-function isAtRest({ tone }: Finding): boolean {
+function isSettled({ tone }: Finding): boolean {
   return tone === 'success' || tone === 'neutral';
 }
 
@@ -121,7 +121,7 @@ function otherFindings(stages: StageSummary[]): string[] {
   const lines = stages.flatMap(({ name, findings, explanation }) => {
     const [first, ...others] = findings;
     const { status, version, causes } = explanation;
-    const isInTable = isAtRest(first) && status !== 'Released';
+    const isInTable = isSettled(first) && status !== 'Released';
     const shown = isInTable ? causes.at(0) : undefined;
     return [
       ...others

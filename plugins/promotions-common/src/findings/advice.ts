@@ -264,9 +264,13 @@ function isAfterRollback({ freight }: Draft, { lastSuccess }: StageFacts) {
 function afterPartialPromotion(_: Draft, facts: StageFacts): Candidates {
   const isSuspect =
     !otherCause(facts) &&
-    (facts.health.some(({ downSince }) => downSince) ||
+    (isDown(facts) ||
       facts.targets.some(({ state }) => state?.phase === 'Failed'));
   return isSuspect ? ['rollBack', 'retry'] : ['retry', 'rollBack'];
+}
+
+function isDown({ health }: StageFacts): boolean {
+  return health.some(({ downSince }) => downSince);
 }
 
 function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
@@ -279,9 +283,8 @@ function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
     if (facts.targets.length > 0 && facts.targets.every(runsOther)) {
       return ['rollBack', 'promoteAgain'];
     }
-    const isDown = facts.health.some(({ downSince }) => downSince);
     return [
-      ...(isDown ? afterHealthLoss(finding, facts).slice(0, 1) : []),
+      ...(isDown(facts) ? afterHealthLoss(finding, facts).slice(0, 1) : []),
       run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain',
       'rollBack',
     ];

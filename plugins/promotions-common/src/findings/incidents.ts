@@ -56,6 +56,7 @@ export function nextIncidents(options: IncidentOptions) {
   const notify: Draft[] = [];
   for (const finding of findings.filter(isNotifiable)) {
     const { key, release } = occurrenceOf(finding, options);
+    const { notification } = released(finding);
     const isOld =
       upgradedAt !== undefined &&
       [finding.since, releaseBehind(finding, facts)?.since].every(
@@ -68,15 +69,12 @@ export function nextIncidents(options: IncidentOptions) {
       continue;
     }
     // The end of the promotion decides which version the change has replaced.
-    if (
-      released(finding).notification === 'changed-outside' &&
-      isPastPullRequest(facts)
-    ) {
+    if (notification === 'changed-outside' && isPastPullRequest(facts)) {
       continue;
     }
     // After its release, the health of an earlier stage is only shown.
     const isShownOnly =
-      released(finding).notification === 'stage-unhealthy' &&
+      notification === 'stage-unhealthy' &&
       !isFinal &&
       (finding.promotionId ?? finding.runId) === undefined;
     const isCovered = findings.some(

@@ -43,7 +43,7 @@ export const conditionFields = {
     .describe('While its probe fails, the status that it last reported.'),
   diagnosis: diagnosis
     .optional()
-    .describe('What the source knows about a status other than `True`.'),
+    .describe('Details from the source about a status other than `True`.'),
   healthyUntil: timestamp
     .optional()
     .describe(

@@ -256,6 +256,19 @@ export type FindingKind = keyof typeof FINDINGS;
 
 export const FINDING_KINDS = Object.keys(FINDINGS) as FindingKind[];
 
+const AT_REST: FindingKind[] = [
+  'running',
+  'verified',
+  'notPromoted',
+  'empty',
+  'passesOn',
+];
+
+/** Whether a finding adds nothing to the stage's version and conditions. */
+export function isAtRest(finding: { kind: string }): boolean {
+  return AT_REST.some(name => name === finding.kind);
+}
+
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',

@@ -68,18 +68,6 @@ export function hasKind(finding: { kind: string }, ...kinds: FindingKind[]) {
   return kinds.some(kind => kind === finding.kind);
 }
 
-/** Whether the version and its conditions already say what the finding says. */
-export function isAtRest(finding: Finding): boolean {
-  return hasKind(
-    finding,
-    'running',
-    'verified',
-    'notPromoted',
-    'empty',
-    'passesOn',
-  );
-}
-
 /** Returns the promotion on the board whose steps a finding is about. */
 export function promotionOf(stage: BoardStage, finding: Finding) {
   const { promotionId, runId, cause } = finding;

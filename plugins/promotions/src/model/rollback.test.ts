@@ -1,4 +1,4 @@
-import { isRollback } from './rollback';
+import { isRollback } from '@promotions/backstage-plugin-promotions-common/engine';
 
 describe('rollback conditions', () => {
   it('match per-origin condition types', () => {

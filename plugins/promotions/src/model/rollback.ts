@@ -12,7 +12,6 @@ import { isOlder } from './artifactChanges';
 import { isDecisionFor } from './freightSets';
 
 export {
-  isRollback,
   isRollbackPromotion,
   moveOf,
   rolledBackBy,

@@ -70,11 +70,13 @@ export function createAudiences({
 /**
  * Creates the outbox sender with its signal, event and notification effects.
  */
-export function createOutboxSender(options: OutboxOptions): OutboxSender {
+export function createOutboxSender(
+  options: OutboxOptions,
+  audiences = createAudiences(options),
+): OutboxSender {
   const { services, access, config } = options;
   const { store, now } = access;
   const { logger } = services;
-  const audiences = createAudiences(options);
   const notifier = new Notifier({
     audiences,
     placeOf: (id, stage) => placeOf(access, id, stage),

@@ -48,11 +48,15 @@ export function createWorkers(parts: Core) {
   });
   const previewer = new Previewer({ ...stepOptions, access });
   const delivery = { services, access, config, appUrl: uiBaseUrl };
-  const outages = new OutageMonitor(access, createAudiences(delivery));
-  const outbox = createOutboxSender({
-    ...delivery,
-    sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
-  });
+  const audiences = createAudiences(delivery);
+  const outages = new OutageMonitor(access, audiences);
+  const outbox = createOutboxSender(
+    {
+      ...delivery,
+      sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
+    },
+    audiences,
+  );
   const archiver = new HistoryArchiver({
     store,
     limits: config.history,

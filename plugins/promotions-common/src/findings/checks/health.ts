@@ -30,7 +30,7 @@ interface Loss {
   isRollingOut: boolean;
 }
 
-/** Reports what is not healthy, whichever version runs and whoever put it there. */
+/** Reports unhealthy targets, regardless of the version that they run. */
 export const checkHealth: Check = (facts, now) => {
   const blamed = openReleases(facts).find(
     ({ problem }) => problem?.kind === 'unhealthy',

@@ -15,7 +15,7 @@ import {
 import { mergeHeld } from './actualVersion';
 import { runningInstead } from './outsideChanges';
 
-/** What was promoted to a stage, what git has, and what its targets report. */
+/** The promoted, desired and reported versions of a stage. */
 interface StageContents {
   current: CurrentFreight[];
   desired?: DesiredState[];

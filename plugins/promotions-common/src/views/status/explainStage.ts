@@ -124,7 +124,8 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   // A version that is ready can be the fix for a problem of the stage.
   const isUnhindered =
     outcome.status === 'Ready' && !(next && hinders(next.finding, stage, ids));
-  const [first] = findingsOf(stage, board);
+  const findings = findingsOf(stage, board);
+  const [first] = findings;
   // Only a question about one version gets other advice than the stage's card.
   // Even that must not be to promote it, which would supersede a rollback.
   const isLeading =
@@ -134,7 +135,7 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   const action =
     (isLeading && adviceOf(first)) ||
     (next && !isUnhindered ? actionOf(next.finding) : outcome.action);
-  const aborted = findingsOf(stage, board).find(
+  const aborted = findings.find(
     it => it.kind === 'aborted' && it.freight.some(id => ids.includes(id)),
   );
   const inGit = stage.current.length === 0 && unpromotedInGit(stage);

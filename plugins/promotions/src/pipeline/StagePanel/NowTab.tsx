@@ -1,4 +1,7 @@
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  isAtRest,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
@@ -12,7 +15,7 @@ import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
 import { TargetList } from './TargetList';
 import { VersionFacts } from './VersionFacts';
-import { adviceBesideButtons, isAtRest } from '../../model/findings';
+import { adviceBesideButtons } from '../../model/findings';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines } from '../StageGraph/Findings';
 import { Message } from '../StageGraph/Message';

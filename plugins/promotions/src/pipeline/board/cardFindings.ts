@@ -2,10 +2,11 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingKind,
   findingsOf,
+  isAtRest,
   isProblemTone,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { hasKind, isAtRest, promotionOf } from '../../model/findings';
+import { hasKind, promotionOf } from '../../model/findings';
 
 const PROMOTION_STATES: FindingKind[] = [
   'promoting',
