@@ -82,6 +82,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
   const rollback = declare('rollback', 'Return a stage to an earlier version.')
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')
+    .option('--force', 'allow a withdrawn version')
     .action(lazy(() => import('./rollback')));
   withReleaseOptions(
     withWaitOptions(rollback, 'an approval, time or an override'),

@@ -155,13 +155,13 @@ export class StageRelease {
       throw obstacle;
     }
     // Policies skip such a version too.
-    const [warning] = views.flatMap(blockingWarnings);
-    if (warning && isChecked) {
-      throw new CliError(
-        'refused',
-        `${warning.message} To release it anyway, use promote --force.`,
-        { decision },
-      );
+    const isRollback = mode === 'rollback';
+    const [warning] = views.flatMap(it => blockingWarnings(it, isRollback));
+    if (warning && !force) {
+      const hint = isRollback
+        ? 'To roll back to it anyway, use rollback --force.'
+        : 'To release it anyway, use promote --force.';
+      throw new CliError('refused', `${warning.message} ${hint}`, { decision });
     }
     if (isChecked && this.#mayRetry && (await this.#rerun(view))) {
       return { text: `Checking ${this.#version} again in ${stage.name}.` };
@@ -244,7 +244,8 @@ export class StageRelease {
         ({ id }) => outsideChangeIn(stage)?.freight.includes(id) === false,
       ) ||
       this.#isRestoring(stage);
-    if (mode !== 'observe' && (force || needsRepair || !isCurrent)) {
+    const isRepeated = force && mode === 'promote';
+    if (mode !== 'observe' && (isRepeated || needsRepair || !isCurrent)) {
       return undefined;
     }
     if (['Unhealthy', 'Drifted'].includes(explanation.status)) {
@@ -277,6 +278,11 @@ export class StageRelease {
     const { mode, members, wait, request, force, reason } = this.#options;
     const { name, current, promotion, queue } = view.stage;
     const [freight, ...others] = members.map(({ id }) => id);
+    const isRollback = mode === 'rollback';
+    const warnings = views.flatMap(it => it.decision.warnings ?? []);
+    [view.decision.supersedes, ...warnings.map(it => it.message)]
+      .filter(Boolean)
+      .forEach(text => progress.note(`Warning: ${text}`));
     const body = {
       stage: name,
       freight,
@@ -287,7 +293,8 @@ export class StageRelease {
       // Omitted unless needed, because an older backend rejects the field.
       requestOverride:
         views.some(it => this.#requestsOverride(it)) || undefined,
-      rollback: force ? undefined : mode === 'rollback',
+      force: (isRollback && force) || undefined,
+      rollback: isRollback || (force ? undefined : false),
       // Joins a promotion that a policy has finished in the meantime.
       seen: [
         ...current.map(entry => entry.freight),

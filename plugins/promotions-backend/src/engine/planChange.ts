@@ -9,6 +9,7 @@ import { changesBetween } from '../database/snapshots/difference';
 import { EngineSnapshot } from './administration/rules';
 import type { PipelineAccess } from './changePipeline';
 import { readReleasesFor } from './earlierReleases';
+import { withLandings } from './landings';
 import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { startedWork } from './startedWork';
 
@@ -61,7 +62,7 @@ async function planWithRetries(
   snapshot: EngineSnapshot,
   now: Date,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithReleases(access, snapshot, now);
+  const pass = await planWithLandings(access, snapshot, now);
   const { next, refused } = await withRetriesRechecked(
     access,
     before,
@@ -76,6 +77,23 @@ async function planWithRetries(
         now,
       )
     : { ...pass, snapshot: next };
+}
+
+/**
+ * Plans a pass. If it stops a running promotion, plans it again with the steps
+ * that show whether that is too late.
+ */
+async function planWithLandings(
+  access: PipelineAccess,
+  snapshot: EngineSnapshot,
+  now: Date,
+): Promise<Pass<EngineSnapshot>> {
+  const pass = await planWithReleases(access, snapshot, now);
+  return pass.changes.promotionsUpdated.some(
+    it => it.abortRequestedBy && !it.phase,
+  )
+    ? planWithReleases(access, await withLandings(access, snapshot), now)
+    : pass;
 }
 
 /**

@@ -68,6 +68,7 @@ const EXPLANATIONS: Explanation[] = [
     by: ['changedOutside', 'changeIneffective', 'deployFailed', ...PARTWAY],
     explains: ['drifted'],
   },
+  { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],

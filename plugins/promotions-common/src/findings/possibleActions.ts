@@ -25,6 +25,9 @@ export function possibleAction(
     ids.length > 0 ? { kind, freight: ids } : undefined;
   switch (kind) {
     case 'rollBack': {
+      if (facts.noWayBack?.freight && !inGit) {
+        return { kind: 'noWayBack', freight: [facts.noWayBack.freight] };
+      }
       const decision = wayBack(facts);
       return about(
         decision ? memberDecisions(decision).map(it => it.freight) : [],

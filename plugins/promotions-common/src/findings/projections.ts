@@ -93,6 +93,7 @@ const RELEASED: Record<FindingKind, Released> = {
   unhealthyRollout: { ...UNHEALTHY, ...BUSY },
   noResponse: UNHEALTHY,
   notReady: UNHEALTHY,
+  notStopped: { cause: 'failed', notification: 'stage-failed' },
   rollbackFailed: PROMOTION_FAILED,
   failedPartway: PROMOTION_FAILED,
   notDeployed: PROMOTION_FAILED,

@@ -17,6 +17,7 @@ import {
   Freight,
   Hold,
   isControlFlow,
+  NoWayBack,
   OriginNote,
   PipelineSnapshot,
   Promotion,
@@ -29,6 +30,11 @@ import {
   Wait,
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
+import {
+  Objection,
+  ObjectionRecords,
+  objectionsSince,
+} from '../rules/objections';
 import { overwrittenFreight } from '../versions';
 
 /** Everything that the findings of a stage follow from. */
@@ -57,6 +63,8 @@ export interface StageFacts {
   /** The last promotion that ended after it may have changed the stage. */
   lastInterrupted?: Promotion;
   lastSuccess?: Promotion;
+  /** The last promotions that changed the stage after an objection had arisen. */
+  notStopped?: Array<{ promotion: Promotion; objection: Objection }>;
   /** IDs of the freight that waits for an approval or an override. */
   awaitingApproval: string[];
   holds: Hold[];
@@ -71,6 +79,7 @@ export interface StageFacts {
 
   // These take decisions, so callers add them only where they are shown.
   rollback?: Decision;
+  noWayBack?: NoWayBack;
   permissions?: { promote: boolean };
   suggestion?: Decision;
   autoPromotion?: {
@@ -83,10 +92,8 @@ export interface StageFacts {
 
 /** The stored records that facts are collected from. */
 export type FactSource = VersionRecords &
-  Pick<
-    PipelineSnapshot,
-    'pipeline' | 'conditions' | 'runs' | 'promotions' | 'holds'
-  > &
+  ObjectionRecords &
+  Pick<PipelineSnapshot, 'conditions' | 'holds'> &
   Partial<
     Pick<
       PipelineSnapshot,
@@ -113,6 +120,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const promotions = inStage(source.promotions);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
+  const last = lastOfEachKind(ended);
   return {
     name,
     controlFlow: isControlFlow(stage),
@@ -156,7 +164,10 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')
       .sort(comparePending),
-    ...lastOfEachKind(ended),
+    ...last,
+    notStopped: [last.lastSuccess, last.lastInterrupted].flatMap(it =>
+      it ? notStopped(source, it) : [],
+    ),
     awaitingApproval: inStage(source.waits)
       .filter(({ kind }) => kind === 'approval')
       .map(({ freight }) => freight),
@@ -170,6 +181,16 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
   };
+}
+
+/** A rollback in the stage itself has its own findings. */
+function notStopped(source: FactSource, promotion: Promotion) {
+  const { stage, finishedAt = '' } = promotion;
+  const objection = objectionsSince(
+    source as FactSource & PipelineSnapshot,
+    promotion,
+  ).find(it => it.stage !== stage && compareInstants(it.at!, finishedAt) < 0);
+  return objection ? { promotion, objection } : [];
 }
 
 /** @param ended - finished promotions, the last to end first */

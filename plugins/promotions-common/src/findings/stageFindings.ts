@@ -20,6 +20,7 @@ import { checkHealth } from './checks/health';
 import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
+  checkNotStopped,
   checkRunningPromotion,
 } from './checks/promotions';
 import { checkAutoRollback, checkRolledBack } from './checks/rollbacks';
@@ -42,6 +43,7 @@ const VERSION_CHECKS: Check[] = [checkHealth, checkRuns, checkGit, checkDrift];
 const OTHER_CHECKS: Check[] = [
   checkRunningPromotion,
   checkEndedPromotions,
+  checkNotStopped,
   checkStalls,
   checkPullRequests,
   checkExpectedWaits,
@@ -105,6 +107,7 @@ export function completeFinding(
         url: action.url ?? 'its pull request',
         commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
         obstacle: describeObstacle(facts.rollback),
+        noWayBack: facts.noWayBack?.message,
         requirement: requirement?.id,
         until: requirement?.until && instantName(requirement.until),
         who:

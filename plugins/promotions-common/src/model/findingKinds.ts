@@ -33,6 +33,11 @@ export const FINDINGS = {
   ),
   noResponse: kind('danger', 'Not responding', '{{stage}} is not responding'),
   notReady: kind('danger', 'Not ready', '{{stage}} is not ready'),
+  notStopped: kind(
+    'danger',
+    'Should not have shipped',
+    '{{freight}} reached {{stage}} before it could be stopped',
+  ),
   rollbackFailed: kind(
     'danger',
     'Rollback failed',
@@ -272,6 +277,7 @@ export function isAtRest(finding: { kind: string }): boolean {
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
+  noWayBack: '{{noWayBack}}',
   keep: 'Promote {{freight}} to {{stage}} to keep it.',
   restore: 'Promote {{freight}} to {{stage}} to restore it.',
   redeploy:

@@ -110,6 +110,11 @@ export interface PipelineSnapshot {
    */
   activeSteps?: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
   /**
+   * How far running promotions have landed, by ID. Read only for a pass that
+   * stops one. Defaults to `none`.
+   */
+  landings?: Record<string, 'none' | 'partial' | 'possible' | 'landed'>;
+  /**
    * The defaults of the stages' settings of the same names. Without them, no
    * release is reported as stalled or unhealthy.
    */

@@ -5,7 +5,7 @@ import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
 import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
 import { finalStages } from '../rules/finalStages';
-import { suggestRollback } from './rollback';
+import { rollbackOffer } from './rollback';
 
 /**
  * A finding to notify, with the details that it explains.
@@ -60,9 +60,9 @@ export function planIncidents<S extends PipelineSnapshot>(
       ) {
         continue;
       }
-      const rollback = suggestRollback({ snapshot, stage, now });
+      const offer = rollbackOffer({ snapshot, stage, now });
       const complete = (draft: Draft) =>
-        completeFinding(draft, { ...facts, rollback }, findings);
+        completeFinding(draft, { ...facts, ...offer }, findings);
       notifications.push({
         stage: stage.name,
         finding: complete(finding),

@@ -18,6 +18,7 @@ import { planControlFlow } from './controlFlow';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
 import { FindingNotification, planIncidents } from './incidents';
+import { planObjections } from './objections';
 import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
@@ -44,6 +45,7 @@ const PLANNERS = [
   planPausedTasks,
   planControlFlow,
   planOutdated,
+  planObjections,
   planRollback,
   planAutomatic,
   planStarts,

@@ -31,6 +31,8 @@ export interface FleetStage
    */
   current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
   actual?: { version: string; ranks: Rank[] };
+  /** Whether newer freight that the stage would suggest has reached it. */
+  hasSuggestion?: boolean;
 }
 
 /** The position of a version among those of its origin. */

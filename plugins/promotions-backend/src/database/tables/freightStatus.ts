@@ -63,7 +63,22 @@ export const clearings = new Table<FreightInStage & Clearing>({
   },
 });
 
-export const rollbackMarks = new Table<FreightInStage & RollbackMark>({
+/** The stored `promotionId` of a rollback by hand. */
+export const NO_PROMOTION = '';
+
+type StoredMark = FreightInStage & Omit<RollbackMark, 'kind'>;
+
+/** Rows have no column for the kind, because every release has implied it. */
+export function withKind<Mark extends Omit<RollbackMark, 'kind'>>(
+  mark: Mark,
+): Mark & RollbackMark {
+  if (mark.promotionId === NO_PROMOTION) {
+    return { ...mark, kind: mark.by.startsWith('target:') ? 'cluster' : 'git' };
+  }
+  return { ...mark, kind: mark.by.startsWith('policy:') ? 'policy' : 'user' };
+}
+
+export const rollbackMarks = new Table<StoredMark>({
   name: 'rollback_marks',
   key: ['freight', 'stage'],
   liftPermission: promotionCreatePermission,

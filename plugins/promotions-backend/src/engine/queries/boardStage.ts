@@ -31,13 +31,13 @@ import {
   requestFor,
   requireAllFreight,
   returnsTo,
+  rollbackOffer,
   selectCandidates,
   stageFacts,
   stageFailures,
   stageFindings,
   stageGates,
   suggestFreight,
-  suggestRollback,
   targetFacts,
   whyManualOnly,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -86,9 +86,9 @@ export function buildStage(options: {
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
-  const rollback = controlFlow
+  const offer = controlFlow
     ? undefined
-    : suggestRollback({ snapshot, stage, now, actor: viewer.ref });
+    : rollbackOffer({ snapshot, stage, now, actor: viewer.ref });
   const autoPromotion = controlFlow
     ? passingView({ snapshot, stage, now, hidden })
     : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
@@ -99,7 +99,7 @@ export function buildStage(options: {
     ...environmentOf(snapshot, stage),
     controlFlow,
     findings: stageFindings(
-      { ...facts, rollback, suggestion, autoPromotion },
+      { ...facts, ...offer, suggestion, autoPromotion },
       now,
     ),
     requests: stage.freight,
@@ -134,7 +134,7 @@ export function buildStage(options: {
     holds: facts.holds,
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
-    ...(!controlFlow && { rollback, ...failuresOf(snapshot, stage) }),
+    ...(!controlFlow && { ...offer, ...failuresOf(snapshot, stage) }),
     permissions: allowed,
   };
 }

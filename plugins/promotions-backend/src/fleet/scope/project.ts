@@ -8,6 +8,7 @@ import {
   actualVersionIn,
   draftFindings,
   FactSource,
+  hasSuggestion,
   heldName,
   holdsExactly,
   matrixFields,
@@ -28,7 +29,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 12;
+export const PROJECTION_VERSION = 13;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -162,6 +163,7 @@ function projectStage(
             .map(({ origin, newer }) => ({ origin, newer })),
         },
       }),
+    hasSuggestion: hasSuggestion(source, stage) || undefined,
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(awaitingApproval),

@@ -44,6 +44,11 @@ export const createPromotionFields = {
     .describe(
       "If true, the promotion is a rollback from the stage's current or incoming freight. If false, it is not, and the request fails if the stage has a newer version. By default, a return to older freight that the stage ran before is a rollback.",
     ),
+  force: flag
+    .optional()
+    .describe(
+      'Required with `rollback` if the freight is withdrawn, and the stage has no copy of it.',
+    ),
   dryRun: flag
     .optional()
     .describe('Returns the decision without creating a promotion.'),

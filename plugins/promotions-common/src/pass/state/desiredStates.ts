@@ -20,7 +20,7 @@ import {
 import { own } from '../../lib/own';
 import { appendTimeline } from './appended';
 import { put } from './lists';
-import { withMark, OUTSIDE_ROLLBACK } from '../../rules/rollbackMarks';
+import { withMark } from '../../rules/rollbackMarks';
 import { requireFreight } from '../../versions';
 
 /** An outside commit, with the versions that it set. */
@@ -127,9 +127,10 @@ function withTakenOut<S extends PipelineSnapshot>(
     takenOut.map(({ id }) => id),
     stage.name,
     {
+      kind: 'git',
       at,
       by: author,
-      promotionId: OUTSIDE_ROLLBACK,
+      promotionId: '',
       reason: `Commit ${commit.slice(0, 8)} changed ${effect}.`,
       ...(ineffective && { ineffective: true }),
     },

@@ -13,6 +13,7 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
+import { findEffect, ObjectionRecords } from '../objections';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
 import { nextTogether } from './together';
@@ -103,18 +104,34 @@ export function suggestFreight(options: {
   );
 }
 
+/** Whether newer freight that the stage would suggest has reached it. */
+export function hasSuggestion(
+  records: ObjectionRecords,
+  stage: Stage,
+): boolean {
+  // No decision is made, so neither the time nor the other records matter.
+  const snapshot = records as PipelineSnapshot;
+  const selection = new Selection({ snapshot, stage, now: new Date(0) });
+  return mainOrigins(stage.freight)
+    .flatMap(origin => selection.newer(origin))
+    .filter(selection.index.reaching(stage))
+    .some(it => !findEffect(selection.objections(it), 'suggest', 'no'));
+}
+
 /**
  * Returns a filter that drops suspect freight, and failed freight unless all the
  * rest has failed or is already in git.
  */
 function suggestible(
-  { index, stage }: Selection,
+  selection: Selection,
   newer: readonly FreightWithStatus[],
 ): (freight: FreightWithStatus) => boolean {
+  const { index, stage } = selection;
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
-  const isTrusted = (freight: FreightWithStatus) => !index.isSuspect(freight);
+  const isTrusted = (freight: FreightWithStatus) =>
+    !findEffect(selection.objections(freight), 'suggest', 'no');
   const isGood = (freight: FreightWithStatus) =>
     isTrusted(freight) && !failed.has(freight.id);
   const inGit = desiredStatesOf(index.snapshot, stage.name).flatMap(

@@ -27,7 +27,6 @@ import {
   newestByOrigin,
 } from './lists';
 import { groups, StageGroups } from './StageGroups';
-import { isOnlyBaseline } from '../baseline';
 
 /** Lazily built lookup tables for a snapshot. */
 export class SnapshotIndex {
@@ -192,18 +191,6 @@ export class SnapshotIndex {
       ...Object.entries(status.rolledBackFrom ?? {}),
     ]);
     return [...marks].map(([stage, mark]) => ({ ...mark, stage }));
-  }
-
-  /**
-   * Whether the freight is withdrawn or only a baseline, or any stage was rolled
-   * back from it or is about to be. Only a user can promote such freight.
-   */
-  isSuspect(freight: FreightWithStatus): boolean {
-    return (
-      freight.withdrawn !== undefined ||
-      isOnlyBaseline(freight) ||
-      this.rollbacks(freight).length > 0
-    );
   }
 
   /** The latest run of the freight in the stage. */

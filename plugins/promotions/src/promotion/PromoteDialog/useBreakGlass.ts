@@ -10,7 +10,11 @@ import { promotionsApiRef } from '../../api';
 import { isConflict, isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { withRefusal } from '../../model/overrides';
-import { fetchJointDecision, isDecisionFor } from '../../model/freightSets';
+import {
+  fetchJointDecision,
+  forceFor,
+  isDecisionFor,
+} from '../../model/freightSets';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { usePolling } from '../../data/usePolling';
 
@@ -115,6 +119,7 @@ export function useBreakGlass(options: {
               ...target,
               seen,
               rollback: options.rollback,
+              ...forceFor(data),
               override: gates,
               request: true,
             },

@@ -6,6 +6,7 @@ import {
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
+import { forceFor } from '../../model/freightSets';
 import { isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -116,6 +117,7 @@ export function usePromote(options: {
             with: others,
             seen,
             rollback,
+            ...forceFor(decision),
             reason: reason.trim() || undefined,
             // An immediate promotion that is no longer eligible must fail, not
             // queue.

@@ -17,6 +17,7 @@ import {
   memberName,
   needsOverride,
   newPromotion,
+  warningsToForce,
   promotionName,
   promotionSteps,
   appendTimeline,
@@ -230,6 +231,7 @@ export async function decidePromotion(
   if (!(requestsOverride && request.requestOverride && !request.override)) {
     assertAccepted(members, decision, request);
   }
+  assertForced(decision, request);
   return create(access, {
     id: promotionId,
     snapshot,
@@ -327,6 +329,21 @@ async function create(
       steps: options.steps,
     },
   };
+}
+
+/** @throws PromotionRefusedError */
+function assertForced(
+  decision: Decision,
+  { rollback, force }: CreatePromotionRequest,
+): void {
+  const [warning] =
+    rollback && !force ? warningsToForce(decision, 'rollBack') : [];
+  if (warning) {
+    throw new PromotionRefusedError(
+      `The version was withdrawn. ${warning.message} To roll back to it anyway, set force to true.`,
+      decision,
+    );
+  }
 }
 
 /**

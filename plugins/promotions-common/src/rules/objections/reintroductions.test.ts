@@ -9,10 +9,10 @@ import {
 import { PipelineSnapshot } from '../../model';
 import { planOutdated } from '../../pass/outdated';
 import { selectCandidates } from '../candidate';
-import { createDecider, decide } from './decide';
-import { hideStages } from './hideStages';
+import { createDecider, decide } from '../decision/decide';
+import { hideStages } from '../decision/hideStages';
 import { reintroductions } from './reintroductions';
-import { snapshotIndex } from './SnapshotIndex';
+import { snapshotIndex } from '../decision/SnapshotIndex';
 
 const mark = { at: minutesAgo(5), by: 'user:default/ada', promotionId: 'p' };
 
