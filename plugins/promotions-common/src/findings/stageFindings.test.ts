@@ -79,6 +79,18 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'rollBack v1',
     'investigate v2',
   ],
+  notStopped: [
+    {
+      notStopped: [
+        {
+          promotion: { id: 'p2', freight: ['v2'], finishedAt: at(30) },
+          objection: { kind: 'rolledBack' },
+        },
+      ],
+    },
+    '2.0.0 reached prod before it could be stopped: The version was rolled back after this request.',
+    'rollBack v1',
+  ],
   unhealthyRollout: [
     {
       promotion: {

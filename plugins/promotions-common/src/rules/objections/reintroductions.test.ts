@@ -7,7 +7,7 @@ import {
   someFreight,
 } from '../../__testUtils__/builders';
 import { PipelineSnapshot } from '../../model';
-import { planOutdated } from '../../pass/outdated';
+import { planObjections } from '../../pass/objections';
 import { selectCandidates } from '../candidate';
 import { createDecider, decide } from '../decision/decide';
 import { hideStages } from '../decision/hideStages';
@@ -117,7 +117,7 @@ describe('reintroductions', () => {
         ],
       });
       const decider = createDecider(snapshot, NOW);
-      const { promotionsUpdated } = planOutdated({
+      const { promotionsUpdated } = planObjections({
         snapshot,
         now: NOW,
         newId: () => 'id',

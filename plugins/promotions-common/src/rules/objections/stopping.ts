@@ -95,7 +95,10 @@ function rejectionSinceStart(
     return undefined;
   }
   const index = snapshotIndex(snapshot);
-  const [rejection] = memberDecisions(decision).flatMap(member => {
+  const [rejection] = memberDecisions(decision).flatMap<{
+    at: string;
+    by: string;
+  }>(member => {
     const freight = index.freight(member.freight);
     const approved = member.requirements
       .filter(({ status, approval }) => status === 'Met' && approval)

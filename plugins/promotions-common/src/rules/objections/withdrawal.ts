@@ -1,5 +1,4 @@
 import { placesNamed } from '../../document/referencedPlaces';
-import { own } from '../../lib/own';
 import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
 import { declaredOrigin } from '../../versions';
 
@@ -42,7 +41,9 @@ function hasCopied(
     it => it.stage === name && it.phase === 'Running',
   );
   return (
-    [status.verifiedIn, status.currentlyIn].some(it => own(it, name)) ||
+    [status.verifiedIn, status.currentlyIn].some(it =>
+      Object.hasOwn(it, name),
+    ) ||
     left.some(
       it => it.promotionId === running?.id && it.freight === id && !it.branch,
     )

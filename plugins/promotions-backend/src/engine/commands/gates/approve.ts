@@ -10,7 +10,6 @@ import {
   ApproveRequest,
   Decision,
   freightVersion,
-  Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -18,9 +17,7 @@ import {
   findApproval,
   findStepApproval,
   hasApprovalExpired,
-  memberDecisions,
   setNameIn,
-  snapshotIndex,
   StageGate,
   StepApproval,
   appendTimeline,

@@ -1,0 +1,424 @@
+import {
+  BoardStage,
+  FreightWithStatus,
+  MatrixRow,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  normalizeStage,
+  ObjectionKind,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { autoPromotionPolicy, createTestApi } from '@promotions/testkit/api';
+import { describeSqlite, TestDatabase } from '@promotions/testkit/databases';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { changePipeline } from '../../../engine/changePipeline';
+
+type Sources = {
+  direct?: boolean;
+  stages?: string[];
+  availabilityStrategy?: 'Any' | 'All';
+};
+
+function stageOf(name: string, sources: Sources) {
+  const steps = [{ uses: 'compose-output', with: { a: 'b' } }];
+  return normalizeStage(
+    {
+      name,
+      freight: [{ origin: 'app', sources }],
+      promotion: { steps },
+      ...(name !== 'prod' && {
+        verification: { tasks: [{ id: 'smoke', ...steps[0] }] },
+      }),
+    },
+    { origins: ['app'] },
+  );
+}
+
+/** prod runs 1.0.0, and `subject` is verified in each of its upstreams. */
+async function createWorld(
+  database: TestDatabase,
+  sources: Sources = { stages: ['dev'] },
+) {
+  const upstreams = sources.stages!;
+  const api = await createTestApi(database, {
+    pipeline: pipeline({
+      stages: [
+        ...upstreams.map(it => stageOf(it, { direct: true })),
+        stageOf('prod', sources),
+      ],
+    }),
+  });
+  const post = (path: string, body: object) => {
+    api.pass(1000);
+    return api
+      .call(
+        'post',
+        path.startsWith('/') ? path : `/pipelines/${api.id}/${path}`,
+      )
+      .send(body);
+  };
+  const get = async (path: string, query = {}) =>
+    (await api.call('get', path).query(query).expect(200)).body;
+  const stage = async (name = 'prod'): Promise<BoardStage> =>
+    (await get(`/pipelines/${api.id}/board`)).stages.find(
+      (it: BoardStage) => it.name === name,
+    );
+  const finish = async (name: string) => {
+    api.pass(1000);
+    await api.finish(api.id, name);
+  };
+  const verify = async (name: string, outcome?: 'Failed') => {
+    api.pass(1000);
+    for (const { id, finishedAt } of (await stage(name)).tasks) {
+      if (!finishedAt) {
+        await api.finishTask(id, outcome);
+      }
+    }
+  };
+  const promote = async (
+    freight: string,
+    to = 'prod',
+    more = {},
+  ): Promise<Promotion> =>
+    (await post('promotions', { stage: to, freight, ...more }).expect(201)).body
+      .promotion;
+  const ship = async (freight: string, ...stages: string[]) => {
+    for (const name of stages) {
+      await promote(freight, name);
+      await finish(name);
+      await verify(name);
+    }
+    return freight;
+  };
+  const add = async (tag: string, config = '1'): Promise<string> => {
+    const artifacts = [
+      { kind: 'image', repository: 'ghcr.io/acme/app', tag },
+      { kind: 'generic', name: 'config', version: config },
+    ];
+    return (await post('freight', { artifacts }).expect(201)).body.id;
+  };
+  const first = await ship(await add('1.0.0'), ...upstreams, 'prod');
+  const subject = await ship(await add('2.0.0'), ...upstreams);
+  return {
+    ...{
+      api,
+      first,
+      subject,
+      post,
+      get,
+      stage,
+      finish,
+      verify,
+      promote,
+      ship,
+      add,
+    },
+    read: (id: string): Promise<Promotion> => get(`/promotions/${id}`),
+    /** Stores what only a registry or a git repository can report. */
+    edit(
+      id: string,
+      change: (freight: FreightWithStatus, at: string) => object,
+    ) {
+      api.pass(1000);
+      return changePipeline(api.access, api.id, (snapshot, now) => ({
+        next: {
+          ...snapshot,
+          freight: snapshot.freight.map(it =>
+            it.id === id ? { ...it, ...change(it, now.toISOString()) } : it,
+          ),
+        },
+        result: undefined,
+      }));
+    },
+    async verifyAgain(name: string) {
+      const { run } = await stage(name);
+      await post(`/runs/${run!.id}/rerun`, { phase: 'verification' }).expect(
+        200,
+      );
+      return run!.id;
+    },
+    async automate() {
+      api.state.configured.policies = [
+        autoPromotionPolicy('auto', { stages: ['prod'] }),
+      ];
+      api.pass(1000);
+      await api.engine.reconcile(api.id);
+      return (await stage()).promotion;
+    },
+  };
+}
+
+type World = Awaited<ReturnType<typeof createWorld>>;
+type Kind = Exclude<ObjectionKind, 'rolledBackHere'>;
+
+const withdraw = (world: World, id: string) =>
+  world.edit(id, (_, at) => ({
+    withdrawn: { at, reason: 'The tag was deleted.' },
+  }));
+
+const RAISE: Record<Kind, (world: World) => Promise<unknown>> = {
+  rejected: ({ post, subject }) =>
+    post('rejections', { freight: subject, reason: 'Bad.' }).expect(res =>
+      expect(res.ok).toBe(true),
+    ),
+  withdrawn: world => withdraw(world, world.subject),
+  rolledBack: ({ ship, first }) => ship(first, 'dev'),
+  async rolledBackArtifact({ ship, add, first }) {
+    await ship(await add('2.0.0', '2'), 'dev');
+    await ship(first, 'dev');
+  },
+  async failedUpstream({ verifyAgain, verify }) {
+    await verifyAgain('dev');
+    await verify('dev', 'Failed');
+  },
+  baseline: ({ edit, subject }) =>
+    edit(subject, ({ status }, replacedAt) => ({
+      status: {
+        ...status,
+        baselineOf: Object.fromEntries(
+          Object.keys(status.verifiedIn).map(it => [
+            it,
+            { replacedAt, destination: 'other' },
+          ]),
+        ),
+      },
+    })),
+};
+
+/** Columns: suggested, bulk, a user's promotion, the way back, a user's rollback, and whose promotions stop. */
+const TABLE: Record<
+  Kind,
+  [boolean, string, string, boolean, number, string[]]
+> = {
+  rejected: [
+    false,
+    'nothing',
+    'refused',
+    false,
+    409,
+    ['user', 'policy', 'rollback'],
+  ],
+  withdrawn: [
+    false,
+    'nothing',
+    'withdrawn',
+    false,
+    409,
+    ['user', 'policy', 'rollback'],
+  ],
+  rolledBack: [false, 'nothing', 'rolledBack', true, 201, ['user', 'policy']],
+  rolledBackArtifact: [
+    true,
+    'refused',
+    'rolledBack',
+    true,
+    201,
+    ['user', 'policy'],
+  ],
+  failedUpstream: [true, 'go', 'failedUpstream', true, 201, ['policy']],
+  baseline: [false, 'nothing', 'no warning', true, 201, []],
+};
+
+describeSqlite('objections', databases => {
+  const start = async (sources?: Sources) =>
+    createWorld(await databases.create(), sources);
+
+  describe.each(Object.keys(TABLE) as Kind[])('%s', kind => {
+    const [isSuggested, bulk, forUser, isWayBack, rollbackStatus, stops] =
+      TABLE[kind];
+
+    it('decides the suggestion, the arrow, bulk actions, policies and promotions', async () => {
+      const world = await start();
+      const { api, subject, get } = world;
+      const hasArrow = async () => {
+        const [row]: MatrixRow[] = (await get('/fleet/matrix')).items;
+        return row.cells
+          .flatMap(it => it.stages)
+          .some(it => it.name === 'prod' && it.promotable);
+      };
+      expect(await hasArrow()).toBe(true);
+      await RAISE[kind](world);
+
+      expect((await world.stage()).suggestion?.freight === subject).toBe(
+        isSuggested,
+      );
+      expect(await hasArrow()).toBe(isSuggested);
+      const query = {
+        action: 'promote',
+        pipeline: api.id,
+        environment: 'prod',
+      };
+      expect((await get('/fleet/plan', query)).items).toMatchObject([
+        { offer: bulk },
+      ]);
+      expect(await world.automate()).toBeUndefined();
+
+      const { ok, body } = await world.post('promotions', {
+        stage: 'prod',
+        freight: subject,
+      });
+      expect(
+        ok ? body.decision.warnings?.[0].kind ?? 'no warning' : 'refused',
+      ).toBe(forUser);
+      // The requester has seen the warning.
+      expect((await world.stage()).promotion?.abortRequestedBy).toBeUndefined();
+    });
+
+    it('decides the way back, and rollbacks to the version', async () => {
+      const world = await start();
+      const { subject: freight, first } = world;
+      await world.ship(freight, 'prod');
+      await RAISE[kind](world);
+      await world.ship(await world.add('3.0.0'), 'dev', 'prod');
+
+      expect((await world.stage()).rollback?.freight).toBe(
+        isWayBack ? freight : first,
+      );
+      await world
+        .post('promotions', { stage: 'prod', freight, rollback: true })
+        .expect(rollbackStatus);
+    });
+
+    it.each(['user', 'policy', 'rollback'])(
+      'decides whether the promotion of a %s stops',
+      async by => {
+        const world = await start();
+        const { subject } = world;
+        if (by === 'rollback') {
+          await world.ship(subject, 'prod');
+          const next = await world.add('3.0.0');
+          await world.post('clearings', { stage: 'prod', freight: next });
+          await world.ship(next, 'prod');
+        }
+        const promotion = await (by === 'policy'
+          ? world.automate()
+          : world.promote(subject));
+        await RAISE[kind](world);
+
+        const { abortRequestedBy, rollback } = await world.read(promotion!.id);
+        expect(rollback !== undefined).toBe(by === 'rollback');
+        expect(abortRequestedBy !== undefined).toBe(stops.includes(by));
+      },
+    );
+  });
+
+  it('lets a promotion continue once it has landed, and reports the version', async () => {
+    const world = await start();
+    const { store, state } = world.api;
+    const { id } = await world.promote(world.subject);
+    const work = { kind: 'promotion', id } as const;
+    const lease = await store.claimWork(work, 'worker', state.now, 1);
+    const [step] = (await store.getPromotion(id))!.steps;
+    const left = [{ revision: 'a'.repeat(40), branch: 'main' }];
+    await store.saveSteps(work, lease!.fence, [
+      { ...step, state: 'Succeeded', attempts: 1, left },
+    ]);
+    await RAISE.rolledBack(world);
+    expect((await world.read(id)).abortRequestedBy).toBeUndefined();
+
+    await world.finish('prod');
+    expect((await world.stage()).findings?.[0]).toMatchObject({
+      kind: 'notStopped',
+      needs: 'owners',
+      actions: [{ kind: 'rollBack', freight: [world.first] }],
+    });
+    expect(JSON.stringify(await world.get('/fleet/matrix'))).toContain(
+      'notStopped',
+    );
+
+    await world.ship(world.first, 'prod');
+    expect((await world.stage()).findings?.map(it => it.kind)).not.toContain(
+      'notStopped',
+    );
+  });
+
+  it('reports no finding for an objection that follows the release', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    await RAISE.rolledBack(world);
+
+    expect((await world.stage()).findings).toMatchObject([{ tone: 'success' }]);
+  });
+
+  it('gives the reason why there is no way back, and rolls back with force', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    await withdraw(world, world.first);
+
+    const { rollback, noWayBack } = await world.stage();
+    expect(rollback).toBeUndefined();
+    expect(noWayBack?.message).toMatch(
+      /1\.0\.0.* was withdrawn\. The tag was deleted\. Release a fixed/,
+    );
+    const query = {
+      action: 'rollBack',
+      pipeline: world.api.id,
+      environment: 'prod',
+    };
+    expect((await world.get('/fleet/plan', query)).items).toMatchObject([
+      { message: noWayBack!.message },
+    ]);
+    const { id } = await world.promote(world.first, 'prod', {
+      rollback: true,
+      force: true,
+    });
+    expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
+  });
+
+  it('warns that a promotion supersedes a pending rollback', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    const next = await world.ship(await world.add('3.0.0'), 'dev');
+    // It waits behind this promotion.
+    await world.promote(world.subject);
+    await world.promote(world.first);
+
+    const { body } = await world.post('promotions', {
+      stage: 'prod',
+      freight: next,
+      dryRun: true,
+    });
+    expect(body.decision.supersedes).toMatch(/rollback of prod to .*1\.0\.0/);
+  });
+
+  describe('a failure upstream', () => {
+    it.each([
+      ['Any', true],
+      ['All', false],
+    ] as const)(
+      'in one of two stages counts by the strategy %s',
+      async (availabilityStrategy, isPromoted) => {
+        const world = await start({
+          stages: ['dev', 'qa'],
+          availabilityStrategy,
+        });
+        await RAISE.failedUpstream(world);
+
+        expect((await world.automate()) !== undefined).toBe(isPromoted);
+      },
+    );
+
+    it('lasts until a verification passes', async () => {
+      const world = await start();
+      await RAISE.failedUpstream(world);
+      await world
+        .post(`/runs/${await world.verifyAgain('dev')}/abort`, {})
+        .expect(200);
+      expect(await world.automate()).toBeUndefined();
+      await world.verifyAgain('dev');
+      expect(await world.automate()).toBeUndefined();
+
+      await world.verify('dev');
+      expect(await world.automate()).toBeDefined();
+    });
+
+    it('is not an aborted verification', async () => {
+      const world = await start();
+      await world
+        .post(`/runs/${await world.verifyAgain('dev')}/abort`, {})
+        .expect(200);
+
+      expect(await world.automate()).toBeDefined();
+    });
+  });
+});
