@@ -161,7 +161,7 @@ describeEachDatabase('matrix', databases => {
             .filter(stage => stage.promotable)
             .map(stage => `${row.name}/${stage.name}`),
         );
-      expect(await promotable()).toEqual(['cart/dev', 'cart/prod']);
+      expect(await promotable()).toEqual(['cart/dev', 'cart/prod', 'web/prod']);
       api.state.policy = ({ name }) =>
         name === promotionCreatePermission.name
           ? createPromotionsStageConditionalDecision(
