@@ -41,6 +41,8 @@ it.concurrent(
       { name: 'adoption', target, overlays: { staging: null } },
       async (journey, world) => {
         await journey.step('The team declares its pipeline', () => {}, {
+          // The registry has no image yet.
+          dev: { runs: '1.0.0', label: 'No new versions can arrive' },
           staging: { runs: '1.0.0', label: 'Not promoted', mayBeUnknown: true },
         });
         await journey.publish('1.1.0');

@@ -166,7 +166,8 @@ describe('an MCP client', () => {
         status: 'Blocked',
         summary:
           '1.0.0 is blocked from prod. staging is not healthy yet while 1.0.0 rolls out: HTTP 503.',
-        action: 'Wait until staging has finished.',
+        action:
+          'Wait for the rollout. If this lasts, find the cause in the logs of staging.',
         causes: [{ kind: 'unhealthy', stage: 'staging', via: ['canary'] }],
       },
       permissions: { promote: true },
@@ -175,10 +176,10 @@ describe('an MCP client', () => {
     expect(items[0]).toMatchObject({
       version: '1.0.0',
       verdict: 'Eligible',
-      explanation: { status: 'InProgress' },
+      explanation: { status: 'Unhealthy' },
     });
     expect(refusal).toMatch(
-      /^ConflictError: .* Root cause: staging is not healthy yet .* HTTP 503\./,
+      /^ConflictError: .* Root cause: staging is not healthy yet .* HTTP 503\. Wait for the rollout\./,
     );
     expect(await wait(promotion, 0.1)).toMatchObject({ done: false });
 

@@ -33,9 +33,9 @@ export const agent: Scenario = {
         },
         120_000,
       );
-      const cause = /staging-b is unhealthy.*503/;
+      const cause = /staging-b is (unhealthy|not healthy yet).*503/;
       expectMatch(summary, cause);
-      expectMatch(action, /^Fix the Healthy check of staging-b/);
+      expectMatch(action, /ind the cause in the logs of staging-b/);
 
       const request = { pipeline, stage: 'prod', freight: version };
       expectMatch(await rita.refusal('promote', request), cause);

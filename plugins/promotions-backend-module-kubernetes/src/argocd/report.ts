@@ -38,11 +38,11 @@ export const reportFields = {
     ),
 };
 
-/** An application team reads these during an incident, so they give no instructions. */
+/** Crashing pods are `Progressing` too, so that state gets no instruction. */
 const MEANINGS: Partial<Record<string, string>> = {
   Progressing: 'Pods or other resources are not ready.',
   Suspended:
-    'A resource is suspended, which counts as not healthy unless its kind has a health check in argocd-cm.',
+    'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
 };
 
 const PERSIST_HEALTH =

@@ -52,7 +52,10 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
     'abort',
     finding.runId !== undefined && 'rollBack',
   ],
-  notHealthyYet: ({ runId }) => ['wait', runId !== undefined && 'rollBack'],
+  notHealthyYet: ({ runId }) => [
+    'watchRollout',
+    runId !== undefined && 'rollBack',
+  ],
   rollbackDue: ['investigate'],
   abortedPartway: ['rollBack', 'retry'],
   changeIneffective: ['rollBack', 'restore'],

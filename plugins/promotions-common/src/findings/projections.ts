@@ -104,7 +104,7 @@ const RELEASED: Record<FindingKind, Released> = {
   mergeConflict: MERGE,
   rollbackStalled: STALLED,
   stalled: STALLED,
-  notHealthyYet: { ...BUSY, cause: 'unhealthy' },
+  notHealthyYet: { status: 'Unhealthy', cause: 'unhealthy' },
   rollbackDue: { cause: 'waiting' },
   abortedPartway: { cause: 'failed', notification: 'promotion-ended' },
   changeIneffective: CHANGED,

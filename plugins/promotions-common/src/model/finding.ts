@@ -71,7 +71,7 @@ export type KnownFinding = Omit<Finding, 'kind' | 'actions'> & {
  *
  * @ignore Only the deprecated `PipelineSnapshot` refers to it.
  */
-export interface Incident {
+export type Incident = {
   stage: string;
   /** Identifies the occurrence within its stage. */
   key: string;
@@ -81,4 +81,4 @@ export interface Incident {
   startedAt: string;
   /** Only a downtime is stored after its end, for the delivery metrics. */
   endedAt?: string;
-}
+};

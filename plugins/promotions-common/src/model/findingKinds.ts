@@ -342,6 +342,8 @@ export const ACTIONS = {
   waitForStart:
     'The request starts automatically once the requirement {{requirement}} of {{stage}} is met.',
   watch: 'Wait a few minutes. This is normal while pods are replaced or added.',
+  watchRollout:
+    'Wait for the rollout. If this lasts, find the cause in the logs of {{stage}}.',
   wait: 'Wait until {{stage}} has finished.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',

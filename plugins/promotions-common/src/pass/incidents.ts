@@ -12,11 +12,11 @@ import { suggestRollback } from './rollback';
  *
  * @ignore Only the deprecated `Pass` refers to it.
  */
-export interface FindingNotification {
+export type FindingNotification = {
   stage: string;
   finding: KnownFinding;
   details: KnownFinding[];
-}
+};
 
 /** The key of the incident that a migration stores, to mark the time of the upgrade. */
 const UPGRADE = 'upgrade';

@@ -17,7 +17,7 @@ export const obstacleScenarios: Scenario[] = [
         shop.namespace.patch(DEPLOYMENTS, 'web', { spec: { paused } });
       await pause(true);
       const paused = await shop.promote('2.0.0');
-      await shop.waitForCondition(/is Suspended.*A resource is suspended/);
+      await shop.waitForCondition(/is Suspended.*Resume the resource/);
       await pause(false);
       await shop.expectVerified(paused, '2.0.0');
 

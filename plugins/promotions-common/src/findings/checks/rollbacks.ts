@@ -49,7 +49,7 @@ export const checkRolledBack: Check = facts => {
     draft('rolledBack', {
       ...releaseOf(last).subject,
       since: last.finishedAt,
-      cause: { message: last.rollbackOf === undefined ? byUser : last.reason },
+      cause: { message: last.trigger === 'person' ? byUser : last.reason },
       ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
     }),
   ];

@@ -1,5 +1,6 @@
 import type { MatrixQuery, MatrixRow, MatrixStage } from '../../api';
 import { FAR_BEHIND_VERSIONS } from '../../api/schemas/matrix';
+import { byUrgency } from '../../findings/stageFindings';
 import { FindingKind, FINDINGS, isProblemTone } from '../../model';
 
 /** A value of the matrix's state filter. */
@@ -13,20 +14,29 @@ export function behindOf({
   return actual?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
 }
 
-type FindingFields = Pick<MatrixStage, 'state' | 'situation' | 'findings'>;
+type FindingFields = Pick<
+  MatrixStage,
+  'state' | 'situation' | 'findings' | 'unhealthy'
+>;
 
 export type MatrixFinding = NonNullable<MatrixStage['findings']>[number];
 
-/** Returns the findings of a stage. A backend before 1.2 names only the first. */
+/** Returns the findings of a stage. A backend before 1.2 has only a state and a flag. */
 export function matrixFindings(stage: FindingFields): MatrixFinding[] {
-  const { state, situation = state, findings } = stage;
+  const { state, situation = state, findings, unhealthy } = stage;
+  if (findings) {
+    return findings;
+  }
   const kind = Object.hasOwn(FINDINGS, situation) ? situation : state;
   const { tone } = FINDINGS[kind as FindingKind];
-  return (
-    findings ?? [
-      { kind, tone, needs: isProblemTone(tone) ? 'owners' : 'nobody' },
-    ]
-  );
+  const all: Array<Omit<MatrixFinding, 'needs'>> = [{ kind, tone }];
+  if (unhealthy) {
+    all.push({ kind: 'unhealthy', tone: 'warning' });
+  }
+  return all.sort(byUrgency).map(it => ({
+    ...it,
+    needs: isProblemTone(it.tone) ? 'owners' : 'nobody',
+  }));
 }
 
 /** Returns the findings on which somebody must act. Approvers have their inbox. */

@@ -102,9 +102,9 @@ describe('running version', () => {
   });
 
   it.each([
-    ['policy', 'Rolled back automatically from 6.6.0'],
-    ['person', 'Rolled back from 6.6.0'],
-  ] as const)('mentions a rollback by a %s', async (trigger, text) => {
+    ['policy', 'Rolled back automatically from 6.6.0', /^Smoke test failed/],
+    ['person', 'Rolled back from 6.6.0', /replaced 6.6.0 \(Smoke test failed/],
+  ] as const)('mentions a rollback by a %s', async (trigger, text, cause) => {
     const lastPromotion = makePromotion('prod', 'quiet-heron', {
       phase: 'Succeeded',
       trigger,
@@ -129,7 +129,7 @@ describe('running version', () => {
     );
     expect(prod.getByText(text)).toBeVisible();
     expect(prod.getByText('Automation paused')).toBeVisible();
-    expect(prod.getByText('Smoke test failed.')).toBeVisible();
+    expect(prod.getByText(cause)).toBeVisible();
   });
 
   it('does not show the color of the environment', async () => {
