@@ -64,6 +64,7 @@ export {
   adviceOf,
   findingsOf,
   needsAttention,
+  standingOfRun,
 } from './views/status/boardFindings';
 export * from './views/status/explainStage';
 export * from './views/status/matrixStates';

@@ -6,12 +6,14 @@ import {
 import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { until } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setTimeout as timersSleep } from 'node:timers/promises';
 import { synced } from '../__testUtils__/controllers';
 import { argoCdCondition } from '../argocd/condition';
 import { Clusters } from '../cluster';
 import { Watches } from './Watches';
 
+/** Captured, because fake timers replace the module's export. */
+const sleep = timersSleep;
 const config = { cluster: 'main', namespace: 'apps', name: 'shop' };
 const failing = (status: number): TestResponse => ({
   status,
@@ -33,10 +35,11 @@ beforeEach(async () => {
     const body = path.includes('watch=true') ? '' : JSON.stringify(object);
     return fault ? fault() : { body };
   });
+  const { url } = server;
   const clusters = new Clusters({
     auth: mockServices.auth(),
     discovery: mockServices.discovery.mock({
-      getBaseUrl: async () => server.url,
+      getBaseUrl: async () => url,
     }),
   });
   watches = new Watches(

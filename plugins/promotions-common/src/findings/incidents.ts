@@ -80,7 +80,11 @@ export function nextIncidents(options: IncidentOptions) {
     const isCovered = findings.some(
       it => it.needs !== 'nobody' && detailsOf(it, findings).includes(finding),
     );
-    if (!open.has(key) && !isOld && !isShownOnly && !isCovered) {
+    // Checks that a user has aborted are no failure to report.
+    const isAborted =
+      notification === 'stage-failed' &&
+      releaseBehind(finding, facts)?.run?.abortedBy !== undefined;
+    if (!open.has(key) && !isOld && !isShownOnly && !isCovered && !isAborted) {
       notify.push(finding);
     }
     record(key, finding, release);

@@ -107,7 +107,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   notHealthyYet: [
     { ...run(deploying), ...unhealthy },
     'prod is not healthy yet while 2.0.0 rolls out: HTTP 503.',
-    'wait v2',
+    'watchRollout v2',
     'rollBack v1',
   ],
   healthUnknown: [

@@ -1,7 +1,8 @@
 import type { Board, BoardStage } from '../../api';
+import { DOWN } from '../../findings/Draft';
 import { lastOfEachKind, StageFacts } from '../../findings/stageFacts';
 import { stageFindings } from '../../findings/stageFindings';
-import { Finding, isProblemTone, KnownFinding } from '../../model';
+import { Finding, FindingKind, isProblemTone, KnownFinding } from '../../model';
 
 /** The part of a board that findings refer to. */
 export type FindingsBoard = Partial<
@@ -38,7 +39,24 @@ export function adviceOf(finding: Finding): string | undefined {
   return needsAttention(finding) ? finding.actions.at(0)?.text : undefined;
 }
 
-/** Reads a board's stage back as facts. */
+/** The findings under which the results of a run say nothing about what runs now. */
+const DOUBTS: FindingKind[] = [...DOWN, 'notHealthyYet', 'healthUnknown'];
+
+/** Returns whether the results of the stage's last run still describe what runs. */
+export function standingOfRun(stage: BoardStage) {
+  const { run, actual } = stage;
+  const has = (...kinds: FindingKind[]) =>
+    findingsOf(stage).some(({ kind }) => kinds.includes(kind));
+  if (
+    has('changedOutside', 'changeIneffective') ||
+    (has('drifted') && !actual?.freight.some(id => id === run?.freight))
+  ) {
+    return 'replaced';
+  }
+  return has(...DOUBTS) || actual?.unconfirmed ? 'doubted' : 'valid';
+}
+
+/** Adapts a board's stage for callers that have no snapshot, such as clients. */
 export function factsOnBoard(
   stage: BoardStage,
   board: FindingsBoard,

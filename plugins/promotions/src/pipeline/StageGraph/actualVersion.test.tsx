@@ -264,6 +264,9 @@ it('says that no running image confirms the version', async () => {
     actual: { freight: [PROMOTED], source: 'running', unconfirmed: true },
   });
   expect(upper).toHaveTextContent(/No running image confirms it.*Verified/);
+  expect(
+    within(upper).getByText('Verified').closest('[data-tone]'),
+  ).toHaveAttribute('data-tone', 'neutral');
 });
 
 it.each([

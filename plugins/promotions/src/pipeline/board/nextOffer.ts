@@ -3,7 +3,10 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  released,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from '../../model/artifactChanges';
 import { PromoteState, promoteState } from './promoteState';
 import { buttonActions, hasKind } from '../../model/findings';
@@ -40,15 +43,7 @@ export function nextOffer(options: {
   });
   const { kind } = state;
   const failed = findingsOf(stage)
-    .filter(it =>
-      hasKind(
-        it,
-        'promotionFailed',
-        'failedPartway',
-        'notDeployed',
-        'rollbackFailed',
-      ),
-    )
+    .filter(it => released(it).state === 'promotionFailed')
     .flatMap(it => it.freight);
 
   const isBusy = Boolean(actions[0] ?? stage.promotion ?? stage.queue[0]);

@@ -13,6 +13,7 @@ import {
   hasPassed,
   isRollback,
   KnownFinding,
+  standingOfRun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { runPhases } from '../../promotion/StageRun/stageRun';
 import {
@@ -68,32 +69,17 @@ const DERIVED_TYPES = new Set([
   'PullRequestOpen',
 ]);
 
-const UNHEALTHY: FindingKind[] = [
-  'unhealthy',
-  'unhealthyRollout',
-  'notHealthyYet',
-  'noResponse',
-  'notReady',
-  'healthUnknown',
-];
-
 /** Returns health, deployment, verification and custom conditions, in order. */
 export function stageChecks(stage: BoardStage): StageCheck[] {
-  const { run, actual, controlFlow, current } = stage;
-  const findings = findingsOf(stage);
-  const has = (...kinds: FindingKind[]) =>
-    findings.some(it => hasKind(it, ...kinds));
+  const { run, controlFlow, current } = stage;
   const hasVersion = !controlFlow && current.length > 0;
   const reported = hasVersion ? reportedChecks(stage) : [];
-  // The run is about a version that has left.
-  const isReplaced =
-    has('changedOutside', 'changeIneffective') ||
-    (has('drifted') && !actual?.freight.some(id => id === run?.freight));
+  const standing = standingOfRun(stage);
   const ofRun = (
-    hasVersion && run && !isReplaced ? runChecks(stage, run) : []
+    hasVersion && run && standing !== 'replaced' ? runChecks(stage, run) : []
   ).map(
     (check): StageCheck =>
-      check.tone === 'success' && has(...UNHEALTHY)
+      check.tone === 'success' && standing === 'doubted'
         ? { ...check, tone: 'neutral' }
         : check,
   );

@@ -104,6 +104,9 @@ describeSqlite('the board, the API, policies and agents', databases => {
         agent: recorded,
         kept: recorded,
       });
+      expect(explained.items[0].findings[0].summary).toBe(
+        page.findings[0].summary,
+      );
       expect({
         promoted: promoted.status,
         agent: agent.name === 'PromotionRefusedError' ? 409 : 201,
