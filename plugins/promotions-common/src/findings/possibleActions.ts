@@ -49,8 +49,11 @@ export function possibleAction(
         freight.length > 0 ? freight : [facts.suggestion?.freight ?? []].flat(),
       );
     case 'retry':
-      // A later promotion has superseded it.
-      return facts.promotion ? undefined : { kind, freight, promotionId };
+      // A later promotion has superseded it, or an objection has stopped it.
+      return facts.promotion ||
+        facts.notStopped?.some(it => it.promotion.id === promotionId)
+        ? undefined
+        : { kind, freight, promotionId };
     case 'abort':
       return promotionId === facts.promotion?.id &&
         facts.promotion?.abortRequestedBy === undefined &&

@@ -10,8 +10,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { autoPromotionPolicy, createTestApi } from '@promotions/testkit/api';
 import { describeSqlite, TestDatabase } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { changePipeline } from '../../../engine/changePipeline';
+import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
 
 type Sources = {
   direct?: boolean;
@@ -302,6 +304,28 @@ describeSqlite('objections', databases => {
     );
   });
 
+  /** Sends the outbox, and returns the first notification that has the text. */
+  async function notificationWith({ api }: World, text: string) {
+    const recorder = new OutboxRecorder(api.access);
+    return until(async () =>
+      recorder.notifications.find(it => JSON.stringify(it).includes(text)),
+    ).finally(() => recorder.stop());
+  }
+
+  it('notifies the requester of a promotion that stops', async () => {
+    const world = await start();
+    const { store, engine, state } = world.api;
+    const promotion = await world.promote(world.subject);
+    await RAISE.rolledBack(world);
+    const work = { kind: 'promotion', id: promotion.id } as const;
+    const lease = await store.claimWork(work, 'worker', state.now, 9_000);
+    await engine.finishPromotion(promotion, lease!.fence, 'Aborted');
+
+    expect(await notificationWith(world, 'after this request')).toMatchObject({
+      recipients: { entityRef: [promotion.requestedBy] },
+    });
+  });
+
   it('lets a promotion continue once it has landed, and reports the version', async () => {
     const world = await start();
     const { store, state } = world.api;
@@ -325,6 +349,12 @@ describeSqlite('objections', databases => {
     expect(JSON.stringify(await world.get('/fleet/matrix'))).toContain(
       'notStopped',
     );
+    expect(await notificationWith(world, 'could be stopped')).toMatchObject({
+      recipients: {
+        entityRef: expect.arrayContaining(['component:default/podinfo']),
+      },
+      payload: { description: expect.stringContaining('Roll back prod to') },
+    });
 
     await world.ship(world.first, 'prod');
     expect((await world.stage()).findings?.map(it => it.kind)).not.toContain(
@@ -357,6 +387,11 @@ describeSqlite('objections', databases => {
     };
     expect((await world.get('/fleet/plan', query)).items).toMatchObject([
       { message: noWayBack!.message },
+    ]);
+    await RAISE.failedUpstream(world);
+    expect((await world.stage('dev')).findings?.[0].actions).toMatchObject([
+      { kind: 'verifyAgain' },
+      { text: expect.stringContaining('The tag was deleted.') },
     ]);
     const { id } = await world.promote(world.first, 'prod', {
       rollback: true,
