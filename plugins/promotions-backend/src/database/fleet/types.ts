@@ -31,7 +31,7 @@ export interface FleetStage
    */
   current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
   actual?: { version: string; ranks: Rank[] };
-  /** Whether newer freight that the stage would suggest has reached it. */
+  /** Whether the stage would suggest newer freight. */
   hasSuggestion?: boolean;
 }
 

@@ -32,7 +32,11 @@ export function landingOf(
   definitions: Definitions,
   runnerOf: EffectsOf,
 ): Landing {
-  const changes = changesOf(steps, definitions, runnerOf);
+  // A push checks for an abort just before it writes, so it can still be stopped.
+  const changes = changesOf(steps, definitions, runnerOf).filter(
+    ({ step, result }) =>
+      result === 'landed' || step.uses !== GIT_STEP.push || hasEnded(step),
+  );
   const remains = (kinds: readonly string[]) =>
     steps.some(step => !hasEnded(step) && kinds.includes(step.uses));
   if (changes.length === 0) {

@@ -104,7 +104,7 @@ export function suggestFreight(options: {
   );
 }
 
-/** Whether newer freight that the stage would suggest has reached it. */
+/** Whether newer freight that the stage would suggest has reached it, or runs elsewhere. */
 export function hasSuggestion(
   records: ObjectionRecords,
   stage: Stage,
@@ -112,9 +112,10 @@ export function hasSuggestion(
   // No decision is made, so neither the time nor the other records matter.
   const snapshot = records as PipelineSnapshot;
   const selection = new Selection({ snapshot, stage, now: new Date(0) });
+  const reaches = selection.index.reaching(stage);
   return mainOrigins(stage.freight)
     .flatMap(origin => selection.newer(origin))
-    .filter(selection.index.reaching(stage))
+    .filter(it => reaches(it) || Object.keys(it.status.currentlyIn).length > 0)
     .some(it => !findEffect(selection.objections(it), 'suggest', 'no'));
 }
 
