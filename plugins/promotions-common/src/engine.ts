@@ -37,6 +37,7 @@ export * from './model/conditionTypes';
 export * from './model/entityFilter';
 export * from './model/expectedWait';
 export * from './model/findingKinds';
+export { isLiveRequest } from './model/request';
 export { targetHealth } from './model/targetHealth';
 export * from './pass';
 export * from './pass/deployments';

@@ -19,6 +19,8 @@ export interface Change<T> {
   next?: EngineSnapshot;
   /** Returned to the caller. */
   result: T;
+  /** Replaces `result`, given the snapshot after the pass. If it throws, nothing is written. */
+  complete?(after: EngineSnapshot): T;
 }
 
 export type Decide<T> = (
@@ -38,13 +40,15 @@ export async function planChange<T>(
   const now = access.now();
   // During a rolling upgrade, old replicas store approvals without a plan.
   const bound = withMissingPlans(before);
-  const { next = bound, result } = await decide(bound, now);
+  const change = await decide(bound, now);
+  const { next = bound } = change;
   const pass =
     withPass && before.summary.state !== 'Archived'
       ? await planWithRetries(access, before, next, now)
       : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
+  const result = change.complete ? change.complete(after) : change.result;
   const notifications = pass?.notifications ?? [];
   const changes = {
     ...changesBetween(before, after),

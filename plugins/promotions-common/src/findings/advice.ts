@@ -1,6 +1,5 @@
 import { compareInstants, toMillis } from '../lib/time/instant';
-import { ActionKind, FindingKind } from '../model';
-import { needsOverride } from '../rules/decision';
+import { ActionKind, FindingKind, isLiveRequest } from '../model';
 import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -84,13 +83,25 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   aborted: [],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
-  // A user who may override does so by rolling back.
-  rollbackRequested: ({ needs }, { rollback }) =>
-    rollback && needsOverride(rollback)
-      ? ['override', 'rollBack']
-      : [needs === 'approvers' ? 'approve' : 'waitForRollback'],
+  // Another user's request can make the approval attainable.
+  needsOverride: (finding, facts) => [
+    'override',
+    'decline',
+    isRollbackRequest(finding, facts) && 'rollBack',
+  ],
+  rollbackNeedsApproval: ['approve', 'override'],
+  rollbackRequested: ['waitForRollback'],
   needsApproval: ['approve'],
   queued: ['waitForPromotion'],
+  requestOutdated: ['confirm', 'withdraw'],
+  requestUnattainable: ({ gate }) => [
+    gate !== undefined && gate !== 'origin' && 'addApprovers',
+    'withdraw',
+  ],
+  requestRejected: ({ promotionId }) => [
+    promotionId ? 'withdraw' : 'releaseOther',
+  ],
+  requestDeclined: ['withdraw'],
   setup: ['fixSetup'],
   paused: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
   manual: ['promote'],
@@ -161,8 +172,15 @@ const PROGRESS: FindingKind[] = [
   'rollingBack',
   'promoting',
   'deploying',
+  'needsOverride',
+  'rollbackNeedsApproval',
   'rollbackRequested',
+  'needsApproval',
+  'queued',
 ];
+
+/** Problems that keeping or restoring a version ends. */
+const MISMATCHES: FindingKind[] = ['changedOutside', 'changeIneffective', 'drifted'];
 
 /** Returns the finding of the release that is on its way to end the problem. */
 function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
@@ -174,7 +192,13 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       : isOnItsWay(it, problem, facts),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
-    promotionId: facts.queue.find(isRollbackPromotion)?.id,
+    promotionId: facts.queue
+      .filter(isLiveRequest)
+      .find(
+        it =>
+          isRollbackPromotion(it) ||
+          (MISMATCHES.includes(problem.kind) && isInStage(it.freight, facts)),
+      )?.id,
   };
   return all.find(
     it =>
@@ -191,17 +215,25 @@ function isAfter({ since }: Release, problem: Draft): boolean {
 
 /** A pull request can stay open for days, so a red stage waits only for a way back. */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
-  const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
   return (
     awaitedPullRequests(facts, promotion).length === 0 ||
     promotion.isRollback ||
-    promotion.subject.freight.every(id => held.includes(id)) ||
+    isInStage(promotion.subject.freight, facts) ||
     (problem.tone !== 'danger' && isAfter(promotion, problem))
   );
 }
 
+function isInStage(freight: string[], facts: StageFacts): boolean {
+  const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
+  return freight.every(id => held.includes(id));
+}
+
+function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {
+  return isRollbackPromotion(queue.find(({ id }) => id === promotionId));
+}
+
 function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
-  const [request] = queue;
+  const request = queue.find(isLiveRequest);
   return request
     ? { kind: 'waitForPromotion', freight: request.freight }
     : { kind: 'investigate', freight };

@@ -1,4 +1,4 @@
-import { ActionKind } from '../model';
+import { ActionKind, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -60,6 +60,8 @@ export function possibleAction(
         runId === undefined
         ? { kind, freight, promotionId }
         : undefined;
+    case 'withdraw':
+      return promotionId ? { kind, freight, promotionId } : undefined;
     case 'merge':
     case 'resolveConflict':
       return { kind, freight, url: cause.url };
@@ -82,7 +84,7 @@ const REPEATS: ActionKind[] = [
 export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
   return (
     REPEATS.includes(kind) &&
-    queue.some(
+    queue.filter(isLiveRequest).some(
       request =>
         isRollbackPromotion(request) ||
         request.freight.some(id => freight.includes(id)),
@@ -93,13 +95,13 @@ export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
 /**
  * The decision for the version that Roll back returns to. There is none after
  * an outside change, which Restore undoes, or while that version is on its way.
- * A request that needs an override is not on its way.
+ * A request is not on its way if it needs an override, or is not live.
  */
 export function wayBack(
   stage: Pick<StageFacts, 'rollback' | 'promotion' | 'queue'> & InGit,
 ) {
   const { rollback, promotion, queue } = stage;
-  const pending = rollback && needsOverride(rollback) ? [] : queue;
+  const pending = rollback && needsOverride(rollback) ? [] : queue.filter(isLiveRequest);
   return rollback &&
     !replacementInGit(stage) &&
     ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))

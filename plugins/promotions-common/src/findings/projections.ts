@@ -87,6 +87,8 @@ const CHANGED: Released = {
 const BUSY = { status: 'InProgress', cause: 'inProgress' } as const;
 const STALLED: Released = { ...BUSY, notification: 'stage-stalled' };
 const MERGE: Released = { ...BUSY, notification: 'approval-wanted' };
+const ASKED: Released = { cause: 'blocked', notification: 'approval-wanted' };
+const REFUSED: Released = { cause: 'blocked', notification: 'promotion-ended' };
 
 const RELEASED: Record<FindingKind, Released> = {
   unhealthy: UNHEALTHY,
@@ -131,8 +133,14 @@ const RELEASED: Record<FindingKind, Released> = {
   syncWindow: { cause: 'syncWindow' },
   waiting: { cause: 'waiting' },
   rollbackRequested: { cause: 'blocked' },
-  needsApproval: { cause: 'blocked' },
+  needsOverride: ASKED,
+  rollbackNeedsApproval: ASKED,
+  needsApproval: ASKED,
   queued: { cause: 'blocked' },
+  requestOutdated: ASKED,
+  requestUnattainable: ASKED,
+  requestRejected: REFUSED,
+  requestDeclined: REFUSED,
   setup: { cause: 'setup' },
   paused: { cause: 'paused' },
   manual: { cause: 'manual' },

@@ -17,6 +17,7 @@ import {
   Freight,
   Hold,
   isControlFlow,
+  isLiveRequest,
   NoWayBack,
   OriginNote,
   PipelineSnapshot,
@@ -27,7 +28,6 @@ import {
   StepRecord,
   TargetState,
   TaskPhase,
-  Wait,
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
 import {
@@ -36,6 +36,7 @@ import {
   objectionsSince,
 } from '../rules/objections';
 import { overwrittenFreight } from '../versions';
+import { approvalFacts, BlockedApproval, DatedWait } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
 export interface StageFacts {
@@ -57,6 +58,7 @@ export interface StageFacts {
   tasks: StageTask[];
   promotion?: Promotion;
   waitingSteps: Array<Pick<StepRecord, 'waitingFor' | 'message'>>;
+  /** The pending promotions, live ones first. */
   queue: Promotion[];
   /** The last promotion that started or failed. */
   lastAttempt?: Promotion;
@@ -65,8 +67,9 @@ export interface StageFacts {
   lastSuccess?: Promotion;
   /** The last promotions that changed the stage after an objection had arisen. */
   notStopped?: Array<{ promotion: Promotion; objection: Objection }>;
-  /** IDs of the freight that waits for an approval or an override. */
+  /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
+  blockedApprovals?: BlockedApproval[];
   holds: Hold[];
   originNotes: OriginNote[];
   automationPaused?: boolean;
@@ -98,6 +101,7 @@ export type FactSource = VersionRecords &
     Pick<
       PipelineSnapshot,
       | 'tasks'
+      | 'approvals'
       | 'activeSteps'
       | 'originNotes'
       | 'autoPromotion'
@@ -106,7 +110,7 @@ export type FactSource = VersionRecords &
       | 'pausedSince'
       | 'overrideContacts'
     >
-  > & { waits: readonly Wait[] };
+  > & { waits: readonly DatedWait[] };
 
 /** Collects the facts of a stage, for the board, the fleet and the pass. */
 export function stageFacts(source: FactSource, stage: Stage): StageFacts {
@@ -163,14 +167,13 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       .map(({ waitingFor, message }) => ({ waitingFor, message })),
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')
-      .sort(comparePending),
+      .sort(comparePending)
+      .sort((a, b) => Number(isLiveRequest(b)) - Number(isLiveRequest(a))),
     ...last,
     notStopped: [last.lastSuccess, last.lastInterrupted].flatMap(it =>
       it ? notStopped(source, it) : [],
     ),
-    awaitingApproval: inStage(source.waits)
-      .filter(({ kind }) => kind === 'approval')
-      .map(({ freight }) => freight),
+    ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
     automationPaused: source.pausedSince !== undefined,

@@ -201,6 +201,8 @@ export const FINDINGS = {
     'Waiting',
     'The release of {{freight}} in {{stage}} is waiting',
   ),
+  needsOverride: kind('waiting', 'Needs override', 'The {{request}} needs an override'),
+  rollbackNeedsApproval: kind('waiting', 'Needs approval', 'The {{request}} needs approval'),
   rollbackRequested: kind(
     'waiting',
     'Rollback requested',
@@ -212,6 +214,10 @@ export const FINDINGS = {
     '{{freight}} needs approval for {{stage}}',
   ),
   queued: kind('waiting', 'Queued', '{{freight}} is queued for {{stage}}'),
+  requestOutdated: kind('waiting', 'Request outdated', 'The {{request}} needs confirmation'),
+  requestUnattainable: kind('waiting', 'Cannot be met', 'The requirements for the {{request}} cannot be met'),
+  requestRejected: kind('waiting', 'Rejected', 'The {{request}} was rejected'),
+  requestDeclined: kind('waiting', 'Declined', 'The override for the {{request}} was declined'),
   setup: kind(
     'waiting',
     'Setup incomplete',
@@ -299,8 +305,10 @@ export const ACTIONS = {
     'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
   approve: 'An approver can decide on the Approvals page.',
   override:
-    'Ask {{who}} to override the requirement on the Approvals page, or abort the rollback.',
-  review: 'Review the request.',
+    'Ask {{who}} to override the requirement on the Approvals page, or withdraw the request.',
+  decline: 'Decline the request, if you can override but will not.',
+  confirm: 'Confirm the request if it is still needed, or withdraw it.',
+  withdraw: 'Withdraw the request.',
   revertCommit:
     'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
   removeOverride:
@@ -341,6 +349,8 @@ export const ACTIONS = {
     'The requirement {{requirement}} of {{stage}} needs more approvers, a requester who is not one of them, or an override.',
   resolveRejection:
     'Resolve the rejection under the requirement {{requirement}} of {{stage}}.',
+  releaseOther:
+    'Release another version, or ask the approver to withdraw the rejection.',
   withdrawRejection: 'Withdraw the rejection, or release another version.',
   waitUntil: 'Wait until {{until}}.',
   waitForRequirement:

@@ -14,6 +14,7 @@ export * from './originNote';
 export * from './pipeline';
 export * from './promotion';
 export * from './release';
+export * from './request';
 export * from './retry';
 export * from './rollback';
 export * from './snapshot';

@@ -23,6 +23,7 @@ import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
 import { planProblems } from './problems';
+import { withRequestStates } from './requests';
 import { planRollback } from './rollback';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
@@ -140,14 +141,21 @@ export function planPass<S extends PipelineSnapshot>(options: {
   }
   const { runs } = options.snapshot;
   const problems = planProblems(snapshot, { runs, watched }, now);
-  const waits = waitsOf(context(), watched);
-  const incidents = planIncidents(problems.snapshot, waits, now);
+  const assessed = withRequestStates(problems.snapshot, now);
+  // A rollback whose problem has just returned may be able to start.
+  const isRevived = assessed.promotions.some(
+    ({ request }, n) =>
+      request?.state === 'waiting' &&
+      problems.snapshot.promotions[n].request?.outdatedBy === 'recovery',
+  );
+  const waits = waitsOf({ ...context(), snapshot: assessed }, watched);
+  const incidents = planIncidents(assessed, waits, now);
   const recheckAt = [...problems.recheckAt, ...incidents.recheckAt];
   return {
     changes,
     snapshot: incidents.snapshot,
     notifications: incidents.notifications,
-    ...(more
+    ...(more || isRevived
       ? { wakeAt: now.toISOString() }
       : nextWake(context(), watched, recheckAt)),
     waits,

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findEffect,
+  isLiveRequest,
   isRollbackPromotion,
   moveOf,
   objectionsInStatus,
@@ -22,6 +23,7 @@ export {
 /** Returns the pending request that Roll back would repeat. */
 export function requestedRollback({ queue, rollback, obsolete }: BoardStage) {
   return queue
+    .filter(isLiveRequest)
     .filter(it => isRollbackPromotion(it) && !obsolete?.includes(it.id))
     .find(it => rollback && isDecisionFor(rollback, it.freight));
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import { Button, DialogTrigger, Text } from '@backstage/ui';
 import { useAction } from '../data/useAction';
 import { ActionError } from './ActionError';
@@ -16,6 +16,8 @@ export function ConfirmButton(props: {
   keep: string;
   confirm: string;
   failed: string;
+  /** Fields below the help text. */
+  children?: ReactNode;
   /** Errors are shown in the dialog. */
   act(): Promise<unknown>;
   onDone(): void;
@@ -52,6 +54,7 @@ export function ConfirmButton(props: {
         }
       >
         <Text as="p">{props.help}</Text>
+        {props.children}
         <ActionError error={error} title={props.failed} />
       </Dialog>
     </DialogTrigger>

@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersionIn,
+  assessRequest,
   AUTOMATION_PAUSED,
   changeLimit,
   createDecider,
@@ -20,7 +21,6 @@ import {
   hasPromotionEnded,
   instantName,
   isControlFlow,
-  isObsolete,
   isOnlyBaseline,
   isOpen,
   localRequirementMessage,
@@ -40,6 +40,7 @@ import {
   suggestFreight,
   targetFacts,
   whyManualOnly,
+  withRequestStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -78,10 +79,10 @@ export function buildStage(options: {
   const [last] = inStage(snapshot.promotions)
     .filter(hasPromotionEnded)
     .sort(byEnd);
-  const facts = stageFacts(snapshot, stage);
+  const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(p => isObsolete(snapshot, p, now));
+  const obsolete = queue.filter(it => assessRequest(snapshot, it, now).isObsolete);
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined

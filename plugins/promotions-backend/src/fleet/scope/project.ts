@@ -121,7 +121,7 @@ function projectStage(
   // A pass changes the pipeline when time alone changes a finding.
   const findings = draftFindings(facts, source.updatedAt);
   const fields = matrixFields(findings);
-  const { promotion, lastSuccess, overwritten, awaitingApproval } = facts;
+  const { promotion, lastSuccess, overwritten } = facts;
   const current = facts.current.filter(
     ({ freight }) => !overwritten.includes(freight),
   );
@@ -166,7 +166,11 @@ function projectStage(
     hasSuggestion: hasSuggestion(source, stage) || undefined,
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
-    waiting: named(awaitingApproval),
+    waiting: named(
+      findings
+        .filter(({ needs }) => needs === 'approvers' || needs === 'administrators')
+        .flatMap(({ freight }) => freight),
+    ),
   };
 }
 

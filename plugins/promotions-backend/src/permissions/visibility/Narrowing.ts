@@ -93,11 +93,15 @@ export class Narrowing {
   }
 
   response(response: CreatePromotionResponse): CreatePromotionResponse {
-    const { promotion } = response;
+    const { promotion, effect } = response;
+    const decision = this.decision(response.decision);
+    // The message quotes requirements, which can name a hidden stage.
+    const isQuoted = decision !== response.decision && decision.verdict !== 'Eligible';
     return {
       ...response,
       ...(promotion && { promotion: this.promotion(promotion) }),
-      decision: this.decision(response.decision),
+      ...(effect && isQuoted && { effect: { ...effect, message: waitingFor(decision) } }),
+      decision,
     };
   }
 

@@ -5,6 +5,7 @@ import {
   planChangeSchema,
   promotionFields,
   promotionSchema,
+  requestStatusFields,
   stageRunSchema,
   stageTaskSchema,
   stepRecordSchema,
@@ -51,7 +52,13 @@ export const createPromotionFields = {
     ),
   dryRun: flag
     .optional()
-    .describe('Returns the decision without creating a promotion.'),
+    .describe('Returns the decision and the `effect` without storing anything.'),
+  expect: z
+    .enum(['start', 'wait'])
+    .optional()
+    .describe(
+      'The `effect` of the dry run. The request fails if it would now have the other one.',
+    ),
   request: flag
     .optional()
     .describe(
@@ -89,6 +96,20 @@ export const createPromotionResponseFields = {
     ),
   promotion: promotionSchema.optional(),
   decision: decisionSchema,
+  effect: z
+    .object({
+      kind: z
+        .enum(['start', 'wait', 'none', 'refuse'])
+        .describe(
+          '`none`: the promotion exists, and stays as it is. Only a dry run returns `refuse`.',
+        ),
+      state: requestStatusFields.state.optional(),
+      message: text,
+    })
+    .optional()
+    .describe(
+      'What the request does, or would do. A backend before 1.2 omits it.',
+    ),
   overriders: z
     .array(text)
     .optional()
@@ -115,6 +136,17 @@ export type CreatePromotionResponse = Fields<
 /** @public */
 export const createPromotionResponseSchema: Schema<CreatePromotionResponse> =
   z.object(createPromotionResponseFields);
+
+/** @public */
+export const declineFields = {
+  comment: prose(apiLimits.reason).optional(),
+};
+
+/** @public */
+export type DeclineRequest = Fields<typeof declineFields>;
+
+export const declineSchema: Schema<DeclineRequest> =
+  z.strictObject(declineFields);
 
 /** @public */
 export const promotionDetailsFields = {
@@ -160,7 +192,7 @@ export const promotionDetailsFields = {
     ),
   permissions: z.object({
     abort: flag,
-    confirm: flag.optional().describe('Absent without `planChange`.'),
+    confirm: flag.optional().describe('Absent unless it is outdated.'),
     approve: flag.optional().describe('Absent if no approval is requested.'),
   }),
 };

@@ -1,5 +1,4 @@
 import { findExpectedWait } from '../../execution/lifecycle';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, draft } from '../Draft';
 import {
   awaitedPullRequests,
@@ -78,22 +77,3 @@ function waitsOf(facts: StageFacts, { run, subject }: Release) {
     });
   return wait ? [wait] : [];
 }
-
-/** Reports pending promotions, and versions that wait for an approval. */
-export const checkRequests: Check = ({ queue, awaitingApproval }) => {
-  const requests = queue.map(request => {
-    const { subject, since } = releaseOf(request);
-    const isAwaited = request.freight.some(id => awaitingApproval.includes(id));
-    const kind = isAwaited ? 'needsApproval' : 'queued';
-    return draft(isRollbackPromotion(request) ? 'rollbackRequested' : kind, {
-      ...subject,
-      since,
-      cause: { message: request.message },
-      needs: isAwaited ? 'approvers' : 'nobody',
-    });
-  });
-  const others = [...new Set(awaitingApproval)]
-    .filter(id => !queue.some(({ freight }) => freight.includes(id)))
-    .map(id => draft('needsApproval', { freight: [id], needs: 'approvers' }));
-  return [...requests, ...others];
-};

@@ -19,7 +19,7 @@ import { ActionError } from '../../ui';
 export interface Decided {
   item: InboxItem;
   gate: string;
-  choice: Approval['decision'] | 'override';
+  choice: Approval['decision'] | 'override' | 'decline';
   decision: Decision;
 }
 
@@ -27,6 +27,7 @@ const TITLES = {
   approve: 'inbox.approved',
   reject: 'inbox.rejected',
   override: 'tab.passedOver',
+  decline: 'inbox.declined',
 } as const;
 
 /** Confirms a decision, and offers to withdraw an approval or rejection. */
@@ -74,7 +75,7 @@ export function DecidedLine(props: {
                 {t(`${texts}.followRun`)}
               </ButtonLink>
             )}
-            {choice !== 'override' && !withdrawn && (
+            {gate && !withdrawn && (
               <Button
                 size="small"
                 variant="secondary"

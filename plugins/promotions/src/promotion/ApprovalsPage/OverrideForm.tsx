@@ -16,15 +16,17 @@ import { useTexts } from '../../texts/useTexts';
 import { scopeOfRequest } from '../../model/overrides';
 import { ActionError } from '../../ui';
 import { RequirementList } from '../Decision';
+import { DeclineButton } from '../Requests';
 import shared from '../../ui/shared.module.css';
 import styles from './ApprovalsPage.module.css';
 
-/** Grants the override that a pending promotion requests. */
+/** Grants or declines the override that a pending promotion requests. */
 export function OverrideForm(props: {
   item: InboxItem;
   promotion: Promotion;
   gates: string[];
-  onSettled(isOverridden: boolean): void;
+  /** `choice` is undefined after a failure. */
+  onSettled(choice: 'override' | 'decline' | undefined): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
@@ -76,10 +78,11 @@ export function OverrideForm(props: {
           destructive
           isPending={busy}
           isDisabled={!reason.trim()}
-          onPress={async () => props.onSettled(await run(override))}
+          onPress={async () => props.onSettled((await run(override)) ? 'override' : undefined)}
         >
           {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
         </Button>
+        <DeclineButton promotion={promotion} onDone={() => props.onSettled('decline')} />
       </div>
     </div>
   );

@@ -36,7 +36,7 @@ import {
   assertPlanUnchanged,
   AVAILABILITY,
 } from '../../approvals/reviewedPlans';
-import { openPromotion } from '../promotions/existingPromotion';
+import { findPending, openPromotion } from '../promotions/existingPromotion';
 import { gateName } from './gateName';
 
 /**
@@ -75,11 +75,17 @@ export async function overrideGates(
 function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
   const { stage, promotionId } = request;
   const freight = [request.freight, ...(request.with ?? [])];
-  const open = openPromotion(snapshot, { stage, freight });
-  if (promotionId && (open?.id !== promotionId || open.phase !== 'Pending')) {
+  if (!promotionId) {
+    return;
+  }
+  const { request: status, message } = findPending(snapshot, promotionId);
+  if (openPromotion(snapshot, { stage, freight })?.id !== promotionId) {
     throw new ConflictError(
-      `Promotion ${promotionId} is not pending for this version in ${stage}. It may have started or ended.`,
+      `Promotion ${promotionId} is not pending for this version in ${stage}.`,
     );
+  }
+  if (status?.declined) {
+    throw new ConflictError(`${message} It must be requested again first.`);
   }
 }
 

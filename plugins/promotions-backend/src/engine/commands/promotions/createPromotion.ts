@@ -40,9 +40,9 @@ import {
   namedIn,
 } from '../../lookup';
 import { withOutcomes } from '../../queries/outcomes';
-import { withPlanDigest } from '../../approvals/reviewedPlans';
 import { breakGlass } from './breakGlass';
 import { confirmPlan } from './confirmPlan';
+import { withEffect } from './effect';
 import {
   assertNonePending,
   openPromotion,
@@ -52,7 +52,7 @@ import {
 import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
 import { asRetry, assertRetryable, rollbackOfRetry } from './retries';
-import { takeOver } from './takeOver';
+import { renewRequest } from './renewRequest';
 import { rollbackIntent } from './rollbackIntent';
 
 /**
@@ -97,6 +97,7 @@ export async function submitPromotion(
   const isRollback = request.rollback || failed?.rollback;
   const response = await changePipeline(access, pipelineId, decideOn, {
     freight: namedIn(request),
+    dryRun: request.dryRun,
     recheckSetup: isRollback ? undefined : { stage: request.stage },
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
@@ -136,9 +137,8 @@ export async function decidePromotion(
     retryOf: failed?.id,
   };
   const doneBy = fulfillingPromotionId(before, members, request);
-  const repeated = request.dryRun
-    ? undefined
-    : (await promotionOfKey(access, before, target, idempotencyKey)) ??
+  const repeated =
+    (await promotionOfKey(access, before, target, idempotencyKey)) ??
       (await promotionOfId(access, doneBy)) ??
       (failed && (await access.store.findRetry(failed.id)));
   const existing = repeated ?? openPromotion(before, target);
@@ -148,9 +148,13 @@ export async function decidePromotion(
   }
   const promotionId = existing?.id ?? ulid(now.getTime());
   // A repeated request does not create its overrides again.
-  const snapshot = repeated
+  const overridden = repeated
     ? before
     : breakGlass(access, before, { request, actor, now, promotionId });
+  const snapshot =
+    existing && !repeated
+      ? renewRequest(overridden, existing, { actor, now, request })
+      : overridden;
   const decision = decideTogether({
     snapshot,
     stage,
@@ -183,69 +187,51 @@ export async function decidePromotion(
   const overriders = requestsOverride
     ? access.configured.contacts?.override ?? []
     : undefined;
-  if (request.dryRun) {
-    return {
-      result: {
-        outcome: 'dryRun',
-        decision: withPlanDigest(snapshot, decision),
-        overriders,
-        steps,
-      },
-    };
-  }
-  if (existing) {
-    const addsOverrides = snapshot !== before && existing.phase === 'Pending';
-    if (addsOverrides) {
+  const decided = { decision, overriders, steps };
+  // An override that leaves the promotion blocked is refused, not recorded.
+  const assertMayProceed = () => {
+    if (!(requestsOverride && request.requestOverride && !request.override)) {
       assertAccepted(members, decision, request);
     }
-    const decideFor = (requestedBy: string) =>
-      decideTogether({ snapshot, stage, members, requestedBy, now });
-    const isRequest = request.request && !repeated;
-    const own = isRequest
-      ? takeOver(before, existing, { actor, now, decideFor })
-      : before;
-    const next = addsOverrides ? snapshot : own;
+  };
+  const join = async (
+    promotion: Promotion,
+  ): Promise<Change<CreatePromotionResponse>> => {
+    const isChanged = snapshot !== before && promotion.phase === 'Pending';
+    if (isChanged) {
+      assertMayProceed();
+    }
+    const next = isChanged ? snapshot : before;
     const { plan } = request;
     return {
       next: repeated
         ? next
-        : confirmPlan(next, existing, { stage, plan, actor, now }),
-      result: {
-        outcome: 'existing',
-        promotion: existing,
-        decision,
-        overriders,
-        steps,
-      },
+        : confirmPlan(next, promotion.id, { stage, plan, actor, now }),
+      result: { outcome: 'existing', promotion, ...decided },
     };
-  }
-  assertActive(snapshot);
-  assertNonePending(snapshot, stage.name, members);
-  assertStageUnchanged(
-    snapshot,
-    findFreight(snapshot, request.freight),
-    members,
-    request,
-  );
-  // An override that leaves the promotion blocked is refused, not recorded.
-  if (!(requestsOverride && request.requestOverride && !request.override)) {
-    assertAccepted(members, decision, request);
-  }
-  assertForced(decision, request);
-  return create(access, {
-    id: promotionId,
-    snapshot,
-    stage,
-    members,
-    decision,
-    overriders,
-    steps,
-    request,
-    actor,
-    idempotencyKey,
-    failed,
-    now,
-  });
+  };
+  const add = async () => {
+    assertActive(snapshot);
+    assertNonePending(snapshot, stage.name, members);
+    const named = findFreight(snapshot, request.freight);
+    assertStageUnchanged(snapshot, named, members, request);
+    assertMayProceed();
+    assertForced(decision, request);
+    return create(access, {
+      id: promotionId,
+      snapshot,
+      stage,
+      members,
+      ...decided,
+      request,
+      actor,
+      idempotencyKey,
+      failed,
+      now,
+    });
+  };
+  const act = () => (existing ? join(existing) : add());
+  return withEffect(act, { before, request, decided, now });
 }
 
 function count({ telemetry }: PipelineAccess, { verdict }: Decision): void {

@@ -29,7 +29,7 @@ export function approvalMessage(
 ): string {
   const { rejections, missing, ignored } = progress;
   if (rejections.length > 0) {
-    return rejected(rejections);
+    return describeRejections(rejections);
   }
   const notes = new Set([
     ...unknownNote(gate, approvers),
@@ -54,7 +54,7 @@ function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
   return `${subject} does not count. ${why}`;
 }
 
-function rejected(rejections: readonly Approval[]): string {
+export function describeRejections(rejections: readonly Approval[]): string {
   const authors = rejections.map(
     approval => `${authorName(approval)}${parenthetical(approval.comment)}`,
   );
