@@ -88,6 +88,16 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     withWaitOptions(rollback, 'an approval, time or an override'),
   );
 
+  declare('withdraw', 'Withdraw a request that has not started.')
+    .argument('<stage>', 'stage')
+    .argument('[version]', 'required if the stage has several requests')
+    .action(lazy(async () => (await import('./abort')).withdraw));
+
+  declare('abort', 'Abort the running promotion of a stage.')
+    .argument('<stage>', 'stage')
+    .argument('[version]', 'fail if another version is being promoted')
+    .action(lazy(() => import('./abort')));
+
   declare('logs', 'Print the log of a promotion and its tasks.')
     .argument('<stage>', 'stage')
     .argument('[version]', "defaults to the stage's latest promotion")
@@ -103,7 +113,8 @@ function withWaitOptions(command: Command, needs: string): Command {
       '--wait',
       'wait for requirements, deployment, verification and tasks',
     )
-    .option('--request', `leave a request if it needs ${needs}`);
+    .option('--request', `leave a request if it needs ${needs}`)
+    .option('--dry-run', 'only say what would happen');
 }
 
 function withReleaseOptions(command: Command): Command {

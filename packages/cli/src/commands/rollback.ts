@@ -8,6 +8,7 @@ interface Options extends CommonOptions {
   force?: boolean;
   wait?: boolean;
   request?: boolean;
+  dryRun?: boolean;
   reason?: string;
 }
 
@@ -23,7 +24,7 @@ export function run(
     if (promotion?.problem && !version) {
       throw new CliError(
         'refused',
-        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it on the Promotions tab, and then roll back.`,
+        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it with the abort command, and then roll back.`,
       );
     }
     const lastGood = rollback ? memberDecisions(rollback) : [];

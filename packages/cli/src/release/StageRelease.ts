@@ -1,4 +1,5 @@
 import {
+  CreatePromotionResponse,
   Freight,
   Promotion,
   PromotionRefusedError,
@@ -8,6 +9,7 @@ import {
   driftedTargets,
   entityName,
   failedPhase,
+  isLiveRequest,
   isOpen,
   isReleaseInProgress,
   needsOverride,
@@ -48,6 +50,7 @@ export interface ReleaseOptions {
   reason?: string;
   /** The reviewed plan. Confirms a waiting request whose plan has changed. */
   plan?: string;
+  dryRun?: boolean;
 }
 
 /** The message of the command if `done`, and otherwise the current state. */
@@ -67,6 +70,7 @@ export class StageRelease {
     promotionId?: string;
     state?: ReleaseState;
     overwrites?: string;
+    effect?: CreatePromotionResponse['effect'];
   };
   readonly #session: Session;
   readonly #options: ReleaseOptions;
@@ -90,7 +94,7 @@ export class StageRelease {
         const { text, done } = await (promotionId
           ? this.#follow(promotionId)
           : this.#start());
-        if (done || !this.#options.wait) {
+        if (done || !this.#options.wait || this.#options.dryRun) {
           return text;
         }
         if (io.now() >= deadline) {
@@ -113,14 +117,16 @@ export class StageRelease {
     this.#mayRetry ??= hasFailed && mode !== 'observe';
     const existing = await this.#existingPromotion(view);
     if (existing) {
-      const isPending = stage.queue.some(({ id }) => id === existing);
-      if (isPending && this.#options.plan) {
-        return this.#follow(await this.#create(view, views));
+      const pending = stage.queue.find(({ id }) => id === existing);
+      const isObsolete = stage.obsolete?.includes(existing);
+      // Repeating a request can confirm it, or take it over.
+      const mayRenew =
+        pending && !isLiveRequest(pending) && (request || isObsolete);
+      if (pending && (this.#options.plan || mayRenew)) {
+        return this.#create(view, views);
       }
       const isWaiting =
-        isPending &&
-        decision.verdict !== 'Eligible' &&
-        !stage.obsolete?.includes(existing);
+        pending && decision.verdict !== 'Eligible' && !isObsolete;
       if (isWaiting && !wait && !request) {
         this.summary.promotionId = existing;
         throw refusal(view, decision, explanation.summary, mode === 'rollback');
@@ -164,7 +170,8 @@ export class StageRelease {
       throw new CliError('refused', `${warning.message} ${hint}`, { decision });
     }
     if (isChecked && this.#mayRetry && (await this.#rerun(view))) {
-      return { text: `Checking ${this.#version} again in ${stage.name}.` };
+      const verb = this.#options.dryRun ? 'Would check' : 'Checking';
+      return { text: `${verb} ${this.#version} again in ${stage.name}.` };
     }
     // A request would stay pending if the version failed upstream.
     const isUpstream = explanation.causes.some(it => it.stage !== stage.name);
@@ -178,7 +185,7 @@ export class StageRelease {
       throw error;
     });
     // The stage can have changed since it was read.
-    return created ? this.#follow(created) : this.#start(false);
+    return created ?? this.#start(false);
   }
 
   /** Finds a promotion of the version that is still in progress. */
@@ -208,6 +215,9 @@ export class StageRelease {
     const phase = run && failedPhase(run);
     if (!phase || phase === 'deploy') {
       return false;
+    }
+    if (this.#options.dryRun) {
+      return true;
     }
     this.#mayRetry = false;
     const { client } = this.#session;
@@ -273,7 +283,7 @@ export class StageRelease {
     );
   }
 
-  async #create(view: StageView, views: StageView[]): Promise<string> {
+  async #create(view: StageView, views: StageView[]): Promise<Status> {
     const { client, pipeline, progress } = this.#session;
     const { mode, members, wait, request, force, reason } = this.#options;
     const { name, current, promotion, queue } = view.stage;
@@ -289,6 +299,7 @@ export class StageRelease {
       with: others.length > 0 ? others : undefined,
       reason,
       plan: this.#options.plan,
+      dryRun: this.#options.dryRun,
       request: wait || request,
       // Omitted unless needed, because an older backend rejects the field.
       requestOverride:
@@ -311,6 +322,16 @@ export class StageRelease {
         const noun = promotionNoun(created.promotion);
         progress.note(`Warning: ${overwrites} This ${noun} overwrites it.`);
       }
+      const { effect, decision } = created;
+      if (created.outcome === 'dryRun') {
+        this.summary.effect = effect;
+        const { message = decision.verdict, kind } = effect ?? {};
+        if (kind === 'refuse') {
+          throw new PromotionRefusedError(message, decision);
+        }
+        const verb = kind === 'wait' ? 'It would wait. ' : '';
+        return { text: `Dry run: ${verb}${message}` };
+      }
       if (created.overriders) {
         const names = created.overriders.map(entityName).join(', ');
         progress.note(
@@ -319,7 +340,7 @@ export class StageRelease {
             : 'Override requested. No contact is configured, so no notification is sent.',
         );
       }
-      return created.promotion!.id;
+      return await this.#follow(created.promotion!.id);
     } catch (error) {
       throw error instanceof PromotionRefusedError
         ? refusal(view, error.decision, error.message, mode === 'rollback')
@@ -351,7 +372,7 @@ export class StageRelease {
     return { text: `${text} ${detail}`.trim() };
   }
 
-  async #whyPending({ id, message = '' }: Promotion): Promise<string> {
+  async #whyPending({ id, request, message = '' }: Promotion): Promise<string> {
     const views = await this.#read();
     const [{ stage }] = views;
     if (!stage.queue.some(pending => pending.id === id)) {
@@ -359,7 +380,7 @@ export class StageRelease {
     }
     const obstacle = stage.obsolete?.includes(id)
       ? new CliError('refused', `The request can no longer start. ${message}`)
-      : this.#finalRefusal(views);
+      : this.#finalRefusal(views, request?.state === 'rejected');
     if (obstacle) {
       throw obstacle;
     }
@@ -374,9 +395,9 @@ export class StageRelease {
     return mode === 'rollback' && request && isBlocked;
   }
 
-  #finalRefusal(views: StageView[]): CliError | undefined {
+  #finalRefusal(views: StageView[], isRejected = false): CliError | undefined {
     return views
-      .filter(view => !this.#requestsOverride(view))
+      .filter(view => isRejected || !this.#requestsOverride(view))
       .map(finalRefusal)
       .find(Boolean);
   }

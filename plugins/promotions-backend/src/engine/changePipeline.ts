@@ -211,7 +211,13 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, deferEvents, skipRegistries, dryRun, ...options }: ChangeOptions = {},
+  {
+    holder,
+    deferEvents,
+    skipRegistries,
+    dryRun,
+    ...options
+  }: ChangeOptions = {},
 ): Promise<T> {
   let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {

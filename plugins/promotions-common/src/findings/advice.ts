@@ -180,7 +180,11 @@ const PROGRESS: FindingKind[] = [
 ];
 
 /** Problems that keeping or restoring a version ends. */
-const MISMATCHES: FindingKind[] = ['changedOutside', 'changeIneffective', 'drifted'];
+const MISMATCHES: FindingKind[] = [
+  'changedOutside',
+  'changeIneffective',
+  'drifted',
+];
 
 /** Returns the finding of the release that is on its way to end the problem. */
 function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {

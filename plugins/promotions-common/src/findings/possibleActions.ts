@@ -84,11 +84,13 @@ const REPEATS: ActionKind[] = [
 export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
   return (
     REPEATS.includes(kind) &&
-    queue.filter(isLiveRequest).some(
-      request =>
-        isRollbackPromotion(request) ||
-        request.freight.some(id => freight.includes(id)),
-    )
+    queue
+      .filter(isLiveRequest)
+      .some(
+        request =>
+          isRollbackPromotion(request) ||
+          request.freight.some(id => freight.includes(id)),
+      )
   );
 }
 
@@ -101,7 +103,8 @@ export function wayBack(
   stage: Pick<StageFacts, 'rollback' | 'promotion' | 'queue'> & InGit,
 ) {
   const { rollback, promotion, queue } = stage;
-  const pending = rollback && needsOverride(rollback) ? [] : queue.filter(isLiveRequest);
+  const pending =
+    rollback && needsOverride(rollback) ? [] : queue.filter(isLiveRequest);
   return rollback &&
     !replacementInGit(stage) &&
     ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))

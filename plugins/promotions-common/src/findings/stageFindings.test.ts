@@ -8,6 +8,9 @@ const PULL_REQUEST = 'https://git.example.com/pull/7';
 const promotion = { id: 'p3', freight: ['v3'], startedAt: at(20) };
 const rollback = { ...promotion, freight: ['v1'], rollback: { from: ['v2'] } };
 const request = { ...promotion, startedAt: undefined, createdAt: at(20) };
+const inState = (state: string, of: object = request, more = {}) => ({
+  queue: [{ ...of, startedAt: undefined, request: { state, ...more } }],
+});
 const ended = (changes: object) => ({
   lastAttempt: { ...promotion, finishedAt: at(30), ...changes },
 });
@@ -332,6 +335,40 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     '3.0.0 is queued for prod.',
     'waitForPromotion v3',
   ],
+  needsOverride: [
+    inState('needsOverride', rollback),
+    'The rollback of prod to 1.0.0 needs an override.',
+    'override v1',
+    'decline v1',
+  ],
+  rollbackNeedsApproval: [
+    inState('needsApproval', rollback),
+    'The rollback of prod to 1.0.0 needs approval.',
+    'approve v1',
+    'override v1',
+  ],
+  requestOutdated: [
+    inState('outdated', rollback),
+    'The rollback of prod to 1.0.0 needs confirmation.',
+    'confirm v1',
+    'withdraw v1',
+  ],
+  requestUnattainable: [
+    inState('unattainable', request, { requirements: ['release'] }),
+    'The requirements for the promotion of 3.0.0 to prod cannot be met.',
+    'addApprovers v3',
+    'withdraw v3',
+  ],
+  requestRejected: [
+    inState('rejected'),
+    'The promotion of 3.0.0 to prod was rejected.',
+    'withdraw v3',
+  ],
+  requestDeclined: [
+    inState('declined', rollback),
+    'The override for the rollback of prod to 1.0.0 was declined.',
+    'withdraw v1',
+  ],
   setup: [
     { suggestion: { ...ready.suggestion, setupWarning: 'No grant.' } },
     'The setup of prod is incomplete: No grant.',
@@ -591,7 +628,7 @@ describe('advice follows the cause', () => {
     expect(advice(frozen)).toBe(
       'Roll back prod to 1.0.0, which needs an override.',
     );
-    expect(advice({ ...frozen, ...CASES.rollbackRequested[0] })).toMatch(
+    expect(advice({ ...frozen, ...CASES.needsOverride[0] })).toMatch(
       /^Ask a user with the permission .* to override/,
     );
   });

@@ -201,8 +201,16 @@ export const FINDINGS = {
     'Waiting',
     'The release of {{freight}} in {{stage}} is waiting',
   ),
-  needsOverride: kind('waiting', 'Needs override', 'The {{request}} needs an override'),
-  rollbackNeedsApproval: kind('waiting', 'Needs approval', 'The {{request}} needs approval'),
+  needsOverride: kind(
+    'waiting',
+    'Needs override',
+    'The {{request}} needs an override',
+  ),
+  rollbackNeedsApproval: kind(
+    'waiting',
+    'Needs approval',
+    'The {{request}} needs approval',
+  ),
   rollbackRequested: kind(
     'waiting',
     'Rollback requested',
@@ -214,10 +222,22 @@ export const FINDINGS = {
     '{{freight}} needs approval for {{stage}}',
   ),
   queued: kind('waiting', 'Queued', '{{freight}} is queued for {{stage}}'),
-  requestOutdated: kind('waiting', 'Request outdated', 'The {{request}} needs confirmation'),
-  requestUnattainable: kind('waiting', 'Cannot be met', 'The requirements for the {{request}} cannot be met'),
+  requestOutdated: kind(
+    'waiting',
+    'Request outdated',
+    'The {{request}} needs confirmation',
+  ),
+  requestUnattainable: kind(
+    'waiting',
+    'Cannot be met',
+    'The requirements for the {{request}} cannot be met',
+  ),
   requestRejected: kind('waiting', 'Rejected', 'The {{request}} was rejected'),
-  requestDeclined: kind('waiting', 'Declined', 'The override for the {{request}} was declined'),
+  requestDeclined: kind(
+    'waiting',
+    'Declined',
+    'The override for the {{request}} was declined',
+  ),
   setup: kind(
     'waiting',
     'Setup incomplete',

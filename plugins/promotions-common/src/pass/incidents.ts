@@ -63,7 +63,13 @@ export function planIncidents<S extends PipelineSnapshot>(
     incidents.push(...next.incidents, ...asked.incidents);
     for (const [member, { finding: draft, to }] of asked.notify) {
       const finding = completeFinding(draft, facts, findings);
-      notifications.push({ stage: stage.name, finding, details: [], member, to });
+      notifications.push({
+        stage: stage.name,
+        finding,
+        details: [],
+        member,
+        to,
+      });
     }
     recheckAt.push(...next.recheckAt);
     for (const finding of next.notify) {

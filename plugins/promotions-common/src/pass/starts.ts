@@ -1,4 +1,5 @@
 import { memberDecisions } from '../rules/decision';
+import { isAlternative } from '../versions';
 import { namesOfChange } from '../versions/name';
 import { Decision, ENGINE_ACTOR, PipelineSnapshot, Promotion } from '../model';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
@@ -139,7 +140,14 @@ function supersede(
     newer.freight,
   );
   const name = promotionPhrase(running, before, running.stage);
-  const message = `Superseded by ${after}.`;
+  const isHotfix = snapshot.freight.some(
+    it => newer.freight.includes(it.id) && isAlternative(snapshot.pipeline, it),
+  );
+  // Unlike a later release, a hotfix does not contain what it has passed.
+  const wayOn = isHotfix
+    ? ` Promote ${before} again if it has the same fix, or else a later version that does.`
+    : '';
+  const message = `Superseded by ${after}.${wayOn}`;
   changes.promotionsUpdated.push({
     id: running.id,
     abortRequestedBy: supersedingActor(newer),

@@ -27,7 +27,13 @@ export function waitsOf(
       };
       const found: Wait[] =
         requirement.kind === 'approval'
-          ? [{ kind: 'approval', key: approvalKey(context, entry, requirement), ...at }]
+          ? [
+              {
+                kind: 'approval',
+                key: approvalKey(context, entry, requirement),
+                ...at,
+              },
+            ]
           : externalDependencies(context, stage, requirement).map(on => ({
               ...on,
               ...at,

@@ -1,6 +1,7 @@
 import { ReactNode, useState } from 'react';
 import { Button, DialogTrigger, Text } from '@backstage/ui';
 import { useAction } from '../data/useAction';
+import { useLastingError } from '../data/useLastingError';
 import { ActionError } from './ActionError';
 import { Dialog } from './Dialog';
 
@@ -24,6 +25,7 @@ export function ConfirmButton(props: {
 }) {
   const [open, setOpen] = useState(false);
   const { busy, error, run } = useAction();
+  useLastingError(open ? error : undefined);
   const confirm = async () => {
     if (await run(props.act)) {
       setOpen(false);

@@ -102,7 +102,8 @@ function pendingIn(
     freight,
     now,
   }).requirements.filter(
-    ({ status, approval }) => status === 'Waiting' && approval && !approval.unattainable,
+    ({ status, approval }) =>
+      status === 'Waiting' && approval && !approval.unattainable,
   );
   const excluded = excludedFrom(requirements);
   const selfApproval = stageGates(snapshot, stage).some(

@@ -82,7 +82,9 @@ export function buildStage(options: {
   const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(it => assessRequest(snapshot, it, now).isObsolete);
+  const obsolete = queue.filter(
+    it => assessRequest(snapshot, it, now).isObsolete,
+  );
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined

@@ -98,7 +98,9 @@ async function unrecordedRollback(
   return returnedFrom.length > 0 ? { returnedFrom } : {};
 }
 
-type PendingFields = Partial<Pick<PromotionDetails, 'steps' | 'planChange' | 'request' | 'message'>>;
+type PendingFields = Partial<
+  Pick<PromotionDetails, 'steps' | 'planChange' | 'request' | 'message'>
+>;
 
 /** Returns the current state of a pending promotion, and its newer plan, if any. */
 async function pendingFields(
@@ -128,7 +130,11 @@ function pendingFieldsIn(
     return {};
   }
   const { steps } = plannedWork(stage);
-  const { request, message, plan: toRun } = assessRequest(snapshot, promotion, now);
+  const {
+    request,
+    message,
+    plan: toRun,
+  } = assessRequest(snapshot, promotion, now);
   if (request.outdatedBy === 'plan') {
     const plan = planOfMembers(snapshot, stage, promotion.freight);
     const changes = changesSinceRequest(snapshot, promotion, requested);

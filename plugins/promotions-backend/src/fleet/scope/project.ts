@@ -168,7 +168,9 @@ function projectStage(
     incoming: named(promotion?.freight ?? []),
     waiting: named(
       findings
-        .filter(({ needs }) => needs === 'approvers' || needs === 'administrators')
+        .filter(
+          ({ needs }) => needs === 'approvers' || needs === 'administrators',
+        )
         .flatMap(({ freight }) => freight),
     ),
   };

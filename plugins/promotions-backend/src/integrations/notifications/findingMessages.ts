@@ -8,7 +8,7 @@ import {
   personName,
   promotionPhrase,
   sentence,
-  setName,
+  memberName,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
@@ -23,6 +23,14 @@ import {
 import { asksApprovers, findingKindOf } from './kinds';
 import { decisionLink } from './links';
 
+const STALE_UNLESS_PENDING: FindingKind[] = [
+  'needsOverride',
+  'requestOutdated',
+];
+
+/** The finding's own action tells the requester whom to ask. */
+const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
+
 /** Builds the notification of a finding, with its sentence and its first action. */
 export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
@@ -30,6 +38,13 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
   const { needs, tone, cause, title } = finding;
   const requester = promoter(promotion);
+  // It has started or ended since.
+  if (
+    STALE_UNLESS_PENDING.includes(finding.kind) &&
+    promotion?.phase !== 'Pending'
+  ) {
+    return undefined;
+  }
   const owners = toOwners(subject);
   // The user who rolled back or aborted knows.
   const actor =
@@ -71,12 +86,13 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     return { ...draft, to: to ?? [], except, body, link, severity: 'high' };
   }
   return asksApprovers(entry)
-    ? toApprovers(subject, { ...draft, link, scope: owners.scope }, { to, action })
+    ? toApprovers(
+        subject,
+        { ...draft, link, scope: owners.scope },
+        { to, action },
+      )
     : draft;
 }
-
-/** The finding's own action tells the requester whom to ask. */
-const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
 
 /**
  * Addresses the users whose approval is still missing, if any.
@@ -84,7 +100,7 @@ const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
  * @param notification - `to` has the new approvers, if the others were notified
  */
 function toApprovers(
-  { approval, pipeline, members = [] }: Subject,
+  { approval, entry, pipeline, members = [] }: Subject,
   draft: MessageDraft,
   notification: { to?: string[]; action?: string },
 ): MessageDraft | undefined {
@@ -92,6 +108,8 @@ function toApprovers(
     return undefined;
   }
   const { requirements, step, promotion, except } = approval;
+  const member =
+    members.length > 1 && members.find(it => it.id === entry.freight);
   const approvers = requirements.flatMap(({ who = [] }) => {
     // Users with a permission cannot be listed, so fall back to the owners.
     const people = who.filter(ref => !ref.startsWith('permission:'));
@@ -104,10 +122,10 @@ function toApprovers(
     body: [
       step && withCause(`The step ${step.step} is waiting`, step.message),
       !step &&
-        members.length > 1 &&
-        `Each version of ${setName(
-          members,
-        )} needs its own approval, which also counts with other versions of the rest, or without them.`,
+        member &&
+        `Your decision applies to ${memberName(
+          member,
+        )} only. Its approval also counts with other versions of the rest of its set, or without them.`,
       requested(promotion),
       ...requirements.map(({ message }) => message),
       notification.action,
@@ -139,7 +157,10 @@ function ofEarlierVersion(subject: Subject) {
       tone,
       title: sentence(fillIn(template, { stage, freight, request })),
       cause: { message: entry.message, origin: undefined },
-      needs: kind === 'promotionFailed' || kind === 'requestOutdated' ? 'requester' : 'owners',
+      needs:
+        kind === 'promotionFailed' || kind === 'requestOutdated'
+          ? 'requester'
+          : 'owners',
       actions: [],
     },
     to: undefined,

@@ -10,13 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
-import {
-  MessageDraft,
-  Subject,
-  toOwners,
-  users,
-  versionOf,
-} from './Subject';
+import { MessageDraft, Subject, toOwners, users, versionOf } from './Subject';
 import { withoutTags } from './escape';
 import { findingDraft } from './findingMessages';
 import { findingKindOf, NotificationKind } from './kinds';
@@ -174,10 +168,7 @@ function hasWaited(
   );
 }
 
-function titleFor(
-  template: TitleTemplate,
-  subject: Subject,
-): string {
+function titleFor(template: TitleTemplate, subject: Subject): string {
   const { members = [], entry } = subject;
   const name = members.length < 2 ? versionOf(subject) : setName(members);
   return template(name, entry.stage);

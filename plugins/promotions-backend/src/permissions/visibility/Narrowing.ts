@@ -96,11 +96,13 @@ export class Narrowing {
     const { promotion, effect } = response;
     const decision = this.decision(response.decision);
     // The message quotes requirements, which can name a hidden stage.
-    const isQuoted = decision !== response.decision && decision.verdict !== 'Eligible';
+    const isQuoted =
+      decision !== response.decision && decision.verdict !== 'Eligible';
     return {
       ...response,
       ...(promotion && { promotion: this.promotion(promotion) }),
-      ...(effect && isQuoted && { effect: { ...effect, message: waitingFor(decision) } }),
+      ...(effect &&
+        isQuoted && { effect: { ...effect, message: waitingFor(decision) } }),
       decision,
     };
   }

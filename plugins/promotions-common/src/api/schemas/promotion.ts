@@ -52,7 +52,9 @@ export const createPromotionFields = {
     ),
   dryRun: flag
     .optional()
-    .describe('Returns the decision and the `effect` without storing anything.'),
+    .describe(
+      'Returns the decision and the `effect` without storing anything.',
+    ),
   expect: z
     .enum(['start', 'wait'])
     .optional()

@@ -75,7 +75,8 @@ export function promotedTextOf(
     return 'tab.overrideRequested';
   }
   const texts = textsOf(response);
-  const isChanged = isOverridden || (response?.effect?.kind ?? 'none') !== 'none';
+  const isChanged =
+    isOverridden || (response?.effect?.kind ?? 'none') !== 'none';
   if (response?.outcome === 'existing' && !isChanged) {
     return `${texts}.promotedExisting` as const;
   }

@@ -51,7 +51,10 @@ export function QueuedPromotion(
         label={t(isRollback ? 'stageCard.rollbackTo' : 'stageCard.next')}
         ids={promotion.freight}
       >
-        <RequestBadge promotion={promotion} verdict={queuedVerdict(current, promotion)} />
+        <RequestBadge
+          promotion={promotion}
+          verdict={queuedVerdict(current, promotion)}
+        />
       </VersionHeading>
       {decision && <MembersNotToShip {...props} decision={decision} />}
       {blocking ? (
@@ -63,12 +66,13 @@ export function QueuedPromotion(
       ) : (
         promotion.message && <Message text={promotion.message} />
       )}
-      {promotion.request?.state === 'needsOverride' && !stage.permissions.override && (
-        <p className={styles.secondary}>
-          {t('action.overrideRequested')}
-          <Contacts who={stage.contacts?.override} plain={isCompact} />
-        </p>
-      )}
+      {promotion.request?.state === 'needsOverride' &&
+        !stage.permissions.override && (
+          <p className={styles.secondary}>
+            {t('action.overrideRequested')}
+            <Contacts who={stage.contacts?.override} plain={isCompact} />
+          </p>
+        )}
       <RequestButtons {...props} />
       <div className={styles.inline}>
         <span className={styles.secondary}>

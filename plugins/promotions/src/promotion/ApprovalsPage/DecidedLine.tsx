@@ -43,6 +43,13 @@ export function DecidedLine(props: {
   const { item, gate, choice, decision } = props.decided;
   const names = { freight: useInboxItem(item).subject, stage: item.stage };
   const missing = missingApprovals(decision);
+  // Another approver may have decided a moment earlier.
+  const { status, message } =
+    decision.requirements.find(({ id }) => id === gate) ?? {};
+  const stillMissing =
+    missing > 0 ? t('inbox.waitsFor', { count: missing }) : undefined;
+  const consequence =
+    status === 'Unmet' ? message : choice === 'approve' && stillMissing;
   const withdraw = async () => {
     const done = await run(() =>
       api.withdrawApproval(item.pipeline.id, {
@@ -63,11 +70,7 @@ export function DecidedLine(props: {
         status="info"
         icon
         title={t(withdrawn ? 'inbox.takenBack' : TITLES[choice], names)}
-        description={
-          !withdrawn && choice === 'approve' && missing > 0
-            ? t('inbox.waitsFor', { count: missing })
-            : undefined
-        }
+        description={withdrawn ? undefined : consequence}
         customActions={
           <>
             {choice === 'override' && href && (

@@ -98,7 +98,9 @@ export function InboxCard(props: InboxCardProps) {
       ) : (
         <Hint>{t('inbox.byPolicy')}</Hint>
       )}
-      {promotion && !isLiveRequest(promotion) && <Hint>{promotion.message}</Hint>}
+      {promotion && !isLiveRequest(promotion) && (
+        <Hint>{promotion.message}</Hint>
+      )}
       <DecisionWarnings
         decisions={memberDecisions(decision)}
         nameOf={member =>

@@ -12,6 +12,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
+import { useLastingError } from '../../data/useLastingError';
 import { useTexts } from '../../texts/useTexts';
 import { scopeOfRequest } from '../../model/overrides';
 import { ActionError } from '../../ui';
@@ -32,6 +33,7 @@ export function OverrideForm(props: {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { busy, error, run } = useAction();
+  useLastingError(error);
   const { promotion, gates } = props;
   const { pipeline, stage, freight, decision } = props.item;
   const [reason, setReason] = useState(
@@ -78,11 +80,16 @@ export function OverrideForm(props: {
           destructive
           isPending={busy}
           isDisabled={!reason.trim()}
-          onPress={async () => props.onSettled((await run(override)) ? 'override' : undefined)}
+          onPress={async () =>
+            props.onSettled((await run(override)) ? 'override' : undefined)
+          }
         >
           {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
         </Button>
-        <DeclineButton promotion={promotion} onDone={() => props.onSettled('decline')} />
+        <DeclineButton
+          promotion={promotion}
+          onDone={() => props.onSettled('decline')}
+        />
       </div>
     </div>
   );

@@ -34,9 +34,7 @@ export function DecisionPart(props: {
           status="warning"
           icon
           title={t(
-            isBlocked
-              ? 'dialog.refusedTitle'
-              : 'dialog.requirementsChanged',
+            isBlocked ? 'dialog.refusedTitle' : 'dialog.requirementsChanged',
           )}
         />
       )}

@@ -19,7 +19,11 @@ import {
 } from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../../ui';
-import { ConfirmRequestButton, RequestBadge, WithdrawButton } from '../Requests';
+import {
+  ConfirmRequestButton,
+  RequestBadge,
+  WithdrawButton,
+} from '../Requests';
 import { AbortButton } from './AbortButton';
 import styles from './PromotionPage.module.css';
 
@@ -81,9 +85,10 @@ export function PromotionHead(props: {
           {promotion.request ? (
             <RequestBadge promotion={promotion} verdict="Waiting" />
           ) : (
-          <StatusBadge tone={releaseTone(state)}>
-            {t(releaseLabel(state, isRollback))}
-          </StatusBadge>)}
+            <StatusBadge tone={releaseTone(state)}>
+              {t(releaseLabel(state, isRollback))}
+            </StatusBadge>
+          )}
         </span>
         {isRollback && (
           <Text as="span" variant="body-medium" color="secondary">
@@ -99,17 +104,21 @@ export function PromotionHead(props: {
         {(mayAbort || mayConfirm) && (
           <div className={styles.headActions}>
             {mayConfirm && (
-              <ConfirmRequestButton promotion={promotion} onDone={props.onChanged} />
+              <ConfirmRequestButton
+                promotion={promotion}
+                onDone={props.onChanged}
+              />
             )}
             {mayAbort && phase === 'Pending' && (
               <WithdrawButton promotion={promotion} onDone={props.onChanged} />
             )}
             {mayAbort && phase === 'Running' && (
-            <AbortButton
-              promotionId={promotion.id}
-              isRollback={isRollback}
-              onAborted={props.onChanged}
-            />)}
+              <AbortButton
+                promotionId={promotion.id}
+                isRollback={isRollback}
+                onAborted={props.onChanged}
+              />
+            )}
           </div>
         )}
       </div>

@@ -45,7 +45,12 @@ export async function abortPromotion(
     const message = abortedBy(actor.ref);
     const abort: Partial<Promotion> = {
       abortRequestedBy: actor.ref,
-      ...(ends && { phase: 'Aborted', finishedAt: at, message, request: undefined }),
+      ...(ends && {
+        phase: 'Aborted',
+        finishedAt: at,
+        message,
+        request: undefined,
+      }),
     };
     const after = withPromotionUpdates(snapshot, [
       { id: promotionId, ...abort },

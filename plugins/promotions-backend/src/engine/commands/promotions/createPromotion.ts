@@ -139,8 +139,8 @@ export async function decidePromotion(
   const doneBy = fulfillingPromotionId(before, members, request);
   const repeated =
     (await promotionOfKey(access, before, target, idempotencyKey)) ??
-      (await promotionOfId(access, doneBy)) ??
-      (failed && (await access.store.findRetry(failed.id)));
+    (await promotionOfId(access, doneBy)) ??
+    (failed && (await access.store.findRetry(failed.id)));
   const existing = repeated ?? openPromotion(before, target);
   // A promotion that is still open would be its own `existing`.
   if (failed && !(existing && isRetryable(failed))) {

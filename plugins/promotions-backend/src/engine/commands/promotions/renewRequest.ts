@@ -2,6 +2,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
   assessRequest,
+  isOpen,
   memberDecisions,
   promotionName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -50,7 +51,7 @@ export function renewRequest(
   const isUnattainable = ({ decision }: typeof before) =>
     (decision ? memberDecisions(decision) : [])
       .flatMap(({ requirements }) => requirements)
-      .some(({ approval }) => approval?.unattainable);
+      .some(it => isOpen(it) && it.approval?.unattainable);
   const isTakeOver =
     flags.request && isUnattainable(before) && !isUnattainable(after);
   const isConfirmation =

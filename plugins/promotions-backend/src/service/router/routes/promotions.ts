@@ -90,12 +90,13 @@ export function promotionHandlers({
         details.asks &&
         (await caller.mayInStage(gateApprovePermission, summary, stage));
       const confirm =
-        details.request?.state === 'outdated' ?
-        (await caller.mayInStage(
-          promotionCreatePermission,
-          summary,
-          pipeline.stage(stage.name),
-        )) : undefined;
+        details.request?.state === 'outdated'
+          ? await caller.mayInStage(
+              promotionCreatePermission,
+              summary,
+              pipeline.stage(stage.name),
+            )
+          : undefined;
       const narrow = await pipeline.narrowing(details);
       return {
         ...narrow.details(details),

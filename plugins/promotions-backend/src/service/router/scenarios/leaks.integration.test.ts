@@ -149,6 +149,9 @@ function requestsFor({
       params: { promotionId },
     })),
     abortPromotion: [{ params: { promotionId: waiting.lab } }],
+    withdrawRequest: [{ params: { promotionId: waiting.lab } }],
+    confirmRequest: [{ params: { promotionId: waiting.lab } }],
+    declineRequest: [{ params: { promotionId: waiting.lab }, body: {} }],
     previewRetry: Object.values(waiting).map(promotionId => ({
       params: { promotionId },
     })),
