@@ -15,7 +15,7 @@ describeSqlite('the state of a request', databases => {
       matrix: async () => {
         await api.fleet.projector.catchUp();
         const { body } = await api.call('get', '/matrix');
-        return body.items[0].stages[0];
+        return body.items[0].cells[0].stages[0];
       },
     };
   }
