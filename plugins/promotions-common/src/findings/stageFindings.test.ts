@@ -633,6 +633,13 @@ describe('advice follows the cause', () => {
     );
   });
 
+  it('leads to the request to keep a version, not to restoring the other', () => {
+    const keep = inState('needsApproval', { ...request, freight: ['v1'] });
+    expect(actionsOf({ ...reverted, ...keep }, 'changedOutside')).toEqual([
+      'approve v1',
+    ]);
+  });
+
   it('does not advise keeping a version that has broken the stage', () => {
     const facts = { ...reverted, ...unhealthy };
     expect(actionsOf(facts, 'changedOutside')).toEqual([

@@ -3,7 +3,7 @@ import { useCurrentUser } from '../../data/useCurrentUser';
 import { canBreakGlass } from '../../model/overrides';
 import { requestedRollback } from '../../model/rollback';
 
-/** Whether the user can start a rollback. A pending one has its own buttons. */
+/** Whether the user can start a rollback. A request with a state has its own buttons. */
 export function useMayRollBack(stage: BoardStage | undefined): boolean {
   const { permissions, rollback } = stage ?? {};
   const request = stage && requestedRollback(stage);

@@ -5,6 +5,7 @@ import {
   CreatePromotionRequest,
   CreatePromotionResponse,
   Decision,
+  PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { forceFor } from '../../model/freightSets';
@@ -48,6 +49,26 @@ function offerOf({ decision, effect, overriders }: Preview): Promote['offer'] {
   return decision && (overriders ? 'request' : OFFERS[decision.verdict]);
 }
 
+/** Previews the request with the flags that submitting it would add. */
+async function dryRun(
+  api: PromotionsApi,
+  pipelineId: string,
+  target: CreatePromotionRequest,
+) {
+  const body = {
+    ...target,
+    dryRun: true,
+    request: true,
+    requestOverride: true,
+  };
+  const response = await api.createPromotion(pipelineId, body);
+  const force =
+    response.effect?.kind === 'refuse' && forceFor(response.decision);
+  return force
+    ? api.createPromotion(pipelineId, { ...body, ...force })
+    : response;
+}
+
 /**
  * Dry-runs a promotion, then starts or requests it. All attempts of a dialog
  * share an idempotency key, so submitting twice starts one promotion.
@@ -83,26 +104,19 @@ export function usePromote(options: {
     let cancelled = false;
     setPreview(({ steps }) => ({ steps }));
     setError(undefined);
-    api
-      .createPromotion(pipelineId, {
-        ...target,
-        dryRun: true,
-        request: true,
-        requestOverride: true,
-      })
-      .then(
-        response => !cancelled && setPreview(response),
-        e => {
-          if (cancelled) {
-            return;
-          }
-          if (isRefusal(e)) {
-            setPreview({ decision: e.decision });
-          } else {
-            setError(toError(e));
-          }
-        },
-      );
+    dryRun(api, pipelineId, target).then(
+      response => !cancelled && setPreview(response),
+      e => {
+        if (cancelled) {
+          return;
+        }
+        if (isRefusal(e)) {
+          setPreview({ decision: e.decision });
+        } else {
+          setError(toError(e));
+        }
+      },
+    );
     return () => {
       cancelled = true;
     };

@@ -14,7 +14,7 @@ describeSqlite('the state of a request', databases => {
       states: async () => (await stage()).queue.map(it => it.request?.state),
       matrix: async () => {
         await api.fleet.projector.catchUp();
-        const { body } = await api.call('get', '/matrix');
+        const { body } = await api.call('get', '/fleet/matrix');
         return body.items[0].cells[0].stages[0];
       },
     };
