@@ -27,7 +27,7 @@ function stopCommand(command: 'abort' | 'withdraw') {
       const matches = (it: Promotion | undefined): it is Promotion =>
         it !== undefined && (!named || it.freight.includes(named.id));
       const [own, other] = isAbort ? [[running], queue] : [queue, [running]];
-      const found = own.filter(matches);
+      const found = [...own].filter(matches);
       const freight = boardFreight(board);
       if (found.length === 0) {
         const what = isAbort ? 'running promotion' : 'pending request';

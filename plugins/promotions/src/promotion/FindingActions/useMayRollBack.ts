@@ -15,7 +15,7 @@ export function useMayRollBack(stage: BoardStage | undefined): boolean {
   return Boolean(
     (permissions?.promote && mayRequest) ||
       (permissions?.override &&
-        !request &&
+        !request?.request &&
         rollback &&
         canBreakGlass(rollback)),
   );
