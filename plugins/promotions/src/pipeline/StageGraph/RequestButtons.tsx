@@ -43,7 +43,8 @@ export function RequestButtons(
       with: others.length > 0 ? others : undefined,
       isRollback: isRollbackPromotion(promotion),
       breakGlass: true,
-      reason: promotion.reason,
+      reason:
+        promotion.reason ?? t('inbox.overrideReason', { stage: stage.name }),
       ...snapshotOf(stage),
     });
   const button = { promotion, size: 'small' as const, onDone: onChanged };
