@@ -15,6 +15,7 @@ import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';
 import { GithubApi } from './GithubApi';
+import { sendGraphql } from './graphql';
 import { merge } from './merge';
 
 /** Pagination limit for listing the open pull requests of a branch. */
@@ -163,6 +164,32 @@ export class GithubPullRequests implements PullRequestProvider {
   ): Promise<PullRequest> {
     const api = GithubApi.of(call, this.options);
     return this.#change(api, number, { title, body });
+  }
+
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    const request = await this.get(call, number);
+    if (draft !== Boolean(request.draft)) {
+      const api = GithubApi.of(call, this.options);
+      // The REST API cannot change it.
+      const query = `mutation ($id: ID!) {
+        ${
+          draft ? 'convertPullRequestToDraft' : 'markPullRequestReadyForReview'
+        }(input: { pullRequestId: $id }) { clientMutationId }
+      }`;
+      const [error] = (await sendGraphql(api, query, { id: request.id }))
+        .errors;
+      if (error) {
+        // Some plans have no drafts, and some tokens may not set them.
+        const isRefusal = ['FORBIDDEN', 'UNPROCESSABLE'].includes(
+          error.type ?? '',
+        );
+        throw new (isRefusal ? TerminalError : Error)(api.shown(error.message));
+      }
+    }
+    return { ...request, draft: draft || undefined };
   }
 
   async findOpen(

@@ -6,6 +6,7 @@ import {
 import { z } from 'zod';
 import { hasQueueRule } from './branchRules';
 import { GithubApi } from './GithubApi';
+import { sendGraphql } from './graphql';
 import { GithubPullRequest, issueEventsSchema } from './responses';
 
 const { impossible, waiting } = pullRequestAnswers;
@@ -34,19 +35,6 @@ const queueSchema = z.object({
     isMergeQueueEnabled: z.boolean(),
     isInMergeQueue: z.boolean(),
   }),
-});
-
-const responseSchema = z.object({
-  data: z.unknown().optional(),
-  errors: z
-    .array(
-      z.object({
-        type: z.string().optional(),
-        message: z.string(),
-        extensions: z.object({ code: z.string().optional() }).optional(),
-      }),
-    )
-    .default([]),
 });
 
 /**
@@ -78,14 +66,14 @@ export async function enqueueIfRequired(
  * Enterprise Server has no merge queues.
  */
 async function readQueue(api: GithubApi, pull: GithubPullRequest) {
-  const response = await send(api, QUEUE_QUERY, { id: pull.node_id }).catch(
-    error => {
-      if (isUnreadable(error)) {
-        return undefined;
-      }
-      throw error;
-    },
-  );
+  const response = await sendGraphql(api, QUEUE_QUERY, {
+    id: pull.node_id,
+  }).catch(error => {
+    if (isUnreadable(error)) {
+      return undefined;
+    }
+    throw error;
+  });
   const [error] = response?.errors ?? [];
   if (
     error &&
@@ -104,7 +92,7 @@ async function enqueue(
   pull: GithubPullRequest,
 ): Promise<MergeAnswer> {
   const variables = { id: pull.node_id, head: pull.head.sha };
-  const { errors } = await send(api, ENQUEUE_MUTATION, variables);
+  const { errors } = await sendGraphql(api, ENQUEUE_MUTATION, variables);
   return errors.length === 0
     ? queued(pull)
     : waiting(
@@ -152,15 +140,4 @@ function queued(pull: GithubPullRequest): MergeAnswer {
     queued: true,
     unattended: true,
   };
-}
-
-function send(
-  api: GithubApi,
-  query: string,
-  variables: Record<string, string>,
-) {
-  return api.graphql.ask(
-    { method: 'POST', path: '/graphql', body: { query, variables } },
-    { status: 200, schema: responseSchema },
-  );
 }

@@ -79,6 +79,14 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .option('--reject', 'reject instead of approving')
     .action(lazy(() => import('./approve')));
 
+  declare(
+    'override',
+    'Let a pull request be merged during a freeze or a closed window.',
+  )
+    .argument('<stage>', 'stage')
+    .requiredOption('--reason <text>', 'reason for the change log')
+    .action(lazy(() => import('./override')));
+
   const rollback = declare('rollback', 'Return a stage to an earlier version.')
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')

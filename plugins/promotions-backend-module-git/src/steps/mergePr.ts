@@ -17,6 +17,7 @@ import {
 } from '../git/changedPaths';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
+import { applyMergeBlock } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -125,10 +126,18 @@ async function poll(
   }
   await assertMayMerge(access, request, signal);
   await assertMergesApprovedVersion(access, request, context);
+  const blocked = await applyMergeBlock(forge, context, request, intervalMs);
+  if (blocked) {
+    return blocked;
+  }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
   if (!lease) {
-    const unchanged = { ...context.lastOutput, ...outputOf(request) };
+    const unchanged = {
+      ...context.lastOutput,
+      ...outputOf(request),
+      blockedBy: undefined,
+    };
     return { ...waitingForBranch(access.url, branch), output: unchanged };
   }
   const { outcome, method } = await merge(forge, context, request).finally(() =>

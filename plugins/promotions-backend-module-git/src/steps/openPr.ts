@@ -20,6 +20,7 @@ import {
   assertMergesApprovedVersion,
 } from '../git/changedPaths';
 import { defaultSubject, generatedBranch } from './defaults';
+import { NOTICE_LENGTH } from './mergeBlock';
 import {
   conditionOf,
   ERROR_THRESHOLD,
@@ -347,7 +348,7 @@ async function newRequest(
   const marked = { sourceBranch, deleteBranch: shouldDeleteBranch(context) };
   const maxLength = Math.min(
     MAX_BODY_LENGTH,
-    maxBodyLength - withMarkers('', context, marked).length,
+    maxBodyLength - NOTICE_LENGTH - withMarkers('', context, marked).length,
   );
   const text = shorten(body ?? defaultBody(context), maxLength);
   const shipped = (listCommits && (await context.shippedChanges?.())) || [];

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Forges } from '../forges/Forges';
+import { applyMergeBlock } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -59,12 +60,22 @@ export function createWaitForPrRunner(forges: Forges) {
         intervalMs: interval,
       };
       return surviveForgeFaults(context, faults, async () => {
-        const { provider, call } = await forges.connect(context, repository);
+        const forge = await forges.connect(context, repository);
+        const { provider, call } = forge;
         const request = await provider.get(call, number);
         if (request.state !== 'open') {
           return finishRequest(call.repository, request, context);
         }
         await assertTargetUnchanged(call.repository, request, context);
+        const blocked = await applyMergeBlock(
+          forge,
+          context,
+          request,
+          interval,
+        );
+        if (blocked) {
+          return blocked;
+        }
         const conflictAt = conflictTime(request, context);
         const untilConflict =
           (conflictAt ?? Infinity) - context.now().getTime();

@@ -16,7 +16,11 @@ const PROGRESS: FindingKind[] = [
   'finishing',
 ];
 const STALLED: FindingKind[] = ['stalled', 'rollbackStalled'];
-const PULL_REQUEST: FindingKind[] = ['mergeConflict', 'waitingForMerge'];
+const PULL_REQUEST: FindingKind[] = [
+  'mergeConflict',
+  'mergeBlocked',
+  'waitingForMerge',
+];
 const PARTWAY: FindingKind[] = [
   'failedPartway',
   'abortedPartway',

@@ -117,6 +117,7 @@ const RELEASED: Record<FindingKind, Released> = {
   healthUnknown: { cause: 'waiting', notification: 'stage-unhealthy' },
   originFailing: { cause: 'origin', notification: 'document-broken' },
   aborting: { ...BUSY, state: 'promoting' },
+  mergeBlocked: BUSY,
   waitingForMerge: MERGE,
   rollingBack: { ...BUSY, state: 'promoting' },
   promoting: { ...BUSY, state: 'promoting' },

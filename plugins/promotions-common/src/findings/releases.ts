@@ -1,5 +1,5 @@
 import { promotionOfRun } from '../execution/lifecycle';
-import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps/phase';
+import { isAwaitedByStep } from '../execution/steps/phase';
 import { Condition, Promotion, StageRun } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { StageFacts } from './stageFacts';
@@ -85,16 +85,14 @@ export function awaitedPullRequests(
   { conditions, promotion }: StageFacts,
   { run, since, subject }: Release,
 ): Condition[] {
-  return conditions.filter(
-    ({ type, status, source, observedAt, freight }) =>
-      type === 'PullRequestOpen' &&
-      status === 'True' &&
-      (run
-        ? !promotion &&
-          run.deploy === 'Progressing' &&
-          subject.freight.some(id => id === (freight ?? id))
-        : observedAt >= since &&
-          STEPS_THAT_WAIT_FOR_MERGE.some(it => source === `promotion:${it}`)),
+  return conditions.filter(it =>
+    run
+      ? it.type === 'PullRequestOpen' &&
+        it.status === 'True' &&
+        !promotion &&
+        run.deploy === 'Progressing' &&
+        subject.freight.some(id => id === (it.freight ?? id))
+      : isAwaitedByStep(it, since),
   );
 }
 

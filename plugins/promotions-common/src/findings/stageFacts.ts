@@ -57,7 +57,9 @@ export interface StageFacts {
   runs: Array<StageRun & { rerunnable?: TaskPhase[] }>;
   tasks: StageTask[];
   promotion?: Promotion;
-  waitingSteps: Array<Pick<StepRecord, 'waitingFor' | 'message'>>;
+  waitingSteps: Array<
+    Pick<StepRecord, 'waitingFor' | 'message'> & { uses?: string }
+  >;
   /** The pending promotions, live ones first. */
   queue: Promotion[];
   /** The last promotion that started or failed. */
@@ -164,7 +166,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     promotion,
     waitingSteps: (source.activeSteps ?? [])
       .filter(({ work, waitingFor }) => work.id === promotion?.id && waitingFor)
-      .map(({ waitingFor, message }) => ({ waitingFor, message })),
+      .map(({ waitingFor, message, uses }) => ({ waitingFor, message, uses })),
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')
       .sort(comparePending)

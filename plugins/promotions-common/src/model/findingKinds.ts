@@ -135,6 +135,11 @@ export const FINDINGS = {
     'Aborting',
     'The promotion of {{freight}} to {{stage}} is being aborted',
   ),
+  mergeBlocked: kind(
+    'waiting',
+    'Merge blocked',
+    'The pull request of {{freight}} for {{stage}} must not be merged yet',
+  ),
   waitingForMerge: kind(
     'waiting',
     'Waiting for merge',
@@ -329,6 +334,8 @@ export const ACTIONS = {
   decline: 'Decline the request, if you can override but will not.',
   confirm: 'Confirm the request if it is still needed, or withdraw it.',
   withdraw: 'Withdraw the request.',
+  overrideMergeBlock:
+    'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
   revertCommit:
     'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
   removeOverride:
@@ -383,6 +390,8 @@ export const ACTIONS = {
   wait: 'Wait until {{stage}} has finished.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',
+  waitForMergeBlock:
+    'Wait until the freeze ends or the window opens. The promotion then continues.',
   waitForPerson: 'The release continues once that is resolved.',
   waitForPromotion: 'Wait for the promotion, or abort it.',
   waitForRollback: 'Wait for the rollback, or abort it.',

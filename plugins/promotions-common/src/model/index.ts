@@ -12,6 +12,7 @@ export * from './freight';
 export * from './gates';
 export * from './originNote';
 export * from './pipeline';
+export type { MergeBlocker } from './problem';
 export * from './promotion';
 export * from './release';
 export * from './request';

@@ -19,6 +19,7 @@ import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
 import { FindingNotification, planIncidents } from './incidents';
 import { planObjections } from './objections';
+import { planMergeBlocks } from './mergeBlocks';
 import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
@@ -140,7 +141,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
     watched = watchedDecisions(context());
   }
   const { runs } = options.snapshot;
-  const problems = planProblems(snapshot, { runs, watched }, now);
+  const blocks = planMergeBlocks(snapshot, now);
+  const problems = planProblems(blocks.snapshot, { runs, watched }, now);
   const assessed = withRequestStates(problems.snapshot, now);
   // A rollback whose problem has just returned may be able to start.
   const isRevived = assessed.promotions.some(
@@ -150,7 +152,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   );
   const waits = waitsOf({ ...context(), snapshot: assessed }, watched);
   const incidents = planIncidents(assessed, waits, now);
-  const recheckAt = [...problems.recheckAt, ...incidents.recheckAt];
+  const recheckAt = [blocks, problems, incidents].flatMap(it => it.recheckAt);
   return {
     changes,
     snapshot: incidents.snapshot,

@@ -309,6 +309,8 @@ export const boardTexts = {
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',
     resumeIn: 'Resume automation in {{stage}}',
+    allowMerge: 'Override',
+    allowMergeIn: 'Override for {{freight}} in {{stage}}',
     merge: 'View pull request',
     mayOverride: 'You can override this.',
     needsOverride: 'You can request an override.',

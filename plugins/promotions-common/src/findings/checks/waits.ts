@@ -1,4 +1,5 @@
 import { findExpectedWait } from '../../execution/lifecycle';
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { Check, draft } from '../Draft';
 import {
   awaitedPullRequests,
@@ -30,6 +31,18 @@ export const checkPullRequests: Check = facts =>
     if (open.length === 0 || facts.promotion?.abortRequestedBy) {
       return [];
     }
+    // After the block has ended, it is a draft until the step has run again.
+    const block =
+      facts.promotion?.progress?.mergeBlockers
+        ?.map(it => it.message)
+        .join(' ') ?? open.find(({ reason }) => reason === 'Blocked')?.message;
+    if (block) {
+      return draft('mergeBlocked', {
+        ...release.subject,
+        since: facts.promotion?.progress?.at,
+        cause: { url: open[0].url, message: block },
+      });
+    }
     const conflict = open.find(({ reason }) => reason === 'Conflict');
     // A step merges such a pull request once the forge's checks have passed.
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
@@ -50,7 +63,9 @@ export const checkExpectedWaits: Check = facts =>
       awaitedPullRequests(facts, release).length > 0 ||
       release.subject.freight.some(id => facts.awaitingApproval.includes(id));
     const wait = waitsOf(facts, release).find(
-      ({ waitingFor }) => waitingFor !== 'person' || !hasOwnFinding,
+      ({ waitingFor, uses = '' }) =>
+        !STEPS_THAT_WAIT_FOR_MERGE.includes(uses) &&
+        (waitingFor !== 'person' || !hasOwnFinding),
     );
     return wait
       ? draft(wait.waitingFor === 'window' ? 'syncWindow' : 'waiting', {
@@ -61,7 +76,10 @@ export const checkExpectedWaits: Check = facts =>
       : [];
   });
 
-function waitsOf(facts: StageFacts, { run, subject }: Release) {
+function waitsOf(
+  facts: StageFacts,
+  { run, subject }: Release,
+): StageFacts['waitingSteps'] {
   const { promotion, waitingSteps = [], targets, conditions } = facts;
   if (!run) {
     return waitingSteps;

@@ -2,7 +2,13 @@ import { hotfixStatus, scopedGate } from './hotfix';
 import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
 import { EVALUATION_CLASSES, GateContext } from '../gates/GateRule';
-import { FreightWithStatus, Override, Requirement, Stage } from '../../model';
+import {
+  FreightWithStatus,
+  Override,
+  Requirement,
+  RequirementKind,
+  Stage,
+} from '../../model';
 import { isStale } from '../releasePlan/binding';
 import { GateEvaluator, Purpose } from './GateEvaluator';
 import { withStaleOverrides } from './overrides';
@@ -158,6 +164,14 @@ export class FreightEvaluator {
       );
     }
     return requirements;
+  }
+
+  /** Evaluates the gates of these kinds, whether or not earlier ones are met. */
+  requirementsOfKinds(kinds: RequirementKind[], now: number): Requirement[] {
+    const context = this.#context(now, Infinity);
+    return this.#evaluators.gates
+      .filter(({ gate }) => kinds.includes(gate.kind))
+      .map(it => it.evaluate(context, this.#overrides, 'full'));
   }
 
   /**

@@ -47,7 +47,8 @@ export function CardActions(
     deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
   const blocked = !(isRequestListed && obstacle === rollback) && obstacle;
   // A pause says itself who can resume it.
-  const isPromotion = ({ button }: ButtonAction) => button !== 'resume';
+  const isPromotion = ({ button }: ButtonAction) =>
+    button !== 'resume' && button !== 'allowMerge';
   const isForbidden =
     actions.some(isPromotion) &&
     !permitted.some(isPromotion) &&

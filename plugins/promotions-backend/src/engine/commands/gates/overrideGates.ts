@@ -46,7 +46,7 @@ import { gateName } from './gateName';
  * @throws InputError for an unknown stage, freight or gate, an availability
  * requirement, or an invalid reason or expiry
  * @throws ConflictError if the plan has changed since the caller reviewed it,
- * or the promotion is not pending
+ * or the promotion is neither pending nor blocked from merging
  */
 export async function overrideGates(
   access: PipelineAccess,
@@ -75,11 +75,14 @@ export async function overrideGates(
 function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
   const { stage, promotionId } = request;
   const freight = [request.freight, ...(request.with ?? [])];
-  if (!promotionId) {
+  const open = openPromotion(snapshot, { stage, freight });
+  const isMergeBlocked =
+    open?.id === promotionId && open?.progress?.mergeBlockers;
+  if (!promotionId || isMergeBlocked) {
     return;
   }
   const { request: status, message } = findPending(snapshot, promotionId);
-  if (openPromotion(snapshot, { stage, freight })?.id !== promotionId) {
+  if (open?.id !== promotionId) {
     throw new ConflictError(
       `Promotion ${promotionId} is not pending for this version in ${stage}.`,
     );
