@@ -59,37 +59,41 @@ export function createWaitForPrRunner(forges: Forges) {
         exists: () => wasSeen(context, number),
         intervalMs: interval,
       };
-      return surviveForgeFaults(context, faults, async () => {
-        const forge = await forges.connect(context, repository);
-        const { provider, call } = forge;
-        const request = await provider.get(call, number);
-        if (request.state !== 'open') {
-          return finishRequest(call.repository, request, context);
-        }
-        await assertTargetUnchanged(call.repository, request, context);
-        const blocked = await applyMergeBlock(
-          forge,
-          context,
-          request,
-          interval,
-        );
-        if (blocked) {
-          return blocked;
-        }
-        const conflictAt = conflictTime(request, context);
-        const untilConflict =
-          (conflictAt ?? Infinity) - context.now().getTime();
-        return {
-          status: 'Running',
-          message: `Waiting for pull request #${number} to be merged.`,
-          output: { ...outputOf(request), ...(conflictAt && { conflictAt }) },
-          conditions: [conditionOf(request, context)],
-          waitingFor: 'person',
-          retryAfterMs:
-            untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
-          ...(untilConflict <= 0 && conflictResult(request, context)),
-        };
-      });
+      return surviveForgeFaults<z.infer<typeof output>>(
+        context,
+        faults,
+        async () => {
+          const forge = await forges.connect(context, repository);
+          const { provider, call } = forge;
+          const request = await provider.get(call, number);
+          if (request.state !== 'open') {
+            return finishRequest(call.repository, request, context);
+          }
+          await assertTargetUnchanged(call.repository, request, context);
+          const blocked = await applyMergeBlock(
+            forge,
+            context,
+            request,
+            interval,
+          );
+          if (blocked) {
+            return blocked;
+          }
+          const conflictAt = conflictTime(request, context);
+          const untilConflict =
+            (conflictAt ?? Infinity) - context.now().getTime();
+          return {
+            status: 'Running',
+            message: `Waiting for pull request #${number} to be merged.`,
+            output: { ...outputOf(request), ...(conflictAt && { conflictAt }) },
+            conditions: [conditionOf(request, context)],
+            waitingFor: 'person',
+            retryAfterMs:
+              untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
+            ...(untilConflict <= 0 && conflictResult(request, context)),
+          };
+        },
+      );
     },
   });
 }

@@ -87,6 +87,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   EnvironmentPage: environmentPageSchema,
   PolicyPage: policyPageSchema,
   PolicyRequest: schemas.policyRequestSchema,
+  PolicyPreview: schemas.policyPreviewSchema,
   PolicyScopeRequest: schemas.policyScopeRequestSchema,
   RuleReach: schemas.ruleReachSchema,
   Preview: schemas.previewSchema,

@@ -279,6 +279,12 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     '3.0.0 enters prod when its pull request is merged.',
     'merge v3',
   ],
+  mergeBlocked: [
+    { promotion, ...pullRequest({ reason: 'Blocked', message: 'Frozen.' }) },
+    'The pull request of 3.0.0 for prod must not be merged yet: Frozen.',
+    'waitForMergeBlock v3',
+    'overrideMergeBlock v3',
+  ],
   mergeConflict: [
     { promotion, ...pullRequest({ reason: 'Conflict', message: 'Conflict.' }) },
     'The pull request of 3.0.0 for prod cannot be merged: Conflict.',

@@ -14,6 +14,8 @@ export function ConfirmButton(props: {
   variant?: 'primary' | 'secondary';
   title: string;
   help: string;
+  /** Shown below the help, and mounted only while the dialog is open. */
+  children?: ReactNode;
   keep: string;
   confirm: string;
   failed: string;
@@ -56,7 +58,7 @@ export function ConfirmButton(props: {
         }
       >
         <Text as="p">{props.help}</Text>
-        {props.children}
+        {open && props.children}
         <ActionError error={error} title={props.failed} />
       </Dialog>
     </DialogTrigger>

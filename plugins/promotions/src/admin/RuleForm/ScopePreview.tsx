@@ -3,7 +3,7 @@ import { Alert, Text } from '@backstage/ui';
 import {
   FreezePreview,
   FreezeScopeRequest,
-  RuleReach,
+  PolicyPreview,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { useDebouncedQuery } from './useDebouncedQuery';
@@ -13,11 +13,12 @@ import { shortRef } from '../../model/fleetFilter';
 import { fieldErrorsOf } from '../Form/fieldErrors';
 import { Hint, Loading, Problem } from '../../ui';
 import { ReachFold } from '../ScopeFacts';
+import { RuleEffects } from './RuleEffects';
 import styles from './RuleForm.module.css';
 
-type Preview = RuleReach & Partial<FreezePreview>;
+type Preview = PolicyPreview & Partial<FreezePreview>;
 
-/** Previews the stages that a rule would apply to. Never blocks the form. */
+/** Previews the stages and the effects of a rule. Never blocks the form. */
 export function ScopePreview(props: {
   kind: 'freeze' | 'policy';
   scope: FreezeScopeRequest;
@@ -62,7 +63,12 @@ function AffectedStages(props: {
     return <Loading heights={[24, 48]} />;
   }
   const skipped = short(
-    (data.skipped ?? []).map(it => `${shortRef(it.entityRef)} ${it.stage}`),
+    (data.skipped ?? []).map(
+      it =>
+        `${shortRef(it.entityRef)} ${it.stage}${
+          it.environment ? ` (${it.environment})` : ''
+        }`,
+    ),
   );
   if (data.stages === 0 && !skipped) {
     return <Alert status="warning" icon title={t('freezeScope.nothing')} />;
@@ -85,6 +91,7 @@ function AffectedStages(props: {
           description={t('freezeScope.skippedHelp')}
         />
       )}
+      <RuleEffects preview={data} />
       {data.stages > 0 && <ReachFold reach={data} inForm />}
     </>
   );

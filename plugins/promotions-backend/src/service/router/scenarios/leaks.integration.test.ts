@@ -257,6 +257,7 @@ function requestsFor({
     listFreezes: [{}],
     getCalendar: [{}],
     previewFreeze: [{ body: {} }],
+    previewFreezeEnd: [{ params: { freezeId: 'config:holidays' } }],
     previewPolicy: [{ body: {} }],
     createFreeze: [{ body: freeze }],
     updateFreeze: [{ params: { freezeId: 'config:holidays' }, body: freeze }],
