@@ -32,7 +32,13 @@ beforeAll(async () => {
   });
   const { host } = new URL(gitea.url);
   const password = await gitea.tokenOf('bot');
-  const repositories = [{ url: deploy.url, allowLoopback: true }];
+  const repositories = [
+    {
+      url: deploy.url,
+      allowLoopback: true,
+      credentials: { username: 'bot', password },
+    },
+  ];
   backend = await startBackend({
     features: [gitModule, giteaModule],
     documents: { shop: pipeline(deploy.url) },
@@ -55,11 +61,16 @@ afterAll(async () => {
 const pull = () =>
   deploy.api<{ title: string; body: string; draft: boolean }>('GET /pulls/1');
 
-const untilFinding = (kind: string) =>
-  until(async () => {
-    const [{ findings = [] }] = (await backend.client.getBoard('shop')).stages;
-    return findings[0].kind === kind && findings;
+async function untilFinding(kind: string) {
+  const first = async () =>
+    (await backend.client.getBoard('shop')).stages[0].findings![0];
+  await until(async () => {
+    const found = await first();
+    return found.kind === kind || found.tone === 'danger';
   });
+  const found = await first();
+  expect(`${found.kind}: ${found.summary}`).toContain(`${kind}: `);
+}
 
 async function freeze() {
   const created = await backend.client.createFreeze({

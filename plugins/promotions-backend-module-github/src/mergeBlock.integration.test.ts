@@ -1,7 +1,9 @@
 import { until } from '@promotions/testkit/engine';
 import { Scenario, withScenario } from './__testUtils__/Scenario';
 
-const ALWAYS = [{ from: '1970-01-01T00:00:00.000Z' }];
+const ALWAYS = [
+  { from: '1970-01-01T00:00:00.000Z', to: '2099-01-01T00:00:00Z' },
+];
 const FREEZE = { name: 'stop', reason: 'Incident', windows: ALWAYS };
 /** Only a change of the rules can wake the step. */
 const NO_POLLING = { git: { pullRequests: { interval: '1h' } } };
@@ -61,7 +63,7 @@ it.concurrent(
     expect(repo.pulls[0].body).not.toContain('Do not merge');
     const [entry] = (await client.listChangeLog!({ category: 'writes' })).items;
     expect(entry.overrides).toEqual([
-      { gate: 'freeze/stop', by: 'user:default/mock', reason: 'The fix' },
+      { gate: 'freeze/stop', by: 'user:default/ada', reason: 'The fix' },
     ]);
     expect(entry.blockedMerges).toBeUndefined();
   }),

@@ -107,7 +107,7 @@ async function unmark({ provider, call }: Forge, request: PullRequest) {
   }
 }
 
-function withoutMark(body: string): string {
+export function withoutMark(body: string): string {
   return MARKER_LINE.test(body)
     ? body.replace(MARKER_LINE, '').replace(NOTICE_LINE, '')
     : body;

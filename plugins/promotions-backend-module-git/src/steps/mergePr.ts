@@ -17,7 +17,7 @@ import {
 } from '../git/changedPaths';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
-import { applyMergeBlock } from './mergeBlock';
+import { applyMergeBlock, withoutMark } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -144,7 +144,9 @@ async function poll(
     lease.release(),
   );
   if (outcome.state === 'merged') {
-    return finishRequest(access, { ...request, ...outcome }, context);
+    // This attempt may have removed the mark since it read the description.
+    const body = withoutMark(request.body);
+    return finishRequest(access, { ...request, ...outcome, body }, context);
   }
   if (outcome.state === 'impossible') {
     return {

@@ -19,8 +19,6 @@ export function ConfirmButton(props: {
   keep: string;
   confirm: string;
   failed: string;
-  /** Fields below the help text. */
-  children?: ReactNode;
   /** Errors are shown in the dialog. */
   act(): Promise<unknown>;
   onDone(): void;
