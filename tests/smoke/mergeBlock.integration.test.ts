@@ -76,7 +76,6 @@ it('tells nobody to merge during a freeze, until the command line overrides it',
   await new Promise(resolve => setTimeout(resolve, 1_500));
   const status = await statusWith('Merge blocked');
   const why = (await cli('why shop prod')).stdout;
-  require('fs').writeFileSync('/tmp/holds_out.txt', status + why);
   for (const text of [status, why]) {
     expect(text.match(/Frozen until/g)).toHaveLength(1);
     expect(text).not.toMatch(/Review and merge|stalled/);
