@@ -1,6 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Alert, Text } from '@backstage/ui';
 import {
+  FleetApi,
   FreezePreview,
   FreezeScopeRequest,
   PolicyPreview,
@@ -26,7 +27,8 @@ export function ScopePreview(props: {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
   const { kind, scope } = props;
-  const preview = kind === 'freeze' ? api.previewFreeze : api.previewPolicy;
+  const preview: FleetApi['previewPolicy'] =
+    kind === 'freeze' ? api.previewFreeze : api.previewPolicy;
   if (!preview) {
     return null;
   }

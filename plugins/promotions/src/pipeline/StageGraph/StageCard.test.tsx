@@ -395,7 +395,7 @@ describe('promotion', () => {
     it('asks nobody to merge', async () => {
       const prod = await card(blocked('promote').api);
       expect(prod.getByText('Merge blocked')).toBeVisible();
-      expect(prod.getByText(/^Wait until the freeze ends/)).toBeVisible();
+      expect(prod.getByText(/Frozen\./)).toBeVisible();
       expect(prod.queryByTestId('situation-actions')).toBeNull();
     });
 

@@ -1,5 +1,6 @@
 import {
   Board,
+  freightVersion,
   PolicyPreview,
 } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -65,7 +66,7 @@ describeSqlite('the preview of a rule', databases => {
                 stage: name,
                 versions: freight
                   .filter(it => promotion.freight.includes(it.id))
-                  .map(it => it.artifacts[0].version),
+                  .map(it => freightVersion(it)),
               }
             : [],
         );
