@@ -2,6 +2,10 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
 import { openStored, readStored, releases } from './lib/stored';
 
+/** Before 1.2, the matrix offered `pricing` the version that prod had rolled back. */
+const FIXED =
+  'GET /fleet/matrix?limit=100 items[14].cells[2].stages[0].promotable: true became nothing';
+
 describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
@@ -21,7 +25,7 @@ describe.each(releases())('data stored by %s', release => {
       }
 
       expect(stored.said.length).toBeGreaterThan(0);
-      expect(missing).toEqual([]);
+      expect(missing.filter(it => it !== FIXED)).toEqual([]);
     });
   });
 });

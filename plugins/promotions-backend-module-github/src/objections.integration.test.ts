@@ -21,8 +21,7 @@ async function propose(s: Scenario, targets: string[], config = {}) {
   const toProd = async (version: string) => {
     const { pipelineId, freight } = await s.ended(await s.promote(version));
     const request = { stage: 'prod', freight: freight[0] };
-    const { promotion } = await s.client.createPromotion(pipelineId, request);
-    return promotion!;
+    return (await s.client.createPromotion(pipelineId, request)).promotion!;
   };
   // Git has this version already, so it needs no pull request.
   const { freight } = await s.ended((await toProd('1.0.0')).id);

@@ -102,19 +102,17 @@ async function createWorld(
   const first = await ship(await add('1.0.0'), ...upstreams, 'prod');
   const subject = await ship(await add('2.0.0'), ...upstreams);
   return {
-    ...{
-      api,
-      first,
-      subject,
-      post,
-      get,
-      stage,
-      finish,
-      verify,
-      promote,
-      ship,
-      add,
-    },
+    api,
+    first,
+    subject,
+    post,
+    get,
+    stage,
+    finish,
+    verify,
+    promote,
+    ship,
+    add,
     read: (id: string): Promise<Promotion> => get(`/promotions/${id}`),
     /** Stores what only a registry or a git repository can report. */
     edit(
