@@ -43,6 +43,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   CreatePromotionRequest: schemas.createPromotionSchema,
   CreatePromotionResponse: schemas.createPromotionResponseSchema,
   RetryPromotionRequest: schemas.retryPromotionSchema,
+  DeclineRequest: schemas.declineSchema,
   RetryPreview: schemas.retryPreviewSchema,
   Decision: model.decisionSchema,
   Decisions: schemas.decisionsSchema,
