@@ -4,6 +4,7 @@ import githubModule from '@promotions/backstage-plugin-promotions-backend-module
 import { RunningBackend, startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
 import { TestGithub } from '@promotions/testkit/github';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports -- the package exports no code
 import { runCli } from '../../packages/cli/src/__testUtils__/runCli';
 
 const pipeline = (url: string) => `

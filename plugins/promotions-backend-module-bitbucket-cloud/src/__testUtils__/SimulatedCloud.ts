@@ -201,7 +201,7 @@ export class SimulatedCloud extends RestForge {
       },
       merge_commit: pull.mergeCommit ? short(pull.mergeCommit) : null,
       ...(pull.state !== 'open' && {
-        closed_by: { type: 'user', display_name: 'ada' },
+        closed_by: { type: 'account', display_name: 'ada' },
       }),
       reviewers: pull.reviewers.map(() => ADA),
       links: { html: { href } },

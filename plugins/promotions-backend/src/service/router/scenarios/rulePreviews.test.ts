@@ -98,9 +98,10 @@ describeSqlite('the preview of a rule', databases => {
       1,
     ],
   ])('equals what a policy does %s', async (_, older, more, outcome, count) => {
-    const { post, previewPolicy, board, started } = await setUp();
+    const { api, post, previewPolicy, board, started } = await setUp();
     if (older) {
       await post('/policies', { name: 'older', ...older });
+      api.pass(1000);
     }
     const fields = { name: 'new', autoPromotion: true, ...more };
     const { settings, effects } = await previewPolicy(fields);
