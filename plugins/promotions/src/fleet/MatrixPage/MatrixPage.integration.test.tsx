@@ -111,7 +111,7 @@ describe('MatrixPage', () => {
     await open([makeRow('shop', { cells: [makeCell('prod', stages)] })]);
     expect(
       screen.getByRole('link', {
-        name: /^Unhealthy.* 1 of 3 stages: b$/,
+        name: / Unhealthy 1 of 3 stages: b$/,
       }),
     ).toHaveAttribute('data-tone', 'warning');
     expect(
