@@ -54,7 +54,9 @@ function format({
   board,
   stage,
   explanation: { summary, action, causes },
-}: Pick<StageView, 'board' | 'stage' | 'explanation'>): string {
+  decision,
+}: Pick<StageView, 'board' | 'stage' | 'explanation'> &
+  Partial<Pick<StageView, 'decision'>>): string {
   const findings = findingsOf(stage, board);
   const findingOf = (cause?: ExplainedCause) =>
     findings.find(
@@ -65,9 +67,15 @@ function format({
   const lead = needsAttention(first) && first !== main ? first : undefined;
   const advice = lead && adviceOf(lead);
   const next = main && adviceOf(main) === action ? optionsOf(main) : action;
+  // The summary says so if the promotion of its own version was aborted.
+  const aborted = findings.find(
+    it => it.kind === 'aborted' && it.freight.includes(decision?.freight ?? ''),
+  );
   const others = [
     ...causes.slice(1).filter(cause => !findingOf(cause)),
-    ...findings.filter(it => it !== main && it !== lead && isNoteworthy(it)),
+    ...findings.filter(
+      it => ![main, lead, aborted].includes(it) && isNoteworthy(it),
+    ),
   ];
   return [
     ...(lead ? [advice === action ? lead.summary : findingText(lead)] : []),

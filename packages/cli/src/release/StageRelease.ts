@@ -8,6 +8,7 @@ import {
   driftedTargets,
   entityName,
   failedPhase,
+  findingsOf,
   isOpen,
   isReleaseInProgress,
   needsOverride,
@@ -238,6 +239,9 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
+      findingsOf(stage).some(({ actions }) =>
+        actions.some(({ kind }) => kind === 'redeploy' || kind === 'restore'),
+      ) ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(

@@ -49,6 +49,45 @@ const updated = {
   promoted: { sources: [{ parameters: { tag: '2' } }], reportAs: 'tag=2' },
 };
 
+describe('an Application whose branch has a later commit', () => {
+  const web = { kind: 'Deployment', name: 'web' };
+  const failing = (health: string, more: object) =>
+    read({
+      ...behind,
+      health: { status: health },
+      resources: [{ ...web, status: 'OutOfSync' }],
+      operationState: {
+        ...synced('a').operationState,
+        syncResult: {
+          revision: 'a',
+          resources: [{ ...web, status: 'Synced', images: ['r:5000/shop:2'] }],
+        },
+      },
+      ...more,
+    });
+
+  it('is unhealthy if a resource that it applied is missing', () => {
+    expect(failing('Missing', {})).toMatchObject({
+      status: 'False',
+      diagnosis: { missing: true },
+    });
+  });
+
+  it('is not unhealthy if the commit adds the missing resource', () => {
+    const resources = [web, { kind: 'Service', name: 'web' }];
+    expect(failing('Missing', { resources }).status).toBe('Unknown');
+  });
+
+  it.each(['Degraded', 'Progressing'])(
+    'names an image that was set by hand while it is %s',
+    health => {
+      expect(failing(health, running('2', 'hotfix')).diagnosis).toMatchObject({
+        unexpectedImages: ['r:5000/shop:hotfix'],
+      });
+    },
+  );
+});
+
 describe('an Application', () => {
   it.each<[string, Application['status'], object, string]>([
     ['is healthy', {}, {}, 'True Succeeded a'],

@@ -81,6 +81,12 @@ const EXPLANATIONS: Explanation[] = [
     when: (outage, { cause }) => cause.system === outage.cause.system,
   },
   {
+    by: ['outage'],
+    explains: STALLED,
+    // A release does not need the origin that its version came from.
+    when: ({ cause }) => cause.origin === undefined,
+  },
+  {
     by: [...RUNNING, ...PULL_REQUEST],
     explains: ['promotionFailed', 'aborted'],
     when: isAboutPromotion,

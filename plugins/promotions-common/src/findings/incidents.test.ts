@@ -66,6 +66,16 @@ describe('a finding is notified once per occurrence', () => {
     ]);
   });
 
+  it('but a stall only after the outage that explains it', () => {
+    const problem = { kind: 'stalled', since: at(60), message: 'No progress.' };
+    const stalled = {
+      promotion: { id: 'p3', freight: ['v3'], startedAt: at(20), problem },
+    };
+    const outage = { system: 'Git host example.com', since: at(50) };
+    const desired = [{ freight: ['v2'], outage }];
+    expect(notified({ ...stalled, desired }, stalled)).toEqual(['', 'stalled']);
+  });
+
   it('also if its verification is rerun', () => {
     const rerun = run({
       state: 'Progressing',

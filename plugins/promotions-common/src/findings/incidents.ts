@@ -72,6 +72,10 @@ export function nextIncidents(options: IncidentOptions) {
     if (notification === 'changed-outside' && isPastPullRequest(facts)) {
       continue;
     }
+    // A stall that outlasts the outage is notified then.
+    if (notification === 'stage-stalled' && finding.detailOf === 'outage') {
+      continue;
+    }
     // After its release, the health of an earlier stage is only shown.
     const isShownOnly =
       notification === 'stage-unhealthy' &&

@@ -406,6 +406,23 @@ describe('health', () => {
     },
   );
 
+  it('blames an image that was set by hand, unless a release is in progress', () => {
+    const diagnosis = { unexpectedImages: ['shop:hotfix'] };
+    const edited = health({ ...UNHEALTHY, diagnosis });
+    expect(findings(edited)[0].summary).toContain('Pods use shop:hotfix');
+    expect(actionsOf(edited)).toEqual(['restore v2', 'rollBack v1']);
+    const [inRelease] = findings({ ...edited, ...run(deploying) });
+    expect(inRelease.summary).not.toContain('shop:hotfix');
+  });
+
+  it('says that a rollback has to wait for the git host', () => {
+    const outage = { system: 'Git host example.com', since: at(50) };
+    const facts = { ...unhealthy, desired: [{ freight: ['v2'], outage }] };
+    expect(findings(facts)[0].actions[0].text).toBe(
+      'Roll back prod to 1.0.0, which has to wait until Git host example.com can be reached.',
+    );
+  });
+
   it('waits for a longer grace period', () => {
     const facts = { ...down('notReady'), gracePeriod: 10 * 60_000 };
     expect(findings(facts, 69)[0].needs).toBe('nobody');

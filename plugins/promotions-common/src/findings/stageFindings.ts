@@ -7,7 +7,6 @@ import {
 } from '../lib/sentences';
 import {
   ACTIONS,
-  Decision,
   fillIn,
   FINDING_KINDS,
   FINDINGS,
@@ -104,7 +103,7 @@ export function completeFinding(
         freight: nameOf(action.freight),
         url: action.url ?? 'its pull request',
         commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
-        obstacle: describeObstacle(facts.rollback),
+        obstacle: describeObstacle(facts),
         requirement: requirement?.id,
         until: requirement?.until && instantName(requirement.until),
         who:
@@ -116,7 +115,14 @@ export function completeFinding(
 }
 
 /** The card lists the requirements, which can name stages that a reader may not see. */
-function describeObstacle(rollback: Decision | undefined): string | undefined {
+function describeObstacle({
+  rollback,
+  desired,
+}: StageFacts): string | undefined {
+  const outage = desired.find(state => state.outage)?.outage;
+  if (outage) {
+    return `, which has to wait until ${outage.system} can be reached`;
+  }
   if (rollback && needsOverride(rollback)) {
     return ', which needs an override';
   }

@@ -22,6 +22,12 @@ const diagnosis = z.object({
   missing: flag
     .optional()
     .describe('Whether a resource that was deployed no longer exists.'),
+  unexpectedImages: z
+    .array(text)
+    .optional()
+    .describe(
+      'Images that a failing workload uses, but that were not applied.',
+    ),
 });
 
 /** @public */

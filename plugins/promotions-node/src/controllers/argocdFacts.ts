@@ -21,6 +21,7 @@ export interface ArgoCdFacts {
   /** Whether it was limited to some resources, as self-healing is. */
   partial?: boolean | null;
   results?: Array<{
+    kind?: string | null;
     name?: string | null;
     status?: string | null;
     images?: string[] | null;
@@ -110,6 +111,7 @@ const applicationSchema = z.object({
         ...revisionFields,
         ...sourceFields,
         resources: list({
+          kind: text,
           name: text,
           status: text,
           images: texts,

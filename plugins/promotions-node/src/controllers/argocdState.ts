@@ -10,7 +10,7 @@ import { ArgoCdFacts } from './argocdFacts';
 import { describeResources, unhealthyResources } from './argocdResources';
 import { condenseError } from './condenseError';
 import { isOutage } from './outage';
-import { workloadsOf } from './argocdWorkloads';
+import { unexpectedImages, workloadsOf } from './argocdWorkloads';
 
 /**
  * The health of an Application's workloads and, separately, the outcome of its
@@ -110,13 +110,17 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
 /** Returns what the facts add to the status that `argoCdState` derived from them. */
 export function argoCdDiagnosis(
   facts: ArgoCdFacts,
-  { status }: Health,
+  { status, deployment }: ArgoCdState,
 ): Diagnosis | undefined {
+  const images = unexpectedImages(facts, deployment);
+  const edited = images.length > 0 ? { unexpectedImages: images } : undefined;
   if (status !== 'Unknown') {
-    return facts.health === 'Missing' ? { missing: true } : undefined;
+    return facts.health === 'Missing' ? { missing: true } : edited;
   }
   const health = UNDECIDED_HEALTH[facts.health ?? ''];
-  return health && !comparisonErrors(facts).fatal ? { health } : undefined;
+  return health && !comparisonErrors(facts).fatal
+    ? { health, ...edited }
+    : undefined;
 }
 
 /** Whether a sync failed because a service was unavailable. */
@@ -230,13 +234,29 @@ function healthOf(facts: ArgoCdFacts, operation?: string): Health {
     health === 'Missing' &&
     (sync === 'Synced' ||
       (operation === 'Succeeded' &&
-        isDeepStrictEqual(comparedRevisions(facts), syncedRevisions(facts))));
+        (isDeepStrictEqual(comparedRevisions(facts), syncedRevisions(facts)) ||
+          addsNoResource(facts))));
   if (health === 'Degraded' || isLost) {
     return { status: 'False', reason: health, description };
   }
   return health === 'Healthy'
     ? { status: 'True', reason: health, description }
     : unknown(isRolloutPaused(facts) ? ROLLOUT_PAUSED : health, description);
+}
+
+/** Whether the last sync applied every resource that the Application has now. */
+function addsNoResource({ resources, results }: ArgoCdFacts): boolean {
+  const applied = (results ?? [])
+    .filter(({ kind, status }) => kind && !status?.startsWith('Prune'))
+    .map(({ kind, name }) => `${kind}/${name}`);
+  const wanted = (resources ?? []).map(({ kind, name }) => `${kind}/${name}`);
+  // Resources in different namespaces can have the same name.
+  const count = (keys: string[], key: string) =>
+    keys.filter(it => it === key).length;
+  return (
+    wanted.length > 0 &&
+    wanted.every(key => count(wanted, key) <= count(applied, key))
+  );
 }
 
 /** Other resources, such as a CronJob, can be Suspended permanently. */

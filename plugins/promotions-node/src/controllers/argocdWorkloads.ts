@@ -1,3 +1,4 @@
+import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 
@@ -30,6 +31,26 @@ export function workloadsOf(
     isBehind,
     ...olderPods(facts, applied),
   };
+}
+
+/**
+ * Returns other versions of the applied images, if a failing workload differs
+ * from git. Its last working pods keep the applied image, which hides the drift.
+ */
+export function unexpectedImages(
+  facts: ArgoCdFacts,
+  deployment: Pick<SeenDeployment, 'workloads'> | undefined,
+): string[] {
+  const { applied = [], isOutOfSync } = deployment?.workloads ?? {};
+  const isFailing = ['Degraded', 'Progressing'].includes(facts.health ?? '');
+  const repositories = applied.map(image => splitImage(image).repository);
+  return isFailing && isOutOfSync && ofKind(facts, AUTOSCALER).length === 0
+    ? (facts.images ?? []).filter(
+        image =>
+          !applied.includes(image) &&
+          repositories.includes(splitImage(image).repository),
+      )
+    : [];
 }
 
 function olderPods(

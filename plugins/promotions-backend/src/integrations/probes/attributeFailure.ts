@@ -41,8 +41,9 @@ export async function attributeFailure(
   if (!isOther) {
     return report;
   }
-  // No commit explains a resource that was deleted in the cluster.
-  const isSuspect = !unchanged && !diagnosis?.missing;
+  // No commit explains a resource that was deleted or edited in the cluster.
+  const isSuspect =
+    !unchanged && !diagnosis?.missing && !diagnosis?.unexpectedImages;
   return {
     ...report,
     ...(isSuspect && { diagnosis: { ...diagnosis, commits: added } }),

@@ -1,6 +1,6 @@
 import { mayStillRun } from '../../execution/lifecycle';
 import { compareInstants, toMillis } from '../../lib/time/instant';
-import { sentence } from '../../lib/sentences';
+import { formatList, sentence } from '../../lib/sentences';
 import { Condition } from '../../model';
 import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
@@ -181,13 +181,30 @@ function unhealthyRelease(release: Release): Draft {
   return draft(kindDuring(release), { ...fields, needs: 'owners' });
 }
 
-function causeOf(
-  { targets }: StageFacts,
-  condition: Condition,
-): Draft['cause'] {
+/** Until a release has succeeded, another image can be that of the previous version. */
+export function imagesSetByHand(
+  facts: StageFacts,
+  conditions = facts.health,
+): string[] {
+  const { promotion, lastAttempt, runs } = facts;
+  const isSettled =
+    !promotion &&
+    !lastAttempt?.desiredState &&
+    runs.every(({ state }) => state === 'Succeeded');
+  return isSettled
+    ? conditions.flatMap(({ diagnosis }) => diagnosis?.unexpectedImages ?? [])
+    : [];
+}
+
+function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
+  const { targets } = facts;
   const { type, status, target, message, reason, diagnosis } = condition;
   const { outage: system, commits } = diagnosis ?? {};
-  const text = message ?? reason ?? `${type} is ${status}`;
+  const reported = message ?? reason ?? `${type} is ${status}`;
+  const images = formatList(imagesSetByHand(facts, [condition]));
+  const text = images
+    ? `Pods use ${images}, which git does not have. ${reported}`
+    : reported;
   const named = target && targets.length > 1 ? `${target}: ${text}` : text;
   const isNew = status !== 'False' && !condition.healthyUntil;
   return {

@@ -1,0 +1,57 @@
+import { createBackendModule } from '@backstage/backend-plugin-api';
+import {
+  ConditionReport,
+  createConditionSource,
+  promotionsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
+import { until } from '@promotions/testkit/engine';
+import { z } from 'zod';
+import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
+
+let report: ConditionReport = { status: 'True' };
+let cli: CliBackend;
+
+const simulatedHealth = createBackendModule({
+  pluginId: 'promotions',
+  moduleId: 'simulated-health',
+  register(reg) {
+    reg.registerInit({
+      deps: { promotions: promotionsExtensionPoint },
+      async init({ promotions }) {
+        promotions.addConditionSource(
+          createConditionSource({
+            uses: 'simulated',
+            description: 'Returns the report that the test has set.',
+            schema: z.object({}),
+            probe: async () => report,
+          }),
+        );
+      },
+    });
+  },
+});
+
+beforeAll(async () => {
+  cli = await startCliBackend(['shop'], { features: [simulatedHealth] });
+});
+afterAll(() => cli.backend.stop());
+
+describe('following the advice', () => {
+  it('promotes the current version again to recreate what was deleted', async () => {
+    await cli.edit(
+      'shop',
+      /- name: dev/,
+      '- name: dev\n      conditions: [{ type: Healthy, uses: simulated, every: 5s }]',
+    );
+    await cli.run('create-version shop --artifact app=1.0.0');
+    await cli.run('promote shop dev 1.0.0 --wait');
+
+    report = { status: 'False', diagnosis: { missing: true } };
+    await until(async () =>
+      (await cli.run('why shop dev')).stdout.includes('again to recreate'),
+    );
+    await cli.run('promote shop dev 1.0.0');
+
+    expect(await cli.promotions('shop', 'dev')).toHaveLength(2);
+  });
+});
