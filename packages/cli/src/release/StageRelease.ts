@@ -9,6 +9,7 @@ import {
   driftedTargets,
   entityName,
   failedPhase,
+  findingsOf,
   isLiveRequest,
   isOpen,
   isReleaseInProgress,
@@ -248,6 +249,9 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
+      findingsOf(stage).some(({ actions }) =>
+        actions.some(({ kind }) => kind === 'redeploy' || kind === 'restore'),
+      ) ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(
