@@ -1,6 +1,5 @@
 import { createBackendModule } from '@backstage/backend-plugin-api';
 import {
-  ConditionReport,
   createConditionSource,
   promotionsExtensionPoint,
 } from '@promotions/backstage-plugin-promotions-node';
@@ -8,7 +7,6 @@ import { until } from '@promotions/testkit/engine';
 import { z } from 'zod';
 import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 
-let report: ConditionReport = { status: 'True' };
 let cli: CliBackend;
 
 const simulatedHealth = createBackendModule({
@@ -21,9 +19,12 @@ const simulatedHealth = createBackendModule({
         promotions.addConditionSource(
           createConditionSource({
             uses: 'simulated',
-            description: 'Returns the report that the test has set.',
+            description: 'Reports a deleted resource.',
             schema: z.object({}),
-            probe: async () => report,
+            probe: async () => ({
+              status: 'False',
+              diagnosis: { missing: true },
+            }),
           }),
         );
       },
@@ -38,15 +39,13 @@ afterAll(() => cli.backend.stop());
 
 describe('following the advice', () => {
   it('promotes the current version again to recreate what was deleted', async () => {
+    await cli.run('create-version shop --artifact app=1.0.0');
+    await cli.run('promote shop dev 1.0.0 --wait');
     await cli.edit(
       'shop',
       /- name: dev/,
-      '- name: dev\n      conditions: [{ type: Healthy, uses: simulated, every: 5s }]',
+      '- name: dev\n      conditions: [{ type: Healthy, uses: simulated }]',
     );
-    await cli.run('create-version shop --artifact app=1.0.0');
-    await cli.run('promote shop dev 1.0.0 --wait');
-
-    report = { status: 'False', diagnosis: { missing: true } };
     await until(async () =>
       (await cli.run('why shop dev')).stdout.includes('again to recreate'),
     );
