@@ -44,7 +44,7 @@ describe('following the advice', () => {
     await cli.edit(
       'shop',
       /- name: dev/,
-      '- name: dev\n      conditions: [{ type: Healthy, uses: simulated }]',
+      '- name: dev\n      conditions: [{ type: Healthy, uses: simulated }]\n      healthy: [Healthy]',
     );
     await until(async () =>
       (await cli.run('why shop dev')).stdout.includes('again to recreate'),
