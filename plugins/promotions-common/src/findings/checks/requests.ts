@@ -1,7 +1,7 @@
 import { FindingKind, Promotion, RequestState } from '../../model';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, Draft, draft } from '../Draft';
-import { releaseOf } from '../releases';
+import { openReleases, releaseOf } from '../releases';
 
 interface Row extends Pick<Draft, 'needs'> {
   kind: FindingKind;
@@ -58,6 +58,13 @@ function findingOf(promotion: Promotion, state: RequestState): Draft {
 export const checkApprovals: Check = facts => {
   const { queue, awaitingApproval, blockedApprovals = [] } = facts;
   const all = [...blockedApprovals.map(it => it.freight), ...awaitingApproval];
+  // The approval of a step or a task is about the whole set of its release.
+  const setOf = (id: string) => {
+    const release = openReleases(facts).find(({ subject }) =>
+      subject.freight.includes(id),
+    );
+    return [...new Set([id, ...(release?.subject.freight ?? [])])];
+  };
   return [...new Set(all)]
     .filter(id => !queue.some(({ freight }) => freight.includes(id)))
     .map(id => {
@@ -70,6 +77,6 @@ export const checkApprovals: Check = facts => {
             needs: 'owners',
             gate: blocked.gate,
           })
-        : draft('needsApproval', { freight: [id], needs: 'approvers' });
+        : draft('needsApproval', { freight: setOf(id), needs: 'approvers' });
     });
 };
