@@ -17,6 +17,7 @@ import { listSchema, pullRequestSchema, toPullRequest } from './responses';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { merge } from './merge';
+import { readQueue } from './mergeQueue';
 
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
@@ -173,20 +174,32 @@ export class GithubPullRequests implements PullRequestProvider {
     const request = await this.get(call, number);
     if (draft !== Boolean(request.draft)) {
       const api = GithubApi.of(call, this.options);
-      // The REST API cannot change it.
-      const query = `mutation ($id: ID!) {
-        ${
-          draft ? 'convertPullRequestToDraft' : 'markPullRequestReadyForReview'
-        }(input: { pullRequestId: $id }) { clientMutationId }
-      }`;
-      const [error] = (await sendGraphql(api, query, { id: request.id }))
-        .errors;
-      if (error) {
+      const mutate = async (name: string, key = 'pullRequestId') => {
+        const query = `mutation ($id: ID!) {
+          ${name}(input: { ${key}: $id }) { clientMutationId }
+        }`;
+        const [error] = (await sendGraphql(api, query, { id: request.id }))
+          .errors;
         // Some plans have no drafts, and some tokens may not set them.
-        const isRefusal = ['FORBIDDEN', 'UNPROCESSABLE'].includes(
-          error.type ?? '',
-        );
-        throw new (isRefusal ? TerminalError : Error)(api.shown(error.message));
+        if (
+          error &&
+          !['FORBIDDEN', 'UNPROCESSABLE'].includes(error.type ?? '')
+        ) {
+          throw new Error(api.shown(error.message));
+        }
+        return error ? [api.shown(error.message)] : [];
+      };
+      // The merge queue also merges a draft. The REST API can change neither.
+      const isQueued =
+        draft && (await readQueue(api, request.id))?.isInMergeQueue;
+      const refusals = [
+        ...(isQueued ? await mutate('dequeuePullRequest', 'id') : []),
+        ...(await mutate(
+          draft ? 'convertPullRequestToDraft' : 'markPullRequestReadyForReview',
+        )),
+      ];
+      if (refusals.length > 0) {
+        throw new TerminalError(refusals.join(' '));
       }
     }
     return { ...request, draft: draft || undefined };

@@ -129,6 +129,24 @@ it.concurrent(
 );
 
 it.concurrent(
+  'leaves the merge queue even if the draft is refused, and joins it again',
+  withScenario(async scenario => {
+    await scenario.open(scenario.strategy(', merge: true'), NO_POLLING);
+    const { client, repo } = scenario;
+    Object.assign(repo, { mergeQueue: true, hasDrafts: false });
+    const isQueued = () => repo.pulls.some(it => repo.isQueued(it));
+    await scenario.promote('2.0.0');
+    await until(async () => (await scenario.condition())?.reason === 'Merging');
+    const { id } = await client.createFreeze(FREEZE);
+    await untilBlocked(scenario);
+    expect(isQueued()).toBe(false);
+
+    await client.deleteFreeze(id);
+    await until(isQueued);
+  }),
+);
+
+it.concurrent(
   'never blocks a rollback that has started',
   withScenario(async scenario => {
     await scenario.open(scenario.strategy(', merge: true'));

@@ -46,7 +46,7 @@ export async function enqueueIfRequired(
   api: GithubApi,
   pull: GithubPullRequest,
 ): Promise<MergeAnswer | undefined> {
-  const queue = await readQueue(api, pull);
+  const queue = await readQueue(api, pull.node_id);
   if (!queue) {
     return (await hasQueueRule(api, pull.base.ref))
       ? waiting(
@@ -65,10 +65,8 @@ export async function enqueueIfRequired(
  * Returns undefined if GraphQL is not accessible, or if the version of GitHub
  * Enterprise Server has no merge queues.
  */
-async function readQueue(api: GithubApi, pull: GithubPullRequest) {
-  const response = await sendGraphql(api, QUEUE_QUERY, {
-    id: pull.node_id,
-  }).catch(error => {
+export async function readQueue(api: GithubApi, id: string) {
+  const response = await sendGraphql(api, QUEUE_QUERY, { id }).catch(error => {
     if (isUnreadable(error)) {
       return undefined;
     }
@@ -126,7 +124,7 @@ export async function followQueue(
     return queued(pull);
   }
   // The removal may be an old one, if the newest event is not listed yet.
-  return (await readQueue(api, pull))?.isInMergeQueue
+  return (await readQueue(api, pull.node_id))?.isInMergeQueue
     ? queued(pull)
     : impossible(
         pull,

@@ -7,7 +7,12 @@ jest.setTimeout(120_000);
 const REASON = 'The version was rolled back after this request.';
 
 /** Opens the pull requests of 2.0.0 for prod, which runs 1.0.0. */
-async function propose(s: Scenario, targets: string[], config = {}) {
+async function propose(
+  s: Scenario,
+  targets: string[],
+  config = {},
+  required = 'all',
+) {
   const promotion = s
     .strategy(', forEachTarget: true')
     .replace('dev/values.yaml', "'${{ target.name }}/values.yaml'");
@@ -15,6 +20,7 @@ async function propose(s: Scenario, targets: string[], config = {}) {
     `{ steps: [{ uses: compose-output, with: { done: true } }] }
     - name: prod
       targets: [${targets.map(name => `{ name: ${name} }`)}]
+      requiredTargets: ${required}
       promotion: ${promotion}`,
     config,
   );
@@ -77,6 +83,28 @@ describe('a version that is rolled back while its pull requests are open', () =>
           ],
         }),
       );
+    }),
+  );
+
+  it.concurrent(
+    'advises closing one that has outlived its promotion',
+    withScenario(async s => {
+      const { id, good } = await propose(s, ['eu', 'us'], {}, 'any');
+      await s.repo.merge(1);
+      await s.ended(id);
+      await s.ended(await s.request(good));
+
+      const { findings = [] } = await s.stage(1);
+      expect(findings[0]).toMatchObject({
+        kind: 'mergeUnwanted',
+        needs: 'owners',
+        cause: { message: REASON },
+      });
+      const actions = findings.flatMap(it => it.actions);
+      expect(actions[0].text).toBe(
+        `Close ${s.repo.pullUrl(2)} without merging it.`,
+      );
+      expect(actions.map(it => it.kind)).not.toContain('merge');
     }),
   );
 

@@ -308,7 +308,9 @@ export class StageRelease {
       // Omitted unless needed, because an older backend rejects the field.
       requestOverride:
         views.some(it => this.#requestsOverride(it)) || undefined,
-      force: (isRollback && force) || undefined,
+      force:
+        (force && views.some(it => blockingWarnings(it, true).length > 0)) ||
+        undefined,
       rollback: isRollback || (force ? undefined : false),
       // Joins a promotion that a policy has finished in the meantime.
       seen: [

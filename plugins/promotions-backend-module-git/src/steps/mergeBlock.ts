@@ -32,6 +32,32 @@ export async function applyMergeBlock(
 ) {
   const blockers = (await context.mergeBlockers?.()) ?? [];
   const cause = blockers.map(({ message }) => message).join(' ');
+  await updateMark(forge, context, request, cause);
+  return cause
+    ? {
+        status: 'Running' as const,
+        message: `Pull request #${request.number} must not be merged yet. ${cause}`,
+        // Without `queued`, because `setDraft` removes it from a merge queue.
+        output: {
+          ...outputOf(request),
+          blockedBy: blockers.map(it => it.gate),
+        },
+        conditions: [
+          { ...conditionOf(request, context, cause), reason: 'Blocked' },
+        ],
+        waitingFor: 'window' as const,
+        retryAfterMs,
+      }
+    : undefined;
+}
+
+/** Sets the mark, or removes it if there is no cause. A refusal is only logged. */
+export async function updateMark(
+  forge: Forge,
+  context: Context,
+  request: PullRequest,
+  cause?: string,
+): Promise<void> {
   try {
     await (cause
       ? mark(forge, context, request, cause)
@@ -44,21 +70,6 @@ export async function applyMergeBlock(
       `Failed to update the draft state or the description of ${request.url}. ${error}`,
     );
   }
-  return cause
-    ? {
-        status: 'Running' as const,
-        message: `Pull request #${request.number} must not be merged yet. ${cause}`,
-        output: {
-          ...outputOf(request),
-          blockedBy: blockers.map(it => it.gate),
-        },
-        conditions: [
-          { ...conditionOf(request, context, cause), reason: 'Blocked' },
-        ],
-        waitingFor: 'window' as const,
-        retryAfterMs,
-      }
-    : undefined;
 }
 
 /** Returns the gates that still blocked a pull request when it was merged. */

@@ -20,7 +20,7 @@ import {
   assertMergesApprovedVersion,
 } from '../git/changedPaths';
 import { defaultSubject, generatedBranch } from './defaults';
-import { NOTICE_LENGTH } from './mergeBlock';
+import { NOTICE_LENGTH, updateMark } from './mergeBlock';
 import {
   conditionOf,
   ERROR_THRESHOLD,
@@ -264,6 +264,8 @@ async function findRequest(
   await assertMergesApprovedVersion(call.repository, context.config, context);
   // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = await newRequest(forge, context);
+  // The new body has no marker, so a draft that a block has set would remain.
+  await updateMark(forge, context, existing);
   return provider.edit(call, { number: existing.number, title, body });
 }
 

@@ -46,6 +46,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   tasksFailed: afterFailedTasks('rerunTasks'),
   promotionFailed: ['retry'],
   rollbackRefused: (_, facts) => otherCause(facts) ?? ['investigate'],
+  mergeUnwanted: ['closePullRequest', 'rollBack'],
   mergeConflict: ['resolveConflict', 'abort'],
   rollbackStalled: (finding, facts) => [checkOf(finding, facts), 'abort'],
   stalled: (finding, facts) => [
@@ -166,6 +167,7 @@ export function adviceFor(
 /** The findings that say how far a release has come. */
 const PROGRESS: FindingKind[] = [
   'unhealthyRollout',
+  'mergeUnwanted',
   'mergeConflict',
   'rollbackStalled',
   'stalled',

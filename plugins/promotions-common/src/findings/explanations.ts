@@ -17,6 +17,7 @@ const PROGRESS: FindingKind[] = [
 ];
 const STALLED: FindingKind[] = ['stalled', 'rollbackStalled'];
 const PULL_REQUEST: FindingKind[] = [
+  'mergeUnwanted',
   'mergeConflict',
   'mergeBlocked',
   'waitingForMerge',
@@ -35,7 +36,7 @@ const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [
   {
-    by: ['unhealthy', 'unhealthyRollout', 'mergeConflict'],
+    by: ['unhealthy', 'unhealthyRollout', 'mergeConflict', 'mergeUnwanted'],
     explains: STALLED,
     when: isSameRelease,
   },

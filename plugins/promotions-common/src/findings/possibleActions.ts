@@ -63,6 +63,7 @@ export function possibleAction(
     case 'withdraw':
       return promotionId ? { kind, freight, promotionId } : undefined;
     case 'merge':
+    case 'closePullRequest':
     case 'resolveConflict':
       return { kind, freight, url: cause.url };
     default:

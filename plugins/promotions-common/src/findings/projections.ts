@@ -104,6 +104,7 @@ const RELEASED: Record<FindingKind, Released> = {
   tasksFailed: { ...RUN_FAILED, state: 'tasksFailed' },
   promotionFailed: PROMOTION_FAILED,
   rollbackRefused: { cause: 'failed', notification: 'rolled-back' },
+  mergeUnwanted: { cause: 'failed', notification: 'stage-failed' },
   mergeConflict: MERGE,
   rollbackStalled: STALLED,
   stalled: STALLED,

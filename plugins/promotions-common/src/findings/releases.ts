@@ -2,7 +2,7 @@ import { promotionOfRun } from '../execution/lifecycle';
 import { isAwaitedByStep } from '../execution/steps/phase';
 import { Condition, Promotion, StageRun } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import { StageFacts } from './stageFacts';
+import { isOpenPullRequest, StageFacts } from './stageFacts';
 
 /** A promotion, or the runs that it started. A set is one release. */
 export interface Release extends Pick<StageRun, 'problem'> {
@@ -82,17 +82,26 @@ export function openReleases(facts: StageFacts): Release[] {
 
 /** Returns the open pull requests that a release waits for. */
 export function awaitedPullRequests(
-  { conditions, promotion }: StageFacts,
-  { run, since, subject }: Release,
+  facts: StageFacts,
+  release: Release,
 ): Condition[] {
-  return conditions.filter(it =>
-    run
-      ? it.type === 'PullRequestOpen' &&
-        it.status === 'True' &&
-        !promotion &&
-        run.deploy === 'Progressing' &&
-        subject.freight.some(id => id === (it.freight ?? id))
-      : isAwaitedByStep(it, since),
+  const { run, since } = release;
+  if (!run) {
+    return facts.conditions.filter(it => isAwaitedByStep(it, since));
+  }
+  return run.deploy === 'Progressing' ? leftOpen(facts, release) : [];
+}
+
+/** Returns the pull requests that have outlived the promotion of a release. */
+export function leftOpen(
+  { conditions, promotion }: StageFacts,
+  { subject }: Release,
+): Condition[] {
+  return conditions.filter(
+    it =>
+      isOpenPullRequest(it) &&
+      !promotion &&
+      subject.freight.some(id => id === (it.freight ?? id)),
   );
 }
 

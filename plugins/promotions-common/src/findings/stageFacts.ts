@@ -69,6 +69,8 @@ export interface StageFacts {
   lastSuccess?: Promotion;
   /** The last promotions that changed the stage after an objection had arisen. */
   notStopped?: Array<{ promotion: Promotion; objection: Objection }>;
+  /** Objections that would have stopped promotions whose pull requests may outlive them. */
+  lateObjections?: Array<{ promotionId: string; objection: Objection }>;
   /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
   blockedApprovals?: BlockedApproval[];
@@ -175,6 +177,13 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     notStopped: [last.lastSuccess, last.lastInterrupted].flatMap(it =>
       it ? notStopped(source, it) : [],
     ),
+    lateObjections: inStage(source.conditions).some(isOpenPullRequest)
+      ? ended.flatMap(it =>
+          objectionsSince(source as FactSource & PipelineSnapshot, it).map(
+            objection => ({ promotionId: it.id, objection }),
+          ),
+        )
+      : undefined,
     ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
@@ -186,6 +195,10 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
   };
+}
+
+export function isOpenPullRequest({ type, status }: Condition): boolean {
+  return type === 'PullRequestOpen' && status === 'True';
 }
 
 /** A rollback in the stage itself has its own findings. */

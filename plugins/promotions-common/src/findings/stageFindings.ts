@@ -30,6 +30,7 @@ import { checkOrigins, checkOutages } from './checks/sources';
 import {
   checkExpectedWaits,
   checkPullRequests,
+  checkUnwantedMerges,
   checkStalls,
 } from './checks/waits';
 import { Check, Draft } from './Draft';
@@ -46,6 +47,7 @@ const OTHER_CHECKS: Check[] = [
   checkNotStopped,
   checkStalls,
   checkPullRequests,
+  checkUnwantedMerges,
   checkExpectedWaits,
   checkRequests,
   checkApprovals,

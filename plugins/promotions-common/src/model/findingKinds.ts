@@ -78,6 +78,11 @@ export const FINDINGS = {
     'Not rolled back',
     '{{stage}} could not be rolled back from {{freight}}',
   ),
+  mergeUnwanted: kind(
+    'warning',
+    'Do not merge',
+    'The pull request of {{freight}} for {{stage}} must not be merged',
+  ),
   mergeConflict: kind(
     'warning',
     'Merge conflict',
@@ -324,6 +329,7 @@ export const ACTIONS = {
   abort:
     'Abort the promotion of {{freight}} to {{stage}}. Then roll back, if it has changed the stage.',
   merge: 'Review and merge {{url}}',
+  closePullRequest: 'Close {{url}} without merging it.',
   resolveConflict:
     'Resolve the conflict in {{url}}, or abort and promote again.',
   resume:

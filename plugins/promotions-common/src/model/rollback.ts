@@ -71,6 +71,9 @@ export const rollbackMarkFields = {
   cause: cause
     .optional()
     .describe("The cause, from the promotion's rollback evidence."),
+  requestedAt: timestamp
+    .optional()
+    .describe('When the rollback was requested, if it started later.'),
   ineffective: flag
     .optional()
     .describe(

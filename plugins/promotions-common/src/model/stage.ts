@@ -147,7 +147,7 @@ export const stageRunFields = {
   lastFailedAt: timestamp
     .optional()
     .describe(
-      'When the last completed verification before this round failed. Absent if it passed.',
+      'When the last completed verification before this round failed, in this run or an earlier one. Absent if it passed.',
     ),
   verifyingSince: timestamp
     .optional()

@@ -17,6 +17,7 @@ export function markOf(promotion: Promotion): RollbackMark {
   return {
     kind: promotion.trigger === 'policy' ? 'policy' : 'user',
     at: startedAt ?? createdAt,
+    ...(startedAt && startedAt !== createdAt && { requestedAt: createdAt }),
     by: requestedBy,
     promotionId: id,
     ...(reason !== undefined && { reason }),

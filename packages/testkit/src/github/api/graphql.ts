@@ -16,7 +16,7 @@ const pullBody = z.strictObject({
   query: z
     .string()
     .regex(
-      /isInMergeQueue|enqueuePullRequest|convertPullRequestToDraft|markPullRequestReadyForReview/,
+      /isInMergeQueue|(en|de)queuePullRequest|convertPullRequestToDraft|markPullRequestReadyForReview/,
     ),
   variables: z.strictObject({ id: z.string(), head: z.string().optional() }),
 });
@@ -59,6 +59,10 @@ const setDraft = (draft: boolean) =>
 
 const MUTATIONS = {
   enqueuePullRequest: enqueue,
+  dequeuePullRequest: withPull((pull, { repository }) => {
+    repository.setQueued(pull.number, false);
+    return ok({ data: {} });
+  }),
   convertPullRequestToDraft: setDraft(true),
   markPullRequestReadyForReview: setDraft(false),
 };

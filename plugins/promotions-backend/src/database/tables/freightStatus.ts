@@ -66,26 +66,31 @@ export const clearings = new Table<FreightInStage & Clearing>({
 /** The stored `promotionId` of a rollback by hand. */
 export const NO_PROMOTION = '';
 
-type StoredMark = FreightInStage & Omit<RollbackMark, 'kind'>;
+type StoredMark = Omit<RollbackMark, 'kind'> & Partial<RollbackMark>;
 
-/** Rows have no column for the kind, because every release has implied it. */
-export function withKind<Mark extends Omit<RollbackMark, 'kind'>>(
+/** Infers the kind of a mark that was stored by 1.1 or earlier. */
+export function withKind<Mark extends StoredMark>(
   mark: Mark,
 ): Mark & RollbackMark {
+  if (mark.kind) {
+    return { ...mark, kind: mark.kind };
+  }
   if (mark.promotionId === NO_PROMOTION) {
     return { ...mark, kind: mark.by.startsWith('target:') ? 'cluster' : 'git' };
   }
   return { ...mark, kind: mark.by.startsWith('policy:') ? 'policy' : 'user' };
 }
 
-export const rollbackMarks = new Table<StoredMark>({
+export const rollbackMarks = new Table<FreightInStage & StoredMark>({
   name: 'rollback_marks',
   key: ['freight', 'stage'],
   liftPermission: promotionCreatePermission,
   columns: {
     freight: text('freight_id'),
     stage: text('stage'),
+    kind: text('kind'),
     at: instant('rolled_back_at'),
+    requestedAt: instant('requested_at'),
     by: text('rolled_back_by'),
     promotionId: text('promotion_id'),
     reason: text('reason'),

@@ -22,7 +22,9 @@ export async function toRow(
   for (const stage of pipeline.stages) {
     const environment = fleetEnvironment(stage);
     const promotable =
-      stage.hasSuggestion &&
+      pipeline.visibleStages.some(it =>
+        stage.stagesWithSuggestion?.includes(it.name),
+      ) &&
       !['promoting', 'passesOn'].includes(stage.state) &&
       stage.waiting.length === 0 &&
       (await caller.mayInStage(promotionCreatePermission, pipeline, stage));

@@ -8,13 +8,13 @@ import {
   actualVersionIn,
   draftFindings,
   FactSource,
-  hasSuggestion,
   heldName,
   holdsExactly,
   matrixFields,
   rolledBackBy,
   rulesForEntity,
   stageFacts,
+  stagesWithSuggestion,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
@@ -163,7 +163,7 @@ function projectStage(
             .map(({ origin, newer }) => ({ origin, newer })),
         },
       }),
-    hasSuggestion: hasSuggestion(source, stage) || undefined,
+    stagesWithSuggestion: stagesWithSuggestion(source, stage),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(

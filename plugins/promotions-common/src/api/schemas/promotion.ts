@@ -48,7 +48,7 @@ export const createPromotionFields = {
   force: flag
     .optional()
     .describe(
-      'Required with `rollback` if the freight is withdrawn, and the stage has no copy of it.',
+      'Required for a rollback, even without `rollback`, if the freight is withdrawn and the stage has no copy of it.',
     ),
   dryRun: flag
     .optional()

@@ -1,8 +1,11 @@
 import { findExpectedWait } from '../../execution/lifecycle';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
+import { stopReason } from '../../rules/objections';
 import { Check, draft } from '../Draft';
 import {
   awaitedPullRequests,
+  currentReleases,
+  leftOpen,
   openReleases,
   Release,
   releaseOf,
@@ -25,10 +28,34 @@ export const checkStalls: Check = facts =>
     },
   );
 
+/** No step can close a pull request once its promotion has ended. */
+export const checkUnwantedMerges: Check = facts =>
+  currentReleases(facts).flatMap(release => {
+    const objection = lateObjection(facts, release);
+    const [open] = leftOpen(facts, release);
+    return objection && open
+      ? draft('mergeUnwanted', {
+          ...release.subject,
+          since: objection.at,
+          cause: { url: open.url, message: stopReason(objection) },
+          needs: 'owners',
+        })
+      : [];
+  });
+
+function lateObjection({ lateObjections }: StageFacts, { subject }: Release) {
+  return lateObjections?.find(it => it.promotionId === subject.promotionId)
+    ?.objection;
+}
+
 export const checkPullRequests: Check = facts =>
   openReleases(facts).flatMap(release => {
     const open = awaitedPullRequests(facts, release);
-    if (open.length === 0 || facts.promotion?.abortRequestedBy) {
+    if (
+      open.length === 0 ||
+      facts.promotion?.abortRequestedBy ||
+      lateObjection(facts, release)
+    ) {
       return [];
     }
     // After the block has ended, it is a draft until the step has run again.

@@ -105,10 +105,13 @@ export class Selection {
     return objectionsTo(this.index.snapshot, this.stage, freight);
   }
 
-  /** Explains why the stage does not suggest the freight, if that is so. */
-  whySuspect(freight: FreightWithStatus): string | undefined {
+  /** Explains why a policy or the suggestion passes over the freight, if that is so. */
+  whySuspect(
+    use: 'policy' | 'suggest',
+    freight: FreightWithStatus,
+  ): string | undefined {
     const all = this.objections(freight);
-    const objection = findEffect(all, 'suggest', 'no');
+    const objection = findEffect(all, use, 'no');
     const stages = all
       .flatMap(({ rollback, stage = '' }) => (rollback ? stage : []))
       .map(stage => (this.#hidden?.has(stage) ? 'another stage' : stage));

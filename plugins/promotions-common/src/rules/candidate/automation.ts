@@ -63,8 +63,7 @@ export function whyManualOnly(
   const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];
   const objection = objectionsTo(snapshot, stage, freight).find(
     ({ kind }) =>
-      EFFECTS[kind].policy === 'no' &&
-      EFFECTS[kind].suggest !== 'no' &&
+      EFFECTS[kind].policy === 'manual' &&
       !accepted.some(it => it.kind === kind),
   );
   return objection

@@ -61,11 +61,14 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     .newer(origin, request)
     .filter(
       freight =>
-        !isSuspect(index.snapshot, stage, freight) ||
+        !isSuspect('policy', index.snapshot, stage, freight) ||
         selection.objections(freight).some(it => it.kind === 'rolledBackHere'),
     );
   if (latest && newer.length === 0) {
-    return { freight: current, message: selection.whySuspect(latest) ?? '' };
+    return {
+      freight: current,
+      message: selection.whySuspect('policy', latest) ?? '',
+    };
   }
   const allowed = newer.filter(freight => !selection.whyManualOnly(freight));
   const qualifier = changeLimit(index.snapshot, stage)

@@ -99,24 +99,35 @@ export function suggestFreight(options: {
       decision: selection.decide(freight),
       current: true,
       message:
-        (all[0] && selection.whySuspect(all[0])) ?? upToDate(freight, stage),
+        (all[0] && selection.whySuspect('suggest', all[0])) ??
+        upToDate(freight, stage),
     }
   );
 }
 
-/** Whether newer freight that the stage would suggest has reached it, or runs elsewhere. */
-export function hasSuggestion(
+/**
+ * Returns the stages that show newer freight that the stage would suggest: the
+ * stage itself if that freight has reached it, and otherwise those that run it.
+ */
+export function stagesWithSuggestion(
   records: ObjectionRecords,
   stage: Stage,
-): boolean {
+): string[] {
   // No decision is made, so neither the time nor the other records matter.
   const snapshot = records as PipelineSnapshot;
   const selection = new Selection({ snapshot, stage, now: new Date(0) });
   const reaches = selection.index.reaching(stage);
-  return mainOrigins(stage.freight)
+  const stages = mainOrigins(stage.freight)
     .flatMap(origin => selection.newer(origin))
-    .filter(it => reaches(it) || Object.keys(it.status.currentlyIn).length > 0)
-    .some(it => !findEffect(selection.objections(it), 'suggest', 'no'));
+    .filter(it => isTrusted(selection, it))
+    .flatMap(it =>
+      reaches(it) ? stage.name : Object.keys(it.status.currentlyIn),
+    );
+  return [...new Set(stages)];
+}
+
+function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
+  return !findEffect(selection.objections(freight), 'suggest', 'no');
 }
 
 /**
@@ -131,10 +142,8 @@ function suggestible(
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
-  const isTrusted = (freight: FreightWithStatus) =>
-    !findEffect(selection.objections(freight), 'suggest', 'no');
   const isGood = (freight: FreightWithStatus) =>
-    isTrusted(freight) && !failed.has(freight.id);
+    isTrusted(selection, freight) && !failed.has(freight.id);
   const inGit = desiredStatesOf(index.snapshot, stage.name).flatMap(
     state => state.freight,
   );
@@ -142,7 +151,7 @@ function suggestible(
     return isGood;
   }
   requireNewerFreight(index.snapshot, stage.name, stage.freight);
-  return isTrusted;
+  return freight => isTrusted(selection, freight);
 }
 
 /** Maximum number of older freight to evaluate in `requestable`. */

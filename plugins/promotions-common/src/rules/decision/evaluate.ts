@@ -99,18 +99,24 @@ export class FreightEvaluator {
   readonly #overrides: readonly Override[] | undefined;
   readonly #staleOverrides: readonly Override[] | undefined;
 
-  /** @param requestedBy - Entity ref of the requester. */
+  /**
+   * @param requestedBy - Entity ref of the requester.
+   * @param hasFixedPlan - Selects the overrides that an edit cannot make stale.
+   */
   constructor(
     evaluators: StageEvaluators,
     freight: FreightWithStatus,
     requestedBy: string | undefined,
+    hasFixedPlan?: (override: Override) => boolean,
   ) {
     this.#evaluators = evaluators;
     this.#freight = freight;
     this.#requestedBy = requestedBy;
     const { index, stage } = evaluators;
     const overrides = index.overrides(stage.name)?.get(freight.id);
-    const stale = overrides?.filter(item => isStale(index.snapshot, item));
+    const stale = overrides?.filter(
+      item => !hasFixedPlan?.(item) && isStale(index.snapshot, item),
+    );
     this.#overrides = overrides?.filter(item => !stale?.includes(item));
     this.#staleOverrides = stale;
   }

@@ -3,6 +3,7 @@ import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
 import { snapshotIndex } from './SnapshotIndex';
+import { memberDecisions } from './together';
 
 /**
  * Returns the freezes and closed windows that keep the pull requests of a
@@ -19,6 +20,10 @@ export function mergeBlockers(
   if (!stage || isRollbackPromotion(promotion)) {
     return { blockers: [], nextChangeAt: null };
   }
+  // The plan of a running promotion is fixed, whatever the document says now.
+  const usedAtStart = memberDecisions(promotion.decision).flatMap(member =>
+    member.requirements.map(({ override }) => override?.id),
+  );
   const requirements = promotion.freight
     .flatMap(id => index.freight(id) ?? [])
     .flatMap(freight =>
@@ -26,6 +31,7 @@ export function mergeBlockers(
         stageEvaluators(index, stage, freight),
         freight,
         promotion.requestedBy,
+        it => it.promotionId === promotion.id || usedAtStart.includes(it.id),
       ).requirementsOfKinds(['freeze', 'window'], now.getTime()),
     );
   // The members of a set share their gates.

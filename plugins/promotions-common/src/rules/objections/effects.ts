@@ -15,7 +15,8 @@ export interface Effects {
   /** The Promote button, and the arrow of the matrix. */
   suggest: 'no' | 'warn';
   bulk: 'no' | 'warn';
-  policy: 'no';
+  /** `no` passes over the version. `manual` leaves it to a user, and says so. */
+  policy: 'no' | 'manual' | 'yes';
   promote: UserEffect;
   rollBack: UserEffect;
   /** Whether Roll back offers it. */
@@ -73,6 +74,7 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
   rolledBackArtifact: {
     ...ROLLED_BACK,
     suggest: 'warn',
+    policy: 'manual',
     wayBack: 'yes',
     autoRollback: 'yes',
     stops: 'allButRollbacks',
@@ -80,7 +82,7 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
   failedUpstream: {
     suggest: 'warn',
     bulk: 'warn',
-    policy: 'no',
+    policy: 'manual',
     promote: 'warn',
     rollBack: 'warn',
     wayBack: 'yes',

@@ -109,7 +109,7 @@ function ofRollback(
   const request = index
     .promotions(stage)
     .find(({ id }) => id === rollback.promotionId);
-  const at = request?.createdAt ?? rollback.at;
+  const at = rollback.requestedAt ?? rollback.at;
   const hasStarted = request?.phase !== 'Pending';
   return { stage, artifacts, rollback, ...(hasStarted && { at }) };
 }
@@ -127,7 +127,10 @@ export function findEffect<Use extends keyof Effects>(
  * Whether a selection passes over the version although its decision may be
  * Eligible. A rejected one remains selected, so that it blocks its whole set.
  */
-export function isSuspect(...args: Parameters<typeof objectionsTo>): boolean {
+export function isSuspect(
+  use: 'policy' | 'suggest',
+  ...args: Parameters<typeof objectionsTo>
+): boolean {
   const others = objectionsTo(...args).filter(it => it.kind !== 'rejected');
-  return findEffect(others, 'suggest', 'no') !== undefined;
+  return findEffect(others, use, 'no') !== undefined;
 }

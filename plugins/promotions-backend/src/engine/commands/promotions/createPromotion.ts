@@ -216,7 +216,6 @@ export async function decidePromotion(
     const named = findFreight(snapshot, request.freight);
     assertStageUnchanged(snapshot, named, members, request);
     assertMayProceed();
-    assertForced(decision, request);
     return create(access, {
       id: promotionId,
       snapshot,
@@ -257,6 +256,12 @@ async function create(
 ): Promise<Change<CreatePromotionResponse>> {
   const { snapshot, stage, members, decision, actor, failed, now } = options;
   const [freight, ...others] = members;
+  const rollback = failed
+    ? rollbackOfRetry(failed)
+    : rollbackIntent(snapshot, members, options.request);
+  if (options.request.rollback || rollback?.from.length) {
+    assertForced(decision, options.request);
+  }
   const fresh = newPromotion({
     id: options.id,
     pipelineId: snapshot.pipelineId,
@@ -268,9 +273,7 @@ async function create(
     trigger: actor.kind,
     requestedBy: actor.ref,
     reason: options.request.reason,
-    rollback: failed
-      ? rollbackOfRetry(failed)
-      : rollbackIntent(snapshot, members, options.request),
+    rollback,
     now,
   });
   const created = failed
@@ -320,10 +323,9 @@ async function create(
 /** @throws PromotionRefusedError */
 function assertForced(
   decision: Decision,
-  { rollback, force }: CreatePromotionRequest,
+  { force }: CreatePromotionRequest,
 ): void {
-  const [warning] =
-    rollback && !force ? warningsToForce(decision, 'rollBack') : [];
+  const [warning] = force ? [] : warningsToForce(decision, 'rollBack');
   if (warning) {
     throw new PromotionRefusedError(
       `The version was withdrawn. ${warning.message} To roll back to it anyway, set force to true.`,

@@ -5,14 +5,16 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  EFFECTS,
   normalizeStage,
   ObjectionKind,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { autoPromotionPolicy, createTestApi } from '@promotions/testkit/api';
 import { describeSqlite, TestDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
-import { pipeline } from '@promotions/testkit/fixtures';
-import { changePipeline } from '../../../engine/changePipeline';
+import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
+import { changePipeline, readSnapshot } from '../../../engine/changePipeline';
+import { readMergeBlockers } from '../../../engine/queries/mergeBlockers';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
 
 type Sources = {
@@ -21,8 +23,8 @@ type Sources = {
   availabilityStrategy?: 'Any' | 'All';
 };
 
-function stageOf(name: string, sources: Sources) {
-  const steps = [{ uses: 'compose-output', with: { a: 'b' } }];
+function stageOf(name: string, sources: Sources, a = 'b') {
+  const steps = [{ uses: 'compose-output', with: { a } }];
   return normalizeStage(
     {
       name,
@@ -398,6 +400,106 @@ describeSqlite('objections', databases => {
     expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
   });
 
+  it('needs force for an implicit rollback to a withdrawn version, and for its retry', async () => {
+    const world = await start();
+    const { first, post, api } = world;
+    await world.ship(world.subject, 'prod');
+    await withdraw(world, first);
+    await post('promotions', { stage: 'prod', freight: first }).expect(409);
+
+    const failed = await world.promote(first, 'prod', { force: true });
+    const work = { kind: 'promotion', id: failed.id } as const;
+    const lease = await api.store.claimWork(
+      work,
+      'worker',
+      api.state.now,
+      9_000,
+    );
+    await api.engine.finishPromotion(failed, lease!.fence, 'Failed');
+    const retry = `/promotions/${failed.id}/retry`;
+    expect((await post(retry, {})).text).toContain('set force to true');
+    await post(retry, { force: true }).expect(201);
+  });
+
+  it('does not stop a promotion that was requested while a rollback waited', async () => {
+    const world = await start();
+    const { first, subject, promote, finish } = world;
+    // The rollback waits behind this promotion.
+    await promote(subject, 'dev');
+    await promote(first, 'dev');
+    const { id } = await promote(subject);
+    await finish('dev');
+    await finish('dev');
+    // The snapshot no longer has the rollback after this.
+    await world.ship(await world.add('3.0.0'), 'dev');
+    await world.ship(await world.add('4.0.0'), 'dev');
+
+    expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
+  });
+
+  it('keeps a merge overridden if the document is edited', async () => {
+    const { api, subject, promote, post } = await start();
+    const { id } = await promote(subject);
+    const windows = [
+      { from: '2020-01-01T00:00:00Z', to: '2099-01-01T00:00:00Z' },
+    ];
+    await post('/freezes', {
+      name: 'stop',
+      reason: 'Incident',
+      windows,
+    }).expect(201);
+    const blockers = () => readMergeBlockers(api.access, api.id, id);
+    expect(await blockers()).toHaveLength(1);
+    await post('overrides', {
+      stage: 'prod',
+      freight: subject,
+      gates: ['freeze/stop'],
+      reason: 'The fix',
+      promotionId: id,
+      expiresAt: '2026-12-02T00:00:00Z',
+    }).expect(res => expect(res.ok).toBe(true));
+    const stages = [
+      stageOf('dev', { direct: true }),
+      stageOf('prod', { stages: ['dev'] }, 'edited'),
+    ];
+    await api.store.savePipelineDocument(
+      goodDocument({ pipeline: pipeline({ stages }) }),
+      api.state.now,
+    );
+
+    expect((await readSnapshot(api.access, api.id)).pipeline.stages).toEqual(
+      stages,
+    );
+    expect(await blockers()).toEqual([]);
+  });
+
+  it('stores the kind of a mark, whatever its author is called', async () => {
+    const { api, subject, edit, get } = await start();
+    const mark = { kind: 'git', by: 'target:me', promotionId: '' };
+    await edit(subject, ({ status }, at) => ({
+      status: { ...status, rolledBackFrom: { dev: { ...mark, at } } },
+    }));
+
+    const { freight } = await get(`/pipelines/${api.id}/board`);
+    expect(
+      freight.find((it: FreightWithStatus) => it.id === subject).status
+        .rolledBackFrom,
+    ).toMatchObject({ dev: mark });
+  });
+
+  it.each(['withdrawn', 'failedUpstream'] as const)(
+    'lets the policy column decide for %s',
+    async kind => {
+      const world = await start();
+      await RAISE[kind](world);
+      const cell = jest.replaceProperty(EFFECTS[kind], 'policy', 'yes');
+
+      expect(
+        await world.automate().finally(() => cell.restore()),
+      ).toBeDefined();
+    },
+  );
+
   it('warns that a promotion supersedes a pending rollback', async () => {
     const world = await start();
     await world.ship(world.subject, 'prod');
@@ -444,6 +546,29 @@ describeSqlite('objections', databases => {
       await world.verify('dev');
       expect(await world.automate()).toBeDefined();
     });
+
+    it.each(['rerun', 'new run'])(
+      'outlasts a %s that is superseded',
+      async kind => {
+        const world = await start();
+        const { subject, promote, finish, add } = world;
+        const enter = async (freight: string) => {
+          await promote(freight, 'dev', { rollback: false });
+          await finish('dev');
+        };
+        await RAISE.failedUpstream(world);
+        if (kind === 'rerun') {
+          await world.verifyAgain('dev');
+        } else {
+          await enter(await add('2.5.0'));
+          await promote(subject, 'dev');
+          await finish('dev');
+        }
+        await enter(await add('3.0.0'));
+
+        expect(await world.automate()).toBeUndefined();
+      },
+    );
 
     it('is not an aborted verification', async () => {
       const world = await start();
