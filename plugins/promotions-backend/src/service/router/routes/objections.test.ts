@@ -439,7 +439,6 @@ describeSqlite('objections', databases => {
 
   it('keeps a merge overridden if the document is edited', async () => {
     const { api, subject, promote, post } = await start();
-    const { id } = await promote(subject);
     const windows = [
       { from: '2020-01-01T00:00:00Z', to: '2099-01-01T00:00:00Z' },
     ];
@@ -448,16 +447,10 @@ describeSqlite('objections', databases => {
       reason: 'Incident',
       windows,
     }).expect(201);
-    const blockers = () => readMergeBlockers(api.access, api.id, id);
-    expect(await blockers()).toHaveLength(1);
-    await post('overrides', {
-      stage: 'prod',
-      freight: subject,
-      gates: ['freeze/stop'],
+    const { id } = await promote(subject, 'prod', {
       reason: 'The fix',
-      promotionId: id,
-      expiresAt: '2026-12-02T00:00:00Z',
-    }).expect(res => expect(res.ok).toBe(true));
+      override: ['freeze/stop'],
+    });
     const stages = [
       stageOf('dev', { direct: true }),
       stageOf('prod', { stages: ['dev'] }, 'edited'),
@@ -470,7 +463,7 @@ describeSqlite('objections', databases => {
     expect((await readSnapshot(api.access, api.id)).pipeline.stages).toEqual(
       stages,
     );
-    expect(await blockers()).toEqual([]);
+    expect(await readMergeBlockers(api.access, api.id, id)).toEqual([]);
   });
 
   it('stores the kind of a mark, whatever its author is called', async () => {
