@@ -285,6 +285,18 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'waitForMergeBlock v3',
     'overrideMergeBlock v3',
   ],
+  mergeUnwanted: [
+    {
+      ...run(deploying),
+      ...pullRequest(),
+      lateObjections: [
+        { promotionId: 'p2', objection: { kind: 'rolledBack' } },
+      ],
+    },
+    'The pull request of 2.0.0 for prod must not be merged: The version was rolled back after this request.',
+    'closePullRequest v2',
+    'rollBack v1',
+  ],
   mergeConflict: [
     { promotion, ...pullRequest({ reason: 'Conflict', message: 'Conflict.' }) },
     'The pull request of 3.0.0 for prod cannot be merged: Conflict.',
