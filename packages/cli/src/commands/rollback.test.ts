@@ -40,3 +40,41 @@ describeSqlite('rollback to a withdrawn version', databases => {
     }
   });
 });
+
+describeSqlite('a declined rollback', databases => {
+  it('is not requested again by a command that only waits', async () => {
+    const { database, knex } = await databases.create();
+    const cli = await startCliBackend(['shop'], { database });
+    const { run, backend } = cli;
+    const create = 'create-version shop --artifact app=';
+    const writes: string[] = [];
+    const gateway = await cli.startGateway(({ method, path }, forward) => {
+      writes.push(...(method === 'POST' ? [path.split('/').at(-1)!] : []));
+      return forward();
+    });
+    try {
+      await run(`${create}1.0.0 --promote-to dev`);
+      await run(`${create}2.0.0 --promote-to dev`);
+      const gate = '- name: dev\n      gates: [{ name: ok, approval: {} }]';
+      await cli.edit('shop', /- name: dev/, gate);
+      await run('rollback shop dev 1.0.0 --request');
+      const declined = { by: 'user:default/root' };
+      const request = { state: 'declined', since: new Date(), declined };
+      await knex('promotions')
+        .where({ phase: 'Pending' })
+        .update({ request: JSON.stringify(request) });
+      await knex('pipelines').increment('revision');
+
+      const env = { PROMOTIONS_URL: gateway.url };
+      expect(await run(`${create}1.0.0 --wait-for dev`, { env })).toMatchObject(
+        {
+          code: 3,
+          stderr: expect.stringContaining('Declined by root'),
+        },
+      );
+      expect(writes).toEqual(['freight']);
+    } finally {
+      await Promise.all([gateway.stop(), backend.stop()]);
+    }
+  });
+});

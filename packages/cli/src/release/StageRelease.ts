@@ -123,7 +123,7 @@ export class StageRelease {
       // Repeating a request can confirm it, or take it over.
       const mayRenew =
         pending && !isLiveRequest(pending) && (request || isObsolete);
-      if (pending && (this.#options.plan || mayRenew)) {
+      if (pending && mode !== 'observe' && (this.#options.plan || mayRenew)) {
         return this.#create(view, views);
       }
       const isWaiting =

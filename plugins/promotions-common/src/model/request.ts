@@ -48,3 +48,14 @@ const LIVE: RequestState[] = ['waiting', 'needsApproval', 'needsOverride'];
 export function isLiveRequest({ request }: { request?: RequestStatus }) {
   return LIVE.includes(request?.state ?? 'waiting');
 }
+
+/**
+ * Whether a user or a recovery has contradicted the reason for a request. One
+ * that is only stuck still shows what its requester thinks of a version.
+ */
+export function isDismissedRequest({ request }: { request?: RequestStatus }) {
+  const { state, outdatedBy } = request ?? {};
+  return (
+    state === 'declined' || state === 'rejected' || outdatedBy === 'recovery'
+  );
+}

@@ -1,7 +1,8 @@
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
-import { PipelineSnapshot, Stage, Wait } from '../model';
+import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
 import {
@@ -144,12 +145,15 @@ export function planPass<S extends PipelineSnapshot>(options: {
   const blocks = planMergeBlocks(snapshot, now);
   const problems = planProblems(blocks.snapshot, { runs, watched }, now);
   const assessed = withRequestStates(problems.snapshot, now);
-  // A rollback whose problem has just returned may be able to start.
-  const isRevived = assessed.promotions.some(
-    ({ request }, n) =>
-      request?.state === 'waiting' &&
-      problems.snapshot.promotions[n].request?.outdatedBy === 'recovery',
-  );
+  // The planners saw the earlier state of a rollback that was or is now inactive.
+  const isReassessed = assessed.promotions.some((after, n) => {
+    const before = problems.snapshot.promotions[n];
+    return (
+      isRollbackPromotion(after) &&
+      after.request?.state !== before.request?.state &&
+      !(isLiveRequest(before) && isLiveRequest(after))
+    );
+  });
   const waits = waitsOf({ ...context(), snapshot: assessed }, watched);
   const incidents = planIncidents(assessed, waits, now);
   const recheckAt = [blocks, problems, incidents].flatMap(it => it.recheckAt);
@@ -157,7 +161,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
     changes,
     snapshot: incidents.snapshot,
     notifications: incidents.notifications,
-    ...(more || isRevived
+    ...(more || isReassessed
       ? { wakeAt: now.toISOString() }
       : nextWake(context(), watched, recheckAt)),
     waits,

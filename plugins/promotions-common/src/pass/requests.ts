@@ -28,8 +28,6 @@ export const OVERRIDE_WAIT = '';
 export interface RequestAssessment {
   request: RequestStatus;
   message: string;
-  /** Whether it must be confirmed or requested again, whatever its decision. */
-  isObsolete: boolean;
   /** Absent if the stage was removed or is now a control-flow stage. */
   decision?: Decision;
   plan?: PlanToRun;
@@ -77,7 +75,6 @@ export function assessRequest(
   return {
     request: { ...verdict, since, declined, renewedAt, ...recovery },
     message,
-    isObsolete: obsolete !== undefined,
     decision,
     plan,
   };
@@ -111,6 +108,15 @@ export function withRequestStates<S extends PipelineSnapshot>(
   return promotions.some((it, n) => it !== snapshot.promotions[n])
     ? { ...snapshot, promotions }
     : snapshot;
+}
+
+/** Whether an assessed request must be confirmed or repeated, whatever its decision. */
+export function isObsoleteRequest(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): boolean {
+  const { declined, outdatedBy } = promotion.request ?? {};
+  return Boolean(declined ?? outdatedBy) || hasStageMoved(snapshot, promotion);
 }
 
 function whyObsolete(
@@ -224,13 +230,7 @@ function asksForOverride(snapshot: PipelineSnapshot, promotion: Promotion) {
  * Whether a promotion repairs its stage: it is a rollback or a retry, or it
  * repeats a version that was promoted to the stage or is in its desired state.
  */
-export function isRecovery(
-  snapshot: PipelineSnapshot,
-  promotion: Pick<
-    Promotion,
-    'stage' | 'freight' | 'rollback' | 'rollbackOf' | 'retryOf'
-  >,
-): boolean {
+function isRecovery(snapshot: PipelineSnapshot, promotion: Promotion): boolean {
   const { stage: name, freight, rollback, rollbackOf, retryOf } = promotion;
   const isInStage = (id: string) =>
     snapshot.current.some(it => it.stage === name && it.freight === id) ||

@@ -13,7 +13,7 @@ import { gateOf } from './gates';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { promotionName } from './promotionName';
 import { comparePending } from '../execution/steps/queueOrder';
-import { assessRequest } from './requests';
+import { assessRequest, isObsoleteRequest } from './requests';
 import { holdAfterRollback } from './rollback';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 
@@ -38,11 +38,12 @@ export function planStarts(context: PassContext): PassChanges {
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
-      const { request, message, isObsolete, decision, plan } = assessRequest(
+      const { request, message, decision, plan } = assessRequest(
         snapshot,
         promotion,
         now,
       );
+      const isObsolete = isObsoleteRequest(snapshot, { ...promotion, request });
       if (!taken && !isObsolete && decision?.verdict === 'Eligible') {
         const locks = locksOf(snapshot, stage, decision);
         if (locks.some(lock => locked.has(lock))) {

@@ -11,7 +11,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersionIn,
-  assessRequest,
   AUTOMATION_PAUSED,
   changeLimit,
   createDecider,
@@ -21,6 +20,7 @@ import {
   hasPromotionEnded,
   instantName,
   isControlFlow,
+  isObsoleteRequest,
   isOnlyBaseline,
   isOpen,
   localRequirementMessage,
@@ -82,9 +82,7 @@ export function buildStage(options: {
   const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(
-    it => assessRequest(snapshot, it, now).isObsolete,
-  );
+  const obsolete = queue.filter(it => isObsoleteRequest(snapshot, it));
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined

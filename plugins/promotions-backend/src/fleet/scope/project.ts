@@ -167,11 +167,9 @@ function projectStage(
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(
-      findings
-        .filter(
-          ({ needs }) => needs === 'approvers' || needs === 'administrators',
-        )
-        .flatMap(({ freight }) => freight),
+      source.waits
+        .filter(it => it.stage === name && it.kind === 'approval')
+        .map(({ freight }) => freight),
     ),
   };
 }

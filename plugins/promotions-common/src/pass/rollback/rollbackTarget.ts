@@ -16,8 +16,10 @@ import {
   Decision,
   EarlierRelease,
   FreightWithStatus,
+  isLiveRequest,
   isManualHold,
   PipelineSnapshot,
+  Promotion,
   Stage,
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
@@ -39,6 +41,17 @@ export interface RollbackTarget {
 
 interface Refusal {
   why: string;
+}
+
+/**
+ * Whether an automatic rollback replaces a request, because that would not
+ * start by itself. A policy does not replace its own, which would never end.
+ */
+export function yieldsToPolicy(promotion: Promotion): boolean {
+  const { phase, rollbackOf } = promotion;
+  return (
+    phase === 'Pending' && rollbackOf === undefined && !isLiveRequest(promotion)
+  );
 }
 
 /** Chooses where a policy rolls back to, or explains why it must not. */
@@ -80,7 +93,7 @@ export function chooseRollbackTarget(
     }
   }
   const waiting = members.find(
-    ({ id }) => index.inFlight(stage.name, id).length > 0,
+    ({ id }) => !index.inFlight(stage.name, id).every(yieldsToPolicy),
   );
   if (waiting) {
     return { why: `A promotion of ${nameOf(waiting.id)} is already pending.` };

@@ -8,6 +8,7 @@ import {
   DependencyState,
   FreightWithStatus,
   HeldLock,
+  isDismissedRequest,
   Override,
   PipelineSnapshot,
   Promotion,
@@ -90,7 +91,9 @@ export class SnapshotIndex {
     );
     this.#waitingRollbacks = once(() =>
       groups(
-        snapshot.promotions.filter(({ phase }) => phase === 'Pending'),
+        snapshot.promotions.filter(
+          it => it.phase === 'Pending' && !isDismissedRequest(it),
+        ),
         rolledBackBy,
       ),
     );

@@ -2,6 +2,7 @@ import { compareFreight, freightVersion, isReturn } from '../../versions';
 import { GateResult } from '../gates/GateRule';
 import {
   FreightWithStatus,
+  isDismissedRequest,
   PipelineSnapshot,
   RequirementKind,
   Stage,
@@ -108,7 +109,9 @@ export function supersededRollback(
 ): string | undefined {
   for (const open of index.promotions(name).filter(isRollbackPromotion)) {
     const mayYield =
-      open.phase === 'Pending' || yieldsTo(index.snapshot, open, freight);
+      open.phase === 'Pending'
+        ? !isDismissedRequest(open)
+        : yieldsTo(index.snapshot, open, freight);
     const target = (mayYield ? open.freight : [])
       .map(id => index.freight(id))
       .find(it => it?.origin === freight.origin && it.id !== freight.id);

@@ -64,6 +64,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     suggestion: stage.suggestion,
     seen: props.seen,
     rollback: props.isRollback || rollbackIntent(stage, ids, props.freightById),
+    isDeclined: waiting?.request?.declined !== undefined,
     onDone: props.onDone,
   });
   const { decision, busy } = breakGlass;
@@ -112,7 +113,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     const scope = expiresAt
       ? { expiresAt }
       : request && scopeOfRequest(request);
-    breakGlass.submit({ gates, reason: reason.trim(), scope });
+    breakGlass.submit({ gates, reason: reason.trim(), scope, willWait });
   };
 
   return (

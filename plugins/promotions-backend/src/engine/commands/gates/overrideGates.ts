@@ -36,7 +36,11 @@ import {
   assertPlanUnchanged,
   AVAILABILITY,
 } from '../../approvals/reviewedPlans';
-import { findPending, openPromotion } from '../promotions/existingPromotion';
+import {
+  assertNotDeclined,
+  findPending,
+  openPromotion,
+} from '../promotions/existingPromotion';
 import { gateName } from './gateName';
 
 /**
@@ -81,15 +85,13 @@ function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
   if (!promotionId || isMergeBlocked) {
     return;
   }
-  const { request: status, message } = findPending(snapshot, promotionId);
+  const pending = findPending(snapshot, promotionId);
   if (open?.id !== promotionId) {
     throw new ConflictError(
       `Promotion ${promotionId} is not pending for this version in ${stage}.`,
     );
   }
-  if (status?.declined) {
-    throw new ConflictError(`${message} It must be requested again first.`);
-  }
+  assertNotDeclined(pending);
 }
 
 interface OverrideOptions {

@@ -27,7 +27,7 @@ export function confirmRequest(
       throw new ConflictError(`There is no recovery to confirm. ${message}`);
     }
     return {
-      next: renewRequest(snapshot, promotion, { actor, now, request: {} }),
+      next: renewRequest(snapshot, promotion, { actor, now, request: {} }).next,
       result: promotion,
       complete: after => after.promotions.find(it => it.id === id) ?? promotion,
     };

@@ -10,7 +10,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideTogether,
-  isRecovery,
   isRetryable,
   mayNotEnter,
   memberDecisions,
@@ -45,6 +44,7 @@ import { confirmPlan } from './confirmPlan';
 import { withEffect } from './effect';
 import {
   assertNonePending,
+  assertNotDeclined,
   openPromotion,
   promotionOfId,
   promotionOfKey,
@@ -127,7 +127,8 @@ export async function decidePromotion(
   now: Date,
 ): Promise<Change<CreatePromotionResponse>> {
   // Scope the key to the caller, so that callers cannot collide.
-  const idempotencyKey = callerKey && `${actor.ref} ${callerKey}`;
+  const idempotencyKey =
+    callerKey && !request.dryRun ? `${actor.ref} ${callerKey}` : undefined;
   const stage = findPermittedStage(before, request.stage, actor);
   const members = findMembers(before, stage, request);
   assertHasSteps(stage);
@@ -151,10 +152,10 @@ export async function decidePromotion(
   const overridden = repeated
     ? before
     : breakGlass(access, before, { request, actor, now, promotionId });
-  const snapshot =
+  const { next: snapshot, isConfirmation = false } =
     existing && !repeated
       ? renewRequest(overridden, existing, { actor, now, request })
-      : overridden;
+      : { next: overridden };
   const decision = decideTogether({
     snapshot,
     stage,
@@ -170,27 +171,17 @@ export async function decidePromotion(
     name: step.name,
     target: step.target,
   }));
-  const requestsOverride =
-    needsOverride(decision) &&
-    (existing?.phase ?? 'Pending') === 'Pending' &&
-    isRecovery(
-      snapshot,
-      existing ?? {
-        ...target,
-        // With `false`, it would throw before the verdict is reported.
-        rollback: rollbackIntent(snapshot, members, {
-          ...request,
-          rollback: request.rollback || undefined,
-        }),
-      },
-    );
-  const overriders = requestsOverride
-    ? access.configured.contacts?.override ?? []
-    : undefined;
-  const decided = { decision, overriders, steps };
-  // An override that leaves the promotion blocked is refused, not recorded.
+  const decided = { decision, steps };
+  let assertResponse: ((response: CreatePromotionResponse) => void) | undefined;
   const assertMayProceed = () => {
-    if (!(requestsOverride && request.requestOverride && !request.override)) {
+    // Only the pass determines whether the promotion requests an override.
+    assertResponse = ({ overriders }) => {
+      // An override that leaves the promotion blocked is refused, not recorded.
+      if (!(overriders && request.requestOverride && !request.override)) {
+        assertAccepted(members, decision, request);
+      }
+    };
+    if (!needsOverride(decision)) {
       assertAccepted(members, decision, request);
     }
   };
@@ -198,7 +189,11 @@ export async function decidePromotion(
     promotion: Promotion,
   ): Promise<Change<CreatePromotionResponse>> => {
     const isChanged = snapshot !== before && promotion.phase === 'Pending';
-    if (isChanged) {
+    // The caller may not know of the decline, unless it requests the override again.
+    if (isChanged && request.override && !request.requestOverride) {
+      assertNotDeclined(promotion);
+    }
+    if (isChanged && (overridden !== before || isConfirmation)) {
       assertMayProceed();
     }
     const next = isChanged ? snapshot : before;
@@ -229,7 +224,10 @@ export async function decidePromotion(
       now,
     });
   };
-  const act = () => (existing ? join(existing) : add());
+  const act = async () => ({
+    ...(await (existing ? join(existing) : add())),
+    assertResponse,
+  });
   return withEffect(act, { before, request, decided, now });
 }
 
@@ -245,7 +243,6 @@ async function create(
     stage: Stage;
     members: FreightWithStatus[];
     decision: Decision;
-    overriders?: string[];
     steps: CreatePromotionResponse['steps'];
     request: CreatePromotionRequest;
     actor: Actor;
@@ -314,7 +311,6 @@ async function create(
       outcome: 'created',
       promotion: created.promotion,
       decision,
-      overriders: options.overriders,
       steps: options.steps,
     },
   };

@@ -15,6 +15,11 @@ import { Change } from '../../planChange';
 
 type Response = CreatePromotionResponse;
 
+interface Action extends Change<Response> {
+  /** Throws if the request is refused because of its response after the pass. */
+  assertResponse?(response: Response): void;
+}
+
 /**
  * Runs a request, and adds to its response what the following pass makes of it.
  * A dry run differs only in that it returns a refusal instead of throwing it.
@@ -22,7 +27,7 @@ type Response = CreatePromotionResponse;
  * @param options - `decided` is the response as far as the decision determines it
  */
 export async function withEffect(
-  act: () => Promise<Change<Response>>,
+  act: () => Promise<Action>,
   options: {
     before: EngineSnapshot;
     request: CreatePromotionRequest;
@@ -37,22 +42,30 @@ export async function withEffect(
     promotion: undefined,
     decision: withPlanDigest(snapshot, response.decision),
   });
-  try {
-    const change = await act();
-    const complete = (after: EngineSnapshot) => {
-      const response = responseAfter(change, { before, after, now });
-      assertExpected(response, request);
-      return request.dryRun ? asDryRun(response, change.next) : response;
-    };
-    return { ...change, complete };
-  } catch (error) {
+  const refuse = (error: unknown, overriders?: string[]) => {
     const isRefusal =
       error instanceof PromotionRefusedError || error instanceof ConflictError;
     if (!request.dryRun || !isRefusal) {
       throw error;
     }
     const effect = { kind: 'refuse' as const, message: error.message };
-    return { result: asDryRun({ ...decided, effect }) };
+    return asDryRun({ ...decided, overriders, effect });
+  };
+  try {
+    const change = await act();
+    const complete = (after: EngineSnapshot) => {
+      const response = responseAfter(change, { before, after, now });
+      try {
+        change.assertResponse?.(response);
+        assertExpected(response, request);
+      } catch (error) {
+        return refuse(error, response.overriders);
+      }
+      return request.dryRun ? asDryRun(response, change.next) : response;
+    };
+    return { ...change, complete };
+  } catch (error) {
+    return { result: refuse(error) };
   }
 }
 
@@ -75,7 +88,6 @@ function responseAfter(
     const reason = earlier ? requested : promotion.message;
     return {
       ...result,
-      overriders: undefined,
       effect: starts
         ? { kind: 'start', message: `The ${noun} starts now.` }
         : { kind: 'none', message: reason ?? requested },

@@ -76,6 +76,13 @@ export function findPending(
   return promotion;
 }
 
+/** @throws ConflictError */
+export function assertNotDeclined({ request, message }: Promotion): void {
+  if (request?.declined) {
+    throw new ConflictError(`${message} It must be requested again first.`);
+  }
+}
+
 export function notPendingError(promotion: Promotion | undefined) {
   const { phase, message = '' } = promotion ?? {};
   const what = phase === 'Running' ? 'started' : 'ended';

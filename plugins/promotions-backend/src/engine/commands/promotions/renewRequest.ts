@@ -1,8 +1,12 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  CreatePromotionRequest,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
   assessRequest,
   isOpen,
+  isRollbackPromotion,
   memberDecisions,
   promotionName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -15,6 +19,7 @@ import { EngineSnapshot } from '../../changePipeline';
  * rejection, or its approval cannot be met only because of who requested it.
  *
  * @param options - `request` has the flags of the actor's request
+ * @returns the snapshot, and whether the request was confirmed, not only taken over
  */
 export function renewRequest(
   snapshot: EngineSnapshot,
@@ -22,21 +27,27 @@ export function renewRequest(
   options: {
     actor: Actor;
     now: Date;
-    request: { request?: boolean; requestOverride?: boolean };
+    request: Pick<
+      CreatePromotionRequest,
+      'request' | 'requestOverride' | 'rollback'
+    >;
   },
-): EngineSnapshot {
+): { next: EngineSnapshot; isConfirmation?: boolean } {
   const { actor, now, request: flags } = options;
   const { id, phase, stage, freight, requestedBy } = promotion;
   if (phase !== 'Pending') {
-    return snapshot;
+    return { next: snapshot };
   }
   const at = now.toISOString();
   const before = assessRequest(snapshot, promotion, now);
   const { state, outdatedBy, hadProblem, recoveredAt } = before.request;
-  const renewed: Promotion = {
+  const takenOver = {
     ...promotion,
     requestedBy: actor.ref,
     trigger: actor.kind,
+  };
+  const renewed: Promotion = {
+    ...takenOver,
     request: {
       state: 'waiting',
       since: at,
@@ -44,28 +55,33 @@ export function renewRequest(
       hadProblem: recoveredAt ? undefined : hadProblem,
     },
   };
-  const promotions = snapshot.promotions.map(it =>
-    it.id === id ? renewed : it,
-  );
-  const after = assessRequest({ ...snapshot, promotions }, renewed, now);
+  const withPromotion = (changed: Promotion) => ({
+    ...snapshot,
+    promotions: snapshot.promotions.map(it => (it.id === id ? changed : it)),
+  });
+  const after = assessRequest(withPromotion(renewed), renewed, now);
   const isUnattainable = ({ decision }: typeof before) =>
     (decision ? memberDecisions(decision) : [])
       .flatMap(({ requirements }) => requirements)
       .some(it => isOpen(it) && it.approval?.unattainable);
   const isTakeOver =
     flags.request && isUnattainable(before) && !isUnattainable(after);
+  // A caller that rules out a rollback does not confirm one.
+  const mayConfirm =
+    flags.rollback !== false || !isRollbackPromotion(promotion);
   const isConfirmation =
-    state === 'declined' ||
-    outdatedBy === 'recovery' ||
-    (flags.requestOverride &&
-      state === 'rejected' &&
-      after.request.state === 'needsOverride');
+    mayConfirm &&
+    (state === 'declined' ||
+      outdatedBy === 'recovery' ||
+      (flags.requestOverride &&
+        state === 'rejected' &&
+        after.request.state === 'needsOverride'));
   if (!isTakeOver && !isConfirmation) {
-    return snapshot;
+    return { next: snapshot };
   }
   const verb = isConfirmation ? 'Confirmed' : 'Took over';
-  return appendTimeline(
-    { ...snapshot, promotions },
+  const next = appendTimeline(
+    withPromotion(isConfirmation ? renewed : takenOver),
     {
       at,
       kind: 'promotion.confirmed',
@@ -77,4 +93,5 @@ export function renewRequest(
       data: { previousRequester: requestedBy },
     },
   );
+  return { next, isConfirmation };
 }

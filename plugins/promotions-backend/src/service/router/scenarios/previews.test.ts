@@ -124,6 +124,28 @@ describeSqlite('a dry run', databases => {
     expect(body.overriders).toBeUndefined();
   });
 
+  it('reports an unexpected effect, and ignores the idempotency key', async () => {
+    const { api, promote } = await requestWorld(await databases.create());
+    const key = ['Idempotency-Key', 'one'] as const;
+    await promote({ freight: '1.2.0' })
+      .set(...key)
+      .expect(201);
+    await api.finish(api.id, 'prod');
+
+    const { body } = await promote({
+      ...ROLLBACK,
+      expect: 'wait',
+      dryRun: true,
+    })
+      .set(...key)
+      .expect(200);
+
+    expect(body.effect).toEqual({
+      kind: 'refuse',
+      message: expect.stringContaining('would now start at once'),
+    });
+  });
+
   it('binds the request, which fails rather than start unexpectedly', async () => {
     const { promote, stage } = await requestWorld(await databases.create());
     const { body } = await promote({ ...ROLLBACK, expect: 'wait' }).expect(409);

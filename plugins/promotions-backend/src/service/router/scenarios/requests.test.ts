@@ -1,5 +1,6 @@
-import { ADA, BEN } from '@promotions/testkit/api';
+import { ADA, BEN, openApprovalGate } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
+import { aPolicy } from '@promotions/testkit/engine';
 import { ADMIN, EVE, requestWorld } from '../__testUtils__/requestWorld';
 
 const ROLLBACK = { freight: '1.0.0', rollback: true, reason: 'HTTP 503' };
@@ -41,6 +42,18 @@ describeSqlite('the state of a request', databases => {
     ]);
   });
 
+  it('sends one notification for two approval gates', async () => {
+    const { api, request, notified } = await setUp();
+    const gates = ['release', 'security'].map(name =>
+      openApprovalGate(name, { from: [BEN] }),
+    );
+    api.state.configured.policies = [aPolicy('careful', { gates })];
+
+    await request({ freight: '1.2.0' });
+
+    expect(await notified()).toEqual([like(/^ben: 1.2.0 needs approval/)]);
+  });
+
   it('is rejected, and asks for no override, if an approver rejects a rollback', async () => {
     const world = await setUp();
     const { requireApproval, request, decide, notified, inbox, states } = world;
@@ -58,7 +71,7 @@ describeSqlite('the state of a request', databases => {
       ),
     ]);
     expect(await world.matrix()).toMatchObject({
-      waiting: [],
+      waiting: [{ version: '1.0.0' }],
       findings: [{}, { kind: 'requestRejected', needs: 'requester' }],
     });
 
@@ -107,7 +120,7 @@ describeSqlite('the state of a request', databases => {
         /^podinfo: The promotion of 1.2.0 to prod was rejected. .*Not today/,
       ),
     ]);
-    expect((await matrix()).waiting).toEqual([]);
+    expect((await matrix()).waiting).toMatchObject([{ version: '1.2.0' }]);
   });
 
   it('notifies the owners if the only approver created the version', async () => {
@@ -189,6 +202,78 @@ describeSqlite('the state of a request', databases => {
     expect((await stage()).promotion?.id).toBe(id);
   });
 
+  it('is taken over while another requirement is unmet', async () => {
+    const { requireApproval, request, freeze, promote, stage } = await setUp();
+    await requireApproval([BEN]);
+    await request({ freight: '1.2.0' }, BEN);
+    await freeze(true);
+
+    await promote({ freight: '1.2.0', request: true }, EVE).expect(200);
+
+    expect((await stage()).queue[0].requestedBy).toBe(EVE);
+  });
+
+  describe('of a declined rollback', () => {
+    async function declined() {
+      const world = await setUp();
+      await world.freeze(true);
+      const { id } = await world.request(ROLLBACK);
+      await world.post(`/promotions/${id}/decline`, {}, ADMIN).expect(200);
+      return { ...world, id };
+    }
+
+    it('is not renewed by a request that rules out a rollback', async () => {
+      const { freeze, promote, states } = await declined();
+      await freeze(false);
+      await promote({ freight: '1.0.0', rollback: false, request: true });
+      expect(await states()).toEqual(['declined']);
+    });
+
+    it('is overridden only by a user who requests that again', async () => {
+      const { id, promote, stage } = await declined();
+      const body = { ...ROLLBACK, override: ['freeze/incident'] };
+      const late = await promote(body, ADMIN).expect(409);
+      expect(late.body.error.message).toMatch(/^Declined by root/);
+
+      await promote({ ...body, requestOverride: true }, ADMIN).expect(200);
+      expect((await stage()).promotion?.id).toBe(id);
+    });
+
+    it('is replaced by an automatic rollback', async () => {
+      const { api, id, freeze, health, stage } = await declined();
+      api.state.configured.policies = [aPolicy('safe', { autoRollback: true })];
+      await freeze(false);
+
+      await health('False');
+      api.pass(1_800_000);
+      await health('False');
+
+      expect(await stage()).toMatchObject({
+        promotion: { trigger: 'policy' },
+        queue: [],
+        lastPromotion: { id, message: 'Superseded by an automatic rollback.' },
+      });
+    });
+
+    it('does not mark the running version, or warn of being superseded', async () => {
+      const { promote, request } = await declined();
+      const decide = async (freight: string) =>
+        (await promote({ freight, dryRun: true })).body.decision;
+      const warnings = async () => [
+        (await decide('1.1.0')).warnings,
+        (await decide('1.2.0')).supersedes,
+      ];
+      expect(await warnings()).toEqual([undefined, undefined]);
+
+      await request(ROLLBACK);
+
+      expect(await warnings()).toEqual([
+        [expect.objectContaining({ message: like(/^Rolled back in prod/) })],
+        like(/has not finished/),
+      ]);
+    });
+  });
+
   describe('of a rollback whose stage recovers', () => {
     async function recovered() {
       const world = await setUp();
@@ -214,6 +299,13 @@ describeSqlite('the state of a request', databases => {
       expect(body.phase).toBe('Running');
       const late = await post(`/promotions/${id}/withdraw`, undefined, BEN);
       expect(late.body.error.message).toBe('The rollback has already started.');
+    });
+
+    it('is not confirmed by a request that rules out a rollback', async () => {
+      const { freeze, promote, states } = await recovered();
+      await freeze(false);
+      await promote({ freight: '1.0.0', rollback: false, request: true });
+      expect(await states()).toEqual(['outdated']);
     });
 
     it('cannot be confirmed once another user has withdrawn it', async () => {
