@@ -431,8 +431,8 @@ describeSqlite('objections', databases => {
     await finish('dev');
     await finish('dev');
     // The snapshot no longer has the rollback after this.
+    await world.ship(first, 'dev');
     await world.ship(await world.add('3.0.0'), 'dev');
-    await world.ship(await world.add('4.0.0'), 'dev');
 
     expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
   });
