@@ -1,3 +1,4 @@
+import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   Board,
   InboxItem,
@@ -19,14 +20,24 @@ export const ADMIN = 'user:default/root';
 export const ADMINS = 'group:default/admins';
 
 /** `prod` has verified 1.0.0 and runs 1.1.0. Ada has also created 1.2.0. */
-export async function requestWorld(database: TestDatabase) {
+export async function requestWorld(
+  database: TestDatabase,
+  dependencies: Entity[] = [],
+) {
   const users = ['ada', 'ben', 'eve'].map(name => ({
     ...component(name),
     kind: 'User',
   }));
   const prod = declared('prod', [], [], { targets: [], healthy: ['Healthy'] });
+  const podinfo = component('podinfo', 'group:default/team-a');
+  podinfo.relations!.push(
+    ...dependencies.map(it => ({
+      type: 'dependsOn',
+      targetRef: stringifyEntityRef(it),
+    })),
+  );
   const api = await createTestApi(database, {
-    entities: [component('podinfo', 'group:default/team-a'), ...users],
+    entities: [podinfo, ...dependencies, ...users],
     pipeline: {
       name: 'podinfo',
       origins: [{ name: 'app', subscriptions: [], creation: 'Automatic' }],

@@ -1,4 +1,10 @@
-import { ADA, BEN, openApprovalGate } from '@promotions/testkit/api';
+import {
+  ADA,
+  BEN,
+  component,
+  declared,
+  openApprovalGate,
+} from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { aPolicy } from '@promotions/testkit/engine';
 import { ADMIN, EVE, requestWorld } from '../__testUtils__/requestWorld';
@@ -52,6 +58,30 @@ describeSqlite('the state of a request', databases => {
     await request({ freight: '1.2.0' });
 
     expect(await notified()).toEqual([like(/^ben: 1.2.0 needs approval/)]);
+  });
+
+  it('names no related entity in the notification of an override', async () => {
+    const billing = component('billing', 'group:default/team-b');
+    const world = await requestWorld(await databases.create(), [billing]);
+    const { api, request, notified, stage } = world;
+    await world.release('1.2.0');
+    await api.declare('billing', billing, { stages: [declared('prod', [])] });
+    const gate = {
+      kind: 'dependency',
+      name: 'api',
+      relation: 'dependsOn',
+      stage: 'prod',
+    } as const;
+    api.state.configured.policies = [aPolicy('careful', { gates: [gate] })];
+
+    // A rollback would not wait for its dependencies, but an unverified version does.
+    await request({ freight: '1.2.0' });
+
+    const [{ decision }] = (await stage()).queue;
+    expect(JSON.stringify(decision)).toContain('billing');
+    const messages = await notified();
+    expect(messages).toEqual([like(/^admins: .*needs an override/)]);
+    expect(messages[0]).not.toContain('billing');
   });
 
   it('is rejected, and asks for no override, if an approver rejects a rollback', async () => {
