@@ -92,7 +92,9 @@ describe('reintroductions', () => {
   ] as const)(
     'aborts, for a %s rollback of 10 minutes ago, a request of %i minutes ago: %j',
     (phase, age, aborted) => {
-      const rolledBackFrom = { prod: { ...mark, at: minutesAgo(1) } };
+      const rolledBackFrom = {
+        prod: { ...mark, at: minutesAgo(1), requestedAt: minutesAgo(10) },
+      };
       const status =
         phase === 'Running' ? { ...good.status, rolledBackFrom } : good.status;
       const snapshot = snapshotWith('bad', {
