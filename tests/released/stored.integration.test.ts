@@ -24,6 +24,10 @@ const GROUPS = Object.entries({
 const REWORDED =
   /^GET \/promotions\/\w+ message: "(Approved by|rita has approved|Waits for).*" became "Waiting for 1 (more )?approval from [^.]+\."$/;
 
+/** ec5b227 recorded this step as blocked, because its catalog had no groups. */
+const UNBLOCKED =
+  /^GET \/promotions\/01MA3TTTJ6XPK70QX2EP7GBE4Y asks\[0\]\S+: .* became ("Waiting"|0)$/;
+
 describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
@@ -47,9 +51,11 @@ describe.each(releases())('data stored by %s', release => {
       }
 
       expect(stored.said.length).toBeGreaterThan(0);
-      expect(missing.filter(it => it !== FIXED && !REWORDED.test(it))).toEqual(
-        [],
-      );
+      expect(
+        missing.filter(
+          it => it !== FIXED && !REWORDED.test(it) && !UNBLOCKED.test(it),
+        ),
+      ).toEqual([]);
     });
   });
 });
