@@ -28,6 +28,10 @@ const REWORDED =
 const UNBLOCKED =
   /^GET \/promotions\/01MA3TTTJ6XPK70QX2EP7GBE4Y asks\[0\]\S+: .* became ("Waiting"|0)$/;
 
+/** 802c373 also offered `podinfo` a rejected version for dev. */
+const REJECTED =
+  'GET /fleet/matrix?limit=100 items[13].cells[0].stages[0].promotable: true became nothing';
+
 describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
@@ -53,7 +57,11 @@ describe.each(releases())('data stored by %s', release => {
       expect(stored.said.length).toBeGreaterThan(0);
       expect(
         missing.filter(
-          it => it !== FIXED && !REWORDED.test(it) && !UNBLOCKED.test(it),
+          it =>
+            it !== FIXED &&
+            !(release === '802c373' && it === REJECTED) &&
+            !REWORDED.test(it) &&
+            !UNBLOCKED.test(it),
         ),
       ).toEqual([]);
     });
