@@ -73,7 +73,9 @@ export const rollbackMarkFields = {
     .describe("The cause, from the promotion's rollback evidence."),
   requestedAt: timestamp
     .optional()
-    .describe('When the rollback was requested, if it started later.'),
+    .describe(
+      'When the rollback was requested or committed, if it started or was noticed later.',
+    ),
   ineffective: flag
     .optional()
     .describe(

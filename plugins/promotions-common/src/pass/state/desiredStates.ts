@@ -18,6 +18,7 @@ import {
   WritePlace,
 } from '../../model';
 import { own } from '../../lib/own';
+import { compareInstants } from '../../lib/time/instant';
 import { appendTimeline } from './appended';
 import { put } from './lists';
 import { withMark } from '../../rules/rollbackMarks';
@@ -103,7 +104,7 @@ function withTakenOut<S extends PipelineSnapshot>(
   state: StoredDesiredState & { change: OutsideChange },
   at: string,
 ): S {
-  const { replaced, ineffective, author, commit } = state.change;
+  const { replaced, ineffective, author, commit, committedAt } = state.change;
   const ids = ineffective ? [ineffective.freight] : replaced;
   requireFreight(snapshot, { freight: ids });
   const takenOut = snapshot.freight
@@ -129,6 +130,7 @@ function withTakenOut<S extends PipelineSnapshot>(
     {
       kind: 'git',
       at,
+      ...(compareInstants(committedAt, at) < 0 && { requestedAt: committedAt }),
       by: author,
       promotionId: '',
       reason: `Commit ${commit.slice(0, 8)} changed ${effect}.`,

@@ -101,7 +101,10 @@ function recordedObjections(
   return all;
 }
 
-/** A rollback dates from its request, because decisions warn of it from then on. */
+/**
+ * A rollback dates from the time when decisions begin to warn of it: its request,
+ * or the observation of its commit.
+ */
 function ofRollback(
   index: SnapshotIndex,
   { stage, artifacts, ...rollback }: StageRollback & { artifacts?: string[] },
@@ -109,7 +112,8 @@ function ofRollback(
   const request = index
     .promotions(stage)
     .find(({ id }) => id === rollback.promotionId);
-  const at = rollback.requestedAt ?? rollback.at;
+  const { kind, requestedAt = rollback.at } = rollback;
+  const at = kind === 'git' ? rollback.at : requestedAt;
   const hasStarted = request?.phase !== 'Pending';
   return { stage, artifacts, rollback, ...(hasStarted && { at }) };
 }

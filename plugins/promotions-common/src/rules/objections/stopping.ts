@@ -46,8 +46,25 @@ export function objectionsSince(
       it =>
         it.at !== undefined &&
         STOPS[EFFECTS[it.kind].stops](promotion) &&
-        isAfterRequest(promotion, it.at, wasWarned(promotion, it)),
+        isAfterRequest(promotion, it.at, wasWarned(promotion, it)) &&
+        !overwritesEarlierCommit(promotion, it),
     );
+}
+
+/**
+ * A user may promote over a commit that Promotions has not noticed yet. Other
+ * stages do not rely on its date, which can be long before its push.
+ */
+function overwritesEarlierCommit(
+  promotion: Promotion,
+  { stage, rollback }: Objection,
+): boolean {
+  return (
+    promotion.trigger !== 'policy' &&
+    stage === promotion.stage &&
+    rollback?.kind === 'git' &&
+    !isAfterRequest(promotion, rollback.requestedAt ?? rollback.at, false)
+  );
 }
 
 /** The fleet reads promotions without their decisions. */

@@ -13,6 +13,7 @@ import { autoPromotionPolicy, createTestApi } from '@promotions/testkit/api';
 import { describeSqlite, TestDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
+import { changeOutside } from '../../../engine/__testUtils__/changeOutside';
 import { changePipeline, readSnapshot } from '../../../engine/changePipeline';
 import { readMergeBlockers } from '../../../engine/queries/mergeBlockers';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
@@ -435,6 +436,49 @@ describeSqlite('objections', databases => {
     await world.ship(await world.add('3.0.0'), 'dev');
 
     expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
+  });
+
+  describe('a revert in git that is noticed after the request', () => {
+    /** Returns the promotion, after a commit relative to its request is noticed. */
+    async function noticeRevert(
+      { api, subject, read }: World,
+      { id, createdAt }: Promotion,
+      stage: string,
+      offsetMs: number,
+    ) {
+      api.pass(5000);
+      await changeOutside(api.access, api.id, {
+        stage,
+        value: '0.1.0',
+        replaced: [subject],
+        committedAt: new Date(Date.parse(createdAt) + offsetMs).toISOString(),
+      });
+      return read(id);
+    }
+
+    it('does not stop a user who promotes over the commit', async () => {
+      const world = await start();
+      const { subject, promote, finish, stage } = world;
+      const promotion = await promote(subject);
+      expect(
+        await noticeRevert(world, promotion, 'prod', -1000),
+      ).not.toHaveProperty('abortRequestedBy');
+
+      await finish('prod');
+      const { findings = [] } = await stage();
+      expect(findings.map(it => it.kind)).not.toContain('notStopped');
+    });
+
+    it.each([
+      ['it was committed after the request', 'prod', 1000],
+      ['it was committed to another stage', 'dev', -1000],
+    ])('stops the promotion if %s', async (_, stage, offsetMs) => {
+      const world = await start();
+      const promotion = await world.promote(world.subject);
+      expect(
+        (await noticeRevert(world, promotion, stage, offsetMs)).message,
+      ).toContain('was rolled back after this request');
+    });
   });
 
   it('keeps a merge overridden if the document is edited', async () => {
