@@ -128,6 +128,29 @@ it.concurrent(
   }),
 );
 
+it.concurrent.each([
+  ['git-wait-for-pr', ''],
+  ['git-merge-pr', ', merge: true'],
+])('reports a conflict during a freeze, in %s', (_, strategy) =>
+  withScenario(async scenario => {
+    await scenario.open(scenario.strategy(strategy), {
+      git: { pullRequests: { interval: '1s' } },
+    });
+    const { client, repo } = scenario;
+    repo.mergeableState = 'blocked';
+    await scenario.promote('2.0.0');
+    await untilFinding(scenario, 'waitingForMerge');
+    await client.createFreeze(FREEZE);
+    await untilBlocked(scenario);
+    await repo.commit({ 'dev/values.yaml': 'tag: 1.0.1\n' });
+
+    await untilFinding(scenario, 'mergeConflict');
+    const { findings = [] } = await scenario.stage();
+    expect(findings.map(it => it.kind)).toContain('mergeBlocked');
+    expect(repo.pulls[0].draft).toBe(true);
+  })(),
+);
+
 it.concurrent(
   'leaves the merge queue even if the draft is refused, and joins it again',
   withScenario(async scenario => {

@@ -128,7 +128,12 @@ async function poll(
   await assertMergesApprovedVersion(access, request, context);
   const blocked = await applyMergeBlock(forge, context, request, intervalMs);
   if (blocked) {
-    return blocked;
+    // The conflict can be resolved before the block ends.
+    const { conditions } =
+      request.conflict === 'confirmed'
+        ? conflictResult(request, context)
+        : blocked;
+    return { ...blocked, conditions };
   }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });

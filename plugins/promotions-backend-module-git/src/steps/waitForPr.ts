@@ -76,21 +76,26 @@ export function createWaitForPrRunner(forges: Forges) {
             request,
             interval,
           );
-          if (blocked) {
-            return blocked;
-          }
           const conflictAt = conflictTime(request, context);
           const untilConflict =
             (conflictAt ?? Infinity) - context.now().getTime();
-          return {
-            status: 'Running',
+          const conflict =
+            untilConflict <= 0 ? conflictResult(request, context) : undefined;
+          const result = blocked ?? {
+            status: 'Running' as const,
             message: `Waiting for pull request #${number} to be merged.`,
-            output: { ...outputOf(request), ...(conflictAt && { conflictAt }) },
+            output: outputOf(request),
             conditions: [conditionOf(request, context)],
-            waitingFor: 'person',
+            waitingFor: 'person' as const,
+            ...conflict,
+          };
+          return {
+            ...result,
+            output: { ...result.output, ...(conflictAt && { conflictAt }) },
+            // A block pauses the clocks, but does not hide a conflict.
+            conditions: conflict?.conditions ?? result.conditions,
             retryAfterMs:
               untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
-            ...(untilConflict <= 0 && conflictResult(request, context)),
           };
         },
       );

@@ -63,24 +63,28 @@ export const checkPullRequests: Check = facts =>
       facts.promotion?.progress?.mergeBlockers
         ?.map(it => it.message)
         .join(' ') ?? open.find(({ reason }) => reason === 'Blocked')?.message;
-    if (block) {
-      return draft('mergeBlocked', {
-        ...release.subject,
-        since: facts.promotion?.progress?.at,
-        cause: { url: open[0].url, message: block },
-      });
-    }
+    const blocked = block
+      ? draft('mergeBlocked', {
+          ...release.subject,
+          since: facts.promotion?.progress?.at,
+          cause: { url: open[0].url, message: block },
+        })
+      : [];
     const conflict = open.find(({ reason }) => reason === 'Conflict');
+    if (block && !conflict) {
+      return blocked;
+    }
     // A step merges such a pull request once the forge's checks have passed.
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
     const purpose = release.isRollback ? 'It is a rollback' : undefined;
-    return draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
+    const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,
       cause: { url, message: conflict || !forPerson ? message : purpose },
       needs: forPerson ? 'owners' : 'nobody',
     });
+    return [wait, blocked].flat();
   });
 
 /** Reports sync windows, paused canaries and steps that wait for a known time. */
