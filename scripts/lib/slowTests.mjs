@@ -4,6 +4,7 @@
  */
 export const SLOW_TESTS = [
   'plugins/promotions-backend/src/engine/queries/readBack',
+  'plugins/promotions-backend/src/execution/scenarios/badDays/properties',
   'plugins/promotions-backend/src/outbound/environments/gainsOverTime',
   'plugins/promotions-backend-module-git/src/sources/RepositoryCache',
   'plugins/promotions-backend-module-git/src/steps/crashes',

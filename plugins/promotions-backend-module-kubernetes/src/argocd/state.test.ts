@@ -51,11 +51,12 @@ const updated = {
 
 describe('an Application whose branch has a later commit', () => {
   const web = { kind: 'Deployment', name: 'web' };
+  const resources = [{ ...web, status: 'OutOfSync' }];
   const failing = (health: string, more: object) =>
     read({
       ...behind,
       health: { status: health },
-      resources: [{ ...web, status: 'OutOfSync' }],
+      resources,
       operationState: {
         ...synced('a').operationState,
         syncResult: {
@@ -74,8 +75,8 @@ describe('an Application whose branch has a later commit', () => {
   });
 
   it('is not unhealthy if the commit adds the missing resource', () => {
-    const resources = [web, { kind: 'Service', name: 'web' }];
-    expect(failing('Missing', { resources }).status).toBe('Unknown');
+    const added = [...resources, { kind: 'Service', name: 'web' }];
+    expect(failing('Missing', { resources: added }).status).toBe('Unknown');
   });
 
   it.each(['Degraded', 'Progressing'])(
