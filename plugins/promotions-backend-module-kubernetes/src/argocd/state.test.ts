@@ -51,7 +51,7 @@ const updated = {
 
 describe('an Application whose branch has a later commit', () => {
   const web = { kind: 'Deployment', name: 'web' };
-  const resources = [{ ...web, status: 'OutOfSync' }];
+  const resources = [{ ...web, status: 'OutOfSync', hook: false }];
   const failing = (health: string, more: object) =>
     read({
       ...behind,
