@@ -35,7 +35,11 @@ export const agent: Scenario = {
       );
       const cause = /staging-b is (unhealthy|not healthy yet).*503/;
       expectMatch(summary, cause);
-      expectMatch(action, /ind the cause in the logs of staging-b/);
+      // Until the grace period has passed, the rollout may still fix the stage.
+      expectMatch(
+        action,
+        /^Wait until staging-b has finished|^Roll back staging-b|ind the cause in the logs of staging-b/,
+      );
 
       const request = { pipeline, stage: 'prod', freight: version };
       expectMatch(await rita.refusal('promote', request), cause);
