@@ -92,6 +92,8 @@ it('explains an image dated 1970, and goes back when the newest build is deleted
   const digest = await push('second', 2021);
   await poll(({ versions }) => versions.length === 1);
   await push('first', 2020);
+  // The note names the tag that was skipped last.
+  await poll(view => view.excluded.first?.includes('built before'));
   await push('reproducible', 1970);
   const { board, excluded } = await poll(view => view.excluded.reproducible);
   const advice = /1970.*Set the label org.opencontainers.image.created/;
