@@ -59,13 +59,10 @@ const statusWith = (text: string) =>
     return stdout.includes(text) && stdout;
   });
 
-it('tells nobody to merge during a freeze, until the command line overrides it', async () => {
+it('tells nobody to merge during a freeze, until it is overridden', async () => {
   await cli('create-version shop --artifact app=2.0.0');
   await cli('promote shop prod 2.0.0');
   await statusWith('Review and merge');
-  expect((await cli('override shop prod --reason Fix')).stderr).toContain(
-    'No freeze or window blocks a pull request for prod.',
-  );
 
   await backend.client.createFreeze({
     name: 'stop',
@@ -82,9 +79,15 @@ it('tells nobody to merge during a freeze, until the command line overrides it',
     expect(text).not.toMatch(/Review and merge|stalled/);
   }
 
-  expect(await cli('override shop prod --reason Fix')).toMatchObject({
-    code: 0,
-    stdout: expect.stringContaining('Overrode freeze/stop.'),
+  const { stages } = await backend.client.getBoard('shop');
+  const { id: promotionId, freight } = stages.at(-1)!.promotion!;
+  await backend.client.overrideGates('shop', {
+    stage: 'prod',
+    freight: freight[0],
+    gates: ['freeze/stop'],
+    reason: 'Fix',
+    promotionId,
+    expiresAt: new Date(Date.now() + 3_600_000).toISOString(),
   });
   await statusWith('Review and merge');
   expect(github.repo.pulls[0].draft).toBe(false);

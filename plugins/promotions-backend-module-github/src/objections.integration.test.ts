@@ -4,7 +4,7 @@ import { Scenario, withScenario } from './__testUtils__/Scenario';
 // Concurrent tests share the CPU.
 jest.setTimeout(120_000);
 
-const REASON = 'The version was rolled back after this request.';
+const REASON = 'Another stage rolled the version back after this request.';
 
 /** Opens the pull requests of 2.0.0 for prod, which runs 1.0.0. */
 async function propose(

@@ -292,9 +292,10 @@ export interface Discovery {
    * Known artifacts that the source has confirmed to be gone, each with a full
    * sentence. They stay withdrawn until they appear in `artifacts` or
    * `restored`. A source that can tell returns it on every poll, even if it is
-   * empty. Without it, nothing is withdrawn.
+   * empty. Without it, nothing is withdrawn. Set `missing` if the artifact's
+   * reference no longer resolves, so that a rollback to it needs `force`.
    */
-  withdrawn?: Array<{ artifact: Artifact; reason: string }>;
+  withdrawn?: Array<{ artifact: Artifact; reason: string; missing?: boolean }>;
   /** Withdrawn artifacts that the source offers again. */
   restored?: Artifact[];
 }

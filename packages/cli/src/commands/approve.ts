@@ -1,11 +1,13 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findingsOf,
   isOpen,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
+import { findingText } from './findingText';
 import { CommonOptions, runSession, versionSummary } from './session';
 
 interface Options extends CommonOptions {
@@ -37,6 +39,10 @@ export function run(
     return [
       `${verb} ${freightVersion(freight)} for ${stage} at ${gate}.`,
       ...decision.requirements.filter(isOpen).map(({ message }) => message),
+      ...findingsOf(view.stage, view.board)
+        .filter(it => it.kind === 'requestOutdated')
+        .filter(it => it.freight.includes(freight.id))
+        .map(findingText),
     ].join('\n');
   });
 }

@@ -18,15 +18,8 @@ const create = (pipeline: string, version: string, more = '') =>
   `create-version ${pipeline} --artifact app=${version} ${more}`.trim();
 
 describe('an open promotion', () => {
-  it('is previewed, requested and withdrawn', async () => {
+  it('is requested and withdrawn', async () => {
     await cli.run(create('withdraw', '1.0.0', '--promote-to dev,staging'));
-    const line = 'promote withdraw prod 1.0.0 --dry-run';
-    expect((await cli.run(line)).code).toBe(ExitCode.refused);
-    expect((await cli.run(`${line} --request`)).stdout).toMatch(
-      /^Dry run: It would wait. Waiting for 1 approval/,
-    );
-    expect(await cli.promotions('withdraw', 'prod')).toEqual([]);
-
     await cli.run('promote withdraw prod 1.0.0 --request');
     expect((await cli.run('abort withdraw prod')).stderr).toMatch(
       'prod has no running promotion. To end a pending request, use withdraw.',

@@ -79,18 +79,10 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .option('--reject', 'reject instead of approving')
     .action(lazy(() => import('./approve')));
 
-  declare(
-    'override',
-    'Let a pull request be merged during a freeze or a closed window.',
-  )
-    .argument('<stage>', 'stage')
-    .requiredOption('--reason <text>', 'reason for the change log')
-    .action(lazy(() => import('./override')));
-
   const rollback = declare('rollback', 'Return a stage to an earlier version.')
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')
-    .option('--force', 'allow a withdrawn version')
+    .option('--force', 'allow a version whose tag was deleted')
     .action(lazy(() => import('./rollback')));
   withReleaseOptions(
     withWaitOptions(rollback, 'an approval, time or an override'),
@@ -121,8 +113,7 @@ function withWaitOptions(command: Command, needs: string): Command {
       '--wait',
       'wait for requirements, deployment, verification and tasks',
     )
-    .option('--request', `leave a request if it needs ${needs}`)
-    .option('--dry-run', 'only say what would happen');
+    .option('--request', `leave a request if it needs ${needs}`);
 }
 
 function withReleaseOptions(command: Command): Command {

@@ -13,7 +13,11 @@ describeSqlite('rollback to a withdrawn version', databases => {
       ).toMatchObject({ code: 0 });
     try {
       await release('1.0.0');
-      const withdrawn = { at: new Date(), reason: 'The tag was deleted.' };
+      const withdrawn = {
+        at: new Date(),
+        reason: 'The tag was deleted.',
+        missing: true,
+      };
       await knex('freight').update({ withdrawn: JSON.stringify(withdrawn) });
       await release('2.0.0');
 

@@ -8,7 +8,6 @@ interface Options extends CommonOptions {
   force?: boolean;
   wait?: boolean;
   request?: boolean;
-  dryRun?: boolean;
   reason?: string;
 }
 

@@ -1,5 +1,4 @@
 import {
-  CreatePromotionResponse,
   Freight,
   Promotion,
   PromotionRefusedError,
@@ -51,7 +50,6 @@ export interface ReleaseOptions {
   reason?: string;
   /** The reviewed plan. Confirms a waiting request whose plan has changed. */
   plan?: string;
-  dryRun?: boolean;
 }
 
 /** The message of the command if `done`, and otherwise the current state. */
@@ -71,7 +69,6 @@ export class StageRelease {
     promotionId?: string;
     state?: ReleaseState;
     overwrites?: string;
-    effect?: CreatePromotionResponse['effect'];
   };
   readonly #session: Session;
   readonly #options: ReleaseOptions;
@@ -95,7 +92,7 @@ export class StageRelease {
         const { text, done } = await (promotionId
           ? this.#follow(promotionId)
           : this.#start());
-        if (done || !this.#options.wait || this.#options.dryRun) {
+        if (done || !this.#options.wait) {
           return text;
         }
         if (io.now() >= deadline) {
@@ -171,8 +168,7 @@ export class StageRelease {
       throw new CliError('refused', `${warning.message} ${hint}`, { decision });
     }
     if (isChecked && this.#mayRetry && (await this.#rerun(view))) {
-      const verb = this.#options.dryRun ? 'Would check' : 'Checking';
-      return { text: `${verb} ${this.#version} again in ${stage.name}.` };
+      return { text: `Checking ${this.#version} again in ${stage.name}.` };
     }
     // A request would stay pending if the version failed upstream.
     const isUpstream = explanation.causes.some(it => it.stage !== stage.name);
@@ -217,9 +213,6 @@ export class StageRelease {
     if (!phase || phase === 'deploy') {
       return false;
     }
-    if (this.#options.dryRun) {
-      return true;
-    }
     this.#mayRetry = false;
     const { client } = this.#session;
     await client.rerun(run.id, { phase }).catch(async error => {
@@ -249,9 +242,12 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
-      findingsOf(stage).some(({ actions }) =>
-        actions.some(({ kind }) => kind === 'redeploy' || kind === 'restore'),
-      ) ||
+      findingsOf(stage)
+        .flatMap(({ actions }) => actions)
+        .filter(({ kind }) => kind === 'redeploy' || kind === 'restore')
+        .some(({ freight }) =>
+          members.some(({ id }) => freight.includes(id)),
+        ) ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(
@@ -303,7 +299,6 @@ export class StageRelease {
       with: others.length > 0 ? others : undefined,
       reason,
       plan: this.#options.plan,
-      dryRun: this.#options.dryRun,
       request: wait || request,
       // Omitted unless needed, because an older backend rejects the field.
       requestOverride:
@@ -327,16 +322,6 @@ export class StageRelease {
         this.summary.overwrites = overwrites;
         const noun = promotionNoun(created.promotion);
         progress.note(`Warning: ${overwrites} This ${noun} overwrites it.`);
-      }
-      const { effect, decision } = created;
-      if (created.outcome === 'dryRun') {
-        this.summary.effect = effect;
-        const { message = decision.verdict, kind } = effect ?? {};
-        if (kind === 'refuse') {
-          throw new PromotionRefusedError(message, decision);
-        }
-        const verb = kind === 'wait' ? 'It would wait. ' : '';
-        return { text: `Dry run: ${verb}${message}` };
       }
       if (created.overriders) {
         const names = created.overriders.map(entityName).join(', ');

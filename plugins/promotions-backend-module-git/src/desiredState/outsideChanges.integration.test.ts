@@ -233,7 +233,7 @@ describeEachDatabase('changes outside Promotions', databases => {
     const prod = await shop.stageWhen('prod', it => it.lastPromotion);
     expect(prod.lastPromotion).toMatchObject({
       phase: 'Aborted',
-      message: expect.stringContaining('was rolled back after this request'),
+      message: expect.stringContaining('back after this request'),
     });
     expect(prod.autoPromotion.message).toContain('rolled back in staging');
     expect(await remote.file('shop/prod.yaml')).toContain('tag: 1.0.0');

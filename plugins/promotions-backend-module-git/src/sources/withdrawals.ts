@@ -27,7 +27,11 @@ export function withdrawnTags(
       const reason = current
         ? `Tag ${tag} was moved to another commit.`
         : `Tag ${tag} was deleted.`;
-      result.withdrawn.push({ artifact, reason });
+      result.withdrawn.push({
+        artifact,
+        reason,
+        ...(!current && { missing: true }),
+      });
     }
   }
   return result;

@@ -58,7 +58,8 @@ it('withdraws deleted and re-pushed tags, but not those that a listing omits', a
     withdrawn: ['Tag 1.0.0 now points at another image.'],
   });
   await remove(digest);
-  const { withdrawn } = await poll(view => view.withdrawn.length === 2);
+  const { withdrawn, board } = await poll(view => view.withdrawn.length === 2);
+  expect(board.freight.filter(it => it.withdrawn?.missing)).toHaveLength(1);
   expect(withdrawn[0]).toBe('Tag 1.1.0 was deleted from the registry.');
   await push('1.1.0');
   await poll(view => view.withdrawn.length === 1);

@@ -101,13 +101,13 @@ export async function findWithdrawals(
       compareDigests(result, selection, { tag, digest, items });
     } else if (!isListed.has(tag)) {
       // The earlier images of a followed tag were superseded, not deleted.
-      withdraw(
-        result,
-        selection.tag ? items.slice(-1) : items,
-        selection.kind === 'chart'
-          ? `Chart version ${tag} was removed from the repository.`
-          : `Tag ${tag} was deleted from the registry.`,
-      );
+      withdraw(result, selection.tag ? items.slice(-1) : items, {
+        reason:
+          selection.kind === 'chart'
+            ? `Chart version ${tag} was removed from the repository.`
+            : `Tag ${tag} was deleted from the registry.`,
+        missing: true,
+      });
     }
   }
   return result;
@@ -132,18 +132,24 @@ function compareDigests(
   }
   if (select !== 'digest' && select !== 'newest-build') {
     const replaced = items.filter(item => item !== current);
-    withdraw(result, replaced, `Tag ${tag} now points at another image.`);
+    const reason = `Tag ${tag} now points at another image.`;
+    withdraw(result, replaced, { reason });
   } else if (current) {
     // These strategies follow tags that move, so only moving back withdraws.
     const later = items.slice(items.indexOf(current) + 1);
-    withdraw(result, later, `Tag ${tag} points at an earlier image again.`);
+    const reason = `Tag ${tag} points at an earlier image again.`;
+    withdraw(result, later, { reason });
   }
 }
 
-function withdraw(result: Withdrawals, items: KnownArtifact[], reason: string) {
+function withdraw(
+  result: Withdrawals,
+  items: KnownArtifact[],
+  cause: { reason: string; missing?: boolean },
+) {
   result.withdrawn.push(
     ...items
       .filter(({ withdrawn }) => !withdrawn)
-      .map(({ artifact }) => ({ artifact, reason })),
+      .map(({ artifact }) => ({ artifact, ...cause })),
   );
 }

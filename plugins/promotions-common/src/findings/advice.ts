@@ -22,7 +22,7 @@ import {
   Release,
   stallOf,
 } from './releases';
-import { StageFacts } from './stageFacts';
+import { objectionIn, StageFacts } from './stageFacts';
 
 type Candidates = Array<ActionKind | false | undefined>;
 type Adviser = (finding: Draft, facts: StageFacts) => Candidates;
@@ -61,10 +61,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   rollbackDue: ['investigate'],
   abortedPartway: ['rollBack', 'retry'],
   changeIneffective: ['rollBack', 'restore'],
-  changedOutside: ({ since = '' }, { health }) =>
-    health.some(({ downSince = '' }) => downSince > since)
-      ? ['restore', 'keep']
-      : ['keep', 'restore'],
+  changedOutside: afterOutsideChange,
   drifted: afterDrift,
   outage: ['fixOutage'],
   healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
@@ -90,7 +87,10 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   needsOverride: (finding, facts) => [
     'override',
     'decline',
-    isRollbackRequest(finding, facts) && 'rollBack',
+    isRollbackRequest(finding, facts) &&
+      facts.rollback?.requirements.some(it => it.approval?.unattainable) &&
+      'rollBack',
+    'withdraw',
   ],
   rollbackNeedsApproval: ['approve', 'override'],
   rollbackRequested: ['waitForRollback'],
@@ -338,6 +338,19 @@ function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
       'rollBack',
     ];
   };
+}
+
+/** The version in git leads, unless more is known against it than against the promoted one. */
+function afterOutsideChange(
+  { since = '', freight }: Draft,
+  facts: StageFacts,
+): Candidates {
+  const objection = objectionIn(facts, outsideChangeIn(facts)?.freight ?? []);
+  const keep = objection?.kind !== 'rejected' && 'keep';
+  return facts.health.some(({ downSince = '' }) => downSince > since) ||
+    (objection && !objectionIn(facts, freight))
+    ? ['restore', keep]
+    : [keep, 'restore'];
 }
 
 function afterDrift(_: Draft, facts: StageFacts): Candidates {

@@ -3,7 +3,7 @@ import { memberDecisions, needsOverride } from '../rules/decision';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { currentIds, Draft } from './Draft';
-import { StageFacts } from './stageFacts';
+import { objectionTo, StageFacts } from './stageFacts';
 
 /** An action before it has its text. */
 export interface Advice
@@ -50,8 +50,7 @@ export function possibleAction(
       );
     case 'retry':
       // A later promotion has superseded it, or an objection has stopped it.
-      return facts.promotion ||
-        facts.notStopped?.some(it => it.promotion.id === promotionId)
+      return facts.promotion || objectionTo(facts, promotionId)
         ? undefined
         : { kind, freight, promotionId };
     case 'abort':

@@ -15,6 +15,7 @@ import {
   Decision,
   DesiredState,
   Freight,
+  FreightWithStatus,
   Hold,
   isControlFlow,
   isLiveRequest,
@@ -31,9 +32,12 @@ import {
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
 import {
+  describeObjection,
   Objection,
   ObjectionRecords,
+  objectionsInStatus,
   objectionsSince,
+  stops,
 } from '../rules/objections';
 import { overwrittenFreight } from '../versions';
 import { approvalFacts, BlockedApproval, DatedWait } from './approvalFacts';
@@ -67,10 +71,8 @@ export interface StageFacts {
   /** The last promotion that ended after it may have changed the stage. */
   lastInterrupted?: Promotion;
   lastSuccess?: Promotion;
-  /** The last promotions that changed the stage after an objection had arisen. */
-  notStopped?: Array<{ promotion: Promotion; objection: Objection }>;
-  /** Objections that would have stopped promotions whose pull requests may outlive them. */
-  lateObjections?: Array<{ promotionId: string; objection: Objection }>;
+  /** What has arisen against the versions of recent promotions since their request. */
+  objections?: Array<{ promotion: Promotion; objection: Objection }>;
   /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
   blockedApprovals?: BlockedApproval[];
@@ -129,6 +131,10 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const promotion = promotions.find(({ phase }) => phase === 'Running');
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
   const last = lastOfEachKind(ended);
+  // A pull request can outlive its promotion.
+  const recent = inStage(source.conditions).some(isOpenPullRequest)
+    ? ended
+    : [last.lastSuccess, last.lastInterrupted];
   return {
     name,
     controlFlow: isControlFlow(stage),
@@ -174,16 +180,13 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       .sort(comparePending)
       .sort((a, b) => Number(isLiveRequest(b)) - Number(isLiveRequest(a))),
     ...last,
-    notStopped: [last.lastSuccess, last.lastInterrupted].flatMap(it =>
-      it ? notStopped(source, it) : [],
+    objections: [promotion, ...recent].flatMap(it =>
+      it
+        ? objectionsSince(source as FactSource & PipelineSnapshot, it).map(
+            objection => ({ promotion: it, objection }),
+          )
+        : [],
     ),
-    lateObjections: inStage(source.conditions).some(isOpenPullRequest)
-      ? ended.flatMap(it =>
-          objectionsSince(source as FactSource & PipelineSnapshot, it).map(
-            objection => ({ promotionId: it.id, objection }),
-          ),
-        )
-      : undefined,
     ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
@@ -201,14 +204,37 @@ export function isOpenPullRequest({ type, status }: Condition): boolean {
   return type === 'PullRequestOpen' && status === 'True';
 }
 
-/** A rollback in the stage itself has its own findings. */
-function notStopped(source: FactSource, promotion: Promotion) {
-  const { stage, finishedAt = '' } = promotion;
-  const objection = objectionsSince(
-    source as FactSource & PipelineSnapshot,
-    promotion,
-  ).find(it => it.stage !== stage && compareInstants(it.at!, finishedAt) < 0);
-  return objection ? { promotion, objection } : [];
+/** Returns the most serious objection that should have stopped a promotion. */
+export function objectionTo(
+  { objections = [] }: StageFacts,
+  promotionId: string | undefined,
+  filter: (objection: Objection) => boolean = () => true,
+): Objection | undefined {
+  return objections.find(
+    ({ promotion, objection }) =>
+      promotion.id === promotionId &&
+      stops(objection, promotion) &&
+      filter(objection),
+  )?.objection;
+}
+
+/** Returns the most serious objection that is recorded against the freight. */
+export function objectionIn({ name, freight }: StageFacts, ids: string[]) {
+  return freight
+    .filter(
+      (it): it is FreightWithStatus => ids.includes(it.id) && 'status' in it,
+    )
+    .flatMap(it =>
+      objectionsInStatus({ name }, it).map(objection => ({
+        kind: objection.kind,
+        message: describeObjection(
+          it,
+          objection,
+          objection.stage === name ? [name] : undefined,
+        ),
+      })),
+    )
+    .at(0);
 }
 
 /** @param ended - finished promotions, the last to end first */

@@ -14,6 +14,8 @@ const inState = (state: string, of: object = request, more = {}) => ({
 const ended = (changes: object) => ({
   lastAttempt: { ...promotion, finishedAt: at(30), ...changes },
 });
+const landed = { id: 'p2', freight: ['v2'], finishedAt: at(30) };
+const rolledBack = { kind: 'rolledBack', at: at(25) };
 const failed = { phase: 'Failed', message: "Step 'step-3': HTTP 500." };
 const aborted = { phase: 'Aborted', message: 'Aborted by sam.' };
 const partway = (changes: object) => {
@@ -84,14 +86,10 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   notStopped: [
     {
-      notStopped: [
-        {
-          promotion: { id: 'p2', freight: ['v2'], finishedAt: at(30) },
-          objection: { kind: 'rolledBack' },
-        },
-      ],
+      lastSuccess: landed,
+      objections: [{ promotion: landed, objection: rolledBack }],
     },
-    '2.0.0 reached prod before it could be stopped: The version was rolled back after this request.',
+    '2.0.0 was released to prod before it could be stopped: Another stage rolled the version back after this request.',
     'rollBack v1',
   ],
   unhealthyRollout: [
@@ -289,11 +287,9 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     {
       ...run(deploying),
       ...pullRequest(),
-      lateObjections: [
-        { promotionId: 'p2', objection: { kind: 'rolledBack' } },
-      ],
+      objections: [{ promotion: landed, objection: rolledBack }],
     },
-    'The pull request of 2.0.0 for prod must not be merged: The version was rolled back after this request.',
+    'The pull request of 2.0.0 for prod must not be merged: Another stage rolled the version back after this request.',
     'closePullRequest v2',
     'rollBack v1',
   ],
@@ -358,6 +354,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'The rollback of prod to 1.0.0 needs an override.',
     'override v1',
     'decline v1',
+    'withdraw v1',
   ],
   rollbackNeedsApproval: [
     inState('needsApproval', rollback),
@@ -459,6 +456,16 @@ describe('the released state', () => {
   });
 });
 
+it('warns whoever merges of an objection that does not stop the promotion', () => {
+  const manual = { ...promotion, trigger: 'user' };
+  const objections = [
+    { promotion: manual, objection: { kind: 'failedUpstream', at: at(40) } },
+  ];
+  expect(
+    findings({ ...CASES.waitingForMerge[0], objections })[0].summary,
+  ).toContain('failed verification upstream after this request');
+});
+
 describe('health', () => {
   it.each(['notReady', 'noResponse'])(
     '%s is orange at once, and needs the owners after five minutes',
@@ -487,6 +494,11 @@ describe('health', () => {
     const facts = { ...unhealthy, desired: [{ freight: ['v2'], outage }] };
     expect(findings(facts)[0].actions[0].text).toBe(
       'Roll back prod to 1.0.0, which has to wait until Git host example.com can be reached.',
+    );
+    const requirements = [{ id: 'stop', kind: 'freeze', status: 'Unmet' }];
+    const frozen = { ...facts, rollback: { freight: 'v1', requirements } };
+    expect(findings(frozen)[0].actions[0].text).toContain(
+      'which needs an override and has to wait until',
     );
   });
 

@@ -129,15 +129,15 @@ function describeObstacle({
   desired,
 }: StageFacts): string | undefined {
   const outage = desired.find(state => state.outage)?.outage;
-  if (outage) {
-    return `, which has to wait until ${outage.system} can be reached`;
-  }
-  if (rollback && needsOverride(rollback)) {
-    return ', which needs an override';
-  }
-  return rollback?.verdict === 'Waiting'
-    ? ', which starts once its requirements are met'
-    : undefined;
+  const mustOverride = rollback && needsOverride(rollback);
+  const obstacles = [
+    mustOverride && 'needs an override',
+    !mustOverride &&
+      rollback?.verdict === 'Waiting' &&
+      'starts once its requirements are met',
+    outage && `has to wait until ${outage.system} can be reached`,
+  ].filter(it => typeof it === 'string');
+  return obstacles.length > 0 ? `, which ${formatList(obstacles)}` : undefined;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

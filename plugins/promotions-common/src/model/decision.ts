@@ -182,6 +182,10 @@ export const memberDecisionFields = {
             'The stage that rolled it back or failed it, if you can read it.',
           ),
         ineffective: z.boolean().optional().describe('Set if only attempted.'),
+        missing: z
+          .boolean()
+          .optional()
+          .describe('Set if a withdrawn reference no longer resolves.'),
         artifacts: z
           .array(text)
           .optional()

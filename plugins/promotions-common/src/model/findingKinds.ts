@@ -35,8 +35,8 @@ export const FINDINGS = {
   notReady: kind('danger', 'Not ready', '{{stage}} is not ready'),
   notStopped: kind(
     'danger',
-    'Should not have shipped',
-    '{{freight}} reached {{stage}} before it could be stopped',
+    'Not stopped in time',
+    '{{freight}} was released to {{stage}} before it could be stopped',
   ),
   rollbackFailed: kind(
     'danger',
@@ -335,10 +335,10 @@ export const ACTIONS = {
   resume:
     'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
   approve: 'An approver can decide on the Approvals page.',
-  override:
-    'Ask {{who}} to override the requirement on the Approvals page, or withdraw the request.',
-  decline: 'Decline the request, if you can override but will not.',
-  confirm: 'Confirm the request if it is still needed, or withdraw it.',
+  override: 'Ask {{who}} to override the requirement on the Approvals page.',
+  decline: 'Decline the override on the Approvals page.',
+  confirm:
+    'If it is still needed, confirm it on the Promotions tab, or repeat the command.',
   withdraw: 'Withdraw the request.',
   overrideMergeBlock:
     'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
@@ -370,6 +370,8 @@ export const ACTIONS = {
   checkWorker: "Ask an administrator to check the backend's log and queue.",
   checkStep: 'Check its log, and the system that it calls.',
   createVersion: 'Create a version, or wait until one is discovered.',
+  promoteAnyway:
+    'Release another version. To promote {{freight}} anyway, use the Promotions tab or --force.',
   downgrade: 'Promote it only to replace the newer version {{freight}}.',
   askToPromote:
     'Ask a user with permission to promote {{freight}} to {{stage}}.',

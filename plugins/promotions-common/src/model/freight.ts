@@ -168,7 +168,14 @@ export const freightFields = {
       'Index of the color that identifies the freight on pages. Absent for freight created by earlier releases.',
     ),
   withdrawn: z
-    .object({ at: timestamp, reason: text })
+    .object({
+      at: timestamp,
+      reason: text,
+      missing: z
+        .boolean()
+        .optional()
+        .describe('Set if a reference no longer resolves.'),
+    })
     .optional()
     .describe(
       'Present while the source of one of its artifacts no longer offers it. Withdrawn freight is not suggested, and policies do not promote it.',

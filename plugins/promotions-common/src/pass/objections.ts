@@ -15,10 +15,7 @@ export function planObjections(context: PassContext): PassChanges {
       !promotion.abortRequestedBy &&
       stoppingObjection(snapshot, promotion);
     if (objection) {
-      const advice = objection.rollback
-        ? ' Request it again if you still want it.'
-        : '';
-      const message = stopReason(objection) + advice;
+      const message = stopReason(objection);
       const ending = { abortRequestedBy: ENGINE_ACTOR, message };
       const outcome =
         promotion.phase === 'Pending'

@@ -138,7 +138,7 @@ function whyObsolete(
     return { state: 'declined', message };
   }
   if (plan === 'none') {
-    const message = `The plan of ${stage} has changed ${since}. Review the changes and confirm them, or abort it.`;
+    const message = `The plan of ${stage} has changed ${since}.`;
     return { state: 'outdated', outdatedBy: 'plan', message };
   }
   if (isOutdatedByRecovery(snapshot, promotion, recoveredAt)) {

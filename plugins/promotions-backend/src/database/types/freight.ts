@@ -6,6 +6,8 @@ export interface TrackedArtifact {
   artifact: Artifact;
   /** The reason, while the source no longer offers it. */
   withdrawn?: string;
+  /** Whether its reference no longer resolves. */
+  missing?: boolean;
 }
 
 /** The state of a subscription between polls. */

@@ -9,6 +9,8 @@ export function changeOutside(
     stage: string;
     target?: string;
     value: string;
+    /** The known freight that has the value. */
+    freight?: string[];
     author?: string;
     /** Defaults to now. */
     committedAt?: string;
@@ -29,7 +31,8 @@ export function changeOutside(
       snapshot.current
         .filter(entry => entry.stage === name)
         .map(({ freight }) => freight);
-    const held = { freight: [], value };
+    const { freight } = options;
+    const held = freight ? { freight } : { freight: [], value };
     const state = {
       stage: name,
       target,

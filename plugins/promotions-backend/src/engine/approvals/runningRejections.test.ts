@@ -58,7 +58,7 @@ describeSqlite('a rejection during a promotion', databases => {
 
   const aborting = {
     abortRequestedBy: expect.any(String),
-    message: 'Rejected by rita.',
+    message: expect.stringMatching(/^Rejected by rita/),
   };
 
   it('aborts it at the approval, and says so', async () => {

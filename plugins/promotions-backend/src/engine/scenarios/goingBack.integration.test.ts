@@ -277,7 +277,7 @@ describeEachDatabase('rolling back', databases => {
       await team.wait(3_600);
       expect(await setup.details(waiting)).toMatchObject({
         phase: 'Aborted',
-        message: expect.stringContaining('rolled back after this request'),
+        message: expect.stringContaining('back after this request'),
       });
     });
   });

@@ -172,9 +172,10 @@ function masked(found: Discovery, mask: Mask): Discovery {
     ...found,
     message: found.message && withoutBackticks(mask.json(found.message)),
     notes: mask.json(found.notes ?? []),
-    withdrawn: found.withdrawn?.map(({ artifact, reason }) => ({
+    withdrawn: found.withdrawn?.map(({ artifact, reason, missing }) => ({
       artifact,
       reason: text(reason),
+      missing,
     })),
     excluded: found.excluded
       ?.slice(0, MAX_EXCLUSIONS)

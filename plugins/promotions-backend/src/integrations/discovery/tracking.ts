@@ -23,15 +23,18 @@ export function track(
   { artifacts, withdrawn: gone = [], restored = [] }: Listing,
 ): TrackedArtifact[] {
   const offered = new Set([...artifacts, ...restored].map(identity));
-  const reasons = new Map(
-    gone.map(({ artifact, reason }) => [identity(artifact), reason]),
+  const causes = new Map(
+    gone.map(({ artifact, reason, missing }) => [
+      identity(artifact),
+      { withdrawn: reason, ...(missing && { missing }) },
+    ]),
   );
   return withNew(before, artifacts)
     .slice(-MAX_TRACKED_ARTIFACTS)
-    .map(({ artifact, withdrawn }) => {
+    .map(item => {
+      const { artifact } = item;
       const id = identity(artifact);
-      const reason = offered.has(id) ? undefined : withdrawn ?? reasons.get(id);
-      return { artifact, ...(reason !== undefined && { withdrawn: reason }) };
+      return offered.has(id) ? { artifact } : { ...causes.get(id), ...item };
     });
 }
 

@@ -9,23 +9,19 @@ import {
   declaredOrigin,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TrackedArtifact } from '../../database/Store';
+import { withdrawalOf } from '../../engine/withdrawal';
 import { identity } from './tracking';
-
-/** Maps the identity of each withdrawn artifact to the reason. */
-function reasonsOf(tracked: TrackedArtifact[]): Map<string, string> {
-  return new Map(
-    tracked.flatMap(({ artifact, withdrawn }) =>
-      withdrawn === undefined ? [] : [[identity(artifact), withdrawn]],
-    ),
-  );
-}
 
 /** Returns the identities of the artifacts that were withdrawn or restored. */
 export function changedArtifacts(
   before: TrackedArtifact[],
   after: TrackedArtifact[],
 ): string[] {
-  const earlier = reasonsOf(before);
+  const earlier = new Set(
+    before
+      .filter(it => it.withdrawn !== undefined)
+      .map(({ artifact }) => identity(artifact)),
+  );
   return after
     .filter(
       ({ artifact, withdrawn }) =>
@@ -49,7 +45,6 @@ export function markWithdrawals<S extends PipelineSnapshot>(
   },
 ): S {
   const { origin, changed, at } = change;
-  const reasons = reasonsOf(change.tracked);
   const isAffected = (freight: Freight) =>
     declaredOrigin(freight) === origin &&
     freight.artifacts.some(artifact => changed.has(identity(artifact)));
@@ -57,24 +52,19 @@ export function markWithdrawals<S extends PipelineSnapshot>(
   for (const freight of changed.size > 0
     ? snapshot.freight.filter(isAffected)
     : []) {
-    const [reason] = freight.artifacts.flatMap(
-      artifact => reasons.get(identity(artifact)) ?? [],
-    );
-    if (reason === freight.withdrawn?.reason) {
+    const since = freight.withdrawn?.at ?? at;
+    const withdrawn = withdrawalOf(freight.artifacts, change.tracked, since);
+    if (withdrawn?.reason === freight.withdrawn?.reason) {
       continue;
     }
     const version = freightVersion(freight);
-    const withdrawn =
-      reason === undefined
-        ? undefined
-        : { at: freight.withdrawn?.at ?? at, reason };
     next = appendTimeline(withWithdrawal(next, freight.id, withdrawn), {
       at,
       kind: withdrawn ? 'freight.withdrawn' : 'freight.restored',
       actor: `origin:${origin}`,
       freight: freight.id,
       message: withdrawn
-        ? `${version} was withdrawn. ${reason}`
+        ? `${version} was withdrawn. ${withdrawn.reason}`
         : `${version} is offered by its source again.`,
     });
   }

@@ -68,7 +68,11 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     title,
     body: [
       cause.message && sentence(cause.message),
-      ...details.filter(it => it.needs !== 'nobody').map(it => it.summary),
+      ...details
+        .filter(it => it.needs !== 'nobody')
+        .map(it =>
+          it.cause.message === finding.cause.message ? it.title : it.summary,
+        ),
       action,
     ],
     severity:

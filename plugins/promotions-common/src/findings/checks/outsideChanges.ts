@@ -7,7 +7,7 @@ import {
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
 import { rollout } from '../releases';
-import { StageFacts } from '../stageFacts';
+import { objectionIn, StageFacts } from '../stageFacts';
 
 /** Reports a commit that changed the version without a promotion. */
 export const checkGit: Check = facts => {
@@ -21,7 +21,14 @@ export const checkGit: Check = facts => {
     ...(value ? [value] : []),
   ];
   const name = held.join(', ') || 'another value';
-  const message = outsideChangeMessage(outside, change, name);
+  const message = [
+    outsideChangeMessage(outside, change, name),
+    objectionIn(facts, freight)?.message,
+    facts.overwritesChanges &&
+      'The policy lets the next promotion overwrite it.',
+  ]
+    .filter(Boolean)
+    .join(' ');
   // The versions of other origins are still there.
   const gone = currentIds(facts).filter(id => change.replaced.includes(id));
   const promoted = gone.length > 0 ? gone : currentIds(facts);
@@ -29,12 +36,7 @@ export const checkGit: Check = facts => {
     draft(change.ineffective ? 'changeIneffective' : 'changedOutside', {
       freight: promoted.length > 0 ? promoted : change.replaced,
       since: change.committedAt,
-      cause: {
-        message: facts.overwritesChanges
-          ? `${message} The policy lets the next promotion overwrite it.`
-          : message,
-        commits: [change.commit],
-      },
+      cause: { message, commits: [change.commit] },
       needs: 'owners',
     }),
   ];

@@ -1,12 +1,13 @@
 import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
+import { compareInstants } from '../../lib/time/instant';
 import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
-import { StageFacts } from '../stageFacts';
+import { objectionTo, StageFacts } from '../stageFacts';
 
 export const checkRunningPromotion: Check = ({ promotion }) => {
   if (!promotion) {
@@ -54,27 +55,32 @@ export const checkEndedPromotions: Check = facts => {
 
 /** Reports a version that landed although an objection would have stopped it. */
 export const checkNotStopped: Check = facts => {
-  const { notStopped = [], desired = [] } = facts;
+  const { lastSuccess, lastInterrupted, desired = [] } = facts;
   const isInStage = (id: string) =>
     desired.length > 0 && desired.every(({ error }) => !error)
       ? desired.every(({ freight }) => freight.includes(id))
       : currentIds(facts).includes(id);
-  return notStopped
-    .filter(({ promotion }) => promotion.freight.every(isInStage))
-    .filter(
-      ({ promotion }) =>
-        promotion === facts.lastSuccess ||
-        (facts.lastSuccess?.id ?? '') < promotion.id,
-    )
-    .slice(0, 1)
-    .map(({ promotion, objection }) =>
-      draft('notStopped', {
-        ...releaseOf(promotion).subject,
-        since: promotion.finishedAt,
-        cause: { message: stopReason(objection) },
-        needs: 'owners',
-      }),
-    );
+  const isLater = (lastSuccess?.id ?? '') < (lastInterrupted?.id ?? '');
+  return [lastSuccess, isLater ? lastInterrupted : undefined]
+    .flatMap(promotion => {
+      // A rollback in the stage itself has its own findings.
+      const objection = objectionTo(
+        facts,
+        promotion?.id,
+        ({ stage, at }) =>
+          stage !== facts.name &&
+          compareInstants(at!, promotion!.finishedAt!) < 0,
+      );
+      return objection && promotion?.freight.every(isInStage)
+        ? draft('notStopped', {
+            ...releaseOf(promotion).subject,
+            since: promotion.finishedAt,
+            cause: { message: stopReason(objection) },
+            needs: 'owners',
+          })
+        : [];
+    })
+    .slice(0, 1);
 };
 
 function kindOf(

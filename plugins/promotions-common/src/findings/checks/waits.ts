@@ -11,7 +11,7 @@ import {
   releaseOf,
   stallOf,
 } from '../releases';
-import { StageFacts } from '../stageFacts';
+import { objectionTo, StageFacts } from '../stageFacts';
 
 export const checkStalls: Check = facts =>
   [...openReleases(facts), ...facts.queue.map(releaseOf)].flatMap(
@@ -31,7 +31,7 @@ export const checkStalls: Check = facts =>
 /** No step can close a pull request once its promotion has ended. */
 export const checkUnwantedMerges: Check = facts =>
   currentReleases(facts).flatMap(release => {
-    const objection = lateObjection(facts, release);
+    const objection = objectionTo(facts, release.subject.promotionId);
     const [open] = leftOpen(facts, release);
     return objection && open
       ? draft('mergeUnwanted', {
@@ -43,18 +43,13 @@ export const checkUnwantedMerges: Check = facts =>
       : [];
   });
 
-function lateObjection({ lateObjections }: StageFacts, { subject }: Release) {
-  return lateObjections?.find(it => it.promotionId === subject.promotionId)
-    ?.objection;
-}
-
 export const checkPullRequests: Check = facts =>
   openReleases(facts).flatMap(release => {
     const open = awaitedPullRequests(facts, release);
     if (
       open.length === 0 ||
       facts.promotion?.abortRequestedBy ||
-      lateObjection(facts, release)
+      objectionTo(facts, release.subject.promotionId)
     ) {
       return [];
     }
@@ -77,7 +72,9 @@ export const checkPullRequests: Check = facts =>
     // A step merges such a pull request once the forge's checks have passed.
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
-    const purpose = release.isRollback ? 'It is a rollback' : undefined;
+    const purpose = release.isRollback
+      ? 'It is a rollback'
+      : warningAbout(facts, release);
     const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,
@@ -86,6 +83,12 @@ export const checkPullRequests: Check = facts =>
     });
     return [wait, blocked].flat();
   });
+
+/** An objection that does not stop a promotion is a warning to whoever merges. */
+function warningAbout({ objections }: StageFacts, { subject }: Release) {
+  const found = objections?.find(it => it.promotion.id === subject.promotionId);
+  return found && stopReason(found.objection);
+}
 
 /** Reports sync windows, paused canaries and steps that wait for a known time. */
 export const checkExpectedWaits: Check = facts =>

@@ -18,7 +18,7 @@ export interface Effects {
   /** `no` passes over the version. `manual` leaves it to a user, and says so. */
   policy: 'no' | 'manual' | 'yes';
   promote: UserEffect;
-  rollBack: UserEffect;
+  rollBack: UserEffect | 'forceIfMissing';
   /** Whether Roll back offers it. */
   wayBack: 'no' | 'yes';
   /**
@@ -63,7 +63,7 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
     bulk: 'no',
     policy: 'no',
     promote: 'force',
-    rollBack: 'force',
+    rollBack: 'forceIfMissing',
     wayBack: 'no',
     autoRollback: 'no',
     stops: 'all',

@@ -1,4 +1,9 @@
-import { formatList, personName, sentence } from '../../lib/sentences';
+import {
+  formatList,
+  personName,
+  sentence,
+  withCause,
+} from '../../lib/sentences';
 import { Decision, Freight } from '../../model';
 import { freightVersion } from '../../versions';
 import { memberDecisions } from '../decision/together';
@@ -13,9 +18,9 @@ const HIDDEN_STAGE = 'a stage that you cannot view';
 export function toWarnings(objections: Objection[]): Warning[] {
   return objections
     .filter(({ kind }) => ['force', 'warn'].includes(EFFECTS[kind].promote))
-    .map(({ kind, stage, reason = '', rollback, artifacts }) => {
+    .map(({ kind, stage, reason = '', missing, rollback, artifacts }) => {
       if (kind === 'withdrawn') {
-        return { kind, message: reason };
+        return { kind, ...(missing && { missing }), message: reason };
       }
       const warning: Omit<Warning, 'message'> = {
         kind: rollback ? 'rolledBack' : 'failedUpstream',
@@ -40,7 +45,12 @@ export function warningsToForce(
 ): Warning[] {
   return memberDecisions(decision)
     .flatMap(({ warnings = [] }) => warnings)
-    .filter(warning => EFFECTS[kindOfWarning(warning)][use] === 'force');
+    .filter(warning => {
+      const effect = EFFECTS[kindOfWarning(warning)][use];
+      return (
+        effect === 'force' || (effect === 'forceIfMissing' && warning.missing)
+      );
+    });
 }
 
 /** Returns the warning for a caller who cannot view its stage. */
@@ -94,12 +104,11 @@ export function describeObjection(
 
 /** Says why a promotion stops. Forges show it too, so it names no other stage. */
 export function stopReason({ kind, by = '', reason }: Objection): string {
-  const rolledBack = 'The version was rolled back after this request.';
   const reasons: Record<ObjectionKind, string> = {
-    rejected: `Rejected by ${personName(by)}.`,
+    rejected: withCause(`Rejected by ${personName(by)}`, reason),
     withdrawn: `The version was withdrawn. ${reason}`,
-    rolledBackHere: rolledBack,
-    rolledBack,
+    rolledBackHere: 'The version was rolled back after this request.',
+    rolledBack: 'Another stage rolled the version back after this request.',
     rolledBackArtifact:
       'An artifact of the version was rolled back after this request.',
     failedUpstream:

@@ -26,6 +26,8 @@ export interface Objection {
   stage?: string;
   by?: string;
   reason?: string;
+  /** Whether a withdrawn reference is confirmed to be missing. */
+  missing?: boolean;
   rollback?: RollbackMark;
   /** Names of the rolled-back artifacts. */
   artifacts?: string[];

@@ -32,7 +32,12 @@ export function isAfterRequest(
   return order > 0 || (order === 0 && !wasKnown);
 }
 
-/** Returns the objections that stop a promotion, unless it has landed. */
+/** Whether an objection stops a promotion that has not landed. */
+export function stops({ kind }: Objection, promotion: Promotion): boolean {
+  return STOPS[EFFECTS[kind].stops](promotion);
+}
+
+/** Returns the objections that have arisen since a promotion was requested. */
 export function objectionsSince(
   snapshot: PipelineSnapshot,
   promotion: Promotion,
@@ -45,7 +50,6 @@ export function objectionsSince(
     .filter(
       it =>
         it.at !== undefined &&
-        STOPS[EFFECTS[it.kind].stops](promotion) &&
         isAfterRequest(promotion, it.at, wasWarned(promotion, it)) &&
         !overwritesEarlierCommit(promotion, it),
     );
@@ -96,7 +100,7 @@ export function firstObjection(
 ): Objection | undefined {
   return (
     rejectionSinceStart(snapshot, promotion) ??
-    objectionsSince(snapshot, promotion)[0]
+    objectionsSince(snapshot, promotion).find(it => stops(it, promotion))
   );
 }
 
@@ -115,6 +119,8 @@ function rejectionSinceStart(
   const [rejection] = memberDecisions(decision).flatMap<{
     at: string;
     by: string;
+    reason?: string;
+    comment?: string;
   }>(member => {
     const freight = index.freight(member.freight);
     const approved = member.requirements
@@ -128,5 +134,9 @@ function rejectionSinceStart(
         .filter(({ at }) => compareInstants(at, startedAt) >= 0)
     );
   });
-  return rejection && { kind: 'rejected', at: rejection.at, by: rejection.by };
+  if (!rejection) {
+    return undefined;
+  }
+  const { at, by, comment, reason = comment } = rejection;
+  return { kind: 'rejected', at, by, reason };
 }

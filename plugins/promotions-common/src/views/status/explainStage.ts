@@ -12,6 +12,7 @@ import {
   Decision,
   fillIn,
   FreightWithStatus,
+  isLiveRequest,
   isProblemTone,
   KnownFinding,
 } from '../../model';
@@ -23,6 +24,7 @@ import {
   replacedVersion,
   unpromotedInGit,
 } from '../../rules/desired';
+import { warningsToForce } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { compareFreight, setNameIn } from '../../versions';
 import { awaitedStages } from './awaitedStages';
@@ -198,10 +200,19 @@ function explainVersion(subject: Subject): Outcome {
     const summary = withCause(text, note?.cause.message);
     return { status: 'Released', summary, causes: [] };
   }
+  const isBlocked = decision.verdict === 'Blocked';
+  const stuck = stuckRequest(subject);
+  if (stuck) {
+    return {
+      status: isBlocked ? 'Blocked' : 'Waiting',
+      summary: stuck.summary,
+      action: actionOf(stuck),
+      causes: [{ finding: stuck, stage: stage.name, via: [] }, ...open],
+    };
+  }
   if (open.length === 0) {
     return { ...explainEligible(subject), causes: [] };
   }
-  const isBlocked = decision.verdict === 'Blocked';
   const causes = open.map(it => explainCause(board, stage, it));
   const verb =
     isBlocked && awaitedStages(decision, causes).length === 0
@@ -213,6 +224,14 @@ function explainVersion(subject: Subject): Outcome {
     action: causes[0].action,
     causes: open,
   };
+}
+
+/** Meeting its requirements would not start a request that is not live. */
+function stuckRequest({ board, stage, ids }: Subject) {
+  const request = stage.queue.find(it => it.freight.includes(ids[0]));
+  return request && !isLiveRequest(request)
+    ? findingsOf(stage, board).find(it => it.promotionId === request.id)
+    : undefined;
 }
 
 /** Replaces each open requirement with its causes upstream, if it has any. */
@@ -355,6 +374,16 @@ function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
     return { status: 'Waiting', summary, action: actions[0].text };
   }
   const warnings = decision.warnings?.map(({ message }) => message) ?? [];
+  if (warningsToForce(decision, 'promote').length > 0) {
+    return {
+      status: 'Ready',
+      summary: joined(
+        `${version} should not enter ${stage.name}.`,
+        ...warnings,
+      ),
+      action: fillIn(ACTIONS.promoteAnyway, { freight: version }),
+    };
+  }
   const newer = newerVersionIn(subject);
   return {
     status: 'Ready',

@@ -34,6 +34,7 @@ import {
 } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
+import { withdrawalOf } from '../../withdrawal';
 import { findSameVersion, isDiscovered, missingIn } from './sameVersion';
 import { withFreightUpdate } from './updateFreight';
 
@@ -195,10 +196,11 @@ async function findOrBuildFreight(
   }
   const key = originKey(snapshot.pipeline, origin);
   // Discovery saves its state afterwards, and combines only offered artifacts.
-  const reason =
+  const tracked =
     creation.createdBy === `origin:${origin}`
-      ? undefined
-      : await whyWithdrawn(access, snapshot, origin, artifacts);
+      ? []
+      : await trackedArtifacts(access, snapshot, origin);
+  const withdrawn = withdrawalOf(artifacts, tracked, creation.createdAt);
   const freight = withMadeAt(
     {
       id,
@@ -209,9 +211,7 @@ async function findOrBuildFreight(
       labels: request.labels ?? {},
       colorIndex: nextFreightColor(snapshot),
       ...creation,
-      ...(reason !== undefined && {
-        withdrawn: { at: creation.createdAt, reason },
-      }),
+      ...(withdrawn && { withdrawn }),
     },
     snapshot.freight,
     originOrder(
@@ -249,25 +249,18 @@ async function missingDetails(
   return Object.keys(update).length > 0 ? update : undefined;
 }
 
-/** Returns the reason if a subscription has withdrawn one of the artifacts. */
-async function whyWithdrawn(
+async function trackedArtifacts(
   { store }: PipelineAccess,
   { pipelineId, pipeline }: PipelineSnapshot,
   origin: string,
-  artifacts: Artifact[],
-): Promise<string | undefined> {
+) {
   const count =
     pipeline.origins.find(({ name }) => name === origin)?.subscriptions
       .length ?? 0;
   const states = count > 0 ? await store.readSubscriptions(pipelineId) : [];
-  const ids = new Set(artifacts.map(item => freightId(origin, [item])));
   return states
     .filter(state => state.origin === origin && state.index < count)
-    .flatMap(({ tracked = [] }) => tracked)
-    .find(
-      ({ artifact, withdrawn }) =>
-        withdrawn !== undefined && ids.has(freightId(origin, [artifact])),
-    )?.withdrawn;
+    .flatMap(({ tracked = [] }) => tracked);
 }
 
 /** A tag may have moved since a version of the pipeline recorded its digest. */

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   EFFECTS,
+  explainStage,
   normalizeStage,
   ObjectionKind,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -154,9 +155,9 @@ async function createWorld(
 type World = Awaited<ReturnType<typeof createWorld>>;
 type Kind = Exclude<ObjectionKind, 'rolledBackHere'>;
 
-const withdraw = (world: World, id: string) =>
+const withdraw = (world: World, id: string, missing = true) =>
   world.edit(id, (_, at) => ({
-    withdrawn: { at, reason: 'The tag was deleted.' },
+    withdrawn: { at, reason: 'The tag was deleted.', missing },
   }));
 
 const RAISE: Record<Kind, (world: World) => Promise<unknown>> = {
@@ -401,6 +402,48 @@ describeSqlite('objections', databases => {
     expect(await world.read(id)).not.toHaveProperty('abortRequestedBy');
   });
 
+  it('only warns of a rollback to a withdrawn version that is not missing', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    await withdraw(world, world.first, false);
+
+    const { decision } = await world.promote(world.first);
+    expect(decision.warnings).toMatchObject([{ kind: 'withdrawn' }]);
+  });
+
+  it('names the rejection of a version that a commit brings in, and advises against it', async () => {
+    const world = await start();
+    const { api, first, subject } = world;
+    await RAISE.rejected(world);
+    await changeOutside(api.access, api.id, {
+      stage: 'prod',
+      value: '2.0.0',
+      freight: [subject],
+    });
+
+    expect((await world.stage()).findings?.[0]).toMatchObject({
+      kind: 'changedOutside',
+      summary: expect.stringMatching(/2\.0\.0.* was rejected/),
+      actions: [{ kind: 'restore', freight: [first] }],
+    });
+  });
+
+  it('explains a version with an objection without advising its promotion', async () => {
+    const world = await start();
+    const { api, subject: freight } = world;
+    await withdraw(world, freight);
+
+    const board = await world.get(`/pipelines/${api.id}/board`);
+    const request = { stage: 'prod', freight, dryRun: true };
+    const { decision } = (await world.post('promotions', request)).body;
+    expect(
+      explainStage({ board, stage: await world.stage(), decision }),
+    ).toMatchObject({
+      summary: expect.stringContaining('should not enter prod. The tag was'),
+      action: expect.stringMatching(/^Release another version/),
+    });
+  });
+
   it('needs force for an implicit rollback to a withdrawn version, and for its retry', async () => {
     const world = await start();
     const { first, post, api } = world;
@@ -477,7 +520,7 @@ describeSqlite('objections', databases => {
       const promotion = await world.promote(world.subject);
       expect(
         (await noticeRevert(world, promotion, stage, offsetMs)).message,
-      ).toContain('was rolled back after this request');
+      ).toContain('back after this request');
     });
   });
 

@@ -1,3 +1,4 @@
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ADA,
   BEN,
@@ -329,6 +330,19 @@ describeSqlite('the state of a request', databases => {
       expect(body.phase).toBe('Running');
       const late = await post(`/promotions/${id}/withdraw`, undefined, BEN);
       expect(late.body.error.message).toBe('The rollback has already started.');
+    });
+
+    it('leads the explanation of its version', async () => {
+      const { api, stage } = await recovered();
+      const path = `/pipelines/${api.id}/board`;
+      const { body: board } = await api.call('get', path);
+      const own = await stage();
+      const [{ decision }] = own.queue;
+
+      expect(explainStage({ board, stage: own, decision })).toMatchObject({
+        summary: like(/needs confirmation/),
+        action: like(/confirm it/),
+      });
     });
 
     it('is not confirmed by a request that rules out a rollback', async () => {
