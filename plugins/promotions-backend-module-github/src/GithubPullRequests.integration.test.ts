@@ -84,6 +84,20 @@ branchRulesContract(() => {
 });
 
 describe('pull requests on GitHub', () => {
+  it("send only GraphQL that GitHub's schema accepts", async () => {
+    const { validate } = await import('@octokit/graphql-schema');
+    repo.mergeQueue = true;
+    const { number } = await open();
+    await merge();
+    for (const draft of [true, false]) {
+      await provider.setDraft(forgeCall(github), { number, draft });
+    }
+
+    const queries = [...github.graphqlQueries];
+    expect(queries).toHaveLength(5);
+    expect(queries.flatMap(query => validate(query))).toEqual([]);
+  });
+
   it('are handled for configured hosts', () => {
     expect(provider.handles(github.cloneUrl)).toBe(true);
     // Every Backstage has an integration for github.com.

@@ -4,6 +4,7 @@ import { Scenario, ScenarioContext } from '../Scenario';
 import { screens } from '../screens';
 import { findProblems } from '../screens/checks';
 import { entityScreens } from '../screens/entity';
+import { extremeScreens } from '../screens/extremes';
 import { Screen } from '../screens/Screen';
 import { Scheme, visit } from '../screens/visit';
 
@@ -11,8 +12,18 @@ const PICTURES = path.resolve(__dirname, '../../../.test-results/e2e');
 
 export const accessible: Scenario[] = [
   {
-    name: 'every screen passes axe in light, fits 360 px, breaks no word, and honors reduced motion',
-    run: context => check(context, screens, 'light'),
+    name: 'every ordinary screen passes axe in light, fits 360 px, breaks no word, and honors reduced motion',
+    run: context =>
+      check(
+        context,
+        screens.filter(screen => !extremeScreens.includes(screen)),
+        'light',
+      ),
+  },
+  {
+    name: 'the screens with long names and large pipelines pass the same checks in light',
+    releaseOnly: true,
+    run: context => check(context, extremeScreens, 'light'),
   },
   {
     name: "the entity's tab, panels and dialogs pass axe in dark",

@@ -5,6 +5,7 @@ import { measurementScreens } from './measurements';
 import { outsideChangeScreens } from './outsideChanges';
 import { pageScreens } from './pages';
 import { planScreens } from './plans';
+import { requestScreens } from './requests';
 import { retryScreens } from './retries';
 import { rollbackScreens } from './rollbacks';
 import { Screen } from './Screen';
@@ -27,6 +28,7 @@ export const screens: Screen[] = [
   ...situationScreens,
   ...retryScreens,
   ...planScreens,
+  ...requestScreens,
   ...withdrawalScreens,
   ...outsideChangeScreens,
   ...measurementScreens,

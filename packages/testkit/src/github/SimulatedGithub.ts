@@ -35,6 +35,7 @@ export interface SimulatedGithubOptions {
 export class SimulatedGithub {
   /** Each API request, such as `GET /repos/git/deploy/pulls`. Empty if persistent. */
   readonly requests: string[] = [];
+  readonly graphqlQueries = new Set<string>();
   /** Number of API requests that count against the rate limit: all but 304. */
   rateLimitUsed = 0;
   /**
@@ -131,6 +132,10 @@ export class SimulatedGithub {
       return refuse(401, 'Bad credentials');
     }
     const body: unknown = JSON.parse((await readBody(req)) || '{}');
+    const { query: graphql } = body as { query?: string };
+    if (graphql) {
+      this.graphqlQueries.add(graphql);
+    }
     const route = findRoute(request, body);
     if (!route || !this.#exists(route.params.owner, route.params.repo)) {
       return notFound();
