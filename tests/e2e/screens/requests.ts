@@ -25,7 +25,7 @@ const stuck = scene(async demo => {
       comment: 'The migration is missing',
     },
   });
-  await callOrThrow(demo, 'rita', `${route}/promotions`, {
+  await callOrThrow(demo, 'sam', `${route}/promotions`, {
     body: { stage: 'review', freight, override: ['hours'], reason: 'Launch' },
   });
   await until('review runs the version', async () => {
@@ -50,6 +50,7 @@ export const requestScreens: Screen[] = [
   },
   {
     name: 'dialog decline override',
+    user: 'sam',
     path: stuck(() => TAB),
     act: press('Decline'),
     ready: DIALOG,

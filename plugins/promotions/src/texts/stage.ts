@@ -94,6 +94,7 @@ export const stageTexts = {
     unknown: 'Not found in the catalog:',
     expiresAfter: 'Approvals expire after {{duration}}.',
     selfPrevented: 'Requesters cannot approve their own promotions.',
+    notRequested: 'No request for this version is open.',
     forFreight: 'Approvals for {{freight}} in {{stage}}',
     ofMember:
       'Each version is approved separately. Its approval still counts if it is promoted alone or with other versions.',

@@ -189,14 +189,14 @@ describeEachDatabase('outbox delivery', databases => {
     await fixture.engine.abortPromotion(promotion!.id, RITA);
     expect(await fixture.details(promotion!)).toMatchObject({
       phase: 'Aborted',
-      message: 'Aborted by rita.',
+      message: 'Withdrawn by rita.',
     });
     expect(await fixture.timelineEntries('promotion.aborted')).toMatchObject([
       {
         actor: RITA.ref,
         promotionId: promotion!.id,
         message: expect.stringMatching(
-          /^The promotion of 1.0.0 to dev was aborted\. Aborted by rita\.$/,
+          /^The promotion of 1.0.0 to dev was aborted\. Withdrawn by rita\.$/,
         ),
       },
     ]);

@@ -5,6 +5,7 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -54,6 +55,11 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
   const { pipelineId, stage, members, freightById } = props;
   const ids = members.map(({ decision }) => decision.freight);
 
+  const isAsked = (id: string) =>
+    requesterOf(stage, id) ??
+    findingsOf(stage).some(
+      it => it.needs !== 'nobody' && it.freight.includes(id),
+    );
   const approvalsOf = (member: Member | undefined) =>
     gateApprovals(stage, member?.decision, member?.freight);
   if (approvalsOf(members[0]).length === 0) {
@@ -73,6 +79,9 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
                 stage: stage.name,
               })}
             </Hint>
+            {!isAsked(member.decision.freight) && (
+              <p>{t('approvals.notRequested')}</p>
+            )}
             <DecisionWarnings
               decisions={[member.decision]}
               nameOf={() => member.name}

@@ -57,6 +57,15 @@ describe('ApprovalsTab', () => {
     ).toBeVisible();
   });
 
+  it.each([true, false])('says whether a request is open: %s', async isOpen => {
+    const board = guardedBoard();
+    const prod = board.stages.find(({ name }) => name === 'prod')!;
+    const freight = [prod.suggestion!.freight];
+    prod.queue = isOpen ? [makePromotion({ phase: 'Pending', freight })] : [];
+    const panel = await open(new FakePromotionsApi(board));
+    expect(panel.queryByText(/^No request for this/) === null).toBe(isOpen);
+  });
+
   it('shows approvals given before the gate is evaluated', async () => {
     const board = guardedBoard({}, frozenRequirements());
     const freight = board.freight.map(item =>

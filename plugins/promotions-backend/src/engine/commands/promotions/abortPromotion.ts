@@ -1,9 +1,9 @@
 import { NotFoundError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  abortedBy,
   hasPromotionEnded,
   appendTimeline,
+  personName,
   promotionName,
   withPromotionUpdates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -42,7 +42,7 @@ export async function abortPromotion(
     }
     const at = now.toISOString();
     const ends = promotion.phase === 'Pending';
-    const message = abortedBy(actor.ref);
+    const message = `Withdrawn by ${personName(actor.ref)}.`;
     const abort: Partial<Promotion> = {
       abortRequestedBy: actor.ref,
       ...(ends && {

@@ -356,7 +356,9 @@ describeSqlite('the state of a request', databases => {
       const { id, post } = await recovered();
       await post(`/promotions/${id}/withdraw`, undefined, BEN).expect(200);
       const late = await post(`/promotions/${id}/confirm`).expect(409);
-      expect(late.body.error.message).toMatch(/already ended. Aborted by ben/);
+      expect(late.body.error.message).toMatch(
+        /already ended. Withdrawn by ben/,
+      );
     });
 
     it('is live again if the problem returns', async () => {

@@ -291,7 +291,7 @@ describe('an approval gate', () => {
           missing: 1,
           ignored: [
             {
-              why: 'Requesters cannot approve their own promotion.',
+              why: 'It counts once another user requests the promotion.',
             },
           ],
         },

@@ -108,12 +108,7 @@ function evaluateDecisions(
       gate,
       progress,
       approvers,
-      excluded && {
-        author: excluded,
-        isRequested:
-          context.index.inFlight(context.stage.name, context.freight.id)
-            .length > 0,
-      },
+      excluded && { author: excluded, isRequested: isRequested(context) },
     ),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
@@ -310,6 +305,11 @@ function latestPerUser({ index, stage, freight, id }: GateContext): Approval[] {
   return sorted.filter(entry => latest.get(normalizeRef(entry.by)) === entry);
 }
 
+/** Without an open promotion, the requester is only the user who is asking. */
+function isRequested({ index, stage, freight }: GateContext): boolean {
+  return index.inFlight(stage.name, freight.id).length > 0;
+}
+
 /** Returns why a decision is ignored, if it is. */
 function whyIgnored(
   gate: ApprovalGate,
@@ -321,7 +321,9 @@ function whyIgnored(
     return 'Its author is no longer an approver.';
   }
   if (isSelfApproval(gate, entry, requestedBy)) {
-    return 'Requesters cannot approve their own promotion.';
+    return isRequested(context)
+      ? 'Requesters cannot approve their own promotion.'
+      : 'It counts once another user requests the promotion.';
   }
   return isSelfApproval(gate, entry, excludedCreator(gate, context))
     ? 'The creator of a version can approve only the request of another user.'
