@@ -1,6 +1,6 @@
 import { decideTogether } from '../../rules/decision';
 import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
-import { isReplacedOutside } from '../../rules/desired/outsideChanges';
+import { desiredStatesOf, isReplacedOutside } from '../../rules/desired';
 import { compareFreight } from '../../versions';
 import { currentSets } from '../../versions/sets';
 import {
@@ -29,8 +29,9 @@ import { goodBaseline, isWayBack, verifiedBefore } from './verifiedBefore';
  * the most recently deployed verified freight that precedes the current one,
  * so that a second rollback never goes forward. With several origins, it
  * prefers one that has failed, then the latest to change. A set is rolled back
- * as a whole. After a promotion that stopped partway, the way back leads to the
- * current freight, unless that has failed too. The last resort is the baseline.
+ * as a whole. After a promotion that stopped partway, or a commit of a newer
+ * version, the way back leads to the current freight, unless that has failed
+ * too. The last resort is the baseline.
  *
  * @public
  */
@@ -52,7 +53,9 @@ export function suggestRollback(options: {
     .sort((a, b) => compareInstants(b.since, a.since));
   const [unfinished] = from ? [] : unfinishedPromotions(snapshot, stage);
   const kept = stays.filter(
-    entry => unfinished && touches(snapshot, unfinished, entry),
+    entry =>
+      (unfinished && touches(snapshot, unfinished, entry)) ||
+      (!from && isBehindGit(snapshot, entry)),
   );
   if (kept.length > 0 && !kept.some(entry => hasFailed(snapshot, entry))) {
     const members = kept.flatMap(
@@ -135,6 +138,18 @@ export function unfinishedPromotions(
   ].filter(
     promotion =>
       !isRollbackPromotion(promotion) && promotion.freight.some(isNew),
+  );
+}
+
+function isBehindGit(snapshot: PipelineSnapshot, entry: CurrentFreight) {
+  const index = snapshotIndex(snapshot);
+  const current = index.freight(entry.freight);
+  return (
+    current !== undefined &&
+    isReplacedOutside(snapshot, entry) &&
+    desiredStatesOf(snapshot, entry.stage)
+      .flatMap(({ freight }) => freight.flatMap(id => index.freight(id) ?? []))
+      .some(it => it.origin === entry.origin && compareFreight(it, current) < 0)
   );
 }
 

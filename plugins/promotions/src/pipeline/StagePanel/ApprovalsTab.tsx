@@ -5,8 +5,10 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  replacedVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useLanguage } from '../../texts/useLanguage';

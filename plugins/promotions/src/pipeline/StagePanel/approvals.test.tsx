@@ -60,8 +60,8 @@ describe('ApprovalsTab', () => {
   it.each([true, false])('says whether a request is open: %s', async isOpen => {
     const board = guardedBoard();
     const prod = board.stages.find(({ name }) => name === 'prod')!;
-    const freight = [prod.suggestion!.freight];
-    prod.queue = isOpen ? [makePromotion({ phase: 'Pending', freight })] : [];
+    const request = makePromotion('prod', 'calm-fox', { phase: 'Pending' });
+    prod.queue = isOpen ? [request] : [];
     const panel = await open(new FakePromotionsApi(board));
     expect(panel.queryByText(/^No request for this/) === null).toBe(isOpen);
   });

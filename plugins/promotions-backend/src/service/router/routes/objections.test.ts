@@ -426,6 +426,8 @@ describeSqlite('objections', databases => {
       summary: expect.stringMatching(/2\.0\.0.* was rejected/),
       actions: [{ kind: 'restore', freight: [first] }],
     });
+    expect((await world.stage()).rollback?.freight).toBe(first);
+    await world.promote(first, 'prod', { rollback: true });
   });
 
   it('explains a version with an objection without advising its promotion', async () => {
