@@ -36,12 +36,12 @@ export const calendarTexts = {
     manual:
       'No effect in {{stages}}: the pipeline document allows only manual promotion.',
     none: 'Nothing starts or stops now.',
-    promote: '{{component}}: {{versions}} is promoted to {{stage}}',
-    rollBack: '{{component}}: {{stage}} is rolled back to {{versions}}',
+    promote: '{{component}}: {{versions}} will be promoted to {{stage}}',
+    rollBack: '{{component}}: {{stage}} will be rolled back to {{versions}}',
     supersede:
-      '{{component}}: the pull request of {{versions}} for {{stage}} is closed as superseded',
+      '{{component}}: the pull request of {{versions}} for {{stage}} will be closed as superseded',
     blockMerge:
-      '{{component}}: the pull request of {{versions}} for {{stage}} is blocked',
+      '{{component}}: the pull request of {{versions}} for {{stage}} will be blocked',
     allowMerge:
       '{{component}}: the pull request of {{versions}} for {{stage}} can be merged',
     unchecked: 'Pipelines not checked: {{number}}',

@@ -1,5 +1,5 @@
 import { ReactNode, useState } from 'react';
-import { Button, DialogTrigger, Text } from '@backstage/ui';
+import { Button, DialogTrigger, Flex, Text } from '@backstage/ui';
 import { useAction } from '../data/useAction';
 import { useLastingError } from '../data/useLastingError';
 import { ActionError } from './ActionError';
@@ -55,9 +55,11 @@ export function ConfirmButton(props: {
           </Button>
         }
       >
-        <Text as="p">{props.help}</Text>
-        {open && props.children}
-        <ActionError error={error} title={props.failed} />
+        <Flex direction="column" gap="3">
+          <Text as="p">{props.help}</Text>
+          {open && props.children}
+          <ActionError error={error} title={props.failed} />
+        </Flex>
       </Dialog>
     </DialogTrigger>
   );

@@ -1,5 +1,9 @@
+import { useEffect, useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import { Freeze } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freeze,
+  FreezePreview,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef, promotionsFleetApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
@@ -10,9 +14,19 @@ import { RuleEffects } from '../RuleForm/RuleEffects';
 export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
+  const fleet = useApi(promotionsFleetApiRef);
   const { freeze, onEnded } = props;
   const { id, title: name = freeze.name } = freeze;
+  const [shown, setShown] = useState<FreezePreview | null>();
+  const [revision, setRevision] = useState(0);
+  const preview = async () => (await fleet.previewFreezeEnd?.(id)) ?? null;
   const end = async () => {
+    // An outage of the preview must not keep a freeze in place.
+    const latest = await preview().catch(() => shown);
+    if (effectsOf(latest) !== effectsOf(shown)) {
+      setRevision(revision + 1);
+      throw new Error(t('freezes.endChanged'));
+    }
     try {
       await api.deleteFreeze(id);
     } catch (error) {
@@ -35,18 +49,23 @@ export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
         act={end}
         onDone={onEnded}
       >
-        <EndEffects freezeId={id} />
+        <EndEffects key={revision} load={preview} onShown={setShown} />
       </ConfirmButton>
     </div>
   );
 }
 
-function EndEffects({ freezeId }: { freezeId: string }) {
-  const api = useApi(promotionsFleetApiRef);
-  const { data, error, refresh } = usePolling({
-    key: freezeId,
-    load: async () => (await api.previewFreezeEnd?.(freezeId)) ?? null,
-  });
+function effectsOf(preview?: FreezePreview | null): string {
+  return JSON.stringify(preview?.effects ?? []);
+}
+
+function EndEffects(props: {
+  load(): Promise<FreezePreview | null>;
+  onShown(preview?: FreezePreview | null): void;
+}) {
+  const { load, onShown } = props;
+  const { data, error, refresh } = usePolling({ key: 'effects', load });
+  useEffect(() => onShown(data), [data, onShown]);
   if (error) {
     return <Problem error={error} onRetry={refresh} />;
   }

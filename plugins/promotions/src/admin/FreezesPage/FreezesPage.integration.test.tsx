@@ -133,27 +133,37 @@ describe('FreezesPage', () => {
   });
 
   it('ends a freeze after confirmation', async () => {
+    const preview = await fleet.previewFreezeEnd();
+    const previewEnd = jest.spyOn(fleet, 'previewFreezeEnd');
     const api = apiWith(makeFreeze('year-end'));
     open(api);
     await userEvent.click(
       await screen.findByRole('button', { name: 'End freeze year-end' }),
     );
     const dialog = within(await screen.findByRole('dialog'));
-    await dialog.findByText('cart: prod is rolled back to 1.0.0');
+    await dialog.findByText('cart: prod will be rolled back to 1.0.0');
     await userEvent.click(dialog.getByRole('button', { name: 'Cancel' }));
     expect(api.freezes).toHaveLength(1);
     await userEvent.click(
       screen.getByRole('button', { name: 'End freeze year-end' }),
     );
-    await userEvent.click(
-      within(await screen.findByRole('dialog')).getByRole('button', {
-        name: 'End freeze',
-      }),
-    );
+    await screen.findByText(/will be rolled back/);
+    const confirm = () =>
+      userEvent.click(screen.getByRole('button', { name: 'End freeze' }));
+
+    // Another user withdraws the rollback meanwhile.
+    previewEnd.mockResolvedValue({ ...preview, effects: [] });
+    await confirm();
+    await screen.findByText(/^The list has changed/);
+    await screen.findByText('Nothing starts or stops now.');
+    expect(api.freezes).toHaveLength(1);
+
+    await confirm();
     expect(
       await screen.findByRole('heading', { name: 'No freezes' }),
     ).toBeVisible();
     expect(api.freezes).toHaveLength(0);
+    previewEnd.mockRestore();
   });
 
   it('shows an error when access is denied', async () => {
