@@ -42,7 +42,7 @@ describeSqlite('rollback to a withdrawn version', databases => {
 });
 
 describeSqlite('a declined rollback', databases => {
-  it('is not requested again by a command that only waits', async () => {
+  it('is not requested again by a command that only waits, or that runs again', async () => {
     const { database, knex } = await databases.create();
     const cli = await startCliBackend(['shop'], { database });
     const { run, backend } = cli;
@@ -73,6 +73,13 @@ describeSqlite('a declined rollback', databases => {
         },
       );
       expect(writes).toEqual(['freight']);
+
+      expect(await run('rollback shop dev 1.0.0 --wait')).toMatchObject({
+        code: 3,
+        stderr: expect.stringContaining(
+          'Declined by root. Withdraw the request',
+        ),
+      });
     } finally {
       await Promise.all([gateway.stop(), backend.stop()]);
     }

@@ -294,9 +294,7 @@ export class StageRelease {
     const [freight, ...others] = members.map(({ id }) => id);
     const isRollback = mode === 'rollback';
     const warnings = views.flatMap(it => it.decision.warnings ?? []);
-    [view.decision.supersedes, ...warnings.map(it => it.message)]
-      .filter(Boolean)
-      .forEach(text => progress.note(`Warning: ${text}`));
+    warnings.forEach(({ message }) => progress.note(`Warning: ${message}`));
     const body = {
       stage: name,
       freight,

@@ -200,11 +200,6 @@ export const memberDecisionFields = {
     .describe(
       'Describes the change made outside Promotions that a promotion would overwrite. It does not change the verdict.',
     ),
-  supersedes: text
-    .optional()
-    .describe(
-      'Describes the open rollback that a promotion would supersede. It does not change the verdict.',
-    ),
   setupWarning: text
     .optional()
     .describe(

@@ -21,7 +21,7 @@ import { planExpiry } from './expiry';
 import { FindingNotification, planIncidents } from './incidents';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
-import { planOutdated } from './outdated';
+import { planCancellations } from './cancellations';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
 import { planProblems } from './problems';
@@ -47,7 +47,7 @@ const PLANNERS = [
   planStageRuns,
   planPausedTasks,
   planControlFlow,
-  planOutdated,
+  planCancellations,
   planObjections,
   planRollback,
   planAutomatic,

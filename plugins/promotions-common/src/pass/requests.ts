@@ -15,6 +15,7 @@ import {
 } from '../rules/decision';
 import { localRequirementMessage } from '../rules/decision/redactedMessage';
 import { approvalObstacle } from '../rules/gates/approval/obstacle';
+import { isAfterRequest } from '../rules/objections';
 import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
 import { isAutomaticPromotion } from '../rules/releasePlan/requests';
 import { promotionNoun } from '../rules/rollbackMarks';
@@ -55,7 +56,12 @@ export function assessRequest(
   const plan =
     stage && decision && planToRun(snapshot, stage, promotion, decision);
   const recovery = trackRecovery(snapshot, promotion, now);
-  const obsolete = whyObsolete(snapshot, promotion, plan, recovery.recoveredAt);
+  const suspended = whySuspended(
+    snapshot,
+    promotion,
+    plan,
+    recovery.recoveredAt,
+  );
   const decided = decision
     ? fromDecision(snapshot, promotion, decision)
     : unattainable(
@@ -63,7 +69,7 @@ export function assessRequest(
       );
   // Confirming a rejected request would not help.
   const { message, ...verdict } =
-    obsolete && decided.state !== 'rejected' ? obsolete : decided;
+    suspended && decided.state !== 'rejected' ? suspended : decided;
   // A request of an earlier version has no state, and may have had this one for long.
   const since =
     stored?.state === verdict.state
@@ -110,16 +116,8 @@ export function withRequestStates<S extends PipelineSnapshot>(
     : snapshot;
 }
 
-/** Whether an assessed request must be confirmed or repeated, whatever its decision. */
-export function isObsoleteRequest(
-  snapshot: PipelineSnapshot,
-  promotion: Promotion,
-): boolean {
-  const { declined, outdatedBy } = promotion.request ?? {};
-  return Boolean(declined ?? outdatedBy) || hasStageMoved(snapshot, promotion);
-}
-
-function whyObsolete(
+/** Returns the state of a request that cannot start, whatever its decision. */
+function whySuspended(
   snapshot: PipelineSnapshot,
   promotion: Promotion,
   plan: PlanToRun | undefined,
@@ -179,11 +177,11 @@ function fromDecision(
     it => it.kind === 'rejected' || approvalObstacle(it) === 'rejected',
   );
   // A user who knew of the rejection has asked to override it.
-  const isNewlyRejected =
-    compareInstants(
-      lastRejectionAt(open) ?? createdAt,
-      stored?.renewedAt ?? createdAt,
-    ) >= 0;
+  const isNewlyRejected = isAfterRequest(
+    { ...promotion, createdAt: stored?.renewedAt ?? createdAt },
+    lastRejectionAt(open) ?? createdAt,
+    false,
+  );
   if (rejection && (isNewlyRejected || overrides.length === 0)) {
     return { state: 'rejected', message: explain(rejection) };
   }

@@ -1,7 +1,13 @@
 import { memberDecisions } from '../rules/decision';
 import { isAlternative } from '../versions';
 import { namesOfChange } from '../versions/name';
-import { Decision, ENGINE_ACTOR, PipelineSnapshot, Promotion } from '../model';
+import {
+  Decision,
+  ENGINE_ACTOR,
+  isLiveRequest,
+  PipelineSnapshot,
+  Promotion,
+} from '../model';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
 import {
   isSuperseding,
@@ -13,7 +19,7 @@ import { gateOf } from './gates';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { promotionName } from './promotionName';
 import { comparePending } from '../execution/steps/queueOrder';
-import { assessRequest, isObsoleteRequest } from './requests';
+import { assessRequest } from './requests';
 import { holdAfterRollback } from './rollback';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 
@@ -43,8 +49,9 @@ export function planStarts(context: PassContext): PassChanges {
         promotion,
         now,
       );
-      const isObsolete = isObsoleteRequest(snapshot, { ...promotion, request });
-      if (!taken && !isObsolete && decision?.verdict === 'Eligible') {
+      const isReady =
+        isLiveRequest({ request }) && decision?.verdict === 'Eligible';
+      if (!taken && isReady) {
         const locks = locksOf(snapshot, stage, decision);
         if (locks.some(lock => locked.has(lock))) {
           // A promotion that just started holds the lock. The next round
@@ -83,9 +90,8 @@ export function planStarts(context: PassContext): PassChanges {
       }
       if (
         running &&
-        !isObsolete &&
+        isReady &&
         !superseded &&
-        decision?.verdict === 'Eligible' &&
         isSuperseding(snapshot, promotion, running)
       ) {
         superseded = true;

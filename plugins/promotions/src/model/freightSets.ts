@@ -3,6 +3,7 @@ import {
   Promotion,
   PromotionsApi,
   Requirement,
+  RetryPreview,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
@@ -43,11 +44,28 @@ export function forceFor(decision: Decision | undefined) {
     : undefined;
 }
 
+/**
+ * Returns the fields that make a request fail rather than differ from its
+ * preview. A backend before 1.2 reports no `effect`.
+ */
+export function asPreviewed({
+  decision,
+  effect,
+  overriders,
+}: Pick<RetryPreview, 'decision' | 'effect' | 'overriders'>) {
+  const expected = effect?.kind === 'start' ? 'start' : 'wait';
+  return {
+    ...forceFor(decision),
+    ...(effect && ({ expect: expected } as const)),
+    ...((effect || decision?.verdict !== 'Eligible') && { request: true }),
+    ...(overriders && { requestOverride: true }),
+  };
+}
+
 /** Whether the user must see a warning before promoting. */
 export function needsConfirmation(decision: Decision): boolean {
   return (
     decision.overwrites !== undefined ||
-    decision.supersedes !== undefined ||
     decision.setupWarning !== undefined ||
     membersWithWarnings(decision).length > 0
   );

@@ -4,7 +4,7 @@ import {
   makeDecision,
   makeRequirement,
 } from '../__testUtils__/build';
-import { canBreakGlass, overrideOptions, withRefusal } from './overrides';
+import { canBreakGlass, overrideOptions, withPreview } from './overrides';
 
 const freeze = makeRequirement('freeze/year-end', {
   kind: 'freeze',
@@ -37,7 +37,7 @@ describe('overrides', () => {
     const of = (...requirements: Requirement[]) =>
       makeDecision('prod', 'calm-fox', requirements);
     expect(
-      withRefusal(of(freeze, unevaluated), of(overridden, evaluated))
+      withPreview(of(freeze, unevaluated), of(overridden, evaluated))
         .requirements,
     ).toEqual([freeze, evaluated]);
   });
@@ -72,7 +72,7 @@ describe('overrides for a set', () => {
 
   it('use the refusal of any member', () => {
     const before = beside({ ...scan, status: 'NotEvaluated' });
-    expect(overrideOptions(withRefusal(before, beside(scan))).choices).toEqual([
+    expect(overrideOptions(withPreview(before, beside(scan))).choices).toEqual([
       freeze,
       scan,
     ]);

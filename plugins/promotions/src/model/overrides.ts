@@ -36,14 +36,14 @@ export function overrideOptions(
 }
 
 /**
- * Fills in unevaluated requirements from a refusal, which evaluated further
+ * Fills in unevaluated requirements from a preview, which evaluated further
  * because it treated the overridden ones as met.
  */
-export function withRefusal(decision: Decision, refusal: Decision): Decision {
+export function withPreview(decision: Decision, preview: Decision): Decision {
   return {
     ...decision,
     requirements: jointRequirements(decision).map(requirement => {
-      const found = jointRequirements(refusal).find(
+      const found = jointRequirements(preview).find(
         ({ id }) => id === requirement.id,
       );
       return requirement.status === 'NotEvaluated' && found && isOpen(found)

@@ -21,10 +21,10 @@ export {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Returns the pending request that Roll back would repeat. */
-export function requestedRollback({ queue, rollback, obsolete }: BoardStage) {
+export function requestedRollback({ queue, rollback }: BoardStage) {
   return queue
     .filter(isLiveRequest)
-    .filter(it => isRollbackPromotion(it) && !obsolete?.includes(it.id))
+    .filter(isRollbackPromotion)
     .find(it => rollback && isDecisionFor(rollback, it.freight));
 }
 

@@ -267,7 +267,6 @@ export const boardTexts = {
     tagEditedBy: 'Tag edited by {{author}} in',
     setBy: 'Set by {{author}} in',
     setupWarning: 'This promotion may fail',
-    supersedes: 'This supersedes a rollback',
     overwrites: 'This overwrites a change made outside Promotions',
   },
   arrival: {

@@ -27,14 +27,6 @@ export const calendarTexts = {
       'Also applies to matching stages that are added later or hidden from you.',
   },
   ruleEffects: {
-    on: 'on',
-    off: 'off',
-    changed: '{{setting}} turns {{value}} in {{stages}}',
-    unchanged: '{{setting}} is already {{value}} in {{stages}}',
-    overruled:
-      'No effect in {{stages}}: policy {{policy}} decides. {{setting}} stays {{value}}.',
-    manual:
-      'No effect in {{stages}}: the pipeline document allows only manual promotion.',
     none: 'Nothing starts or stops now.',
     promote: '{{component}}: {{versions}} is promoted to {{stage}}',
     rollBack: '{{component}}: {{stage}} is rolled back to {{versions}}',

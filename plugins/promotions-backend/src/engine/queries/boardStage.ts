@@ -20,7 +20,6 @@ import {
   hasPromotionEnded,
   instantName,
   isControlFlow,
-  isObsoleteRequest,
   isOnlyBaseline,
   isOpen,
   localRequirementMessage,
@@ -82,7 +81,7 @@ export function buildStage(options: {
   const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(it => isObsoleteRequest(snapshot, it));
+  const obsolete = queue.filter(isObsolete);
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined
@@ -333,4 +332,11 @@ function rollbackByHand(
     .filter(({ at }) => at >= finishedAt)
     .map(mark => ({ reason: describeRollbackByHand(mark) }))
     .find(({ reason }) => reason);
+}
+
+/** Projects the state of a request onto the released field `obsolete`. */
+function isObsolete({ request }: Pick<Promotion, 'request'>): boolean {
+  return request?.state === 'unattainable'
+    ? !request.requirements
+    : request?.state === 'declined' || request?.state === 'outdated';
 }

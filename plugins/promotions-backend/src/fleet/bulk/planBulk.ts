@@ -150,7 +150,7 @@ async function propose(
     const bad = snapshot.freight.filter(isBad);
     return orNothing(
       environment
-        ? names.flatMap(name => proposeRejection(bad, name))
+        ? all.flatMap(target => proposeRejection(bad, target))
         : proposeRejection(bad),
       'No matching version.',
     );

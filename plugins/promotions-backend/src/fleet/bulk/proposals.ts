@@ -13,6 +13,7 @@ import {
   isStepApprovalId,
   kindOfWarning,
   memberDecisions,
+  objectionsTo,
   PipelineSnapshot,
   replacedIn,
   rollbackOffer,
@@ -119,30 +120,36 @@ function setMembers(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
  * would be promoted next.
  */
 export function proposeStageRejection(context: StageContext): Proposal[] {
-  const { snapshot, stage } = context;
+  const { snapshot } = context;
   const pending = freightOfPromotions(context, 'Pending');
   if (pending.length > 0) {
     return proposeRejection(
       snapshot.freight.filter(({ id }) => pending.includes(id)),
-      stage.name,
+      context,
     );
   }
   const next = suggestFreight(context);
   return next && !next.current
-    ? proposeRejection([next.freight], stage.name)
+    ? proposeRejection([next.freight], context)
     : [nothing(context, 'No newer version.')];
 }
 
-/** @param stage - Optional. Defaults to the whole pipeline. */
+/** @param context - Optional. Defaults to the whole pipeline. */
 export function proposeRejection(
   freight: FreightWithStatus[],
-  stage?: string,
+  context?: StageContext,
 ): Proposal[] {
   const names = freightVersions(freight);
-  return freight.map(({ id, status }, index) => ({
-    stage,
-    freight: { id, version: names[index] },
-    ...(status.rejections.some(it => !it.stage || it.stage === stage)
+  const isRejected = (item: FreightWithStatus) =>
+    context
+      ? objectionsTo(context.snapshot, context.stage, item).some(
+          ({ kind }) => kind === 'rejected',
+        )
+      : item.status.rejections.some(({ stage }) => !stage);
+  return freight.map((item, index) => ({
+    stage: context?.stage.name,
+    freight: { id: item.id, version: names[index] },
+    ...(isRejected(item)
       ? { offer: 'nothing', message: 'Already rejected.' }
       : { offer: 'go' }),
   }));

@@ -6,7 +6,6 @@ import {
 import {
   didYouMean,
   fleetEnvironment,
-  formatList,
   isFreezeOver,
   matchingStages,
   rulesForEntity,
@@ -22,6 +21,7 @@ import { Environments } from '../../outbound/environments/Environments';
 import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { currentRules } from './currentRules';
+import { overruledWarnings } from './overruledWarnings';
 import { RuledPipelines } from './RuledPipelines';
 import { Fleet } from '../scope';
 import { Caller } from '../../permissions/Caller';
@@ -70,7 +70,9 @@ export class RuleReviewer {
       const warnings = [
         ...unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)),
         ...scopeWarnings(rule, scan, environments),
-        ...('gates' in rule ? overruledWarnings(rule, scan) : []),
+        ...('gates' in rule
+          ? overruledWarnings(rule, scan.matched.get(rule) ?? [])
+          : []),
         ...(scan.renames.get(rule) ?? []),
         ...windowWarnings([rule, request]),
       ];
@@ -123,24 +125,6 @@ export class RuleReviewer {
     }
     return scan;
   }
-}
-
-/** Reports the settings of a policy that other policies decide in all its stages. */
-function overruledWarnings(policy: Policy, { matched }: Scan): string[] {
-  const labels = { autoPromotion: 'promotion', autoRollback: 'rollback' };
-  return (['autoPromotion', 'autoRollback'] as const).flatMap(setting => {
-    const deciders = new Set(
-      matched.get(policy)?.flatMap(it => it[setting].policy ?? []),
-    );
-    return policy[setting] === undefined ||
-      deciders.size === 0 ||
-      deciders.has(policy.name)
-      ? []
-      : `No effect on automatic ${labels[setting]}: policy ${formatList(
-          [...deciders],
-          'or',
-        )} decides.`;
-  });
 }
 
 function scopeWarnings(

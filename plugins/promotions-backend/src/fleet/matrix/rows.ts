@@ -26,7 +26,6 @@ export async function toRow(
         stage.stagesWithSuggestion?.includes(it.name),
       ) &&
       !['promoting', 'passesOn'].includes(stage.state) &&
-      stage.waiting.length === 0 &&
       (await caller.mayInStage(promotionCreatePermission, pipeline, stage));
     byEnvironment.set(environment, [
       ...(byEnvironment.get(environment) ?? []),

@@ -2,17 +2,16 @@ import { ConflictError, InputError } from '@backstage/errors';
 import {
   Freeze,
   FreezePreview,
-  FreezeRequest,
   FreezeScope,
   FreezeScopeRequest,
   Policy,
   PolicyPreview,
-  PolicyRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   matchingStages,
   RuledStage,
   rulesForEntity,
+  StageRules,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
@@ -25,16 +24,17 @@ import {
   parseFreezeScope,
   parsePolicyScope,
 } from '../../engine/administration/schemas';
+import { Actor } from '../../engine/callers';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Caller } from '../../permissions/Caller';
 import { currentRules, Rules } from '../calendar/currentRules';
+import { overruledWarnings } from '../calendar/overruledWarnings';
 import { Reach } from '../calendar/Reach';
 import { RuledPipeline, RuledPipelines } from '../calendar/RuledPipelines';
 import { Fleet } from '../scope';
 import { environmentStageNames } from '../scope/environmentStageNames';
 import { Effect, passEffects } from './passEffects';
-import { SettingOutcomes, StageChange } from './SettingOutcomes';
 
 const MAX_LISTED = 100;
 /** Each costs a snapshot and a pass. */
@@ -57,30 +57,24 @@ export class RulePreviews {
   /** @throws InputError if the scope is not valid for a freeze */
   async freeze(
     caller: Caller,
-    { draft, ...request }: FreezeScopeRequest,
+    request: FreezeScopeRequest,
   ): Promise<FreezePreview> {
-    const scope = orThrow(parseFreezeScope(request));
+    const { draft, ...fields } = request;
+    const scope = orThrow(parseFreezeScope(fields));
     const rules = await this.#rules();
     // Overrides refer to the name.
-    const name =
-      rules.freezes.find(({ id }) => id === draft?.replaces)?.name ??
-      DRAFT_NAME;
-    const fields = {
+    const { name = DRAFT_NAME } =
+      rules.freezes.find(({ id }) => id === draft?.replaces) ?? {};
+    const freeze = await this.#draft(caller, request, draftFreeze, {
       name,
       reason: name,
-      ...draft?.fields,
-      ...request,
-    } as FreezeRequest;
-    const freeze =
-      draft &&
-      (await ifValid(
-        draftFreeze(this.access, fields, caller.actor, draft.replaces),
-      ));
-    const edited = freeze && {
-      ...rules,
-      freezes: [...without(rules.freezes, freeze), await this.#named(freeze)],
-    };
-    return this.#preview(caller, scope, rules, edited);
+    });
+    return this.#preview(
+      caller,
+      scope,
+      rules,
+      freeze && { freezes: [...without(rules.freezes, freeze), freeze] },
+    );
   }
 
   /** @throws NotFoundError */
@@ -92,52 +86,77 @@ export class RulePreviews {
       id,
     );
     const freezes = without(rules.freezes, freeze);
-    return this.#preview(caller, freeze, rules, { ...rules, freezes });
+    return this.#preview(caller, freeze, rules, { freezes });
   }
 
   /** @throws InputError if the scope is not valid for a policy */
   async policy(
     caller: Caller,
-    { draft, ...request }: Omit<FreezeScopeRequest, 'selection'>,
+    request: Omit<FreezeScopeRequest, 'selection'>,
   ): Promise<PolicyPreview> {
-    const scope = orThrow(parsePolicyScope(request));
+    const { draft: _draft, ...fields } = request;
+    const scope = orThrow(parsePolicyScope(fields));
     const rules = await this.#rules();
-    const fields = {
+    const policy = await this.#draft(caller, request, draftPolicy, {
       name: DRAFT_NAME,
-      ...draft?.fields,
-      ...request,
-    } as PolicyRequest;
-    const policy =
-      draft &&
-      (await ifValid(
-        draftPolicy(this.access, fields, caller.actor, draft.replaces),
-      ));
-    const edited = policy && {
-      ...rules,
-      policies: inEvaluationOrder([
-        ...without(rules.policies, policy),
-        await this.#named(policy),
-      ]),
+    });
+    const change = policy && {
+      policies: inEvaluationOrder([...without(rules.policies, policy), policy]),
     };
-    const outcomes = policy && new SettingOutcomes(policy);
+    const matched: StageRules[] = [];
     const {
       missed: _missed,
       skipped: _skipped,
       ...preview
-    } = await this.#preview(caller, scope, rules, edited, change =>
-      outcomes?.add(change),
+    } = await this.#preview(caller, scope, rules, change, it =>
+      matched.push(it),
     );
-    return { ...preview, settings: outcomes?.result() };
+    return {
+      ...preview,
+      warnings: policy && overruledWarnings(policy, matched, 1),
+    };
   }
 
-  /** @param edited - the rules after the change. Without them, it lists no effects. */
+  /** Returns the rule as it would be saved, or undefined while its form is incomplete. */
+  async #draft<Request, Rule extends Policy | Freeze>(
+    { actor }: Caller,
+    { draft, ...scope }: FreezeScopeRequest,
+    build: (
+      access: PipelineAccess,
+      request: Request,
+      actor: Actor,
+      replaces?: string,
+    ) => Promise<Rule>,
+    defaults: Partial<Request>,
+  ): Promise<Rule | undefined> {
+    const fields = { ...defaults, ...draft?.fields, ...scope } as Request;
+    try {
+      return (
+        draft &&
+        (await this.#named(
+          await build(this.access, fields, actor, draft.replaces),
+        ))
+      );
+    } catch (error) {
+      if (error instanceof InputError || error instanceof ConflictError) {
+        return undefined;
+      }
+      throw error;
+    }
+  }
+
+  /**
+   * @param change - Without it, the preview lists no effects.
+   * @param onMatch - receives the changed rules of each stage in the scope
+   */
   async #preview(
     caller: Caller,
     parsed: FreezeScope,
     rules: Rules,
-    edited: Rules | undefined,
-    onStage?: (change: StageChange) => void,
+    change: Partial<Rules> | undefined,
+    onMatch?: (rules: StageRules) => void,
   ): Promise<FreezePreview> {
+    const edited = { ...rules, ...change };
     const scope = await this.#named(parsed);
     const { entityRefs, owners } = scope.selection ?? {};
     const environments = scope.environments ?? scope.selection?.environments;
@@ -155,7 +174,7 @@ export class RulePreviews {
       await this.fleet.scope(caller, {}),
     )) {
       for (const pipeline of batch) {
-        const { entity, entityRef, stages, manualStages } = pipeline;
+        const { entity, entityRef, stages } = pipeline;
         const matched = matchingStages(scope, entity, stages);
         reach.add(pipeline, matched);
         all.push(...stages);
@@ -172,27 +191,19 @@ export class RulePreviews {
         if (matched.length > 0) {
           unmatched.delete(entityRef);
         }
-        const [was, is] = [rules, edited ?? rules].map(it =>
+        const [was, is] = [rules, edited].map(it =>
           rulesForEntity({ ...it, entity }),
         );
-        for (const stage of stages) {
-          const [before, after] = [was(stage), is(stage)];
-          onStage?.({
-            before,
-            after,
-            isMatched: matched.includes(stage),
-            isManual: manualStages.includes(stage.name),
-          });
-          if (!isDeepStrictEqual(before, after)) {
-            affected.add(pipeline);
-          }
+        matched.forEach(stage => onMatch?.(is(stage)));
+        if (stages.some(stage => !isDeepStrictEqual(was(stage), is(stage)))) {
+          affected.add(pipeline);
         }
       }
     }
     const ambiguous = environmentStageNames(environments ?? [], all);
     return {
       ...reach.result(),
-      ...(edited && (await this.#effects([...affected], edited))),
+      ...(change && (await this.#effects([...affected], edited))),
       missed: [...unmatched],
       skipped: skipped
         .filter(({ stage }) => ambiguous.has(stage))
@@ -232,16 +243,6 @@ export class RulePreviews {
   async #named<T extends FreezeScope>(rule: T): Promise<T> {
     return ruleWithCurrentNames(await this.fleet.environments.current(), rule);
   }
-}
-
-/** A form is previewed while it is being filled in. */
-function ifValid<T>(draft: Promise<T>): Promise<T | undefined> {
-  return draft.catch(error => {
-    if (error instanceof InputError || error instanceof ConflictError) {
-      return undefined;
-    }
-    throw error;
-  });
 }
 
 function without<T extends Policy | Freeze>(rules: T[], { id }: T): T[] {

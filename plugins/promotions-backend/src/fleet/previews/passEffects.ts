@@ -7,38 +7,46 @@ import {
   supersededBy,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
-import { planChange } from '../../engine/planChange';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../engine/changePipeline';
 
 export type Effect = NonNullable<FreezePreview['effects']>[number];
 
 /** Plans the next pass of a pipeline without writing it, and returns its effects. */
-export async function passEffects(
+export function passEffects(
   access: PipelineAccess,
   pipelineId: string,
 ): Promise<Effect[]> {
-  const effects = await queryPipeline(access, pipelineId, async before => {
-    const noEdit = () => ({ result: undefined });
-    const { after } = await planChange(access, before, noEdit, {
-      withPass: true,
-    });
-    return after.promotions.flatMap(promotion => {
-      const earlier = before.promotions.find(({ id }) => id === promotion.id);
-      const kind = kindOf(earlier, promotion, after.promotions);
-      const { stage, freight } = promotion;
-      const { entityRef } = after;
-      return kind
-        ? {
-            kind,
-            pipelineId,
-            entityRef,
-            stage,
-            versions: versionsIn(after, freight),
-          }
-        : [];
-    });
+  return changePipeline<Effect[]>(
+    access,
+    pipelineId,
+    before => ({
+      result: [],
+      complete: after => effectsBetween(before, after),
+    }),
+    { dryRun: true },
+  );
+}
+
+function effectsBetween(before: EngineSnapshot, after: EngineSnapshot) {
+  const { pipelineId, entityRef, promotions } = after;
+  return promotions.flatMap(promotion => {
+    const { id, stage, freight } = promotion;
+    const earlier = before.promotions.find(it => it.id === id);
+    const kind = kindOf(earlier, promotion, promotions);
+    return kind
+      ? {
+          kind,
+          pipelineId,
+          entityRef,
+          stage,
+          versions: versionsIn(after, freight),
+        }
+      : [];
   });
-  return effects ?? [];
 }
 
 function kindOf(

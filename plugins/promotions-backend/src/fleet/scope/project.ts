@@ -130,6 +130,14 @@ function projectStage(
   const inGit = unpromotedInGit(facts);
   const actual = actualVersionIn(source, stage);
   const promoted = current.map(({ freight }) => freight);
+  const waiting = [
+    ...facts.awaitingApproval,
+    ...facts.queue
+      .filter(({ request }) => request?.state === 'needsOverride')
+      .map(({ freight }) => freight[0]),
+  ];
+  // The arrow would lead to a version that is already requested, or refused.
+  const hasApprovalWait = waiting.length > 0 || facts.blockedApprovals?.length;
   return {
     name,
     labels,
@@ -163,14 +171,12 @@ function projectStage(
             .map(({ origin, newer }) => ({ origin, newer })),
         },
       }),
-    stagesWithSuggestion: stagesWithSuggestion(source, stage),
+    stagesWithSuggestion: hasApprovalWait
+      ? []
+      : stagesWithSuggestion(source, stage),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
-    waiting: named(
-      source.waits
-        .filter(it => it.stage === name && it.kind === 'approval')
-        .map(({ freight }) => freight),
-    ),
+    waiting: named(waiting),
   };
 }
 

@@ -255,7 +255,7 @@ export const boardStageFields = {
     .array(text)
     .optional()
     .describe(
-      'IDs of the pending promotions that cannot start until they are confirmed or requested again.',
+      'IDs of the pending promotions that cannot start until they are confirmed or requested again. `request.state` says why.',
     ),
   lastPromotion: promotionSchema
     .optional()

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
+import { Fields, Schema, text, timestamp } from '../../model/fields';
 import { fleetFilterFields } from './fleetFilter';
 import { apiLimits, line } from './text';
 
@@ -65,22 +65,10 @@ const effectFields = {
 export const policyPreviewFields = {
   ...ruleReachFields,
   ...effectFields,
-  settings: z
-    .array(
-      z.object({
-        setting: z.enum(['autoPromotion', 'autoRollback']),
-        enabled: flag.describe('Its value afterwards.'),
-        outcome: z
-          .enum(['changed', 'unchanged', 'overruled', 'manual'])
-          .describe(
-            '`overruled`: another policy decides. `manual`: the document allows only manual promotion.',
-          ),
-        policy: text.optional().describe('The policy that overrules it.'),
-        stages: z.number(),
-      }),
-    )
+  warnings: z
+    .array(text)
     .optional()
-    .describe('The number of stages with each outcome.'),
+    .describe('The settings of the draft that other policies decide.'),
 };
 
 /**

@@ -13,6 +13,7 @@ export const retryPromotionFields = {
   override: createPromotionFields.override,
   force: createPromotionFields.force,
   plan: createPromotionFields.plan,
+  expect: createPromotionFields.expect,
 };
 
 /** @public */
@@ -37,6 +38,10 @@ export const retryPreviewFields = {
   decision: decisionSchema
     .optional()
     .describe('Absent with `existing` or `conflict`.'),
+  effect: z
+    .object({ kind: z.enum(['start', 'wait', 'none', 'refuse']) })
+    .optional()
+    .describe('As in the dry run of a promotion. Present with `start`.'),
   start: retryStartSchema
     .optional()
     .describe('Present if the retry can be started or requested.'),

@@ -72,7 +72,10 @@ export function bestChoice(
     current &&
     choice.freight &&
     (compareFreight(choice.freight, current) > 0 || isReplaced(choice.freight))
-      ? { freight: current, message: upToDate(current, selection.stage) }
+      ? {
+          freight: current,
+          message: upToDate(selection.index.snapshot, selection.stage, current),
+        }
       : choice,
   );
   const [newest] = choices

@@ -61,7 +61,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     .newer(origin, request)
     .filter(
       freight =>
-        !isSuspect('policy', index.snapshot, stage, freight) ||
+        !isSuspect(index.snapshot, stage, freight) ||
         selection.objections(freight).some(it => it.kind === 'rolledBackHere'),
     );
   if (latest && newer.length === 0) {
@@ -101,7 +101,10 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     };
   }
   if (newest === undefined) {
-    return { freight: current, message: upToDate(current, stage) };
+    return {
+      freight: current,
+      message: upToDate(index.snapshot, stage, current),
+    };
   }
   const [running, next] = freightVersions([current, newest]);
   const why = whyNot(next, selection.decide(newest));

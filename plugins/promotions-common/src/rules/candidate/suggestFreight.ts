@@ -100,7 +100,7 @@ export function suggestFreight(options: {
       current: true,
       message:
         (all[0] && selection.whySuspect('suggest', all[0])) ??
-        upToDate(freight, stage),
+        upToDate(options.snapshot, stage, freight),
     }
   );
 }

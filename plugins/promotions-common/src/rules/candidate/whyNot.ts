@@ -1,7 +1,13 @@
 import { localRequirementMessage } from '../decision/redactedMessage';
-import { describeObjection } from '../objections';
+import { describeObjection, objectionsTo } from '../objections';
 import { freightVersion } from '../../versions';
-import { Decision, Freight, Requirement, Stage } from '../../model';
+import {
+  Decision,
+  FreightWithStatus,
+  PipelineSnapshot,
+  Requirement,
+  Stage,
+} from '../../model';
 
 /** Requirements that every stage has, so their messages need no name prefix. */
 const AVAILABILITY: Requirement['kind'][] = [
@@ -20,12 +26,16 @@ export function whyNot(version: string, decision: Decision): string {
   return `${version} is not ready for ${decision.stage}. ${why}`;
 }
 
-export function upToDate(current: Freight, stage: Stage): string {
-  if (current.withdrawn) {
-    return `${describeObjection(current, {
-      kind: 'withdrawn',
-      ...current.withdrawn,
-    })} It stays in ${
+export function upToDate(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  current: FreightWithStatus,
+): string {
+  const withdrawal = objectionsTo(snapshot, stage, current).find(
+    ({ kind }) => kind === 'withdrawn',
+  );
+  if (withdrawal) {
+    return `${describeObjection(current, withdrawal)} It stays in ${
       stage.name
     }, because a policy never downgrades. Promote an earlier version manually, or publish a newer one.`;
   }

@@ -13,7 +13,6 @@ import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { overwrittenChange } from '../desired/outsideChanges';
 import { describeSetup, isSetupProblem } from '../gates/setup';
 import { objectionsTo, toWarnings } from '../objections';
-import { supersededRollback } from './returning';
 
 /**
  * Makes decisions for one snapshot at one time.
@@ -81,7 +80,6 @@ export function createDecider(
     const verdict = verdictOf(requirements);
     const overwrites = overwrittenChange(snapshot, stage, freight);
     const warnings = toWarnings(objectionsTo(snapshot, stage, freight));
-    const supersedes = supersededRollback(index, stage, freight);
     const setupWarning = describeSetup(snapshot, stage);
     const decision: Decision = {
       stage: stage.name,
@@ -90,7 +88,6 @@ export function createDecider(
       verdict,
       requirements,
       ...(warnings.length > 0 && { warnings }),
-      ...(supersedes && { supersedes }),
       ...(overwrites !== undefined && { overwrites }),
       ...(setupWarning &&
         !requirements.some(isSetupProblem) && { setupWarning }),

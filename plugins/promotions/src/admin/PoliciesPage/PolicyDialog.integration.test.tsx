@@ -93,16 +93,8 @@ async function open(button: string, ...policies: Policy[]) {
         stages: 3 * stages.length,
         environments: stages,
         items: [],
-        settings: (draft?.fields as PolicyDraft).autoRollback
-          ? [
-              {
-                setting: 'autoRollback',
-                enabled: false,
-                outcome: 'overruled',
-                policy: 'all',
-                stages: 3,
-              },
-            ]
+        warnings: (draft?.fields as PolicyDraft).autoRollback
+          ? ['No effect on automatic rollback: policy all decides.']
           : [],
       }),
     },
@@ -133,7 +125,7 @@ describe('PolicyDialog', () => {
       ).getByLabelText('On'),
     );
     await screen.findByText(
-      'No effect in 3 stages: policy all decides. Automatic rollback stays off.',
+      'No effect on automatic rollback: policy all decides.',
     );
     await type(/^Grace period/, '5m');
     await click('Add requirement');

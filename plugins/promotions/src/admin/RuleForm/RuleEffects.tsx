@@ -7,21 +7,12 @@ import { Hint } from '../../ui';
 /** Lists what a change of a policy or a freeze would do. */
 export function RuleEffects({ preview }: { preview: PolicyPreview }) {
   const t = useTexts();
-  const { settings = [], effects, unchecked } = preview;
+  const { warnings = [], effects, unchecked } = preview;
   return (
     <>
-      {settings.map(({ setting, enabled, outcome, policy = '', stages }) => {
-        const text = t(`ruleEffects.${outcome}`, {
-          setting: t(`policyForm.${setting}`),
-          value: t(enabled ? 'ruleEffects.on' : 'ruleEffects.off'),
-          stages: t('reach.stages', { count: stages }),
-          policy,
-        });
-        const status = ['overruled', 'manual'].includes(outcome)
-          ? 'warning'
-          : 'info';
-        return <Alert key={text} status={status} icon title={text} />;
-      })}
+      {warnings.map(text => (
+        <Alert key={text} status="warning" icon title={text} />
+      ))}
       {effects?.length === 0 && !unchecked && (
         <Text as="p">{t('ruleEffects.none')}</Text>
       )}

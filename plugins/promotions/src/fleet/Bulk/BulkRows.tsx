@@ -129,7 +129,6 @@ function Line(props: {
     (gates && t('bulk.gates', { gates: gates.join(', ') }));
   const warnings = [
     row.decision?.overwrites,
-    row.decision?.supersedes,
     ...(row.decision ? memberDecisions(row.decision) : [])
       .flatMap(own => own.warnings ?? [])
       .map(warning => warning.message),

@@ -138,9 +138,13 @@ describe('OverviewCard', () => {
   it.each([
     ['Waiting', 'a queued promotion', { queue: [queued] }],
     [
-      'Blocked',
-      'an obsolete request',
-      { queue: [queued], obsolete: [queued.id] },
+      'Request outdated',
+      'an outdated request',
+      {
+        queue: [
+          { ...queued, request: { state: 'outdated' as const, since: ago(1) } },
+        ],
+      },
     ],
     [
       'Blocked',

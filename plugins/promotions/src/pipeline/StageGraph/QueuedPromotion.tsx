@@ -37,10 +37,9 @@ export function QueuedPromotion(
   const isRollback = isRollbackPromotion(promotion);
   const isLive = isLiveRequest(promotion);
   const more = isLive ? stage.queue.filter(isLiveRequest).length - 1 : 0;
-  const current = { suggestion: decision, obsolete: stage.obsolete };
+  const current = { suggestion: decision };
   // Otherwise it waits for its turn, or approvals can no longer start it.
   const blocking =
-    isLive &&
     decision?.verdict !== 'Eligible' &&
     waitingOf(current, promotion) &&
     decision;

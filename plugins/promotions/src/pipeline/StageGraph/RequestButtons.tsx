@@ -8,9 +8,9 @@ import {
 import { snapshotOf } from '../../model/stageSnapshot';
 import { useRunHref } from '../../navigation/useRunHref';
 import {
+  AbortButton,
   ConfirmRequestButton,
   DeclineButton,
-  WithdrawButton,
 } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
 import { CardPartProps } from './props';
@@ -65,7 +65,7 @@ export function RequestButtons(
         ) : (
           <ConfirmRequestButton {...button} />
         ))}
-      {offered.includes('withdraw') && <WithdrawButton {...button} />}
+      {offered.includes('withdraw') && <AbortButton {...button} />}
     </div>
   ) : null;
 }

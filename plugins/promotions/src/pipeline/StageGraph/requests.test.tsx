@@ -17,6 +17,7 @@ import {
   permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
@@ -85,6 +86,21 @@ describe('a request on the card', () => {
     expect(textContent).not.toMatch('more queued');
   });
 
+  it('asks for no approvals in the panel once it is rejected', async () => {
+    const message = 'Rejected by ben.';
+    const request = { ...rollbackIn({ state: 'rejected' }), message };
+    const suggestion = makeDecision('prod', 'brave-otter', [
+      makeApprovalRequirement(),
+    ]);
+    const api = new FakePromotionsApi(
+      guardedBoard({ queue: [request], suggestion }),
+    );
+    const panel = await openPanel(api, 'prod');
+    const item = panel.getByRole('link', { name: '6.5.0' }).closest('li');
+    expect(item).toHaveTextContent(message);
+    expect(item).not.toHaveTextContent(/approval/);
+  });
+
   it('is declined with a comment', async () => {
     const request = rollbackIn({ state: 'needsOverride' });
     const { api } = await render({ queue: [request] });
@@ -105,6 +121,18 @@ describe('a request on the card', () => {
     await press('Withdraw request');
     expect(await screen.findByText(message)).toBeVisible();
   });
+});
+
+it('does not warn of a withdrawn version that the stage has copied', async () => {
+  const board = guardedBoard({ suggestion: makeDecision('prod', 'calm-fox') });
+  const withdrawn = { at: ago(1), reason: 'The tag was deleted.' };
+  board.freight = board.freight.map(it =>
+    it.alias === 'calm-fox' ? { ...it, withdrawn } : it,
+  );
+  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  const card = await screen.findByRole('article', { name: 'prod' });
+  expect(card).toHaveTextContent('6.6.0');
+  expect(card).not.toHaveTextContent(withdrawn.reason);
 });
 
 it('previews a rollback again if it would no longer do what the dialog said', async () => {

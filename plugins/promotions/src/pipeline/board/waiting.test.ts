@@ -35,12 +35,20 @@ describe('waitingOf', () => {
     ).toBeUndefined();
   });
 
-  it('defers to the message of a promotion that must be requested again', () => {
-    const pending = makePromotion('prod', 'f1', { phase: 'Pending' });
-    const suggestion = makeDecision('prod', 'f1', [makeApprovalRequirement()]);
-    expect(waitingOf({ suggestion }, pending)).toBeDefined();
-    expect(
-      waitingOf({ suggestion, obsolete: [pending.id] }, pending),
-    ).toBeUndefined();
-  });
+  it.each(['rejected', 'declined', 'unattainable', 'outdated'] as const)(
+    'defers to the message of a request that is %s',
+    state => {
+      const pending = makePromotion('prod', 'f1', { phase: 'Pending' });
+      const suggestion = makeDecision('prod', 'f1', [
+        makeApprovalRequirement(),
+      ]);
+      expect(waitingOf({ suggestion }, pending)).toBeDefined();
+      expect(
+        waitingOf(
+          { suggestion },
+          { ...pending, request: { state, since: '' } },
+        ),
+      ).toBeUndefined();
+    },
+  );
 });

@@ -5,7 +5,10 @@ import {
   Requirement,
   Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isLiveRequest,
+  isOpen,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { missingApprovals } from '../../model/approvals';
 import { isDecisionFor } from '../../model/freightSets';
 
@@ -19,31 +22,27 @@ export interface Waiting {
 
 /**
  * Uses the board's decision, because the promotion stores only the one from its
- * creation. The promotion's message is always current.
+ * creation. Only its message explains a request that is not live.
  */
 export function waitingOf(
-  stage: Pick<BoardStage, 'suggestion' | 'obsolete'>,
+  { suggestion }: Pick<BoardStage, 'suggestion'>,
   promotion: Promotion,
 ): Waiting | undefined {
-  if (stage.obsolete?.includes(promotion.id)) {
-    return undefined;
-  }
-  const decision = stage.suggestion;
-  return decision && promotion.freight.includes(decision.freight)
-    ? fromDecision(decision)
+  return isLiveRequest(promotion) &&
+    suggestion &&
+    promotion.freight.includes(suggestion.freight)
+    ? fromDecision(suggestion)
     : undefined;
 }
 
 /** Returns the verdict to show for a pending promotion. */
 export function queuedVerdict(
-  stage: Pick<BoardStage, 'suggestion' | 'obsolete'>,
+  { suggestion }: Pick<BoardStage, 'suggestion'>,
   promotion: Promotion,
 ): Verdict {
-  const { suggestion, obsolete } = stage;
   const isBlocked =
-    obsolete?.includes(promotion.id) ||
-    (suggestion?.verdict === 'Blocked' &&
-      isDecisionFor(suggestion, promotion.freight));
+    suggestion?.verdict === 'Blocked' &&
+    isDecisionFor(suggestion, promotion.freight);
   return isBlocked ? 'Blocked' : 'Waiting';
 }
 

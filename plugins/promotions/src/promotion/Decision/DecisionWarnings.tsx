@@ -5,8 +5,8 @@ import { reasonTitle, strongestWarning } from './doNotShip';
 import { Sentence } from '../../ui';
 
 /**
- * One alert each for an outside change, a superseded rollback, a setup problem,
- * and every version that has an objection.
+ * One alert each for an outside change, a setup problem, and every
+ * version that has an objection.
  */
 export function DecisionWarnings(props: {
   decisions: MemberDecision[];
@@ -16,7 +16,7 @@ export function DecisionWarnings(props: {
   const first = props.decisions.at(0);
   return (
     <>
-      {(['overwrites', 'supersedes', 'setupWarning'] as const).map(
+      {(['overwrites', 'setupWarning'] as const).map(
         key =>
           first?.[key] && (
             <Alert

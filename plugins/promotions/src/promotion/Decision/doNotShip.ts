@@ -3,7 +3,11 @@ import {
   FreightWithStatus,
   MemberDecision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { objectionsInStatus } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  kindOfWarning,
+  Objection,
+  objectionsInStatus,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The text that names a version that should not ship, by reason. */
 const DO_NOT_SHIP = {
@@ -28,12 +32,12 @@ export interface ReasonNotToShip {
 export function strongestWarning(
   warnings: NonNullable<MemberDecision['warnings']>,
 ): ReasonNotToShip {
-  const { kind, message, ineffective, artifacts } =
-    warnings.find(it => !it.ineffective) ?? warnings[0];
+  const warning = warnings.find(it => !it.ineffective) ?? warnings[0];
+  const isArtifact = kindOfWarning(warning) === 'rolledBackArtifact';
   return {
-    kind: artifacts ? 'reintroduces' : kind,
-    cause: message,
-    isAttempt: ineffective,
+    kind: isArtifact ? 'reintroduces' : warning.kind,
+    cause: warning.message,
+    isAttempt: warning.ineffective,
   };
 }
 
@@ -42,45 +46,48 @@ export function reasonTitle({ kind, isAttempt }: ReasonNotToShip) {
   return isAttempt ? 'doNotShip.attempted' : DO_NOT_SHIP[kind];
 }
 
-/**
- * Returns the strongest reason not to ship a version to a stage.
- *
- * @param decision - Adds pending rollbacks, and rejections of the same artifacts.
- */
+/** Returns the strongest reason not to ship a version to a stage. */
 export function reasonNotToShip(
   { name, failures = [], current, actual }: BoardStage,
   freight: FreightWithStatus,
   decision?: MemberDecision,
 ): ReasonNotToShip | undefined {
-  const { requirements = [], warnings = [] } = decision ?? {};
-  const unmet = requirements.find(
-    ({ kind, status }) => kind === 'rejected' && status === 'Unmet',
-  );
   // The findings of the stage already report what its own version did there.
   const isOwn =
     actual?.freight.includes(freight.id) ||
     current.some(entry => entry.freight === freight.id);
-  const objections = objectionsInStatus({ name }, freight).filter(
-    ({ kind }) => !isOwn || kind !== 'rolledBackHere',
+  const hasFailed = !isOwn && failures.some(it => it.freight === freight.id);
+  const reason = decision
+    ? fromDecision(decision)
+    : fromObjections(
+        objectionsInStatus({ name }, freight).filter(
+          ({ kind }) => !isOwn || kind !== 'rolledBackHere',
+        ),
+      );
+  return reason ?? (hasFailed ? { kind: 'failed' } : undefined);
+}
+
+function fromDecision({
+  requirements,
+  warnings = [],
+}: MemberDecision): ReasonNotToShip | undefined {
+  const rejection = requirements.find(
+    ({ kind, status }) => kind === 'rejected' && status === 'Unmet',
   );
-  const first = objections.at(0);
-  if (unmet && first?.kind !== 'rejected') {
-    const { reason }: { reason?: string } = { ...unmet.details };
+  if (rejection) {
+    const { reason }: { reason?: string } = { ...rejection.details };
     return { kind: 'rejected', cause: reason };
   }
+  return warnings.length > 0 ? strongestWarning(warnings) : undefined;
+}
+
+function fromObjections(objections: Objection[]): ReasonNotToShip | undefined {
+  const first = objections.at(0);
   if (first?.kind === 'rejected' || first?.kind === 'withdrawn') {
     return { kind: first.kind, cause: first.reason };
-  }
-  if (warnings.length > 0) {
-    return strongestWarning(warnings);
   }
   const effective = objections.filter(it => !it.rollback?.ineffective);
   const isAttempt = effective.length === 0;
   const stages = (isAttempt ? objections : effective).map(it => it.stage!);
-  if (stages.length > 0) {
-    return { kind: 'rolledBack', stages, isAttempt };
-  }
-  return !isOwn && failures.some(it => it.freight === freight.id)
-    ? { kind: 'failed' }
-    : undefined;
+  return first && { kind: 'rolledBack', stages, isAttempt };
 }

@@ -12,7 +12,7 @@ import { isRollbackPromotion } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError } from '../../ui';
 import { PromotionDraft } from '../PromoteDialog';
-import { AbortButton } from '../PromotionPage/AbortButton';
+import { AbortButton } from '../Requests';
 import { usePromotion } from '../PromotionPage/usePromotion';
 import { RetryButton } from '../Retry';
 import { ActionButton } from './ActionButton';
@@ -50,9 +50,9 @@ export function FindingButton(props: Props) {
       <AbortButton
         size="small"
         variant={variant}
-        promotionId={promotionId}
+        promotion={{ id: promotionId, phase: 'Running' }}
         isRollback={isRollbackPromotion(stage.promotion)}
-        onAborted={onChanged}
+        onDone={onChanged}
       />
     );
   }

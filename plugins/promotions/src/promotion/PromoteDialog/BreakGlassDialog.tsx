@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBreakGlass } from './useBreakGlass';
 import { useTexts } from '../../texts/useTexts';
+import { jointRequirements } from '../../model/freightSets';
 import { overrideOptions, scopeOfRequest } from '../../model/overrides';
 import { moveOf, rollbackIntent } from '../../model/rollback';
 import { ActionError, Dialog, Loading, Problem, useVersion } from '../../ui';
@@ -61,13 +62,14 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     freight: freight.id,
     with: props.with,
     mayPromote: promote,
+    chosen,
     suggestion: stage.suggestion,
     seen: props.seen,
     rollback: props.isRollback || rollbackIntent(stage, ids, props.freightById),
     isDeclined: waiting?.request?.declined !== undefined,
     onDone: props.onDone,
   });
-  const { decision, busy } = breakGlass;
+  const { decision, gates, preview, busy } = breakGlass;
   const overridable = decision && overrideOptions(decision, blockers);
   const possible =
     overridable &&
@@ -78,42 +80,37 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     // were not evaluated may turn out to be met.
     setChosen(new Set(defaultOverrides(overridable.choices)));
   }
-  const gates = (overridable?.choices ?? [])
-    .filter(({ id }) => chosen?.has(id))
-    .map(({ id }) => id);
-
-  const remaining = (overridable?.choices ?? []).filter(
-    requirement => isOpen(requirement) && !gates.includes(requirement.id),
+  const unmet = (preview ? jointRequirements(preview.decision) : []).filter(
+    ({ status }) => status === 'Unmet',
   );
-  // If the remaining requirements are only waiting, the promotion is requested.
-  const willWait =
-    remaining.length > 0 &&
-    remaining.every(({ status }) => status === 'Waiting');
-
-  // The backend would refuse the promotion, and record no override.
-  const unmet = promote
-    ? remaining.filter(({ status }) => status === 'Unmet')
-    : [];
+  const refusal = preview?.effect?.kind === 'refuse' && preview.effect.message;
   const isRollback =
     props.isRollback ||
     moveOf(stage, freight.id, props.freightById) === 'return';
   const startText = isRollback
     ? 'dialog.passAndRollBack'
     : 'dialog.passAndPromote';
-  const promoteText = willWait ? 'dialog.passAndRequest' : startText;
-  const starts = promote || (request && !blockers && remaining.length === 0);
+  const promoteText =
+    preview?.decision.verdict === 'Waiting'
+      ? 'dialog.passAndRequest'
+      : startText;
+  // A user who may not promote gets no dry run.
+  const releasesRequest =
+    request &&
+    !blockers &&
+    overridable?.choices.every(it => !isOpen(it) || gates.includes(it.id));
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const expiresAt = needsExpiry ? expiryAt(expiry, new Date()) : undefined;
-    if (gates.length === 0 || unmet.length > 0 || (needsExpiry && !expiresAt)) {
+    if (gates.length === 0 || (needsExpiry && !expiresAt)) {
       setMissing(true);
       return;
     }
     const scope = expiresAt
       ? { expiresAt }
       : request && scopeOfRequest(request);
-    breakGlass.submit({ gates, reason: reason.trim(), scope, willWait });
+    breakGlass.submit({ reason: reason.trim(), scope });
   };
 
   return (
@@ -136,9 +133,11 @@ export function BreakGlassDialog(props: DraftDialogProps) {
             form={formId}
             destructive
             isPending={busy}
-            isDisabled={gates.length > 0 && unmet.length > 0}
+            isDisabled={
+              breakGlass.isPreviewing || Boolean(refusal) || unmet.length > 0
+            }
           >
-            {t(starts ? promoteText : 'dialog.passOnly')}
+            {t(promote || releasesRequest ? promoteText : 'dialog.passOnly')}
           </Button>
         )
       }
@@ -176,7 +175,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
               choices={overridable.choices}
               chosen={gates}
               missing={missing && gates.length === 0}
-              unmet={gates.length > 0 ? unmet : []}
+              unmet={unmet}
               onChange={selected => setChosen(new Set(selected))}
             />
             <TextAreaField
@@ -208,6 +207,9 @@ export function BreakGlassDialog(props: DraftDialogProps) {
               </>
             )}
           </>
+        )}
+        {refusal && unmet.length === 0 && (
+          <Alert role="alert" status="warning" icon title={refusal} />
         )}
         <ActionError error={breakGlass.error} title={t('panel.failed')} />
       </form>

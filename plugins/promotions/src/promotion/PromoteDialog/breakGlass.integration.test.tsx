@@ -8,6 +8,7 @@ import {
 import userEvent from '@testing-library/user-event';
 import {
   BoardStage,
+  CreatePromotionResponse,
   PromotionRefusedError,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -66,6 +67,18 @@ const overrideAndPromote = (dialog: Dialog) =>
 const overrideOnly = (dialog: Dialog) =>
   userEvent.click(dialog.getByRole('button', { name: 'Override' }));
 
+/** Answers dry runs with an effect, and records the other requests. */
+function spyOnSubmit(
+  api: FakePromotionsApi,
+  effect?: CreatePromotionResponse['effect'],
+) {
+  const create = api.createPromotion.bind(api);
+  const submit = jest.fn(create);
+  api.createPromotion = async (...args) =>
+    args[1].dryRun ? { ...(await create(...args)), effect } : submit(...args);
+  return submit;
+}
+
 describe('BreakGlassDialog', () => {
   it('hides the stage panel while open and restores it', async () => {
     const dialog = await openDialog(apiWith());
@@ -123,7 +136,7 @@ describe('BreakGlassDialog', () => {
   it('overrides and promotes in one request', async () => {
     const api = apiWith();
     const override = jest.spyOn(api, 'overrideGates');
-    const create = jest.spyOn(api, 'createPromotion');
+    const create = spyOnSubmit(api, { kind: 'start', message: '' });
     const dialog = await openDialog(api);
     await giveReason(dialog);
     await userEvent.click(
@@ -142,6 +155,7 @@ describe('BreakGlassDialog', () => {
         reason: 'The shop is down',
         override: ['freeze/year-end', 'release'],
         request: true,
+        expect: 'start',
       },
       { idempotencyKey: expect.stringMatching(/^[0-9a-f]{32}$/) },
     );
@@ -159,9 +173,9 @@ describe('BreakGlassDialog', () => {
       at: decision.at,
       items: [{ ...decision, plan }],
     }));
-    const create = jest
-      .spyOn(api, 'createPromotion')
-      .mockRejectedValueOnce(new ConflictError('The plan has changed.'));
+    const create = spyOnSubmit(api).mockRejectedValueOnce(
+      new ConflictError('The plan has changed.'),
+    );
     const dialog = await openDialog(api);
     await giveReason(dialog);
     plan = 'edited';
@@ -179,7 +193,7 @@ describe('BreakGlassDialog', () => {
       item.kind === 'approval' ? makeApprovalRequirement() : item,
     );
     const api = apiWith(requirements);
-    const create = jest.spyOn(api, 'createPromotion');
+    const create = spyOnSubmit(api, { kind: 'wait', message: '' });
     const dialog = await openDialog(api);
     await giveReason(dialog);
     await userEvent.click(
@@ -206,6 +220,14 @@ describe('BreakGlassDialog', () => {
     await giveReason(dialog);
     await overrideAndPromote(dialog);
     expect(create.mock.lastCall?.[1].requestOverride).toBe(true);
+  });
+
+  it('shows why the request would be refused', async () => {
+    const api = apiWith();
+    spyOnSubmit(api, { kind: 'refuse', message: 'Declined by root.' });
+    const dialog = await openDialog(api);
+    expect(await dialog.findByText('Declined by root.')).toBeVisible();
+    expect(dialog.getByRole('button', { name: /^Override/ })).toBeDisabled();
   });
 
   it("unblocks another user's pending promotion", async () => {
@@ -244,7 +266,7 @@ describe('BreakGlassDialog', () => {
 
   it('requires a reason and at least one gate', async () => {
     const api = apiWith();
-    const override = jest.spyOn(api, 'createPromotion');
+    const override = spyOnSubmit(api);
     const dialog = await openDialog(api);
     await overrideAndPromote(dialog);
     expect(override).not.toHaveBeenCalled();
@@ -287,28 +309,29 @@ describe('BreakGlassDialog', () => {
     const api = apiWith();
     const dialog = await openDialog(api);
     await giveReason(dialog);
-    jest.spyOn(api, 'createPromotion').mockRejectedValueOnce(
-      new PromotionRefusedError(
-        'It may not go.',
-        makeDecision('prod', 'calm-fox', [
-          makeRequirement('freeze/year-end', {
-            kind: 'freeze',
-            status: 'Overridden',
-          }),
-          makeApprovalRequirement(
-            {},
-            { status: 'Unmet', message: 'bob has rejected it.' },
-          ),
-        ]),
+    const decision = makeDecision('prod', 'calm-fox', [
+      makeRequirement('freeze/year-end', {
+        kind: 'freeze',
+        status: 'Overridden',
+      }),
+      makeApprovalRequirement(
+        {},
+        { status: 'Unmet', message: 'bob has rejected it.' },
       ),
-    );
+    ]);
+    jest
+      .spyOn(api, 'createPromotion')
+      .mockRejectedValueOnce(
+        new PromotionRefusedError('It may not go.', decision),
+      )
+      .mockResolvedValueOnce({ outcome: 'dryRun', decision, steps: [] });
     await overrideAndPromote(dialog);
     expect(await dialog.findByText('Still blocked')).toBeVisible();
     expect(dialog.getByText(/^Nothing was overridden/)).toBeVisible();
     expect(
       dialog.getByRole('checkbox', { name: /^Freeze: year-end/ }),
     ).toBeChecked();
-    // The refusal evaluated the approval gate for the first time.
+    // The new preview evaluated the approval gate for the first time.
     const approval = dialog.getByRole('checkbox', {
       name: /^Approval: release.*bob has rejected it/,
     });

@@ -9,8 +9,9 @@ import {
 import { promotionsApiRef } from '../../api';
 import { isConflict, isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
-import { withRefusal } from '../../model/overrides';
+import { overrideOptions, withPreview } from '../../model/overrides';
 import {
+  asPreviewed,
   fetchJointDecision,
   forceFor,
   isDecisionFor,
@@ -24,6 +25,11 @@ export interface BreakGlass {
   /** The current decision. Undefined while loading. */
   decision?: Decision;
   loadError?: Error;
+  /** The chosen gates that still need an override. */
+  gates: string[];
+  /** The dry run of the promotion with these overrides. */
+  preview?: CreatePromotionResponse;
+  isPreviewing: boolean;
   /** The promotion was refused despite the overrides, and none was recorded. */
   stillBlocked: boolean;
   error?: Error;
@@ -32,10 +38,7 @@ export interface BreakGlass {
 }
 
 export interface OverrideInput {
-  gates: string[];
   reason: string;
-  /** Whether the button promised a request, which then must not start at once. */
-  willWait?: boolean;
   /**
    * If set, creates an override for others to use. Otherwise promotes immediately.
    */
@@ -52,6 +55,8 @@ export function useBreakGlass(options: {
   /** IDs of the other freight in the set. */
   with?: string[];
   mayPromote: boolean;
+  /** IDs of the gates that the user has selected. */
+  chosen: ReadonlySet<string> | undefined;
   /** The board's suggestion for the stage. */
   suggestion?: Decision;
   /** IDs of the stage's current freight as displayed to the user. */
@@ -66,7 +71,7 @@ export function useBreakGlass(options: {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
-  const [refusal, setRefusal] = useState<Decision>();
+  const [stillBlocked, setStillBlocked] = useState(false);
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
   const polled = usePolling({
@@ -104,43 +109,62 @@ export function useBreakGlass(options: {
   }
   const plan = (hadConflict ? latestPlan : firstPlan) || undefined;
   // Likewise, only a user who knows of a decline requests the override again.
-  const [wasDeclined] = useState(options.isDeclined);
-  const isRenewal = hadConflict ? options.isDeclined : wasDeclined;
+  const [isRenewal] = useState(options.isDeclined);
 
-  const submit: BreakGlass['submit'] = async input => {
-    const { gates, reason, scope, willWait } = input;
-    const target = { stage, freight, with: others, reason, plan };
+  const gates = (data ? overrideOptions(data).choices : [])
+    .map(({ id }) => id)
+    .filter(id => options.chosen?.has(id));
+  const target = { stage, freight, with: others };
+  const request = {
+    ...target,
+    seen,
+    rollback: options.rollback,
+    ...forceFor(data),
+    override: gates,
+    request: true,
+    ...(isRenewal && { requestOverride: true }),
+  };
+  const previewed = usePolling({
+    key: gates.join(),
+    revision: data?.at,
+    enabled: options.mayPromote && gates.length > 0,
+    load: () =>
+      api.createPromotion(pipelineId, {
+        ...request,
+        reason: 'Preview',
+        dryRun: true,
+      }),
+  });
+  const preview = previewed.data;
+
+  const submit: BreakGlass['submit'] = async ({ reason, scope }) => {
     setBusy(true);
     setError(undefined);
-    setRefusal(undefined);
+    setStillBlocked(false);
     try {
       if (scope) {
-        await api.overrideGates(pipelineId, { ...target, gates, ...scope });
+        await api.overrideGates(pipelineId, {
+          ...target,
+          reason,
+          plan,
+          gates,
+          ...scope,
+        });
         onDone(undefined);
       } else {
+        const { expect } = asPreviewed(preview ?? {});
         onDone(
           await api.createPromotion(
             pipelineId,
-            // Queue the promotion for any remaining requirements, because a
-            // check that runs for the first time may take a moment.
-            {
-              ...target,
-              seen,
-              rollback: options.rollback,
-              ...forceFor(data),
-              override: gates,
-              request: true,
-              ...(willWait && { expect: 'wait' }),
-              ...(isRenewal && { requestOverride: true }),
-            },
+            { ...request, reason, plan, expect },
             { idempotencyKey },
           ),
         );
       }
       track('override', { pipelineId, stage });
     } catch (e) {
-      if (isRefusal(e)) {
-        setRefusal(e.decision);
+      if (isRefusal(e) && e.decision.verdict === 'Blocked') {
+        setStillBlocked(true);
       } else {
         setError(toError(e));
       }
@@ -149,13 +173,17 @@ export function useBreakGlass(options: {
       }
       setBusy(false);
       refresh();
+      previewed.refresh();
     }
   };
 
   return {
-    decision: refusal && data ? withRefusal(data, refusal) : data,
+    decision: preview && data ? withPreview(data, preview.decision) : data,
     loadError: data ? undefined : polled.error,
-    stillBlocked: refusal !== undefined,
+    gates,
+    preview,
+    isPreviewing: previewed.loading,
+    stillBlocked,
     error,
     busy,
     submit,

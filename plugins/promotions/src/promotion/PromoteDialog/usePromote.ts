@@ -8,7 +8,7 @@ import {
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
-import { forceFor } from '../../model/freightSets';
+import { asPreviewed, forceFor } from '../../model/freightSets';
 import { isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -123,8 +123,7 @@ export function usePromote(options: {
   }, [api, pipelineId, target, refusals]);
 
   const submit = async (reason: string) => {
-    const { effect, overriders, steps } = preview;
-    const expect = effect && (effect.kind === 'start' ? 'start' : 'wait');
+    const { effect, steps } = preview;
     setBusy(true);
     setError(undefined);
     setChanged(false);
@@ -134,12 +133,8 @@ export function usePromote(options: {
           pipelineId,
           {
             ...target,
-            ...forceFor(preview.decision),
+            ...asPreviewed(preview),
             reason: reason.trim() || undefined,
-            // The request must fail rather than differ from its preview.
-            expect,
-            ...((expect || offer === 'request') && { request: true }),
-            ...(overriders && { requestOverride: true }),
           },
           { idempotencyKey },
         ),

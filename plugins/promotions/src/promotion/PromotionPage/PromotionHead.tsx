@@ -19,12 +19,7 @@ import {
 } from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../../ui';
-import {
-  ConfirmRequestButton,
-  RequestBadge,
-  WithdrawButton,
-} from '../Requests';
-import { AbortButton } from './AbortButton';
+import { AbortButton, ConfirmRequestButton, RequestBadge } from '../Requests';
 import styles from './PromotionPage.module.css';
 
 /**
@@ -109,14 +104,11 @@ export function PromotionHead(props: {
                 onDone={props.onChanged}
               />
             )}
-            {mayAbort && phase === 'Pending' && (
-              <WithdrawButton promotion={promotion} onDone={props.onChanged} />
-            )}
-            {mayAbort && phase === 'Running' && (
+            {mayAbort && (
               <AbortButton
-                promotionId={promotion.id}
+                promotion={promotion}
                 isRollback={isRollback}
-                onAborted={props.onChanged}
+                onDone={props.onChanged}
               />
             )}
           </div>

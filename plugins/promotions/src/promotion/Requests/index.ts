@@ -1,4 +1,4 @@
+export { AbortButton } from './AbortButton';
 export { ConfirmRequestButton } from './ConfirmRequestButton';
 export { DeclineButton } from './DeclineButton';
 export { RequestBadge } from './RequestBadge';
-export { WithdrawButton } from './WithdrawButton';

@@ -68,9 +68,7 @@ describe('RetryButton', () => {
     expect(await screen.findByText('Continues at git-push')).toBeVisible();
     await click('Retry in prod');
     await waitFor(() => expect(onRetried).toHaveBeenCalledWith(created));
-    expect(retryPromotion.mock.calls).toEqual([
-      [failed.id, { request: false }],
-    ]);
+    expect(retryPromotion.mock.calls).toEqual([[failed.id, {}]]);
     expect(actions()).toMatchObject([{ action: 'retry', subject: 'prod' }]);
   });
 
@@ -95,6 +93,17 @@ describe('RetryButton', () => {
     expect(retryPromotion).not.toHaveBeenCalled();
     await click('Request retry');
     expect(retryPromotion).toHaveBeenCalledWith(failed.id, { request: true });
+  });
+
+  it('binds the retry to the effect of its preview', async () => {
+    const effect = { kind: 'wait' } as const;
+    const { retryPromotion } = render({ decision: frozen('Waiting'), effect });
+    await click('Request retry in prod');
+    await click('Request retry');
+    expect(retryPromotion).toHaveBeenCalledWith(failed.id, {
+      request: true,
+      expect: 'wait',
+    });
   });
 
   it('requests an override explicitly', async () => {

@@ -9,7 +9,6 @@ import {
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';
-import { rejectionNote } from '../../landings';
 
 /** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(
@@ -22,7 +21,7 @@ export async function rejectFreight(
   await changePipeline(
     access,
     pipelineId,
-    async (snapshot, now) => {
+    (snapshot, now) => {
       const freight = findFreight(snapshot, request.freight);
       const stages =
         stage === undefined
@@ -52,7 +51,6 @@ export async function rejectFreight(
         at,
       };
       const after = withRejection(snapshot, freight.id, rejection);
-      const note = await rejectionNote(access, after, at);
       return {
         next: appendTimeline(after, {
           at,
@@ -62,7 +60,7 @@ export async function rejectFreight(
           freight: freight.id,
           message: `${freightVersion(freight)} was rejected${
             stage ? ` for ${stage}` : ''
-          }.${note} ${reason}`,
+          }. ${reason}`,
         }),
         result: undefined,
       };

@@ -16,6 +16,7 @@ import {
   currentPlan,
   findApproval,
   findStepApproval,
+  firstObjection,
   hasApprovalExpired,
   setNameIn,
   StageGate,
@@ -48,7 +49,6 @@ import {
   otherMembers,
 } from '../../lookup';
 import { digestsIn, planChangedError } from '../../approvals/reviewedPlans';
-import { rejectionNote } from '../../landings';
 
 /**
  * Approves or rejects freight at an approval gate or a running approval step.
@@ -155,19 +155,7 @@ export async function approve(
         plan ? withPlan(snapshot, plan) : snapshot,
         withEnvironment(snapshot, approval),
       );
-      const note =
-        decision === 'reject' ? await rejectionNote(access, after, at) : '';
-      const decided = approvalDecision(
-        after,
-        stage,
-        freight,
-        now,
-        stepApproval,
-      );
-      const requirements = decided.requirements.map(it =>
-        it.id === request.gate ? { ...it, message: it.message + note } : it,
-      );
-      const result = { ...decided, requirements };
+      const result = approvalDecision(after, stage, freight, now, stepApproval);
       const subject = `${freightVersion(freight)} for ${stage.name}`;
       return {
         next: appendTimeline(after, {
@@ -180,16 +168,37 @@ export async function approve(
             decision === 'approve' ? 'Approved' : 'Rejected'
           } ${subject} ${
             stepApproval ? 'at the step' : 'under the requirement'
-          } ${stepApproval?.step ?? request.gate}.${note}${
+          } ${stepApproval?.step ?? request.gate}.${
             comment ? ` ${comment}` : ''
           }`,
           data: { gate: request.gate, comment, decision: result },
         }),
         result,
+        complete: planned => ({
+          ...result,
+          requirements: result.requirements.map(it =>
+            it.id === request.gate
+              ? { ...it, message: it.message + outcomeOf(at, planned) }
+              : it,
+          ),
+        }),
       };
     },
     { freight: [request.freight] },
   );
+}
+
+/** Says what the pass has done to the running promotion that was rejected at a time. */
+function outcomeOf(at: string, snapshot: EngineSnapshot): string {
+  const rejected = snapshot.promotions.find(
+    it => it.phase === 'Running' && firstObjection(snapshot, it)?.at === at,
+  );
+  if (!rejected) {
+    return '';
+  }
+  return rejected.abortRequestedBy
+    ? ' Its running promotion is aborted.'
+    : ' Its running promotion has already changed the stage, and continues. Abort it or roll back.';
 }
 
 /**

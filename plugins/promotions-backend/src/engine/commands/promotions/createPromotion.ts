@@ -1,3 +1,4 @@
+import { ConflictError } from '@backstage/errors';
 import {
   CreatePromotionRequest,
   CreatePromotionResponse,
@@ -44,7 +45,6 @@ import { confirmPlan } from './confirmPlan';
 import { withEffect } from './effect';
 import {
   assertNonePending,
-  assertNotDeclined,
   openPromotion,
   promotionOfId,
   promotionOfKey,
@@ -152,10 +152,11 @@ export async function decidePromotion(
   const overridden = repeated
     ? before
     : breakGlass(access, before, { request, actor, now, promotionId });
-  const { next: snapshot, isConfirmation = false } =
+  const renewal =
     existing && !repeated
       ? renewRequest(overridden, existing, { actor, now, request })
-      : { next: overridden };
+      : undefined;
+  const snapshot = renewal?.next ?? overridden;
   const decision = decideTogether({
     snapshot,
     stage,
@@ -172,45 +173,32 @@ export async function decidePromotion(
     target: step.target,
   }));
   const decided = { decision, steps };
-  let assertResponse: ((response: CreatePromotionResponse) => void) | undefined;
-  const assertMayProceed = () => {
-    // Only the pass determines whether the promotion requests an override.
-    assertResponse = ({ overriders }) => {
-      // An override that leaves the promotion blocked is refused, not recorded.
-      if (!(overriders && request.requestOverride && !request.override)) {
-        assertAccepted(members, decision, request);
-      }
-    };
-    if (!needsOverride(decision)) {
+  const isChanged = existing?.phase === 'Pending' && snapshot !== before;
+  const mustProceed =
+    !existing ||
+    (isChanged && (overridden !== before || renewal?.isConfirmation));
+  const act = async (): Promise<Change<CreatePromotionResponse>> => {
+    if (!existing) {
+      assertActive(snapshot);
+      assertNonePending(snapshot, stage.name, members);
+      const named = findFreight(snapshot, request.freight);
+      assertStageUnchanged(snapshot, named, members, request);
+    } else if (renewal?.refusal) {
+      throw new ConflictError(renewal.refusal);
+    }
+    if (mustProceed && !needsOverride(decision)) {
       assertAccepted(members, decision, request);
     }
-  };
-  const join = async (
-    promotion: Promotion,
-  ): Promise<Change<CreatePromotionResponse>> => {
-    const isChanged = snapshot !== before && promotion.phase === 'Pending';
-    // The caller may not know of the decline, unless it requests the override again.
-    if (isChanged && request.override && !request.requestOverride) {
-      assertNotDeclined(promotion);
+    if (existing) {
+      const next = isChanged ? snapshot : before;
+      const { plan } = request;
+      return {
+        next: repeated
+          ? next
+          : confirmPlan(next, existing.id, { stage, plan, actor, now }),
+        result: { outcome: 'existing', promotion: existing, ...decided },
+      };
     }
-    if (isChanged && (overridden !== before || isConfirmation)) {
-      assertMayProceed();
-    }
-    const next = isChanged ? snapshot : before;
-    const { plan } = request;
-    return {
-      next: repeated
-        ? next
-        : confirmPlan(next, promotion.id, { stage, plan, actor, now }),
-      result: { outcome: 'existing', promotion, ...decided },
-    };
-  };
-  const add = async () => {
-    assertActive(snapshot);
-    assertNonePending(snapshot, stage.name, members);
-    const named = findFreight(snapshot, request.freight);
-    assertStageUnchanged(snapshot, named, members, request);
-    assertMayProceed();
     return create(access, {
       id: promotionId,
       snapshot,
@@ -224,11 +212,17 @@ export async function decidePromotion(
       now,
     });
   };
-  const act = async () => ({
-    ...(await (existing ? join(existing) : add())),
-    assertResponse,
-  });
-  return withEffect(act, { before, request, decided, now });
+  // Only the pass determines whether the promotion requests an override. An
+  // override that leaves the promotion blocked is refused, not recorded.
+  const assertResponse = ({ overriders }: CreatePromotionResponse) => {
+    if (
+      mustProceed &&
+      !(overriders && request.requestOverride && !request.override)
+    ) {
+      assertAccepted(members, decision, request);
+    }
+  };
+  return withEffect(act, { before, request, decided, now, assertResponse });
 }
 
 function count({ telemetry }: PipelineAccess, { verdict }: Decision): void {

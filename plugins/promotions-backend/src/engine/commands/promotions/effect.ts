@@ -15,11 +15,6 @@ import { Change } from '../../planChange';
 
 type Response = CreatePromotionResponse;
 
-interface Action extends Change<Response> {
-  /** Throws if the request is refused because of its response after the pass. */
-  assertResponse?(response: Response): void;
-}
-
 /**
  * Runs a request, and adds to its response what the following pass makes of it.
  * A dry run differs only in that it returns a refusal instead of throwing it.
@@ -27,12 +22,14 @@ interface Action extends Change<Response> {
  * @param options - `decided` is the response as far as the decision determines it
  */
 export async function withEffect(
-  act: () => Promise<Action>,
+  act: () => Promise<Change<Response>>,
   options: {
     before: EngineSnapshot;
     request: CreatePromotionRequest;
     decided: Omit<Response, 'outcome'>;
     now: Date;
+    /** Throws if the request is refused because of its response after the pass. */
+    assertResponse(response: Response): void;
   },
 ): Promise<Change<Response>> {
   const { before, request, decided, now } = options;
@@ -56,7 +53,7 @@ export async function withEffect(
     const complete = (after: EngineSnapshot) => {
       const response = responseAfter(change, { before, after, now });
       try {
-        change.assertResponse?.(response);
+        options.assertResponse(response);
         assertExpected(response, request);
       } catch (error) {
         return refuse(error, response.overriders);

@@ -17,6 +17,8 @@ import { EngineSnapshot } from '../../changePipeline';
  * Makes the actor the requester of a pending promotion, if that lets it proceed:
  * it was declined or is outdated by a recovery, the actor asks to override a
  * rejection, or its approval cannot be met only because of who requested it.
+ * A requester who was declined or rejected must withdraw first, so that a script
+ * that runs again cannot undo the decision.
  *
  * @param options - `request` has the flags of the actor's request
  * @returns the snapshot, and whether the request was confirmed, not only taken over
@@ -29,10 +31,10 @@ export function renewRequest(
     now: Date;
     request: Pick<
       CreatePromotionRequest,
-      'request' | 'requestOverride' | 'rollback'
+      'request' | 'requestOverride' | 'rollback' | 'override'
     >;
   },
-): { next: EngineSnapshot; isConfirmation?: boolean } {
+): { next: EngineSnapshot; isConfirmation?: boolean; refusal?: string } {
   const { actor, now, request: flags } = options;
   const { id, phase, stage, freight, requestedBy } = promotion;
   if (phase !== 'Pending') {
@@ -76,6 +78,14 @@ export function renewRequest(
       (flags.requestOverride &&
         state === 'rejected' &&
         after.request.state === 'needsOverride'));
+  // An overrider may not know of the decline, unless it requests the override again.
+  const isRefused = flags.override
+    ? promotion.request?.declined && !flags.requestOverride
+    : isConfirmation && state !== 'outdated' && actor.ref === requestedBy;
+  if (isRefused) {
+    const refusal = `${before.message} Withdraw the request, and make it again.`;
+    return { next: snapshot, refusal };
+  }
   if (!isTakeOver && !isConfirmation) {
     return { next: snapshot };
   }

@@ -44,7 +44,11 @@ export async function previewRetry(
   actor: Actor,
 ): Promise<Omit<RetryPreview, 'permitted'>> {
   const failed = await findPromotion(access, promotionId);
-  const request = requestFor(failed, { request: true, requestOverride: true });
+  const request = requestFor(failed, {
+    request: true,
+    requestOverride: true,
+    force: true,
+  });
   try {
     const result = await changePipeline(
       access,
@@ -53,10 +57,16 @@ export async function previewRetry(
         decidePromotion(access, snapshot, { request, actor, failed }, now),
       { freight: failed.freight, dryRun: true },
     );
-    const { outcome, promotion, decision, overriders } = result;
+    const { outcome, promotion, decision, effect, overriders } = result;
+    // The message of the effect can name a hidden stage.
     return outcome === 'existing'
       ? { existing: promotion?.id }
-      : { decision, start: promotion?.retryStart, overriders };
+      : {
+          decision,
+          effect: effect && { kind: effect.kind },
+          start: promotion?.retryStart,
+          overriders,
+        };
   } catch (error) {
     if (error instanceof PromotionRefusedError) {
       return { decision: error.decision };

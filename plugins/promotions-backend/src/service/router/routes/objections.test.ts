@@ -537,20 +537,41 @@ describeSqlite('objections', databases => {
     },
   );
 
-  it('warns that a promotion supersedes a pending rollback', async () => {
-    const world = await start();
-    await world.ship(world.subject, 'prod');
-    const next = await world.ship(await world.add('3.0.0'), 'dev');
-    // It waits behind this promotion.
-    await world.promote(world.subject);
-    await world.promote(world.first);
-
-    const { body } = await world.post('promotions', {
-      stage: 'prod',
-      freight: next,
-      dryRun: true,
+  it('proposes no rejection that already applies through the environment', async () => {
+    const targets = [{ name: 'cluster', labels: {} }];
+    const stages = ['eu', 'us'].map(name => ({
+      ...stageOf(name, { direct: true }),
+      targets,
+    }));
+    const api = await createTestApi(await databases.create(), {
+      pipeline: pipeline({ stages }),
     });
-    expect(body.decision.supersedes).toMatch(/rollback of prod to .*1\.0\.0/);
+    const post = (path: string, body: object) =>
+      api.call('post', path).send(body);
+    await post('/environments', {
+      name: 'live',
+      owns: { targets: ['cluster'] },
+    }).expect(201);
+    await api.settle();
+    await api.freight('1.0.0');
+    const rejection = { stage: 'eu', freight: '1.0.0', reason: 'Bad.' };
+    await post(`/pipelines/${api.id}/rejections`, rejection);
+
+    const { body } = await api
+      .call('get', '/fleet/plan')
+      .query({
+        action: 'reject',
+        pipeline: api.id,
+        environment: 'live',
+        version: '1.0.0',
+      });
+
+    expect(body).toMatchObject({
+      items: ['eu', 'us'].map(stage => ({
+        stage,
+        message: 'Already rejected.',
+      })),
+    });
   });
 
   describe('a failure upstream', () => {

@@ -108,6 +108,68 @@ describeSqlite('a dry run', databases => {
     expect([...seen].sort()).toEqual(['none', 'refuse', 'start', 'wait']);
   }, 60_000);
 
+  it('lists what then starts, for a policy, a freeze and its end', async () => {
+    const seen = new Set<string>();
+    const happening = fc.constantFrom(
+      ...Object.keys(HAPPENINGS).filter(name => !/freeze/i.test(name)),
+    );
+    const step = fc.tuple(happening, submission, user);
+    const steps = fc.array(step, { minLength: 3, maxLength: 3 });
+    await fc.assert(
+      fc.asyncProperty(steps, fc.nat(2), async (all, first) => {
+        const world = await requestWorld(await databases.create());
+        const { api, post, stage, settle, promote } = world;
+        const windows = [{ to: '2099-01-01T00:00:00Z' }];
+        const freeze = { name: 'one', reason: 'Incident', windows };
+        const { id } = (await post('/freezes', freeze).expect(201)).body;
+        const policy = { name: 'all', autoPromotion: true, autoRollback: true };
+        const later = {
+          ...freeze,
+          windows: [{ from: '2098-01-01T00:00:00Z' }],
+        };
+        const changes = [
+          () =>
+            [
+              post('/fleet/freeze-preview', {
+                draft: { fields: later, replaces: id },
+              }),
+              () => api.call('put', `/freezes/${id}`).send(later).expect(200),
+            ] as const,
+          () =>
+            [
+              api.call('get', `/freezes/${id}/end-preview`),
+              () => api.call('delete', `/freezes/${id}`).expect(204),
+            ] as const,
+        ];
+        const withPolicy = () =>
+          [
+            post('/fleet/policy-preview', { draft: { fields: policy } }),
+            () => api.call('post', '/policies').send(policy).expect(201),
+          ] as const;
+        changes.splice(first, 0, withPolicy);
+        for (const [index, [name, body, by]] of all.entries()) {
+          await HAPPENINGS[name](world);
+          await promote(body, by);
+          await settle();
+          const before = (await stage()).promotion;
+          const [preview, save] = changes[index]();
+          const { effects } = (await preview.expect(200)).body;
+
+          await save();
+          await settle();
+
+          const { promotion } = await stage();
+          const kind = promotion?.rollback ? 'rollBack' : 'promote';
+          const started = promotion?.id === before?.id ? [] : [{ kind }];
+          expect(effects).toMatchObject(started);
+          seen.add(started[0]?.kind ?? 'nothing');
+        }
+      }),
+      { seed: 66, numRuns: 12, endOnFailure: true },
+    );
+    expect([...seen].sort()).toEqual(['nothing', 'promote', 'rollBack']);
+  }, 60_000);
+
   it('says that a rollback starts now if the user takes over a request', async () => {
     const world = await requestWorld(await databases.create());
     await world.requireApproval([BEN]);

@@ -101,12 +101,20 @@ describeSqlite('the state of a request', databases => {
       ),
     ]);
     expect(await world.matrix()).toMatchObject({
-      waiting: [{ version: '1.0.0' }],
+      waiting: [],
       findings: [{}, { kind: 'requestRejected', needs: 'requester' }],
     });
 
-    await request(ROLLBACK);
+    const again = { ...ROLLBACK, request: true, requestOverride: true };
+    const { body } = await world.promote(again).expect(409);
+    expect(body.error.message).toMatch(
+      /^Rejected by ben.* Withdraw the request/,
+    );
+    await request(ROLLBACK, EVE);
     expect(await states()).toEqual(['needsOverride']);
+    expect((await world.matrix()).waiting).toMatchObject([
+      { version: '1.0.0' },
+    ]);
   });
 
   it('notifies the requester of a rejected version', async () => {
@@ -150,7 +158,8 @@ describeSqlite('the state of a request', databases => {
         /^podinfo: The promotion of 1.2.0 to prod was rejected. .*Not today/,
       ),
     ]);
-    expect((await matrix()).waiting).toMatchObject([{ version: '1.2.0' }]);
+    const tile = await matrix();
+    expect([tile.waiting, tile.promotable]).toEqual([[], undefined]);
   });
 
   it('notifies the owners if the only approver created the version', async () => {
@@ -172,7 +181,7 @@ describeSqlite('the state of a request', databases => {
   });
 
   it('tells the requester and the owners what would meet it', async () => {
-    const { requireApproval, request, notified, stage } = await setUp();
+    const { requireApproval, request, notified, stage, matrix } = await setUp();
     await requireApproval([BEN]);
     const { suggestion } = await stage(BEN);
     expect(suggestion?.requirements.at(-1)?.message).toBe(
@@ -186,9 +195,10 @@ describeSqlite('the state of a request', databases => {
         /^podinfo, ben: .* cannot be met. .*Ask a user who is not an approver/,
       ),
     ]);
+    expect((await matrix()).waiting).toEqual([]);
   });
 
-  it('is declined until it is requested again', async () => {
+  it('is declined until another user requests it', async () => {
     const world = await setUp();
     const { freeze, request, post, notified, inbox, states, stage } = world;
     await freeze(true);
@@ -259,6 +269,28 @@ describeSqlite('the state of a request', databases => {
       expect(await states()).toEqual(['declined']);
     });
 
+    it('is not renewed by its requester, who must withdraw it first', async () => {
+      const { id, freeze, promote, post, states } = await declined();
+      await freeze(false);
+      const again = { ...ROLLBACK, request: true };
+      const preview = await promote({ ...again, dryRun: true }).expect(200);
+      expect(preview.body.effect).toEqual({
+        kind: 'refuse',
+        message: 'Declined by root. Withdraw the request, and make it again.',
+      });
+      await promote(again).expect(409);
+      expect(await states()).toEqual(['declined']);
+
+      await post(`/promotions/${id}/withdraw`).expect(200);
+      expect((await promote(again)).body.promotion.phase).toBe('Running');
+    });
+
+    it('does not wait for approval in the matrix', async () => {
+      const { requireApproval, matrix } = await declined();
+      await requireApproval([BEN]);
+      expect((await matrix()).waiting).toEqual([]);
+    });
+
     it('is overridden only by a user who requests that again', async () => {
       const { id, promote, stage } = await declined();
       const body = { ...ROLLBACK, override: ['freeze/incident'] };
@@ -285,21 +317,17 @@ describeSqlite('the state of a request', databases => {
       });
     });
 
-    it('does not mark the running version, or warn of being superseded', async () => {
+    it('does not mark the running version', async () => {
       const { promote, request } = await declined();
-      const decide = async (freight: string) =>
-        (await promote({ freight, dryRun: true })).body.decision;
-      const warnings = async () => [
-        (await decide('1.1.0')).warnings,
-        (await decide('1.2.0')).supersedes,
-      ];
-      expect(await warnings()).toEqual([undefined, undefined]);
+      const warnings = async () =>
+        (await promote({ freight: '1.1.0', dryRun: true })).body.decision
+          .warnings;
+      expect(await warnings()).toBeUndefined();
 
-      await request(ROLLBACK);
+      await request(ROLLBACK, BEN);
 
-      expect(await warnings()).toEqual([
-        [expect.objectContaining({ message: like(/^Rolled back in prod/) })],
-        like(/has not finished/),
+      expect(await warnings()).toMatchObject([
+        { message: like(/^Rolled back in prod/) },
       ]);
     });
   });

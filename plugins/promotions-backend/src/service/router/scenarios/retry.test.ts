@@ -1,6 +1,7 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
+import { aFreeze } from '@promotions/testkit/engine';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
 describeEachDatabase('retry routes', databases => {
@@ -37,6 +38,21 @@ describeEachDatabase('retry routes', databases => {
     expect(JSON.stringify(state.audited)).toMatch(
       new RegExp(`retry-promotion.*${failed}.*${promotion.id}`),
     );
+  });
+
+  it('refuse a retry that would start although its preview waited', async () => {
+    const { call, path, state } = await setUp();
+    const windows = [{ to: '2099-01-01T00:00:00Z' }];
+    state.configured.freezes = [aFreeze('incident', { windows })];
+    expect((await call('get', path)).body.effect).toEqual({ kind: 'wait' });
+
+    state.configured.freezes = [];
+
+    const { body } = await call('post', path)
+      .send({ request: true, expect: 'wait' })
+      .expect(409);
+    expect(body.error.message).toMatch('would now start at once');
+    expect((await call('get', path)).body.effect).toEqual({ kind: 'start' });
   });
 
   it('refuse the idempotency key of another request', async () => {

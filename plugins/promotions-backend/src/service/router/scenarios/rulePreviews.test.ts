@@ -53,7 +53,6 @@ describeSqlite('the preview of a rule', databases => {
       api,
       post,
       promote,
-      board,
       /** The running promotions, in the form of a preview's effects. */
       async started() {
         const { stages, freight } = await board();
@@ -86,53 +85,51 @@ describeSqlite('the preview of a rule', databases => {
 
   const approval = { name: 'release', approval: { from: [ADA, BEN] } };
 
-  it.each<[string, object | undefined, object, string, number]>([
-    ['alone', undefined, {}, 'changed', 1],
-    ['with an approval', undefined, { gates: [approval] }, 'changed', 0],
-    ['after an older one', { autoPromotion: false }, {}, 'overruled', 0],
-    [
-      'before an older one',
-      { autoPromotion: false },
-      { position: -1 },
-      'changed',
-      1,
-    ],
-  ])('equals what a policy does %s', async (_, older, more, outcome, count) => {
-    const { api, post, previewPolicy, board, started } = await setUp();
-    if (older) {
-      await post('/policies', { name: 'older', ...older });
-      api.pass(1000);
-    }
-    const fields = { name: 'new', autoPromotion: true, ...more };
-    const { settings, effects } = await previewPolicy(fields);
-    expect(await started()).toEqual([]);
-    expect(settings).toMatchObject([
-      { outcome, stages: 1 },
-      { outcome: 'manual', stages: 1 },
-    ]);
-    expect(effects).toHaveLength(count);
+  it.each<[string, object | undefined, object, number, number]>([
+    ['alone', undefined, {}, 0, 1],
+    ['with an approval', undefined, { gates: [approval] }, 0, 0],
+    ['after an older one', { autoPromotion: false }, {}, 1, 0],
+    ['before an older one', { autoPromotion: false }, { position: -1 }, 0, 1],
+  ])(
+    'equals what a policy does %s',
+    async (_, older, more, overruled, count) => {
+      const { api, post, previewPolicy, started } = await setUp();
+      if (older) {
+        await post('/policies', { name: 'older', ...older });
+        api.pass(1000);
+      }
+      const fields = { name: 'new', autoPromotion: true, ...more };
+      const { warnings, effects } = await previewPolicy(fields);
+      expect(await started()).toEqual([]);
+      expect(warnings).toHaveLength(overruled);
+      expect(effects).toHaveLength(count);
 
-    await post('/policies', fields);
-    expect(await started()).toEqual(effects);
-    expect((await board()).stages.map(it => it.autoPromotion.enabled)).toEqual(
-      settings!.map(it => it.enabled),
-    );
-  });
+      await post('/policies', fields);
+      expect(await started()).toEqual(effects);
+    },
+  );
 
   it('names the policy that decides instead, also after saving', async () => {
     const { api, post, previewPolicy } = await setUp();
     api.state.configured.policies = [aPolicy('all', { autoPromotion: true })];
     const fields = { name: 'stop', autoPromotion: false, position: -5 };
-    expect((await previewPolicy(fields)).settings![0]).toEqual({
-      setting: 'autoPromotion',
-      enabled: true,
-      outcome: 'overruled',
-      policy: 'all',
-      stages: 1,
+    const warnings = ['No effect on automatic promotion: policy all decides.'];
+    expect((await previewPolicy(fields)).warnings).toEqual(warnings);
+    expect((await post('/policies', fields)).warnings).toEqual(warnings);
+  });
+
+  it('counts the stages of an exception, which is no warning after saving', async () => {
+    const { post, previewPolicy } = await setUp();
+    await post('/policies', {
+      name: 'only-a',
+      autoRollback: false,
+      stages: ['a'],
     });
-    expect((await post('/policies', fields)).warnings).toEqual([
-      'No effect on automatic promotion: policy all decides.',
+    const fields = { name: 'all', autoRollback: true, position: 1 };
+    expect((await previewPolicy(fields)).warnings).toEqual([
+      'No effect on automatic rollback in 1 of 2 stages: policy only-a decides.',
     ]);
+    expect((await post('/policies', fields)).warnings ?? []).toEqual([]);
   });
 
   it('equals what an edit of a policy does', async () => {

@@ -12,7 +12,6 @@ import { rolledBackBy } from '../rules/rollbackMarks';
 import { supersedingActor } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
-import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { incidentsOf } from './rollback';
@@ -20,10 +19,10 @@ import { rollbackAtStart } from './rollback/rollbackAtStart';
 import { Ending, stopPromotion } from './stopPromotion';
 
 /**
- * Aborts pending promotions that are outdated, and all that are older than a
- * pause of automation.
+ * Aborts pending promotions that are superseded or no longer needed, and all
+ * that are older than a pause of automation.
  */
-export function planOutdated(context: PassContext): PassChanges {
+export function planCancellations(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot } = context;
   const index = snapshotIndex(snapshot);
@@ -98,7 +97,7 @@ function rollbackCancelled(
   promotion: Promotion,
   members: FreightWithStatus[],
 ): Ending | undefined {
-  const { stage: name, rollbackOf, createdAt } = promotion;
+  const { stage: name, rollbackOf } = promotion;
   const stage = snapshotIndex(snapshot).stage(name);
   if (!stage || rollbackOf === undefined) {
     return undefined;
@@ -115,7 +114,7 @@ function rollbackCancelled(
       hold.stage === name &&
       members.some(({ origin }) => origin === hold.origin) &&
       isManualHold(hold) &&
-      compareInstants(hold.at, createdAt) >= 0,
+      isAfterRequest(promotion, hold.at, false),
   );
   if (isHeld) {
     return ending(`A user paused automation in ${name}.`);

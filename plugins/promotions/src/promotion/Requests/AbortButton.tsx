@@ -1,0 +1,47 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../../api';
+import { useActionAnalytics } from '../../data/useActionAnalytics';
+import { useTexts } from '../../texts/useTexts';
+import { ConfirmButton } from '../../ui';
+
+/**
+ * Aborts a running promotion or withdraws a pending one, after confirmation. A
+ * withdrawal fails if another user has let the promotion start meanwhile.
+ */
+export function AbortButton(props: {
+  promotion: Pick<Promotion, 'id' | 'phase' | 'request'>;
+  isRollback?: boolean;
+  size?: 'small';
+  variant?: 'primary' | 'secondary';
+  onDone(): void;
+}) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
+  const { id, phase, request } = props.promotion;
+  const isPending = phase === 'Pending';
+  const action = isPending ? 'request.withdraw' : 'run.abort';
+  const subject =
+    props.isRollback && !isPending ? 'run.rollback.abort' : action;
+  return (
+    <ConfirmButton
+      size={props.size}
+      variant={props.variant}
+      label={t(action)}
+      title={t(`${subject}Title`)}
+      help={t(`${action}Help`)}
+      keep={t(isPending ? 'request.keep' : 'run.keep')}
+      confirm={t(`${subject}Confirm`)}
+      failed={t(`${action}Failed`)}
+      act={async () => {
+        // A backend before 1.2 reports no state, and can only abort.
+        const { pipelineId, stage } = await ((request &&
+          api.withdrawRequest?.(id)) ??
+          api.abortPromotion(id));
+        track('abort', { pipelineId, stage });
+      }}
+      onDone={props.onDone}
+    />
+  );
+}
