@@ -227,7 +227,7 @@ function movingFreight(
   const trusted = requested.filter(
     freight =>
       !whyManualOnly(snapshot, stage, freight) &&
-      !isSuspect(snapshot, stage, freight),
+      !isSuspect('policy', snapshot, stage, freight),
   );
   if (request.sources.selection === 'MatchUpstream') {
     // Freight never leaves a control-flow stage.
@@ -316,7 +316,7 @@ function newestAvailable(
     )
     .find(
       freight =>
-        !isSuspect(snapshot, stage, freight) &&
+        !isSuspect('suggest', snapshot, stage, freight) &&
         assessAvailability(stage, freight, now.getTime(), index.rejections())
           .available,
     );

@@ -10,6 +10,7 @@ import {
   FactSource,
   heldName,
   holdsExactly,
+  isLiveRequest,
   matrixFields,
   rolledBackBy,
   rulesForEntity,
@@ -130,14 +131,19 @@ function projectStage(
   const inGit = unpromotedInGit(facts);
   const actual = actualVersionIn(source, stage);
   const promoted = current.map(({ freight }) => freight);
+  const suspended = facts.queue
+    .filter(it => !isLiveRequest(it))
+    .flatMap(({ freight }) => freight);
   const waiting = [
-    ...facts.awaitingApproval,
+    ...facts.awaitingApproval.filter(id => !suspended.includes(id)),
     ...facts.queue
       .filter(({ request }) => request?.state === 'needsOverride')
       .map(({ freight }) => freight[0]),
   ];
   // The arrow would lead to a version that is already requested, or refused.
-  const hasApprovalWait = waiting.length > 0 || facts.blockedApprovals?.length;
+  const hasApprovalWait = source.waits.some(
+    it => it.stage === name && it.kind === 'approval',
+  );
   return {
     name,
     labels,

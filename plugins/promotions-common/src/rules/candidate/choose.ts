@@ -61,7 +61,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     .newer(origin, request)
     .filter(
       freight =>
-        !isSuspect(index.snapshot, stage, freight) ||
+        !isSuspect('policy', index.snapshot, stage, freight) ||
         selection.objections(freight).some(it => it.kind === 'rolledBackHere'),
     );
   if (latest && newer.length === 0) {

@@ -57,7 +57,7 @@ function newestOfEach(
       return upstream &&
         upstream !== current &&
         !undoesAlternative(upstream, current) &&
-        !isSuspect(index.snapshot, stage, upstream)
+        !isSuspect('suggest', index.snapshot, stage, upstream)
         ? upstream
         : [];
     }
@@ -67,7 +67,7 @@ function newestOfEach(
         item =>
           isRequestOf(request, item) &&
           reaches(item) &&
-          !isSuspect(index.snapshot, stage, item),
+          !isSuspect('suggest', index.snapshot, stage, item),
       );
     requireNewerFreight(index.snapshot, stage.name, [request], newest);
     return newest && (!current || compareFreight(newest, current) < 0)

@@ -91,7 +91,7 @@ export function directionOf(
   const order = compareFreight(freight, current);
   if (
     (order > 0 && !returnsTo(index.snapshot, stage.name, freight)) ||
-    (order < 0 && isSuspect(index.snapshot, stage, freight))
+    (order < 0 && isSuspect('suggest', index.snapshot, stage, freight))
   ) {
     return 'forward';
   }

@@ -128,10 +128,13 @@ export function findEffect<Use extends keyof Effects>(
 }
 
 /**
- * Whether suggestions and policies pass over the version, although it may be
+ * Whether a selection passes over the version although its decision may be
  * Eligible. A rejected one remains selected, so that it blocks its whole set.
  */
-export function isSuspect(...args: Parameters<typeof objectionsTo>): boolean {
+export function isSuspect(
+  use: 'policy' | 'suggest',
+  ...args: Parameters<typeof objectionsTo>
+): boolean {
   const others = objectionsTo(...args).filter(it => it.kind !== 'rejected');
-  return findEffect(others, 'suggest', 'no') !== undefined;
+  return findEffect(others, use, 'no') !== undefined;
 }

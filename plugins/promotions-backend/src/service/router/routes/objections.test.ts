@@ -563,7 +563,7 @@ describeSqlite('objections', databases => {
         action: 'reject',
         pipeline: api.id,
         environment: 'live',
-        version: '1.0.0',
+        search: '1.0.0',
       });
 
     expect(body).toMatchObject({
