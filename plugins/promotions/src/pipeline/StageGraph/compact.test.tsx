@@ -38,5 +38,5 @@ it('offers the log and a retry on a compact card, without a request until it is 
   expect(retryPromotion).not.toHaveBeenCalled();
   await userEvent.click(dialog.getByRole('button', { name: 'Retry' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  expect(retryPromotion.mock.calls).toEqual([[failed.id, { request: false }]]);
+  expect(retryPromotion.mock.calls).toEqual([[failed.id, {}]]);
 });

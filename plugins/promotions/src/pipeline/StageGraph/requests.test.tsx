@@ -95,7 +95,7 @@ describe('a request on the card', () => {
     const api = new FakePromotionsApi(
       guardedBoard({ queue: [request], suggestion }),
     );
-    const panel = await openPanel(api, 'prod');
+    const panel = await openPanel(api, 'prod', { view: 'Status' });
     const item = panel.getByRole('link', { name: '6.5.0' }).closest('li');
     expect(item).toHaveTextContent(message);
     expect(item).not.toHaveTextContent(/approval/);

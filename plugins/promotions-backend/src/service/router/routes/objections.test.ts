@@ -557,14 +557,12 @@ describeSqlite('objections', databases => {
     const rejection = { stage: 'eu', freight: '1.0.0', reason: 'Bad.' };
     await post(`/pipelines/${api.id}/rejections`, rejection);
 
-    const { body } = await api
-      .call('get', '/fleet/plan')
-      .query({
-        action: 'reject',
-        pipeline: api.id,
-        environment: 'live',
-        search: '1.0.0',
-      });
+    const { body } = await api.call('get', '/fleet/plan').query({
+      action: 'reject',
+      pipeline: api.id,
+      environment: 'live',
+      search: '1.0.0',
+    });
 
     expect(body).toMatchObject({
       items: ['eu', 'us'].map(stage => ({
