@@ -101,7 +101,10 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     };
   }
   if (newest === undefined) {
-    return { freight: current, message: upToDate(current, stage) };
+    return {
+      freight: current,
+      message: upToDate(index.snapshot, stage, current),
+    };
   }
   const [running, next] = freightVersions([current, newest]);
   const why = whyNot(next, selection.decide(newest));
