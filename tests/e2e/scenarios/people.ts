@@ -1,7 +1,7 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { isEnabled, Person, waitUntilEnabled } from '../Browser';
 import { until } from '../Demo';
-import { expectEqual, expectMatch, expectTrue } from '../expect';
+import { expectEqual, expectTrue } from '../expect';
 import { Scenario } from '../Scenario';
 import { Versions } from '../Versions';
 
@@ -18,9 +18,7 @@ async function readyToPromote(user: Person) {
   await waitUntilEnabled(confirm);
   const notice = page
     .getByRole('status')
-    .getByText(
-      /Promoting .+ to staging|to staging is already|already promoted/,
-    );
+    .getByText(/Promoting .+ to staging|to staging is already/);
   return async () => {
     // The notice disappears when the release ends, so start waiting before the
     // click.
@@ -97,10 +95,19 @@ export const people: Scenario[] = [
       );
       const rita = await readyToPromote(await person('rita'));
       const ada = await readyToPromote(await person('ada'));
-      const rolf = await readyToPromote(await person('rolf'));
+      const rolf = await person('rolf');
+      await readyToPromote(rolf);
       const notices = await Promise.all([rita(), ada()]);
       await new Versions(demo, 'podinfo').verified(freight, 'staging');
-      expectMatch(await rolf(), /was already promoted to staging/);
+      const late = rolf.page.getByRole('dialog');
+      await late.getByText(/was already requested by (rita|ada)/).waitFor();
+      expectEqual(
+        await late
+          .getByRole('button', { name: 'Promote', exact: true })
+          .count(),
+        0,
+        'Promote buttons in the late dialog',
+      );
       expectTrue(
         notices.every(text => text?.includes(freightVersion(freight))),
         `both notices name ${freightVersion(freight)}: ${notices}`,
