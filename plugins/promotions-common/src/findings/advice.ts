@@ -90,7 +90,6 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
     isRollbackRequest(finding, facts) &&
       facts.rollback?.requirements.some(it => it.approval?.unattainable) &&
       'rollBack',
-    'withdraw',
   ],
   rollbackNeedsApproval: ['approve', 'override'],
   rollbackRequested: ['waitForRollback'],

@@ -354,7 +354,6 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'The rollback of prod to 1.0.0 needs an override.',
     'override v1',
     'decline v1',
-    'withdraw v1',
   ],
   rollbackNeedsApproval: [
     inState('needsApproval', rollback),

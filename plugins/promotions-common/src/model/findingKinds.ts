@@ -335,7 +335,8 @@ export const ACTIONS = {
   resume:
     'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
   approve: 'An approver can decide on the Approvals page.',
-  override: 'Ask {{who}} to override the requirement on the Approvals page.',
+  override:
+    'Ask {{who}} to override the requirement on the Approvals page, or withdraw the request.',
   decline: 'Decline the override on the Approvals page.',
   confirm:
     'If it is still needed, confirm it on the Promotions tab, or repeat the command.',

@@ -354,7 +354,7 @@ describeSqlite('a changed plan', databases => {
     await dev.approve(UMA);
     expect(await dev.details(promotion)).toMatchObject({
       phase: 'Pending',
-      message: expect.stringContaining('Review the changes and confirm them'),
+      message: expect.stringContaining('The plan of dev has changed'),
       planChange: { changes: CHANGED },
     });
 

@@ -137,12 +137,17 @@ describe('the owners', () => {
 
   it('read the problems that a finding explains', () => {
     const details = [
-      { needs: 'owners', summary: 'Automation is paused.' },
-      { needs: 'nobody', summary: 'It is deploying.' },
+      { needs: 'owners', summary: 'Automation is paused.', cause: {} },
+      { needs: 'nobody', summary: 'It is deploying.', cause: {} },
+      {
+        needs: 'owners',
+        title: 'It stopped.',
+        cause: { message: 'Set path.' },
+      },
     ];
     expect(notify(found('changedOutside', {}, details))?.payload).toMatchObject(
       {
-        description: 'Set path. Automation is paused. Do this.',
+        description: 'Set path. Automation is paused. It stopped. Do this.',
       },
     );
   });

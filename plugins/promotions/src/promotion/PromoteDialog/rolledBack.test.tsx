@@ -56,7 +56,9 @@ async function openDialog(freight: string, button: string) {
 describe('withdrawn version', () => {
   it('is promoted with force after its warning', async () => {
     const api = apiWith();
-    api.decisions[0].warnings = [{ kind: 'withdrawn', message: 'It is gone.' }];
+    api.decisions[0].warnings = [
+      { kind: 'withdrawn', missing: true, message: 'It is gone.' },
+    ];
     const create = jest.spyOn(api, 'createPromotion');
     renderOnEntity(<PromotionsTab />, api, { search: `?freight=${SUSPECT}` });
     await userEvent.click(
