@@ -142,7 +142,7 @@ describe('the owners', () => {
       {
         needs: 'owners',
         title: 'It stopped.',
-        cause: { message: 'Set path.' },
+        cause: { message: 'Set `path`' },
       },
     ];
     expect(notify(found('changedOutside', {}, details))?.payload).toMatchObject(
