@@ -113,7 +113,7 @@ describeSqlite('the pull-request strategy', databases => {
       const ended = await s.ended(id);
       expect(ended).toMatchObject({
         phase: 'Aborted',
-        message: 'Rejected by ada.',
+        message: 'Rejected by ada: Bad.',
       });
       expect(ended.desiredState).toBeUndefined();
       expect(s.repo.pulls).toMatchObject([{ state: 'closed' }]);
