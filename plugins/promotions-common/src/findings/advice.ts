@@ -9,7 +9,7 @@ import {
   OTHER_CHANGE,
 } from '../execution/lifecycle';
 import { imagesSetByHand } from './checks/health';
-import { currentIds, Draft } from './Draft';
+import { currentIds, DOWN, Draft } from './Draft';
 import {
   Advice,
   isRequested,
@@ -25,7 +25,7 @@ import {
 import { objectionIn, StageFacts } from './stageFacts';
 
 type Candidates = Array<ActionKind | false | undefined>;
-type Adviser = (finding: Draft, facts: StageFacts) => Candidates;
+type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 
 /** The actions that can address each kind of finding, best first. */
 const ADVICE: Record<FindingKind, Candidates | Adviser> = {
@@ -154,7 +154,8 @@ export function adviceFor(
     ENDED_BY_RELEASE.includes(finding.kind) && remedyFor(finding, facts, all);
   const subject = remedy || finding;
   const entry = ADVICE[subject.kind];
-  const kinds = typeof entry === 'function' ? entry(subject, facts) : entry;
+  const kinds =
+    typeof entry === 'function' ? entry(subject, facts, all) : entry;
   const actions = [...new Set(kinds)]
     .flatMap(kind => (kind && possibleAction(kind, subject, facts)) || [])
     .filter(action => !isRequested(action, facts));
@@ -343,11 +344,15 @@ function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
 function afterOutsideChange(
   { since = '', freight }: Draft,
   facts: StageFacts,
+  all: Draft[],
 ): Candidates {
   const objection = objectionIn(facts, outsideChangeIn(facts)?.freight ?? []);
   const keep = objection?.kind !== 'rejected' && 'keep';
-  return facts.health.some(({ downSince = '' }) => downSince > since) ||
-    (objection && !objectionIn(facts, freight))
+  // Pods that are being replaced say nothing against the change.
+  const hasBroken =
+    all.some(it => DOWN.includes(it.kind) && it.needs !== 'nobody') &&
+    facts.health.some(({ downSince = '' }) => downSince > since);
+  return hasBroken || (objection && !objectionIn(facts, freight))
     ? ['restore', keep]
     : [keep, 'restore'];
 }

@@ -3,7 +3,7 @@ import { memberDecisions, needsOverride } from '../rules/decision';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { currentIds, Draft } from './Draft';
-import { objectionTo, StageFacts } from './stageFacts';
+import { objectionDuring, StageFacts } from './stageFacts';
 
 /** An action before it has its text. */
 export interface Advice
@@ -50,7 +50,7 @@ export function possibleAction(
       );
     case 'retry':
       // A later promotion has superseded it, or an objection has stopped it.
-      return facts.promotion || objectionTo(facts, promotionId)
+      return facts.promotion || objectionDuring(facts, promotionId)
         ? undefined
         : { kind, freight, promotionId };
     case 'abort':

@@ -204,17 +204,26 @@ export function isOpenPullRequest({ type, status }: Condition): boolean {
   return type === 'PullRequestOpen' && status === 'True';
 }
 
-/** Returns the most serious objection that should have stopped a promotion. */
-export function objectionTo(
-  { objections = [] }: StageFacts,
-  promotionId: string | undefined,
-  filter: (objection: Objection) => boolean = () => true,
-): Objection | undefined {
-  return objections.find(
+function stoppingObjections({ objections = [] }: StageFacts, id?: string) {
+  return objections.filter(
     ({ promotion, objection }) =>
-      promotion.id === promotionId &&
-      stops(objection, promotion) &&
-      filter(objection),
+      promotion.id === id && stops(objection, promotion),
+  );
+}
+
+/** Returns the most serious objection that would stop a promotion. */
+export function objectionTo(facts: StageFacts, promotionId?: string) {
+  return stoppingObjections(facts, promotionId).at(0)?.objection;
+}
+
+/**
+ * Returns the objection that arose before a promotion ended. A rollback in the
+ * stage itself has its own findings.
+ */
+export function objectionDuring(facts: StageFacts, promotionId?: string) {
+  return stoppingObjections(facts, promotionId).find(
+    ({ promotion: { finishedAt = '' }, objection: { stage, at } }) =>
+      stage !== facts.name && compareInstants(at!, finishedAt) < 0,
   )?.objection;
 }
 

@@ -466,6 +466,14 @@ it('warns whoever merges of an objection that does not stop the promotion', () =
 });
 
 describe('health', () => {
+  it('advises restoring after a revert only once its pods stay down', () => {
+    const firstAction = (minute: number) =>
+      findings({ ...reverted, ...down('notReady') }, minute).find(
+        ({ kind }) => kind === 'changedOutside',
+      )?.actions[0].kind;
+    expect([61, 70].map(firstAction)).toEqual(['keep', 'restore']);
+  });
+
   it.each(['notReady', 'noResponse'])(
     '%s is orange at once, and needs the owners after five minutes',
     kind => {

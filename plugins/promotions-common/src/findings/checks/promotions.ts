@@ -1,13 +1,12 @@
 import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
-import { compareInstants } from '../../lib/time/instant';
 import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
-import { objectionTo, StageFacts } from '../stageFacts';
+import { objectionDuring, StageFacts } from '../stageFacts';
 
 export const checkRunningPromotion: Check = ({ promotion }) => {
   if (!promotion) {
@@ -63,14 +62,7 @@ export const checkNotStopped: Check = facts => {
   const isLater = (lastSuccess?.id ?? '') < (lastInterrupted?.id ?? '');
   return [lastSuccess, isLater ? lastInterrupted : undefined]
     .flatMap(promotion => {
-      // A rollback in the stage itself has its own findings.
-      const objection = objectionTo(
-        facts,
-        promotion?.id,
-        ({ stage, at }) =>
-          stage !== facts.name &&
-          compareInstants(at!, promotion!.finishedAt!) < 0,
-      );
+      const objection = objectionDuring(facts, promotion?.id);
       return objection && promotion?.freight.every(isInStage)
         ? draft('notStopped', {
             ...releaseOf(promotion).subject,
