@@ -51,6 +51,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     freight: freight.id,
     with: props.with,
     seen: props.seen,
+    revision: stage.current.map(entry => entry.freight).join(),
     rollback:
       props.isRollback ||
       isChosenRollback ||

@@ -81,11 +81,13 @@ export function usePromote(options: {
   with?: string[];
   /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
+  /** The dry run is repeated when this changes. */
+  revision?: string;
   rollback: boolean | undefined;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
-  const { rollback } = options;
+  const { rollback, revision } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
@@ -120,7 +122,7 @@ export function usePromote(options: {
     return () => {
       cancelled = true;
     };
-  }, [api, pipelineId, target, refusals]);
+  }, [api, pipelineId, target, refusals, revision]);
 
   const submit = async (reason: string) => {
     const { effect, steps } = preview;
